@@ -125,7 +125,8 @@ TEST_CASE("a request of before the start is refused: a restart forgets nonces", 
   CHECK(check(node, client.sign()).has_value());
 }
 
-TEST_CASE("a clock that was ahead at the start locks nobody out", "[api-auth]") {
+TEST_CASE("requests are accepted after a clock that was ahead at the start was corrected",
+          "[api-auth]") {
   const Client client;
   ApiAuthenticator node(kChain, crypto::ed25519_verifier(),
                         {.started = TimeMs{kNow.value + 600'000}});

@@ -192,6 +192,10 @@ Result<std::string> known_person(const Services& services, const json& object) {
   return number ? std::move(number->number) : vault::normalize_person_id(typed);
 }
 
+std::string logged_form(const std::string& reference) {
+  return reference.empty() ? "" : "form " + reference;
+}
+
 Result<std::string> form_reference(const json& object) {
   if (!object.contains("form")) return std::string();
   TRY(std::string reference, text(object, "form"));

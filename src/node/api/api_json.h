@@ -50,6 +50,8 @@ Result<std::string> person_number(const Services& services, const json& object);
 Result<std::string> known_person(const Services& services, const json& object);
 /// The reference of the paper, scan or recording that documents the person's statement.
 Result<std::string> form_reference(const json& object);
+/// The same for an entry of the staff log; empty without a reference.
+std::string logged_form(const std::string& reference);
 /// Converts "2026-11-22" to days since 1970-01-01.
 Result<std::uint32_t> civil_day_or(const json& object, const char* name,
                                    std::optional<std::uint32_t> fallback);

@@ -87,14 +87,6 @@ json facts_json(const DecisionFacts& facts) {
   return out;
 }
 
-Result<Commitment> evidence_of(const Services& services, const json& body, const RequestId& id) {
-  TRY(std::string reference, api::form_reference(body));
-  // The salt is derived from the request id and a key of this node, so that the owner of the paper
-  // can open the commitment later.
-  return crypto::commit(crypto::domain::kSalted, services.keys.salt_of("claim-form", id),
-                        as_bytes(reference));
-}
-
 }  // namespace
 
 Result<std::string> Api::list_claims(const ApiCall& call) {
@@ -232,6 +224,7 @@ Result<std::string> Api::supplement_claim(const ApiCall& call) {
   TRY(check_insurer_stays(services_.state(), claim->insurer()));
   TRY(const std::string encoded, api::text(body, "content_base64"));
   TRY(const Bytes plain, crypto::base64_decode(encoded));
+  TRY(const std::string reference, api::form_reference(body));
 
   contracts::RecordsRegister record;
   record.record = {crypto::random_id<RecordId>(), 1};
@@ -245,10 +238,12 @@ Result<std::string> Api::supplement_claim(const ApiCall& call) {
   contracts::ClaimsSupplement content;
   content.claim = id;
   content.records = {record.record};
-  TRY(content.note, evidence_of(services_, body, request));
-  TRY(const std::string reference, api::form_reference(body));
+  // The salt is derived from the request id and a key of this node, so that the owner of the paper
+  // can open the commitment later.
+  content.note = crypto::commit(crypto::domain::kSalted,
+                                services_.keys.salt_of("claim-form", request), as_bytes(reference));
   TRY(api::log_action(services_, call.member, "claim supplement", contracts::id_cast<Hash>(id),
-                      reference.empty() ? "" : "form " + reference));
+                      api::logged_form(reference)));
   TRY(const std::vector<OperationOutcome> outcomes,
       services_.submitter.submit_and_wait(
           services_.gateway_key(),

@@ -173,7 +173,7 @@ Result<std::string> Api::consent_form(const ApiCall& call) {
   if (!person.empty()) {
     TRY(const Height recorded,
         services_.access.record_question(call.member, "consent form", person));
-    out["access_height"] = recorded.value;
+    if (recorded.value > 0) out["access_height"] = recorded.value;
   }
   out["consent"] = consent ? id.hex() : operation->forms.front().form.consent.hex();
   return out.dump();

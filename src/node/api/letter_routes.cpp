@@ -117,8 +117,8 @@ Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
   visit.member = call.member;
   const Hash about = contracts::id_cast<Hash>(visit.claim);
   visit.log = [&] {
-    const std::string evidence = visit.form.empty() ? "" : "form " + visit.form;
-    return api::log_action(services_, call.member, "letter deliver", about, evidence);
+    return api::log_action(services_, call.member, "letter deliver", about,
+                           api::logged_form(visit.form));
   };
   visit.record = [&] { return services_.access.record_letter(call.member, visit.claim); };
   const auto letter = counter_.hand_over(visit);

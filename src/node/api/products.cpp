@@ -15,7 +15,7 @@ namespace keys = contracts::keys;
 
 namespace {
 
-/// Persons are compared with earlier enrolments by product, so under two ids one bill would be paid
+/// The check for double enrolment compares product ids, so under two ids one bill would be paid
 /// twice.
 Result<void> check_published_once(const Services& services, const Hash& content) {
   std::string earlier;

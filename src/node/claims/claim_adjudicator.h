@@ -110,6 +110,7 @@ class ClaimAdjudicator {
   /// Sends the openings of a decision that the hospital did not sign to the hospital and to the
   /// regulator, who may sign late. Repeats it until they have them.
   void send_openings(const ClaimId& id, std::uint16_t number);
+  /// Leaves the policy to staff if the voided decision's sums still stand in its accumulators.
   void on_voided(const contracts::DecisionVoided& event);
 
   std::optional<AdjudicationNote> note_of(const ClaimId& id) const;

@@ -45,6 +45,7 @@ class ContentExchange {
 
   static constexpr std::uintmax_t kShareBytes = 256 * 1024 * 1024;
   static constexpr std::uint64_t kAskAgainMinMs = 2'000;
+  /// A lost or damaged content may be missing this long before the node reports it.
   static constexpr std::uint64_t kLostMs = 60'000;
   static constexpr std::uint64_t kAskAgainMaxMs = 120'000;
   /// One institution gets one content this often: a question is small, an answer has megabytes.

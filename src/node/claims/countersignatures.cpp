@@ -66,16 +66,15 @@ Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
 
 /// Records the question, which starts the hospital's time to answer. Returns the time of an earlier
 /// question; nullopt if there was none.
-Result<std::optional<TimeMs>> Countersignatures::ask_on_chain(const ClaimId& id,
-                                                              const ClaimState& claim,
-                                                              const Commitment& decision) {
+std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const ClaimState& claim,
+                                                      const Commitment& decision) {
   if (const auto asked = asked_at(id, claim)) return asked;
   if (services_.has_rules(2)) {
     post_question(id, claim.next_decision, decision);
   } else {
     pending_.keep_question(id, claim.next_decision, services_.clock());
   }
-  return std::optional<TimeMs>{};
+  return std::nullopt;
 }
 
 void Countersignatures::post_question(const ClaimId& id, std::uint16_t number,
@@ -198,7 +197,7 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
   const Error waits =
       fail(kNotSignedYet, "the reporter has not countersigned yet: " + signature.error().context +
                               "; this goes on by itself");
-  TRY(const std::optional<TimeMs> asked, ask_on_chain(id, *claim, content.decision));
+  const std::optional<TimeMs> asked = ask_on_chain(id, *claim, content.decision);
   if (!asked) return waits;
   const Silence silence = silence_from(*asked, *claim);
   if (silence.regulator_from && *silence.regulator_from <= now()) {

@@ -68,8 +68,8 @@ class Countersignatures {
   };
   std::optional<TimeMs> asked_at(const ClaimId& id, const contracts::ClaimState& claim) const;
   Silence silence_from(TimeMs asked, const contracts::ClaimState& claim) const;
-  Result<std::optional<TimeMs>> ask_on_chain(const ClaimId& id, const contracts::ClaimState& claim,
-                                             const Commitment& decision);
+  std::optional<TimeMs> ask_on_chain(const ClaimId& id, const contracts::ClaimState& claim,
+                                     const Commitment& decision);
   void post_question(const ClaimId& id, std::uint16_t number, const Commitment& decision);
   Result<ledger::Cosignature> ask_one(const InstitutionId& whom, const KeptDecision& decision,
                                       Height height);

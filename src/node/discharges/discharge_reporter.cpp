@@ -447,7 +447,8 @@ Result<DischargeReport> DischargeReporter::report(std::string_view file,
   const TimeMs arrived = services_.clock();
   const Source source{file, base_cost_item, std::nullopt, network};
   auto out = report_once(source);
-  // Two hospitals used one number without a code at the same moment. Now the second one sees that.
+  // Two hospitals used one number without a code at the same moment. The second attempt finds the
+  // other hospital's number on the chain and uses a tag of its own.
   const auto was_overtaken = [](const DischargeOutcome& one) { return one.was_overtaken; };
   if (out && std::any_of(out->outcomes.begin(), out->outcomes.end(), was_overtaken)) {
     auto again = report_once(source);

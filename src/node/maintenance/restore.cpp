@@ -226,8 +226,8 @@ bool is_in_store(const std::string& folder) {
                      [&](const TableInfo& table) { return table.folder == folder; });
 }
 
-/// Adds rows that the node's store lacks. They need no decryption: both stores have one key. After
-/// a loss of the store, these are the rows of all tables, unless somebody asked for single ones.
+/// Adds rows that the node's store lacks. They need no decryption: both stores have one key. If the
+/// store was lost and made anew, this restores all tables, unless the administrator named folders.
 Result<void> restore_rows(const std::string& backup, const std::string& data,
                           const std::vector<std::string>& folders, bool is_asked,
                           RestoreSummary& summary) {
@@ -349,8 +349,9 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   // Files of a store that exists belong together: rows are added to it, one by one.
   const bool adds_rows = has_store && fs::exists(config.data_directory + kLocal);
-  if (adds_rows)
+  if (adds_rows) {
     TRY(restore_rows(backup, config.data_directory, folders, !asked.empty(), run.summary()));
+  }
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());

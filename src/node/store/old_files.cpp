@@ -274,13 +274,12 @@ bool is_store_lost(const std::string& data_directory) {
 
 std::optional<std::string> loss_warning(const LocalStore& store) {
   const auto losses = store.scan(kLosses, std::nullopt, 1);
-  if (losses && losses->empty()) return std::nullopt;
-  const TimeMs since = losses ? losses->front().key : TimeMs{};
+  if (!losses || losses->empty()) return std::nullopt;
   return fmt::format(
       "the database local/ was missing and was made anew, so this node lacks what the chain does "
       "not have, such as the persons of claims. Stop the node and run `baolian restore BACKUP "
       "--missing` with a backup from before {}",
-      fhir::format_time(since, 0));
+      fhir::format_time(losses->front().key, 0));
 }
 
 Result<void> import_old_files(const std::string& data_directory, const LocalStore& store,
