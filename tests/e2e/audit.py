@@ -307,6 +307,7 @@ def ask_about_claim(net, ask, claim):
     ask.ask("insurer-a-compliance", "claim", claim, fine=(REFUSED,))
     file = net.root / "court.json"
     ask.ask(OFFICER, "claim", claim, "--recompute", "--prove", file, "--show-amounts")
+    network.check(net.cli(OFFICER, "audit", "checkpoint", file)["checkpoint"] == "same", "the court's file is part of the chain")
     shortened = net.root / "shortened.json"
     shortened.write_text(json.dumps(json.loads(file.read_text(encoding="utf-8")) | {"decisions": []}), encoding="utf-8")
     shown = net.run(net.programs.cli, "verify", shortened, "--genesis", net.genesis, "--language", "en").stdout

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "cli/audit_query.h"
+#include "cli/opened_claim.h"
 #include "cli/output.h"
 #include "ledger/genesis_json.h"
 #include "ledger/json.h"
@@ -166,7 +167,8 @@ Result<Judged> judge(ApiClient& client, const Verifier& verifier, const ledger::
 
 Result<json> compare(Context& context, const std::string& file) {
   TRY(const std::string text, read_json_file(file, node::kCheckpointFileMax));
-  TRY(const ledger::Checkpoint saved, node::checkpoint_from_json(text));
+  TRY(const std::optional<OpenedClaim> claim, read_opened_claim(text));
+  TRY(const ledger::Checkpoint saved, node::checkpoint_from_json(claim ? claim->evidence : text));
   TRY(const Verifier verifier, load_verifier(context));
   TRY(ApiClient client, context.connect());
   Shown shown;

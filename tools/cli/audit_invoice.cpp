@@ -102,6 +102,11 @@ void print_invoices(const json& answer) {
     }
     fmt::print("{}  blocks {} to {} were searched\n", table.text(), number_at(one, "searched_from"),
                number_at(one, "searched_to"));
+    if (one.value("older_than_snapshot", false)) {
+      fmt::print(
+          "  INCOMPLETE: the report is older than the snapshot with which this node began, so "
+          "attempts may be missing; ask another node\n");
+    }
     if (!others.empty()) {
       fmt::print(
           "  The number has no code, so the chain cannot tell whether this is one invoice. Compare "

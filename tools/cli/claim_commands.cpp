@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/audit_query.h"
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "cli/record_reading.h"
@@ -55,6 +56,7 @@ void print_timeline(const json& answer) {
                    text_at(entry, "event"), text_at(entry, "institution_name")});
   }
   fmt::print("{}", table.text());
+  print_gaps({{"missing", number_at(answer, "first_index_here")}});
 }
 
 /// The bill comes to the insurer's vault after the filing; until then the hospital is asked.

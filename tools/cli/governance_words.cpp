@@ -112,10 +112,19 @@ std::string GovernanceView::institution_name(const InstitutionId& id) const {
 
 Result<InstitutionId> GovernanceView::find_institution(const std::string& text) const {
   const json rows = answer.value("institutions", json::array());
+  std::vector<std::string> named;
+  std::vector<std::string> removed;  // a successor may have the name of a removed institution
   for (const json& row : rows) {
-    if (exact_text_at(row, "name") == text) {
-      return InstitutionId::from_hex_text(exact_text_at(row, "institution"));
-    }
+    if (exact_text_at(row, "name") != text) continue;
+    (exact_text_at(row, "standing") == "removed" ? removed : named)
+        .push_back(exact_text_at(row, "institution"));
+  }
+  if (named.empty()) named = removed;
+  if (named.size() == 1) return InstitutionId::from_hex_text(named.front());
+  if (named.size() > 1) {
+    return fail(Errc::bad_argument,
+                fmt::format("several institutions are called '{}'; give the id: {:.12} or {:.12}",
+                            text, named[0], named[1]));
   }
   TRY(const std::string id, find_unique(rows, "institution", text, "institution"));
   return InstitutionId::from_hex_text(id);

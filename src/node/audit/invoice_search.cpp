@@ -101,6 +101,7 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
   out["searched_from"] = begin.value;
   out["searched_to"] = end.value;
   out["first_block"] = chain.first_block().value;
+  out["older_than_snapshot"] = chain.base().value > 0 && begin == chain.base().next();
   out["next"] = end < last ? json(end.value) : json(nullptr);
   return out;
 }

@@ -218,10 +218,12 @@ bool ClaimAdjudicator::may_read(const ClaimId& id) const {
 }
 
 std::uint32_t ClaimAdjudicator::note(const ClaimId& id, const Error& error) {
-  spdlog::info("claim {}: {}: {}", id.hex().substr(0, 12), errc_name(error.code), error.context);
+  std::string reason = std::string(errc_name(error.code)) + ": " + error.context;
   const std::lock_guard lock(mutex_);
   AdjudicationNote& note = notes_[id];
-  note.reason = std::string(errc_name(error.code)) + ": " + error.context;
+  // A claim may wait for days, and is looked at every few seconds.
+  if (reason != note.reason) spdlog::info("claim {}: {}", id.hex().substr(0, 12), reason);
+  note.reason = std::move(reason);
   return ++note.attempts;
 }
 

@@ -1,6 +1,7 @@
 #include "node/founding/first_genesis.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "contracts/parameters.h"
@@ -15,10 +16,12 @@ using ledger::InstitutionKind;
 
 constexpr std::size_t kValidatorsWanted = 4;  // the fewest of which one may be dishonest
 
-/// Institutions must differ in id and in name: people tell them apart by the name.
+/// Institutions must differ in id and in name: people tell them apart by the name. Of two nodes
+/// with one address, the others would reach only one.
 Result<void> check_different(const std::vector<InstitutionCard>& cards) {
   std::set<InstitutionId> ids;
   std::set<std::string> names;
+  std::map<std::string, std::string> owners;  // by address
   for (const InstitutionCard& card : cards) {
     if (!ids.insert(card.institution.id).second) {
       return fail(Errc::bad_argument, "two cards are of one institution, " + card.institution.name +
@@ -27,6 +30,13 @@ Result<void> check_different(const std::vector<InstitutionCard>& cards) {
     if (!names.insert(card.institution.name).second) {
       return fail(Errc::bad_argument, "two institutions are called " + card.institution.name +
                                           "; ask whether one of them made its keys twice");
+    }
+    for (const ledger::Node& node : card.institution.nodes) {
+      const auto [owner, is_new] = owners.emplace(node.address, card.institution.name);
+      if (is_new) continue;
+      return fail(Errc::bad_argument, "the nodes of " + owner->second + " and " +
+                                          card.institution.name + " both have the address " +
+                                          node.address + "; one of them must make its keys again");
     }
   }
   return ok();

@@ -61,6 +61,13 @@ TEST_CASE("cards that do not fit together are refused", "[founding]") {
                           }).value();
   check_refused(same_name, {}, "two institutions are called");
 
+  auto same_address = all;
+  same_address[kHospitalB] = signed_again(all[kHospitalB], [&](InstitutionCard& card) {
+                               card.institution.nodes[0].address =
+                                   all[kHospitalA].institution.nodes[0].address;
+                             }).value();
+  check_refused(same_address, {}, "both have the address");
+
   auto without_creator = all;
   without_creator.erase(without_creator.begin() + kHospitalA);
   check_refused(without_creator, {}, "--creates-shared-keys");

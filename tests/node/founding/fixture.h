@@ -47,6 +47,7 @@ struct Founders {
              {"bureau", InstitutionKind::medical_insurance}}) {
       NewInstitution one = wanted(path(slug), slug, {kind});
       if (slug == "bureau") one.plan.kinds.push_back(InstitutionKind::regulator);
+      one.addresses.host = "192.0.2." + std::to_string(11 + files.size());
       one.plan.votes = slug != "bureau";
       one.creates_shared_keys = slug == "hospital-a";
       auto made = create_institution(one);
