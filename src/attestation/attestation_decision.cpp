@@ -58,9 +58,11 @@ Result<PersonRequest> about_claim(AttestedAct act, const ClaimId& id, const Comm
                                   const ledger::StateReader& state) {
   const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(id));
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
-  return PersonRequest{
+  PersonRequest out{
       act,     contracts::id_cast<Hash>(id), claim->subject, claim->insurer(), claim->reporter,
       evidence};
+  if (act == AttestedAct::review) out.earlier = claim->reviews;
+  return out;
 }
 
 }  // namespace

@@ -144,6 +144,7 @@ struct PersonRequest {
   InstitutionId affected;        ///< grantee of the consent or insurer of the claim
   InstitutionId reporter;        ///< of the claim; zeros for a consent
   Commitment evidence;           ///< to the form
+  std::uint16_t earlier = 0;     ///< requests of this kind that the chain has: reviews repeat
 };
 /// The request in an operation. Returns: Errc::bad_argument for another kind of operation;
 /// Errc::not_found if the chain has no such consent or claim.

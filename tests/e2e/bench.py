@@ -178,9 +178,10 @@ def check_slow_primary(bench):
 
 
 def check_compared_loads(bench):
-    for options, names in ((["--fault", "backup-dead"], ["ordinary", "backup-dead"]),
+    """Small loads: a busy machine may answer none of the default's 4,800 open accesses within the two seconds."""
+    for options, names in ((["--fault", "backup-dead", "--clients", "8"], ["ordinary", "backup-dead"]),
                            (["--overload", "10", "--clients", "8", "--age", "1"], ["ordinary", "overload", "after"])):
-        done = subprocess.run([bench, *options, *SMALL], capture_output=True, text=True, timeout=120)
+        done = subprocess.run([bench, *options, "--ops-per-tx", "5", *SMALL], capture_output=True, text=True, timeout=120)
         check(done.returncode == 0, f"{options}: {done.stderr}")
         loads = json.loads(done.stdout)["loads"]
         check([load["load"] for load in loads] == names, f"{options}: {loads}")

@@ -148,6 +148,9 @@ def test(make, _):
     terms["person_above"] = "50000.00"
     terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
     product = net.publish(terms, "insurer-a")
+    for second_id in ([], ["--product", "ab" * 32, "--version-number", "1"]):
+        twice = net.cli("insurer-a-adjuster", "product", "publish", net.root / "product-insurer-a.json", *second_id, fine=(1, 2, 3))
+        network.check(product in twice["message"], f"the same terms under a second id: {twice}")
     for person in PERSONS[:2]:
         insured_stays.insure(net, person, product)
     paper_and_part(net)

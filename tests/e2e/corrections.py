@@ -129,6 +129,17 @@ def insured_after_the_bill(net, terms):
     insured_stays.insure(net, person, terms)
     claims = network.wait_for("the claim is filed", 60, lambda: insured_stays.report(net, 300, person, [("surgery", 900.0, "A")])["claims"])
     network.wait_for("an adjuster has it", 60, lambda: state(net, claims[0]["claim"]) == "in_review")
+    corrected = insured_stays.report(net, 300, person, [("surgery", 900.01, "A")])["claims"][0]["claim"]
+    network.wait_for("an adjuster has the corrected bill too", 60, lambda: state(net, corrected) == "in_review")
+
+
+def corrected_after_an_adjuster_asked(net):
+    """A new bill does not take the stay away from the adjuster who wanted to see a paper."""
+    claim = insured_stays.report(net, 301, RIGHT, [("surgery", 42000.0, "A")])["claims"][0]["claim"]
+    network.wait_for("a large bill lies with a person", 60, lambda: state(net, claim) == "in_review")
+    net.cli(ADJUSTER, "claim", "ask-paper", claim, "--reason", "the original invoice")
+    corrected = insured_stays.report(net, 301, RIGHT, [("surgery", 420.0, "A")])["claims"][0]["claim"]
+    network.wait_for("an adjuster has the small bill", 60, lambda: state(net, corrected) == "in_review")
 
 
 def one_number_at_two_hospitals(net):
@@ -186,6 +197,7 @@ def test(make, _):
     for_other_auditors(net, replaced)
     consent_after_correction(net)
     insured_after_the_bill(net, terms)
+    corrected_after_an_adjuster_asked(net)
     one_number_at_two_hospitals(net)
     net.equal_roots()
     print("a total ten times too high was corrected and paid once; later corrections are cases of the insurer")

@@ -25,6 +25,7 @@ struct Countersigning {
   const ClaimId id = numbered<ClaimId>(4);
   const InvoiceTag invoice = numbered<InvoiceTag>(5);
   GroupElement balance;
+  std::uint64_t amount = 1;  ///< of the next payout
   std::uint8_t asked = 0;
   std::optional<CountersignReply> reply;
 
@@ -56,7 +57,7 @@ struct Countersigning {
     CountersignBody body;
     body.escrow = Bytes(kEscrowBytes, asked);
     BalanceOpening payout;
-    payout.amount = 1;
+    payout.amount = amount;
     payout.blinding.bytes[0] = asked;
     body.payouts = {payout};
     contracts::ClaimsDecide decision;
@@ -104,6 +105,19 @@ TEST_CASE("countersigning: only the decision for which the claim waits", "[count
   hospital.node.write(keys::claim(hospital.id), hospital.claim);
   CHECK(hospital.ask(2));
   CHECK(hospital.decisions() == before + 1);
+}
+
+TEST_CASE("countersigning: a refusal tells nothing about a balance", "[countersign]") {
+  Countersigning hospital;
+  SECTION("of a claim that is closed") { hospital.claim.phase = ClaimPhase::closed; }
+  SECTION("of another stay") { hospital.claim.encounter = numbered<EncounterId>(9); }
+  hospital.node.write(keys::claim(hospital.id), hospital.claim);
+  hospital.amount = 100'000;
+  CHECK_FALSE(hospital.ask(2));
+  const std::string within = hospital.reply->reason;
+  hospital.amount = 100'001;
+  CHECK_FALSE(hospital.ask(2));
+  CHECK(hospital.reply->reason == within);
 }
 
 TEST_CASE("countersigning: decisions that never reach the chain fill no disk", "[countersign]") {

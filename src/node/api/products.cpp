@@ -17,15 +17,15 @@ namespace {
 
 /// The check for double enrolment compares product ids, so under two ids one bill would be paid
 /// twice.
-Result<void> check_published_once(const Services& services, const Hash& content) {
+Result<void> check_published_once(const Services& services, const contracts::ProductRegister& next) {
   std::string earlier;
   const Bytes prefix = keys::products();
   ledger::find_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
     const auto product = decode<contracts::ProductState>(row.value);
-    const bool is_same =
-        product && product->insurer == services.self && product->content == content;
-    const BytesView id = BytesView(row.key).subspan(prefix.size(), ProductId::kSize);
-    if (is_same) earlier = ProductId::from(id).hex();
+    const auto id = ProductId::from(BytesView(row.key).subspan(prefix.size(), ProductId::kSize));
+    const bool is_same = product && product->insurer == services.self &&
+                         product->content == next.content && id != next.product;
+    if (is_same) earlier = id.hex();
     return is_same;
   });
   if (earlier.empty()) return ok();
@@ -69,7 +69,7 @@ Result<std::string> Api::publish_product(const ApiCall& call, const json& body) 
   content.to_day = product.to_day;
   TRY(content.content, claims_.contents.put(bytes));
   TRY(const auto before, api::written_before<contracts::ProductRegister>(services_, id));
-  if (known.empty() && !before) TRY(check_published_once(services_, content.content));
+  if (!before) TRY(check_published_once(services_, content));
   TRY(const api::Written<contracts::ProductRegister> written,
       api::write_once(services_, content, id));
   json out = api::write_fields(written, watch.ms());

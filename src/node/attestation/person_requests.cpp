@@ -1,5 +1,6 @@
 /// The attestor's check of requests that end or question something: the revocation of a consent,
 /// the withdrawal of a claim, a review. And whose consent it is.
+#include "crypto/hash.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/attestor.h"
 
@@ -8,6 +9,15 @@ namespace {
 
 Error refused(AttestationState state) {
   return fail(Errc::not_authorized, std::string(attestation_sentence(state)));
+}
+
+/// A code may be shown again for the same request, whose answer may have been lost. A further
+/// review of the claim is another request.
+Hash use_of(const PersonRequest& request) {
+  if (request.earlier == 0) return request.about;
+  Bytes both = to_bytes(request.about.view());
+  append_big_endian(both, request.earlier, sizeof request.earlier);
+  return crypto::sha256(both);
 }
 
 }  // namespace
@@ -31,11 +41,12 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
   }
   if (!shown.code.empty()) {
     TRY(const CodeText code, read_code(shown.code));
-    const auto found = codes_->find({code, request.subject, request.affected, from, request.about},
-                                    services_.clock());
+    const Hash use = use_of(request);
+    const auto found =
+        codes_->find({code, request.subject, request.affected, from, use}, services_.clock());
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);
-    return codes_->use(code, request.about);
+    return codes_->use(code, use);
   }
   if (!has_paper_number(shown.kept.form)) return refused(AttestationState::no_evidence);
   if (is_served_at(request, from, services_.state())) return ok();

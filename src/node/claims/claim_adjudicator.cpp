@@ -531,6 +531,12 @@ bool ClaimAdjudicator::has_person_asked(const ClaimId& claim) const {
          !posted->back().adjusters.empty();
 }
 
+void ClaimAdjudicator::hold_stay(const contracts::ClaimState& claim,
+                                 std::optional<contracts::ReasonCode> reason) const {
+  const std::pair key(claim.encounter, claim.policy);
+  if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, {{}, reason});
+}
+
 /// Passes claims to persons that the program may not decide, whatever the engine's result is.
 void ClaimAdjudicator::keep_from_program(Draft& draft) const {
   using contracts::ReasonCode;
@@ -542,11 +548,17 @@ void ClaimAdjudicator::keep_from_program(Draft& draft) const {
     return leave_to_person(draft.decision, ReasonCode::corrected_too_late);
   }
   if (was_reported_before_enrolment(services_.state(), claim)) {
+    hold_stay(claim, ReasonCode::stay_before_enrolment);
     return leave_to_person(draft.decision, ReasonCode::stay_before_enrolment);
   }
   // The adjuster who asked for a paper reviews it, even if it could be read automatically.
   if (services_.store.has(kHeldClaims, draft.file.id) || has_person_asked(draft.file.id)) {
     return leave_to_person(draft.decision, ReasonCode::supplement_to_read);
+  }
+  // A row that cannot be read holds the stay as well.
+  if (const auto held = services_.store.get(kHeldStays, {claim.encounter, claim.policy});
+      !held || *held) {
+    return leave_to_person(draft.decision, held ? (*held)->reason : std::nullopt);
   }
   // From protocol version 2 on the program asks for papers only once. A person reviews the answer.
   const bool asks_again = services_.has_rules(2) &&
@@ -697,6 +709,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   drafted.decision =
       contracts::decide(drafted.file.input(drafted.kept.file.standings, {}, std::nullopt));
   leave_to_person(drafted.decision);
+  hold_stay(*claim, std::nullopt);
   fill_content(drafted, {});
   TRY(seal_escrow(drafted));
   TRY(OperationOutcome outcome, post(drafted.content, {}));

@@ -46,6 +46,7 @@ DecisionCountersigner::DecisionCountersigner(const Services& services) : service
   for (const auto& row : *kept) {
     signed_bytes_[row.value.insurer] += row.value.bytes;
     signed_.emplace(row.key, row.value);
+    ++signatures_[{row.value.decision, row.value.claim}];
   }
 }
 
@@ -77,8 +78,8 @@ bool DecisionCountersigner::is_silent(const ClaimId& claim, std::uint16_t number
          services_.clock() >= question->asked_at + silence;
 }
 
-Result<void> DecisionCountersigner::check_claim(const InstitutionId& from,
-                                                const ClaimsDecide& content) const {
+Result<contracts::ClaimState> DecisionCountersigner::claim_of(const InstitutionId& from,
+                                                              const ClaimsDecide& content) const {
   const auto claim =
       ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
   const bool is_ours = claim && (claim->reporter == services_.self || is_regulator());
@@ -92,7 +93,7 @@ Result<void> DecisionCountersigner::check_claim(const InstitutionId& from,
     return refuse(Errc::bad_argument, contracts::Code::stale_payload,
                   "there is a newer version of the bill");
   }
-  return ok();
+  return *claim;
 }
 
 Result<void> DecisionCountersigner::check_line(const contracts::PayoutLine& line,
@@ -160,17 +161,63 @@ Result<DecisionFile> DecisionCountersigner::open_escrow(const ClaimsDecide& cont
   return file;
 }
 
-Result<void> DecisionCountersigner::check_standing(const ClaimsDecide& content) const {
+/// Whether the chain would take this decision now.
+Result<void> DecisionCountersigner::check_awaited(const contracts::ClaimState& claim,
+                                                  const ClaimsDecide& content) const {
+  if (content.countersigning == Countersigning::uncountersigned) {
+    return fail(Errc::bad_argument, "the decision is not on the chain yet");
+  }
   for (const auto& line : content.lines) {
     const auto invoice =
         ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(*line.invoice));
+    if (invoice && invoice->encounter != claim.encounter) {
+      return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
+                    "an invoice belongs to another stay");
+    }
     if (!invoice || invoice->balance != line.balance_before ||
         (invoice->frozen && invoice->frozen->claim != content.claim)) {
       return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                     "the invoice's balance has changed");
     }
   }
+  if (claim.reporter != services_.self && !is_silent(content.claim, content.number)) {
+    return fail(Errc::not_authorized, "the reporter still has time to countersign");
+  }
+  if (!contracts::is_decidable(claim.phase) || content.number != claim.next_decision) {
+    return refuse(Errc::bad_argument, contracts::Code::claim_state,
+                  "the claim does not wait for this decision");
+  }
   return ok();
+}
+
+/// Whether this is the decision that the chain has. A node that lacks its block can tell only for
+/// the last decision on each invoice.
+bool DecisionCountersigner::is_posted(const contracts::DecisionState& decided,
+                                      const ClaimsDecide& content) const {
+  if (const auto posted = decisions_of(services_.chain, content.claim)) {
+    return std::any_of(posted->begin(), posted->end(),
+                       [&](const auto& one) { return encode(one.content) == encode(content); });
+  }
+  const auto led_to_balance = [&](const contracts::PayoutLine& line, const InvoiceTag& tag) {
+    const auto invoice =
+        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
+    const auto after = crypto::subtract(line.balance_before, line.payout);
+    return line.invoice == tag && invoice && after && *after == invoice->balance;
+  };
+  return content.escrow == decided.escrow &&
+         std::equal(content.lines.begin(), content.lines.end(), decided.invoices.begin(),
+                    decided.invoices.end(), led_to_balance);
+}
+
+/// Each draft has a new commitment, by which its openings are found. An insurer that decides alone
+/// could copy the commitment of another claim.
+Result<void> DecisionCountersigner::check_commitment(const ClaimsDecide& content,
+                                                     bool is_on_chain) const {
+  const auto known = services_.openings.find(content.decision);
+  if (!known || known->file.content == encode(content)) return ok();
+  const auto other = decode<ClaimsDecide>(known->file.content);
+  if (is_on_chain && other && other->claim == content.claim) return ok();
+  return fail(Errc::bad_argument, "another decision has this commitment");
 }
 
 Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& from,
@@ -179,7 +226,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
       crypto::open_sealed(services_.keys.vault_encryption(), request.sealed));
   TRY(const CountersignBody body, decode<CountersignBody>(opened.view()));
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(body.content));
-  TRY(check_claim(from, content));
+  TRY(const contracts::ClaimState claim, claim_of(from, content));
   const bool has_lines = !content.lines.empty() && body.payouts.size() == content.lines.size() &&
                          std::all_of(content.lines.begin(), content.lines.end(),
                                      [](const auto& line) { return line.invoice.has_value(); });
@@ -187,41 +234,26 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   if (escrow_hash(body.escrow) != content.escrow) {
     return fail(Errc::bad_argument, "the escrow is not the one that the decision names");
   }
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
-  const bool is_reporter = claim && claim->reporter == services_.self;
-  KeptDecision kept;
-  kept.escrow = body.escrow;
-  TRY(kept.file, is_reporter ? open_by_balances(content, body) : open_escrow(content, body));
   const auto decided = ledger::read_as<contracts::DecisionState>(
       services_.state(), keys::decision(content.claim, content.number));
-  if (decided && decided->decision == content.decision) {
-    // The chain has this decision. Store the openings: later decisions on these invoices need them.
-    const auto posted = decisions_of(services_.chain, content.claim);
-    const bool is_other =
-        posted && std::none_of(posted->begin(), posted->end(), [&](const auto& one) {
-          return encode(one.content) == body.content;
-        });
-    if (is_other) return fail(Errc::bad_argument, "the decision on the chain is another one");
-    services_.openings.keep(kept);
+  const bool is_on_chain = decided && decided->decision == content.decision;
+  if (!is_on_chain) {
+    TRY(check_awaited(claim, content));
+  } else if (!is_posted(*decided, content)) {
+    return fail(Errc::bad_argument, "the decision on the chain is another one");
+  }
+  TRY(check_commitment(content, is_on_chain));
+
+  // From here on the answer tells whether a payout exceeds a balance. So the checks above must have
+  // shown that the insurer may know these balances.
+  KeptDecision kept;
+  kept.escrow = body.escrow;
+  TRY(kept.file, claim.reporter == services_.self ? open_by_balances(content, body)
+                                                  : open_escrow(content, body));
+  if (is_on_chain) {
+    services_.openings.keep(kept);  // later decisions on these invoices need them
     countersign_late(content);
     return fail(Errc::already_exists, std::string(kOpeningsKept));
-  }
-  if (content.countersigning == Countersigning::uncountersigned) {
-    return fail(Errc::bad_argument, "the decision is not on the chain yet");
-  }
-  TRY(check_standing(content));
-  if (!is_reporter && !is_silent(content.claim, content.number)) {
-    return fail(Errc::not_authorized, "the reporter still has time to countersign");
-  }
-  if (!contracts::is_decidable(claim->phase) || content.number != claim->next_decision) {
-    return refuse(Errc::bad_argument, contracts::Code::claim_state,
-                  "the claim does not wait for this decision");
-  }
-  // Each draft has a new commitment. Files are found by it.
-  const auto known = services_.openings.find(content.decision);
-  if (known && known->file.content != body.content) {
-    return fail(Errc::bad_argument, "another decision has this commitment");
   }
   const TimeMs not_after = expiry_base(services_.chain, services_.clock()) + kCosignatureLifeMs;
   const std::size_t bytes = body.escrow.size() + body.content.size();
@@ -244,7 +276,10 @@ Result<void> DecisionCountersigner::keep(const SignedKey& key,
     if (used + signed_now.bytes > kSignedBytesMax) {
       return fail(Errc::busy, "too many decisions of that insurer wait for the chain");
     }
-    if (signed_.emplace(key, signed_now).second) used += signed_now.bytes;
+    if (signed_.emplace(key, signed_now).second) {
+      used += signed_now.bytes;
+      ++signatures_[{signed_now.decision, signed_now.claim}];
+    }
     changes.add(std::exchange(ended_, {}));
   }
   services_.store.commit(std::move(changes));
@@ -259,15 +294,12 @@ void DecisionCountersigner::forget_unused() {
     signed_.erase(signed_.begin());
     ended_.erase(kCountersigned, key);
     signed_bytes_[old.insurer] -= old.bytes;
+    if (--signatures_[{old.decision, old.claim}] > 0) continue;  // it was signed again
+    signatures_.erase({old.decision, old.claim});
     const auto decided = ledger::read_as<contracts::DecisionState>(
         services_.state(), keys::decision(old.claim, old.number));
     const bool is_on_chain = decided && decided->decision == old.decision;
-    const bool is_signed_again =
-        std::any_of(signed_.begin(), signed_.end(),
-                    [&, decision = old.decision, claim = old.claim](const auto& one) {
-                      return one.second.decision == decision && one.second.claim == claim;
-                    });
-    if (!is_on_chain && !is_signed_again) services_.openings.forget(old.decision, old.claim);
+    if (!is_on_chain) services_.openings.forget(old.decision, old.claim);
   }
 }
 

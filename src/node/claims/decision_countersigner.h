@@ -49,10 +49,15 @@ class DecisionCountersigner {
 
  private:
   Result<ledger::Cosignature> judge(const InstitutionId& from, const CountersignRequest& request);
-  Result<void> check_claim(const InstitutionId& from, const contracts::ClaimsDecide& content) const;
+  Result<contracts::ClaimState> claim_of(const InstitutionId& from,
+                                         const contracts::ClaimsDecide& content) const;
   Result<void> check_line(const contracts::PayoutLine& line, const BalanceOpening& payout,
                           std::vector<BalanceOpening>& after) const;
-  Result<void> check_standing(const contracts::ClaimsDecide& content) const;
+  Result<void> check_awaited(const contracts::ClaimState& claim,
+                             const contracts::ClaimsDecide& content) const;
+  bool is_posted(const contracts::DecisionState& decided,
+                 const contracts::ClaimsDecide& content) const;
+  Result<void> check_commitment(const contracts::ClaimsDecide& content, bool is_on_chain) const;
   Result<DecisionFile> open_by_balances(const contracts::ClaimsDecide& content,
                                         const CountersignBody& body) const;
   Result<DecisionFile> open_escrow(const contracts::ClaimsDecide& content,
@@ -78,6 +83,7 @@ class DecisionCountersigner {
   const Services& services_;
   std::mutex mutex_;
   std::map<SignedKey, CountersignedDecision> signed_;
+  std::map<std::pair<Commitment, ClaimId>, std::size_t> signatures_;  ///< entries of signed_
   std::map<InstitutionId, std::size_t> signed_bytes_;
   Changes ended_;  ///< rows of entries that are not needed any more
 };

@@ -279,7 +279,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const SignedProposal& pro
   if (!is_open) return fail(Errc::request_conflict, "the claim was decided meanwhile");
   if (content.outcome == Outcome::needs_paper) {
     // Store this before posting. The paper may arrive immediately, and a person must decide on it.
-    services_.store.put(kHeldClaims, content.claim, Mark());
+    hold_stay(*claim, std::nullopt);
     return post_applied(content, proposal.approvals);
   }
   TRY(check_unchanged(*claim, content));
@@ -308,11 +308,7 @@ Result<OperationOutcome> ClaimAdjudicator::post_signed(
     content = proposal.content_alone;
   }
   TRY(const ClaimsDecide decided, decode<ClaimsDecide>(content));
-  TRY(OperationOutcome outcome, post_applied(decided, std::move(cosignatures)));
-  if (services_.store.has(kHeldClaims, decided.claim)) {
-    services_.store.erase(kHeldClaims, decided.claim);
-  }
-  return outcome;
+  return post_applied(decided, std::move(cosignatures));
 }
 
 Result<OperationOutcome> ClaimAdjudicator::post_applied(
