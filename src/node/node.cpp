@@ -480,8 +480,10 @@ std::vector<ApiRoute> Node::State::part_routes() const {
     out.insert(out.end(), routes.begin(), routes.end());
   }
   const std::vector<std::string> about_person = {"v1", "audit", "person"};
+  const std::vector<std::string> about_record = {"v1", "audit", "records", "*"};
   for (auto& route : out) {
-    if (route.path == about_person) route = with_staff(*services, std::move(route));
+    if (route.path != about_person && route.path != about_record) continue;
+    route = with_staff(*services, std::move(route));
   }
   for (auto& route : staff_log_routes(*services)) out.push_back(std::move(route));
   return out;

@@ -98,6 +98,42 @@ def consent_of_first_person(net, replaced, others):
         network.check("content_base64" not in answer and "granted, but" in answer["message"], f"another's: {answer}")
 
 
+def looks_at_a_corrected_report(net):
+    """Each attempt is in a list, as what it was and under the name of who made it."""
+    uninsured = "999999199001010825"
+    stay = insured_stays.report(net, 60, PERSON, [("surgery", 42000.0, "A")])
+    claim, bill = stay["claims"][0]["claim"], stay["record"]
+    network.wait_for("a person decides", 30, lambda: state(net, claim) == "in_review")
+    net.cli("bureau-officer", "letter", "deliver", claim, "--reference", "L-1", fine=(1, 2, 3))
+    net.cli("bureau-auditor", "audit", "claim", claim)
+    net.cli(DOCTOR, "record", "request", bill)
+    net.cli(ADJUSTER, "claim", "ask-paper", claim, "--reason", "请提供手术说明")
+    paper = net.cli("insurer-a-registrar", "claim", "supplement", claim, "--paper", net.root / "paper.txt")["record"]
+    network.check(net.cli(ADJUSTER, "record", "read", paper, "--purpose", "HPAYMT")["outcome"] == "read", "a paper of an open claim")
+    research = net.cli("insurer-a-registrar", "record", "read", paper, "--purpose", "HRESCH", fine=(3,))
+    network.check(research["code"] == "purpose_not_allowed", f"an insurer cares for no patient: {research}")
+    network.wait_for("a person has the paper", 30, lambda: state(net, claim) == "in_review")
+    network.check(insured_stays.report(net, 60, uninsured, [("surgery", 42000.0, "A")])["corrected"], "another person's stay")
+    network.wait_for("the claim is void", 30, lambda: state(net, claim) == "void")
+    net.equal_roots()
+
+    network.check(net.cli(ADJUSTER, "record", "read", paper, "--purpose", "HPAYMT", fine=(3,))["code"] == "claim_state", "its paper")
+    network.check("corrected" in net.cli(DOCTOR, "record", "read", bill, fine=(3,))["advice"], "the doctor learns why")
+    net.cli("insurer-a-compliance", "claim", "explain", claim, fine=(1, 2, 3))
+    net.equal_roots()
+
+    def member(profile):
+        return json.loads(net.profile(profile).read_text())["member"]
+
+    denied = {row.get("asked_by", row["member"]) for row in net.cli("bureau-auditor", "audit", "denials", "--record", bill)["accesses"]}
+    network.check(denied == {member(DOCTOR), member("insurer-a-compliance")}, f"who was refused: {denied}")
+    of_staff = {row["member"]: row["outcome"] for row in net.cli("bureau-auditor", "audit", "record", bill)["accesses"]
+                if row["height"] is None}
+    network.check(of_staff == {member("bureau-officer"): "denied", member("bureau-auditor"): "read"}, f"the bureau's staff: {of_staff}")
+    left_out = net.cli(REGISTRAR, "audit", "person", "--number", uninsured)["left_out"]
+    network.check("letters_and_decisions" in [one["what"] for one in left_out], f"the hospital names the bureau: {left_out}")
+
+
 def for_other_auditors(net, replaced):
     """The bureau's node learns from the corrected report's claim whose accesses these are."""
     listed = net.cli("bureau-auditor", "audit", "person", "--number", RIGHT)
@@ -195,6 +231,7 @@ def test(make, _):
     replaced = two_wrong_persons(net)
     consent_of_first_person(net, first["record"], replaced)
     for_other_auditors(net, replaced)
+    looks_at_a_corrected_report(net)
     consent_after_correction(net)
     insured_after_the_bill(net, terms)
     corrected_after_an_adjuster_asked(net)

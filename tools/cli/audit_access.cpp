@@ -117,7 +117,7 @@ void print_left_out(const json& answer) {
   if (const std::string names = names_of("letters_and_decisions"); !names.empty()) {
     fmt::print(
         "NOT INCLUDED: an authority's own staff who handed out letters or read decisions. Let it "
-        "run\n'baolian audit person': {}\n",
+        "run\n'baolian audit person', or for a corrected report 'baolian audit record': {}\n",
         names);
   }
   print_lost(answer);
@@ -129,8 +129,10 @@ void print_unnamed(const json& answer) {
     if (access.value("for_unnamed_person", false)) names.insert(text_at(access, "reader_name"));
   }
   if (names.empty()) return;
-  fmt::print("NOT INCLUDED: for whom a program read. The chain does not name that person; ask {}\n",
-             fmt::join(names, ", "));
+  fmt::print(
+      "NOT INCLUDED: for whom a program read. The chain does not name that person; ask {}.\nThe "
+      "clerk who handed out a letter is in 'baolian audit staff' of the clerk's institution\n",
+      fmt::join(names, ", "));
 }
 
 /// Refused accesses to a record, which are in other lists than the accesses.

@@ -197,6 +197,20 @@ void print_evidence(const Context& context, const json& answer) {
         "\nbaolian audit denials --institution NAME --prove FILE, at the bureau\n",
         missing);
   }
+  std::size_t in_staff_log = 0;
+  std::size_t for_persons = 0;
+  for (const json& access : answer.value("accesses", json::array())) {
+    in_staff_log += access.value("height", json()).is_null() ? 1U : 0U;
+    for_persons += access.contains("asked_by") ? 1U : 0U;
+  }
+  if (in_staff_log > 0) {
+    fmt::print("NOT IN THE EVIDENCE: {} rows of this institution's own list, 'audit staff'\n",
+               in_staff_log);
+  }
+  if (for_persons > 0) {
+    fmt::print("NOT IN THE EVIDENCE: the names of the persons for whom a program read, {} rows\n",
+               for_persons);
+  }
   for (const json& name : answer.value("lists_elsewhere", json::array())) {
     fmt::print("NOT IN THE EVIDENCE: accesses to a bill of {}; its data officer can prove them\n",
                name.get<std::string>());

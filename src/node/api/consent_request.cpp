@@ -159,7 +159,7 @@ Error log_refusal(const Services& services, const contracts::MemberState& member
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));
-  const auto kept = log_action(services, member, action, about, "REFUSED: " + reason);
+  const auto kept = log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
   return kept ? error : kept.error();
 }
 
@@ -175,7 +175,7 @@ Result<RequestEvidence> take_evidence(const Services& services, const ApiCall& c
   if (!out.person_signs && code.empty() && !has_paper_number(form.form)) {
     return bad_body(
         "nothing shows that the person wants this. Give the number of the form that the person "
-        "signed at this counter (--form, --reference) or the person's one-time code "
+        "signed at this counter (--form, --reference; with a digit) or the person's one-time code "
         "(--code-file), or let the person sign with an own key (--person-key)");
   }
   services.forms.keep(out.kept);

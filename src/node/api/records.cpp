@@ -151,6 +151,24 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
   return {contracts::BasisKind::consent, consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
 }
 
+/// The claim for which a person brought this record to the counter of an insurer or authority.
+/// These do not care for patients, so the paper opens only as the claim's other records do.
+std::optional<ClaimId> claim_of_paper(const Services& services, const RecordRef& record,
+                                      contracts::RecordClass record_class) {
+  if (record_class != contracts::RecordClass::bill) return std::nullopt;
+  const auto own = services.members().institution(services.self);
+  if (own != nullptr && has_kind(*own, ledger::InstitutionKind::hospital)) return std::nullopt;
+  std::optional<ClaimId> out;
+  ledger::find_row(services.state(), contracts::keys::claims(), [&](const ledger::KeyValue& row) {
+    const auto claim = decode<contracts::ClaimState>(row.value);
+    if (claim && std::ranges::count(claim->supplements, record) > 0) {
+      out = contracts::keys::last_id<ClaimId>(row.key);
+    }
+    return out.has_value();
+  });
+  return out;
+}
+
 /// Supplementary records of a claim.
 json papers_of(const Services& services, const ClaimId& id) {
   json out = json::array();
@@ -261,6 +279,9 @@ Result<Hash> read_registration(const Services& services, const DischargeReporter
   }
   const auto owner = patient ? person_of(services, discharges, record) : std::nullopt;
   if (owner && *owner != *patient) {
+    TRY(services.access.staff_log().add(
+        {services.clock(), member.member.id, "record read", record.hex(),
+         std::string(StaffEntry::kRefused) + "registration of another person", {}}));
     return api::bad_body("'registration' is the stay of another person than the record");
   }
   const Commitment out = crypto::commit(
@@ -323,19 +344,22 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   }
   TRY(refuse_unrecorded(services_, call.member, content.record));
   const auto facts = record_facts(services_.state(), content.record);
-  if (facts && facts->record.custodian == services_.self) {
+  const bool is_own = facts && facts->record.custodian == services_.self;
+  bool is_corrected = false;
+  if (const auto claim = is_own
+                             ? claim_of_paper(services_, content.record, facts->record.record_class)
+                             : std::nullopt) {
+    content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*claim)};
+  } else if (is_own) {
     TRY(const Hash registration,
         read_registration(services_, discharges_, call.member, body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     content.basis = basis_of(services_, named, content.purpose, is_not_over);
-    const bool by_consent = content.basis.kind == contracts::BasisKind::consent;
-    if (by_consent && facts &&
-        is_of_other_person(services_.state(), content.record.record, facts->record.subject)) {
-      return fail(Errc::not_authorized,
-                  "the hospital corrected this report: it is not about the person who consented. "
-                  "Ask the hospital for the new one");
-    }
+    is_corrected =
+        content.basis.kind == contracts::BasisKind::consent && facts &&
+        is_of_other_person(services_.state(), content.record.record, facts->record.subject);
+    if (is_corrected) content.basis.id = {};  // so that the chain refuses and records the attempt
   }
   content.mode = mode_of(call.member);
   content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
@@ -343,6 +367,11 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   TRY(const RecordReading reading, services_.access.read(content, id));
   json out =
       access_fields(api::Written<contracts::RecordsRead>{reading.outcome, content}, watch.ms());
+  if (is_corrected) {
+    out["advice"] =
+        "the hospital corrected this report: it is not about the person who consented. Ask the "
+        "hospital for the new one";
+  }
   if (!reading.content) return out.dump();
   out["outcome"] = "read";
   if (named.claim) out["papers"] = papers_of(services_, *named.claim);

@@ -79,15 +79,11 @@ class AccessCollector {
       AccessRow& row = add_row(entry, operation, AccessOutcome::denied, denied->record);
       row.code = denied->code;
       row.originator.institution = denied->reader;
+      name_person(row, operation);
     } else if (const auto read = event_as<contracts::RecordWasRead>(event)) {
       AccessRow& row = add_row(entry, operation, AccessOutcome::read, read->record);
       row.custodian = read->custodian;
-      if (row.mode == contracts::ReadMode::automatic) row.asked_by = asked_by(entry.operation);
-      const auto reading = contracts::content_of<contracts::RecordsRead>(operation);
-      row.for_unnamed = reading && row.asked_by.is_zero() &&
-                        row.mode == contracts::ReadMode::automatic &&
-                        (reading->trigger == contracts::Trigger::audit ||
-                         reading->trigger == contracts::Trigger::person_action);
+      name_person(row, operation);
     } else if (const auto granted = event_as<contracts::Granted>(event)) {
       AccessRow& row = add_row(entry, operation, AccessOutcome::granted, granted->record);
       row.custodian = granted->custodian;
@@ -101,6 +97,15 @@ class AccessCollector {
           step(entry, *received, is_ok ? AccessOutcome::received : AccessOutcome::mismatched);
       if (is_ok) row.delivered = entry.time;
     }
+  }
+
+  void name_person(AccessRow& row, const ledger::Operation& operation) const {
+    const auto reading = contracts::content_of<contracts::RecordsRead>(operation);
+    if (!reading || row.mode != contracts::ReadMode::automatic) return;
+    row.asked_by = asked_by(row.leaf);
+    row.for_unnamed =
+        row.asked_by.is_zero() && (reading->trigger == contracts::Trigger::audit ||
+                                   reading->trigger == contracts::Trigger::person_action);
   }
 
   /// The person for whom a program read a bill. The person's question directly precedes the

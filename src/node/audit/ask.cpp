@@ -63,9 +63,9 @@ json left_out_row(const Services& services, const char* what, const InstitutionI
           {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))}};
 }
 
-void add_letter_readers(const Services& services, bool with_own, json& left_out) {
+void add_letter_readers(const Services& services, json& left_out) {
   for (const InstitutionId& id : all_institutions(services.state())) {
-    if (!is_authority(services, id) || (id == services.self && !with_own)) continue;
+    if (!is_authority(services, id) || id == services.self) continue;
     left_out.push_back(left_out_row(services, "letters_and_decisions", id));
   }
 }

@@ -29,7 +29,7 @@ void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, js
 json left_out_row(const Services& services, const char* what, const InstitutionId& id);
 /// Names the authorities whose staff may have read decisions or handed out letters. They hold no
 /// bill, so only their own answers about a person have these accesses.
-void add_letter_readers(const Services& services, bool with_own, json& left_out);
+void add_letter_readers(const Services& services, json& left_out);
 void add_window(json& answer, const Window& window);
 
 /// Returns: Errc::not_authorized unless the member may see complete logs.

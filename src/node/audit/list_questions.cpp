@@ -226,7 +226,7 @@ Result<std::string> ListQuestions::record(const ApiCall& call) {
       ledger::read_as<contracts::RecordState>(services_.state(), contracts::keys::record(id));
   const bool has_claim =
       state && state->subject && state->record_class == contracts::RecordClass::bill;
-  if (has_claim) audit::add_letter_readers(services_, /*with_own=*/true, out["left_out"]);
+  if (has_claim) audit::add_letter_readers(services_, out["left_out"]);
   audit::add_window(out, window);
   return out.dump();
 }

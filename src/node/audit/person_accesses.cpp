@@ -107,6 +107,7 @@ PersonAccesses::Records PersonAccesses::records_of(const SubjectId& care) {
     const auto id = contracts::keys::last_id<RecordId>(row.key);
     if (record->subject != care && corrected.contains(id)) {
       out.bills.push_back(id);
+      out.has_claim = out.has_claim || record->subject.has_value();
     } else if (record->subject == care) {
       const bool is_bill = record->record_class == contracts::RecordClass::bill;
       if (is_bill) out.bills.push_back(id);

@@ -71,7 +71,7 @@ json left_out_json(const Services& services, const PersonAccesses::Found& found,
   for (const InstitutionId& id : found.left_out) {
     out.push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
-  if (found.has_claim) audit::add_letter_readers(services, /*with_own=*/false, out);
+  if (found.has_claim) audit::add_letter_readers(services, out);
   return out;
 }
 

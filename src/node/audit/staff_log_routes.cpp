@@ -1,6 +1,7 @@
 #include "node/audit/staff_log_routes.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "contracts/claims/state.h"
 #include "node/audit/access_rows.h"
@@ -12,47 +13,65 @@ namespace {
 
 using audit::json;
 
+using IsAsked = std::function<bool(const contracts::ClaimState&)>;
+
 /// The access of a member who handed a letter over or read decisions; nullopt for other entries and
-/// other persons.
-std::optional<AccessRow> reader_of_claim(const Services& services, const StaffEntry& entry,
-                                         const contracts::SubjectId& care) {
+/// other claims.
+std::optional<json> reader_of_claim(const Services& services, const StaffEntry& entry,
+                                    const IsAsked& is_asked) {
   const auto id = ClaimId::from_hex_text(entry.about);
   const bool is_letter = entry.action == "letter deliver";
   if ((!is_letter && entry.action != "audit claim") || !id) return std::nullopt;
   const auto claim =
       ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(*id));
-  if (!claim) return std::nullopt;
-  // The hospital may have corrected whose stay it was after the look.
-  const auto stay = ledger::read_as<contracts::EncounterState>(
-      services.state(), contracts::keys::encounter(claim->encounter));
-  const auto bill = record_facts(services.state(), claim->payload);
-  const bool is_about =
-      (stay && stay->care_subject == care) || (bill && bill->record.subject == care);
-  if (!is_about) return std::nullopt;
-  AccessRow out;
-  out.time = entry.at;
-  out.originator = {services.self, entry.member, contracts::SignedBy::institution};
-  out.purpose = is_letter ? contracts::Purpose::patrqt : contracts::Purpose::hoperat;
-  out.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*id)};
-  out.record = claim->payload;
+  if (!claim || !is_asked(*claim)) return std::nullopt;
+  AccessRow row;
+  row.time = entry.at;
+  row.originator = {services.self, entry.member, contracts::SignedBy::institution};
+  row.purpose = is_letter ? contracts::Purpose::patrqt : contracts::Purpose::hoperat;
+  row.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*id)};
+  row.record = claim->payload;
+  json out = access_json(services.state(), row);
+  out["height"] = nullptr;  // the staff log has it, not the chain
+  if (entry.evidence.starts_with(StaffEntry::kRefused)) {
+    out["outcome"] = std::string(enum_name(AccessOutcome::denied));
+    out["code"] = entry.evidence.substr(StaffEntry::kRefused.size());
+    out["why"] = "";
+  }
   return out;
 }
 
-Result<void> add_staff(const Services& services, const ApiCall& call, json& answer) {
+/// The claims that a question about a record or a person concerns.
+Result<IsAsked> claims_asked(const Services& services, const ApiCall& call, const json& answer) {
+  if (answer.contains("record")) {
+    TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
+    return IsAsked([record](const auto& claim) { return claim.payload.record == record; });
+  }
   TRY(const json body, api::body_object(call.http));
   TRY(const std::string number, api::known_person(services, body));
   TRY(const contracts::SubjectId care, services.subjects.subject(InstitutionId{}, number));
+  return IsAsked([&services, care](const contracts::ClaimState& claim) {
+    // The hospital may have corrected whose stay it was after the look.
+    const auto stay = ledger::read_as<contracts::EncounterState>(
+        services.state(), contracts::keys::encounter(claim.encounter));
+    const auto bill = record_facts(services.state(), claim.payload);
+    return (stay && stay->care_subject == care) || (bill && bill->record.subject == care);
+  });
+}
+
+Result<void> add_staff(const Services& services, const ApiCall& call, json& answer) {
+  TRY(const IsAsked is_asked, claims_asked(services, call, answer));
   const TimeMs from{answer["from_ms"].get<std::uint64_t>()};
   const TimeMs to{answer["to_ms"].is_null() ? UINT64_MAX : answer["to_ms"].get<std::uint64_t>()};
+  // A long list goes on in another answer, which has the later entries.
+  const TimeMs end{answer["more_from_ms"].is_null() ? to.value
+                                                    : answer["more_from_ms"].get<std::uint64_t>()};
   json& accesses = answer["accesses"];
   std::uint64_t next = 0;
   do {
-    TRY(const StaffLog::Page page, services.access.staff_log().read(next, from, to, api::kPageMax));
+    TRY(const StaffLog::Page page, services.access.staff_log().read(next, from, end, api::kPageMax));
     for (const StaffEntry& entry : page.entries) {
-      const auto row = reader_of_claim(services, entry, care);
-      if (!row) continue;
-      accesses.push_back(access_json(services.state(), *row));
-      accesses.back()["height"] = nullptr;  // the staff log has it, not the chain
+      if (auto row = reader_of_claim(services, entry, is_asked)) accesses.push_back(*std::move(row));
     }
     next = page.next;
   } while (next != 0);

@@ -12,7 +12,7 @@ namespace baolian::node {
 std::vector<ApiRoute> staff_log_routes(const Services& services);
 
 /// Adds this authority's own staff who read letters or decisions to the answer of
-/// `POST /v1/audit/person`. It holds no bill, so the chain does not name them as readers.
+/// a question about a person or a record. It holds no bill, so the chain does not name them as readers.
 ApiRoute with_staff(const Services& services, ApiRoute route);
 
 }  // namespace baolian::node

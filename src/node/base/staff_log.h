@@ -19,6 +19,8 @@ namespace baolian::node {
 
 struct StaffEntry {
   static constexpr std::string_view kTypeName = "StaffEntry";
+  /// `evidence` begins with this if the action was refused. The reason follows.
+  static constexpr std::string_view kRefused = "REFUSED: ";
   TimeMs at;
   MemberId member;
   std::string action;     ///< as the command is called, such as "consent revoke"
