@@ -155,6 +155,7 @@ struct Node::State {
 
   void save_received_votes();
   void check_programs();
+  void watch_local_store();
   void say_what_it_waits_for();
   Result<void> load_keys(const crypto::Secret& passphrase);
   std::string kept_card() const { return config.data_directory + "/network-card.json"; }
@@ -759,6 +760,15 @@ void Node::State::save_received_votes() {
   if (auto saved = memory->votes().save(); !saved) spdlog::error("{}", saved.error().context);
 }
 
+void Node::State::watch_local_store() {
+  copier->watch();
+  monitor->set_problem("local rows", local->rows().problem());
+  if (failed || !is_store_lost(config.data_directory)) return;
+  // Rows would go to files that have no name any more.
+  spdlog::error("{}/local was removed: the node stops", config.data_directory);
+  failed = true;
+}
+
 /// For a node that only receives blocks.
 void Node::State::say_what_it_waits_for() {
   constexpr std::uint64_t kAgainMs = 300'000;
@@ -771,7 +781,7 @@ void Node::watch() {
   state_->save_received_votes();
   if (state_->submitter == nullptr) return state_->say_what_it_waits_for();
   give_up_ignored_votes();
-  state_->copier->watch();
+  state_->watch_local_store();
   state_->check_programs();
   state_->keep_known_nodes();
   state_->monitor->watch();

@@ -113,6 +113,11 @@ def lose_store(net, policy):
     shutil.rmtree(net.directory / "nodes" / INSURER / "data" / "local")
     net.start(INSURER)
     network.check(warnings(), "the node says what it lacks")
+    file = net.root / "stay-after-loss.json"
+    file.write_text(json.dumps(bundles.stay(11, PERSONS[0], [("surgery", 800.0, "A")]), ensure_ascii=False), encoding="utf-8")
+    claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
+    network.wait_for("without the marks, an adjuster decides", 90,
+                     lambda: net.cli(f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "in_review")
     for made, count in ((backup(net, INSURER), 1), (before, 0)):
         stop(net, INSURER)
         restore(net, made, "--missing", "--config", config)

@@ -4,6 +4,7 @@ same header, and new claims are paid under old policies. Programs of 90ad32a run
 import datetime
 import json
 import pathlib
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -73,6 +74,27 @@ def stored_network(net, commit, consensus):
     codes = net.stop()
     network.check(set(codes.values()) == {0}, f"{commit} {consensus}: the stored nodes end with {codes}")
     return known
+
+
+def restore_old_backup(net, programs):
+    """The local store is lost after the upgrade, and the only backup is that of the old program."""
+    adjuster = "insurer-a-adjuster"
+    net.directory = unpack_network(net, "91201db", "pbft")
+    home = net.directory / "nodes" / "insurer-a"
+    unpack(net, programs)
+    net.run(net.root / "baolian", "backup", "--config", home / "node.toml", "--to", net.root / "backups")
+    net.start("insurer-a")
+    held = net.cli(adjuster, "policy", "manual-review")["policies"]
+    net.stop()
+    shutil.rmtree(home / "data" / "local")
+    net.start("insurer-a")
+    network.check(held and not net.cli(adjuster, "policy", "manual-review")["policies"], "a mark for manual review is lost")
+    net.stop()
+    net.run(net.programs.cli, "restore", next((net.root / "backups").glob("insurer-a-*")), "--missing", "--config", home / "node.toml")
+    net.start("insurer-a")
+    network.check(net.cli(adjuster, "policy", "manual-review")["policies"] == held, "the mark is back")
+    network.check(not [text for text in net.status("insurer-a")["warnings"] if "made anew" in text], "and the warning is over")
+    net.stop()
 
 
 def continue_network(net, commit, consensus, known):
@@ -188,6 +210,9 @@ def test(make, options):
         print(f"not run without the old programs in {data}: a chain of old and new nodes")
     elif network.old_programs_run(data / "programs.tar.zst"):
         mixed_chain(make, data)
+    newer = pathlib.Path(options.data) / "release-91201db" / "programs.tar.zst"
+    if network.old_programs_run(newer):
+        restore_old_backup(make(), newer)
     for commit in ("90ad32a", "91201db"):
         for consensus in ("pbft", "raft"):
             known = stored_network(make(), commit, consensus)

@@ -232,23 +232,72 @@ TEST_CASE("old files: a backup that comes to a new store removes no row", "[node
   check_imported(*store);
 }
 
-TEST_CASE("local store: a damaged or missing log is no empty one", "[node]") {
-  const Data data;
-  const bool is_missing = GENERATE(false, true);
-  {
-    const auto store = data.open();
-    for (std::uint8_t i = 1; i <= 20; ++i) store->put(kHeldPolicies, id_of<PolicyId>(i), kNote);
+/// The files of the store whose names contain this text.
+std::vector<fs::path> store_files(const std::string& directory, std::string_view part) {
+  std::vector<fs::path> out;
+  for (const auto& file : fs::directory_iterator(directory)) {
+    if (file.path().filename().string().find(part) != std::string::npos) out.push_back(file.path());
   }
-  for (const auto& file : fs::directory_iterator(data.path + "/local")) {
-    if (file.path().extension() != ".log") continue;
-    Bytes bytes = files::read_file(file.path().string()).value();
-    bytes[bytes.size() / 2] ^= 1;
-    is_missing ? static_cast<void>(fs::remove(file.path()))
-               : static_cast<void>(files::replace_file(file.path().string(), bytes));
-  }
-  const auto opened = LocalStore::open(data.path + "/local", data.key.clone());
+  REQUIRE_FALSE(out.empty());
+  return out;
+}
+
+void check_refused(const Data& data, const std::string& directory) {
+  const auto opened = LocalStore::open(directory, data.key.clone());
   REQUIRE_FALSE(opened.has_value());
   CHECK(opened.error().context.find("restore BACKUP --missing") != std::string::npos);
+}
+
+TEST_CASE("local store: a damaged log of a crashed node is no empty one", "[node]") {
+  const Data data;
+  const auto store = data.open();
+  for (std::uint8_t i = 1; i <= 20; ++i) store->put(kHeldPolicies, id_of<PolicyId>(i), kNote);
+  const std::string crashed = data.path + "/crashed";
+  REQUIRE(store->rows().copy_to(crashed).has_value());
+  const std::string log = store_files(crashed, ".log").front().string();
+  Bytes bytes = files::read_file(log).value();
+  bytes.at(bytes.size() / 2) ^= 1;
+  REQUIRE(files::replace_file(log, bytes).has_value());
+  check_refused(data, crashed);
+}
+
+TEST_CASE("local store: without one of its files it is refused each time", "[node]") {
+  const Data data;
+  const std::string part = GENERATE("CURRENT", "MANIFEST", ".log", ".sst", ".blob");
+  CAPTURE(part);
+  data.open()->put(kPersons, id_of<Hash>(1), std::string(2'000, '1'));
+  const std::string local = data.path + "/local";
+  for (const fs::path& file : store_files(local, part)) fs::remove(file);
+  check_refused(data, local);
+  check_refused(data, local);
+}
+
+TEST_CASE("local store: after a stop no row is only in the log", "[node]") {
+  const Data data;
+  data.open()->put(kHeldPolicies, id_of<PolicyId>(1), kNote);
+  for (const fs::path& log : store_files(data.path + "/local", ".log")) fs::resize_file(log, 0);
+  CHECK(data.open()->has(kHeldPolicies, id_of<PolicyId>(1)));
+}
+
+TEST_CASE("local store: a row that cannot be read is a problem of the store", "[node]") {
+  const Data data;
+  data.open()->put(kPersons, id_of<Hash>(1), std::string(2'000, '1'));
+  const std::string blob = store_files(data.path + "/local", ".blob").front().string();
+  Bytes bytes = files::read_file(blob).value();
+  bytes.at(bytes.size() / 2) ^= 1;
+  REQUIRE(files::replace_file(blob, bytes).has_value());
+  const auto store = data.open();
+  CHECK_FALSE(store->rows().problem().has_value());
+  CHECK_FALSE(store->get(kPersons, id_of<Hash>(1)).has_value());
+  CHECK(store->rows().problem().has_value());
+}
+
+TEST_CASE("local store: an emptied folder is a lost store", "[node]") {
+  const Data data;
+  REQUIRE(open_local_store(data.path, data.key, TimeMs{1}).has_value());
+  fs::remove_all(data.path + "/local");
+  fs::create_directory(data.path + "/local");
+  CHECK(lost_at(*open_local_store(data.path, data.key, TimeMs{2}).value()) == TimeMs{2});
 }
 
 TEST_CASE("local store: a stop before its first row leaves none", "[node]") {

@@ -269,11 +269,16 @@ void add_payment_commands(CLI::App& app, Context& context) {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
     const bool with_amounts = flag->count() > 0 ? *amounts : context.json;
-    std::string target = with_amounts ? fmt::format("/v1/payments?amounts=1&limit={}", *limit)
-                                      : "/v1/payments?amounts=0";
+    std::string target = fmt::format("/v1/payments?amounts={:d}", with_amounts);
     if (!period->from.empty()) target += fmt::format("&from_ms={}", times->from_ms);
     if (!period->to.empty()) target += fmt::format("&to_ms={}", times->to_ms);
-    show(context, client->request_json("GET", target), print_payments);
+    const std::string newest = with_amounts ? fmt::format("&limit={}", *limit) : "";
+    auto answer = client->request_json("GET", target + newest);
+    // A node of an earlier version lists all payments.
+    if (!answer && answer.error().context.find("unknown parameter 'limit'") != std::string::npos) {
+      answer = client->request_json("GET", target);
+    }
+    show(context, answer, print_payments);
   });
 }
 

@@ -29,7 +29,7 @@ rocksdb::Options row_options(RowStore::Access access) {
   table.format_version = 5;
   rocksdb::Options options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
-  options.create_if_missing = access == RowStore::Access::write;
+  options.create_if_missing = access == RowStore::Access::create;
   options.paranoid_checks = true;
   // Only an unfinished last commit may be missing. By default RocksDB drops everything after the
   // first damaged record.
@@ -49,7 +49,7 @@ rocksdb::Options row_options(RowStore::Access access) {
 
 Error row_error(const rocksdb::Status& status, const std::string& place) {
   const std::string text = place + ": " + status.ToString();
-  if (status.IsCorruption()) {
+  if (status.IsCorruption() || status.IsPathNotFound()) {
     return fail(Errc::store_corrupt,
                 text +
                     ". This database is damaged: stop the node, move the folder away and run "
@@ -63,38 +63,80 @@ Error row_error(const rocksdb::Status& status, const std::string& place) {
   std::abort();
 }
 
-/// RocksDB opens a store without its log and loses what only the log had.
-bool lacks_log(const std::string& directory) {
+bool has_file(const std::string& directory, std::string_view extension) {
   std::error_code error;
-  if (!std::filesystem::exists(directory + "/CURRENT", error)) return false;
   for (const auto& file : std::filesystem::directory_iterator(directory, error)) {
-    if (file.path().extension() == ".log") return false;
+    if (file.path().extension() == extension) return true;
   }
-  return true;
+  return false;
+}
+
+Error lacks(const std::string& directory, const std::string& what) {
+  return row_error(rocksdb::Status::Corruption(what + " is missing"), directory);
+}
+
+/// RocksDB looks for a blob file only when it needs one of its values.
+Result<void> check_blob_files(rocksdb::DB& database) {
+  rocksdb::ColumnFamilyMetaData files;
+  database.GetColumnFamilyMetaData(&files);
+  for (const rocksdb::BlobMetaData& blob : files.blob_files) {
+    std::error_code error;
+    const auto size =
+        std::filesystem::file_size(blob.blob_file_path + "/" + blob.blob_file_name, error);
+    if (error || size < blob.blob_file_size) {
+      return lacks(database.GetName(), "all or the end of " + blob.blob_file_name);
+    }
+  }
+  return ok();
 }
 
 }  // namespace
 
-RowStore::RowStore(std::unique_ptr<rocksdb::DB> database) : database_(std::move(database)) {}
-RowStore::~RowStore() = default;
+RowStore::RowStore(std::unique_ptr<rocksdb::DB> database, Access access)
+    : database_(std::move(database)), access_(access) {}
+
+RowStore::~RowStore() {
+  // If this fails, the log still has the rows.
+  if (access_ != Access::read) database_->Flush({}).PermitUncheckedError();
+}
+
+bool RowStore::exists(const std::string& directory) {
+  std::error_code error;
+  const bool has_name = std::filesystem::exists(directory + "/CURRENT", error);
+  return has_name || error || has_file(directory, ".log") || has_file(directory, ".sst") ||
+         has_file(directory, ".blob");
+}
 
 Result<std::unique_ptr<RowStore>> RowStore::open(const std::string& directory, Access access) {
-  if (lacks_log(directory)) {
-    return row_error(rocksdb::Status::Corruption("the log is missing"), directory);
+  if (exists(directory)) {
+    // RocksDB would open the store without its log, and lose what only the log had.
+    std::error_code error;
+    const bool has_name = std::filesystem::exists(directory + "/CURRENT", error);
+    if (!error && !has_name) return lacks(directory, "the file CURRENT");
+    if (!error && !has_file(directory, ".log")) return lacks(directory, "the log");
+  } else if (access != Access::create) {
+    return fail(Errc::not_found, directory + " has no store");
   }
   rocksdb::DB* opened = nullptr;
   const rocksdb::Options options = row_options(access);
-  const rocksdb::Status status = access == Access::write
-                                     ? rocksdb::DB::Open(options, directory, &opened)
-                                     : rocksdb::DB::OpenForReadOnly(options, directory, &opened);
-  if (!status.ok()) {
-    // RocksDB has no code for a missing store.
-    std::error_code error;
-    const bool exists = std::filesystem::exists(directory + "/CURRENT", error);
-    if (!exists && !error) return fail(Errc::not_found, directory + " has no store");
-    return row_error(status, directory);
-  }
-  return std::unique_ptr<RowStore>(new RowStore(std::unique_ptr<rocksdb::DB>(opened)));
+  const rocksdb::Status status = access == Access::read
+                                     ? rocksdb::DB::OpenForReadOnly(options, directory, &opened)
+                                     : rocksdb::DB::Open(options, directory, &opened);
+  if (!status.ok()) return row_error(status, directory);
+  std::unique_ptr<rocksdb::DB> database(opened);
+  if (access != Access::read) TRY(check_blob_files(*database));
+  return std::unique_ptr<RowStore>(new RowStore(std::move(database), access));
+}
+
+Error RowStore::noted(Error error) const {
+  const std::lock_guard lock(mutex_);
+  problem_ = error.context;
+  return error;
+}
+
+std::optional<std::string> RowStore::problem() const {
+  const std::lock_guard lock(mutex_);
+  return problem_;
 }
 
 void RowStore::commit(const std::vector<Change>& changes) {
@@ -122,7 +164,7 @@ Result<std::optional<Bytes>> RowStore::read(BytesView key) const {
   const rocksdb::Status status =
       database_->Get({}, database_->DefaultColumnFamily(), slice(key), &value);
   if (status.IsNotFound()) return std::optional<Bytes>();
-  if (!status.ok()) return row_error(status, database_->GetName());
+  if (!status.ok()) return noted(row_error(status, database_->GetName()));
   return std::optional(to_bytes(view(value)));
 }
 
@@ -133,7 +175,7 @@ Result<std::vector<KeyValue>> RowStore::scan(const KeyRange& range, std::size_t 
     if (!range.has(view(row->key()))) break;
     out.push_back({to_bytes(view(row->key())), to_bytes(view(row->value()))});
   }
-  if (!row->status().ok()) return row_error(row->status(), database_->GetName());
+  if (!row->status().ok()) return noted(row_error(row->status(), database_->GetName()));
   return out;
 }
 

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,8 +24,9 @@ namespace baolian::ledger {
 class RowStore {
  public:
   enum class Access : std::uint8_t {
-    write,  ///< creates the store if it is missing; one process at a time
-    read,   ///< sees the moment of opening, also while a node writes; changes nothing
+    create,  ///< as write, but makes the store if it is missing
+    write,   ///< one process at a time
+    read,    ///< sees the moment of opening, also while a node writes; changes nothing
   };
   /// A row to write; without a value: a row to erase.
   struct Change {
@@ -35,6 +37,9 @@ class RowStore {
   /// Returns: Errc::not_found if there is nothing to read; Errc::store_corrupt; Errc::io_failed,
   /// also if another process writes.
   static Result<std::unique_ptr<RowStore>> open(const std::string& directory, Access access);
+  /// Whether the folder has files of a store, whole or not.
+  static bool exists(const std::string& directory);
+  /// Leaves no row only in the log, whose loss could not be told from a crash.
   ~RowStore();
   RowStore(const RowStore&) = delete;
   RowStore& operator=(const RowStore&) = delete;
@@ -51,10 +56,17 @@ class RowStore {
   /// Writes a copy that can be opened like this store. Unchanged files become hard links. The
   /// folder must not exist. Returns: Errc::io_failed.
   Result<void> copy_to(const std::string& directory) const;
+  /// Why the last failed read failed; nullopt if none did.
+  std::optional<std::string> problem() const;
 
  private:
-  explicit RowStore(std::unique_ptr<rocksdb::DB> database);
+  RowStore(std::unique_ptr<rocksdb::DB> database, Access access);
+  Error noted(Error error) const;
+
   std::unique_ptr<rocksdb::DB> database_;
+  const Access access_;
+  mutable std::mutex mutex_;  // guards problem_
+  mutable std::optional<std::string> problem_;
 };
 
 }  // namespace baolian::ledger

@@ -159,7 +159,8 @@ Error log_refusal(const Services& services, const contracts::MemberState& member
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));
-  const auto kept = log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
+  const auto kept =
+      log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
   return kept ? error : kept.error();
 }
 

@@ -17,7 +17,8 @@ namespace {
 
 /// The check for double enrolment compares product ids, so under two ids one bill would be paid
 /// twice.
-Result<void> check_published_once(const Services& services, const contracts::ProductRegister& next) {
+Result<void> check_published_once(const Services& services,
+                                  const contracts::ProductRegister& next) {
   std::string earlier;
   const Bytes prefix = keys::products();
   ledger::find_row(services.state(), prefix, [&](const ledger::KeyValue& row) {

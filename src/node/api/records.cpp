@@ -156,8 +156,9 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
 std::optional<ClaimId> claim_of_paper(const Services& services, const RecordRef& record,
                                       contracts::RecordClass record_class) {
   if (record_class != contracts::RecordClass::bill) return std::nullopt;
-  const auto own = services.members().institution(services.self);
-  if (own != nullptr && has_kind(*own, ledger::InstitutionKind::hospital)) return std::nullopt;
+  const auto own = ledger::read_as<contracts::InstitutionState>(
+      services.state(), contracts::keys::institution(services.self));
+  if (!own || own->is(ledger::InstitutionKind::hospital)) return std::nullopt;
   std::optional<ClaimId> out;
   ledger::find_row(services.state(), contracts::keys::claims(), [&](const ledger::KeyValue& row) {
     const auto claim = decode<contracts::ClaimState>(row.value);
@@ -280,8 +281,12 @@ Result<Hash> read_registration(const Services& services, const DischargeReporter
   const auto owner = patient ? person_of(services, discharges, record) : std::nullopt;
   if (owner && *owner != *patient) {
     TRY(services.access.staff_log().add(
-        {services.clock(), member.member.id, "record read", record.hex(),
-         std::string(StaffEntry::kRefused) + "registration of another person", {}}));
+        {services.clock(),
+         member.member.id,
+         "record read",
+         record.hex(),
+         std::string(StaffEntry::kRefused) + "registration of another person",
+         {}}));
     return api::bad_body("'registration' is the stay of another person than the record");
   }
   const Commitment out = crypto::commit(

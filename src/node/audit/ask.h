@@ -27,8 +27,8 @@ Result<Window> read_window(const json& body);
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out);
 /// An institution that knows more of the answer, and whether it can still be asked.
 json left_out_row(const Services& services, const char* what, const InstitutionId& id);
-/// Names the authorities whose staff may have read decisions or handed out letters. They hold no
-/// bill, so only their own answers about a person have these accesses.
+/// Names the other authorities, whose staff may have read decisions or handed out letters. They
+/// hold no bill, so only their own answers have these accesses.
 void add_letter_readers(const Services& services, json& left_out);
 void add_window(json& answer, const Window& window);
 

@@ -69,9 +69,11 @@ Result<void> add_staff(const Services& services, const ApiCall& call, json& answ
   json& accesses = answer["accesses"];
   std::uint64_t next = 0;
   do {
-    TRY(const StaffLog::Page page, services.access.staff_log().read(next, from, end, api::kPageMax));
+    TRY(const StaffLog::Page page,
+        services.access.staff_log().read(next, from, end, api::kPageMax));
     for (const StaffEntry& entry : page.entries) {
-      if (auto row = reader_of_claim(services, entry, is_asked)) accesses.push_back(*std::move(row));
+      if (auto row = reader_of_claim(services, entry, is_asked))
+        accesses.push_back(*std::move(row));
     }
     next = page.next;
   } while (next != 0);

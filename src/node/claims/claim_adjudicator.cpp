@@ -16,6 +16,7 @@
 #include "node/claims/earlier_payers.h"
 #include "node/claims/standing_decisions.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/old_files.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
 #include "node/submit/backoff.h"
@@ -52,6 +53,16 @@ bool was_reported_before_enrolment(const ledger::StateReader& state,
       ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim.encounter));
   const auto policy = ledger::read_as<contracts::PolicyState>(state, keys::policy(claim.policy));
   return stay && policy && stay->reported_at < policy->enrolled_at;
+}
+
+/// The marks of policies that staff decides may be lost with the local store. The limit lets an
+/// insurer without a backup go on.
+bool may_have_lost_mark(const Services& services, const PolicyId& id) {
+  constexpr std::uint64_t kTimeToRestoreMs = 7 * 24 * 3'600'000ULL;
+  const std::optional<TimeMs> lost = lost_at(services.store);
+  if (!lost || services.clock() >= *lost + kTimeToRestoreMs) return false;
+  const auto policy = ledger::read_as<contracts::PolicyState>(services.state(), keys::policy(id));
+  return policy && policy->enrolled_at < *lost;
 }
 
 /// Whether the state changed since the decision was computed. It is then computed again.
@@ -541,7 +552,8 @@ void ClaimAdjudicator::hold_stay(const contracts::ClaimState& claim,
 void ClaimAdjudicator::keep_from_program(Draft& draft) const {
   using contracts::ReasonCode;
   const contracts::ClaimState& claim = draft.file.claim;
-  if (services_.store.has(kHeldPolicies, claim.policy)) {
+  if (services_.store.has(kHeldPolicies, claim.policy) ||
+      may_have_lost_mark(services_, claim.policy)) {
     return leave_to_person(draft.decision, ReasonCode::policy_under_review);
   }
   if (is_corrected_too_late(services_.state(), claim.encounter)) {

@@ -211,6 +211,8 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
 
 namespace {
 
+using ledger::RowStore;
+
 /// Folders whose files a node never removes.
 std::vector<std::string> permanent_folders() {
   std::vector<std::string> out = {"archive", "contents", "key-evidence", "vault/records"};
@@ -226,28 +228,40 @@ bool is_in_store(const std::string& folder) {
                      [&](const TableInfo& table) { return table.folder == folder; });
 }
 
-/// Adds rows that the node's store lacks. They need no decryption: both stores have one key. If the
-/// store was lost and made anew, this restores all tables, unless the administrator named folders.
+constexpr std::size_t kRestoredAtOnce = 1000;
+
+/// The rows that say that the node's store was lost and made anew, if the backup is from before.
+Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
+                                                   const std::string& data) {
+  std::vector<RowStore::Change> out;
+  if (!RowStore::exists(data + kLocal)) return out;
+  TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::read));
+  const Bytes table = {kLosses.number};
+  TRY(const auto losses, store->scan({table, {}, {}}, kRestoredAtOnce));
+  std::unique_ptr<RowStore> old;  // a backup of format 1 has none
+  if (!losses.empty() && RowStore::exists(backup + "/data/local")) {
+    TRY(old, RowStore::open(backup + "/data/local", RowStore::Access::read));
+  }
+  for (const ledger::KeyValue& row : losses) {
+    if (!old || !old->has(row.key)) out.push_back({row.key, std::nullopt});
+  }
+  return out;
+}
+
+/// Adds rows that the node's store lacks. They need no decryption: both stores have one key.
 Result<void> restore_rows(const std::string& backup, const std::string& data,
-                          const std::vector<std::string>& folders, bool is_asked,
-                          RestoreSummary& summary) {
-  constexpr std::size_t kRowsAtOnce = 1000;
-  using ledger::RowStore;
+                          const std::vector<std::string>& folders, RestoreSummary& summary) {
   TRY(const auto old, RowStore::open(backup + "/data/local", RowStore::Access::read));
   const AsOwner owner(data);
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
-  const Bytes loss = {kLosses.number};
-  TRY(const auto losses, store->scan({loss, {}, {}}, kRowsAtOnce));
-  const bool takes_all = !losses.empty() && !is_asked;
   for (const TableInfo& table : kTables) {
-    const bool is_wanted =
-        takes_all || std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
-          return folder == table.folder || folder == "local";
-        });
+    const bool is_wanted = std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
+      return folder == table.folder || folder == "local";
+    });
     const Bytes prefix = {table.number};
     Bytes from;
     for (bool has_more = is_wanted; has_more;) {
-      TRY(const auto rows, old->scan({prefix, from, {}}, kRowsAtOnce));
+      TRY(const auto rows, old->scan({prefix, from, {}}, kRestoredAtOnce));
       std::vector<RowStore::Change> missing;
       for (const ledger::KeyValue& row : rows) {
         TRY(const std::optional<Bytes> present, store->read(row.key));
@@ -256,18 +270,11 @@ Result<void> restore_rows(const std::string& backup, const std::string& data,
       store->commit(missing);
       summary.files += missing.size();
       summary.present += rows.size() - missing.size();
-      has_more = rows.size() == kRowsAtOnce;
+      has_more = rows.size() == kRestoredAtOnce;
       if (has_more) from = rows.back().key;
       if (has_more) from.push_back(0);
     }
   }
-  std::vector<RowStore::Change> over;
-  for (const ledger::KeyValue& row : losses) {
-    // A backup that has the loss was made after it, and brought nothing back.
-    TRY(const std::optional<Bytes> is_later, old->read(row.key));
-    if (takes_all && !is_later) over.push_back({row.key, std::nullopt});
-  }
-  store->commit(over);
   return ok();
 }
 
@@ -282,8 +289,9 @@ std::set<std::string> lost_folders(const std::vector<BackedUpFile>& listed,
     if (end == std::string::npos) continue;
     const std::string folder = below.substr(0, end);
     // An old copy would bring back what staff ended since.
-    if (is_in_store(folder) && fs::exists(data + kLocal)) continue;
-    if (!fs::exists(data + "/" + folder)) out.insert(folder);
+    if (is_in_store(folder) && RowStore::exists(data + kLocal)) continue;
+    const std::string path = data + "/" + folder;
+    if (folder == "local" ? !RowStore::exists(path) : !fs::exists(path)) out.insert(folder);
   }
   return out;
 }
@@ -340,18 +348,21 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
                 "the node is running: stop it first, because it reads most files only "
                 "when it starts");
   }
+  std::vector<RowStore::Change> losses;
   if (asked.empty()) {
     for (const std::string& folder : lost_folders(listed, config.data_directory)) {
       folders.push_back(folder);
+    }
+    TRY(losses, losses_after(backup, config.data_directory));
+    for (const TableInfo& table : kTables) {
+      if (!losses.empty()) folders.emplace_back(table.folder);
     }
   } else {
     TRY(check_folders(listed, folders, has_store));
   }
   // Files of a store that exists belong together: rows are added to it, one by one.
-  const bool adds_rows = has_store && fs::exists(config.data_directory + kLocal);
-  if (adds_rows) {
-    TRY(restore_rows(backup, config.data_directory, folders, !asked.empty(), run.summary()));
-  }
+  const bool adds_rows = has_store && RowStore::exists(config.data_directory + kLocal);
+  if (adds_rows) TRY(restore_rows(backup, config.data_directory, folders, run.summary()));
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());
@@ -364,6 +375,11 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   if (!has_staff_log) TRY(note_restored_log(config.data_directory, run.info()));
   TRY(sync_file_system(config.data_directory));
+  if (!losses.empty()) {
+    const AsOwner owner(config.data_directory);
+    TRY(const auto store, RowStore::open(config.data_directory + kLocal, RowStore::Access::write));
+    store->commit(losses);
+  }
   return std::move(run.summary());
 }
 

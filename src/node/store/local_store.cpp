@@ -33,13 +33,16 @@ Result<crypto::Secret> decrypt_row(const crypto::Secret& key, BytesView row_key,
 /// A store gets its name with its first row. After a stop before that, it would look like a store
 /// that lost its log.
 Result<void> LocalStore::create(const std::string& directory, const crypto::Secret& key) {
-  const std::string unnamed = directory + ".new";
   std::error_code error;
-  std::filesystem::remove_all(unnamed, error);
+  // A folder that exists may be a mount point, which nothing can replace.
+  const bool is_there = std::filesystem::exists(directory, error);
+  const std::string unnamed = is_there ? directory : directory + ".new";
+  if (!is_there) std::filesystem::remove_all(unnamed, error);
   TRY(std::unique_ptr<ledger::RowStore> rows,
-      ledger::RowStore::open(unnamed, ledger::RowStore::Access::write));
+      ledger::RowStore::open(unnamed, ledger::RowStore::Access::create));
   rows->commit({{{kOpenedTable}, encrypt_row(key, Bytes{kOpenedTable}, {})}});
   rows.reset();
+  if (is_there) return ok();
   std::filesystem::rename(unnamed, directory, error);
   if (error) return fail(Errc::io_failed, "cannot name " + directory + ": " + error.message());
   return files::sync_directory(directory + "/..");
@@ -48,8 +51,7 @@ Result<void> LocalStore::create(const std::string& directory, const crypto::Secr
 Result<std::unique_ptr<LocalStore>> LocalStore::open(const std::string& directory,
                                                      crypto::Secret key) {
   ASSERT(key.size() == crypto::kDataKeyBytes);
-  std::error_code error;
-  if (!std::filesystem::exists(directory, error)) TRY(create(directory, key));
+  if (!ledger::RowStore::exists(directory)) TRY(create(directory, key));
   TRY(std::unique_ptr<ledger::RowStore> rows,
       ledger::RowStore::open(directory, ledger::RowStore::Access::write));
   std::unique_ptr<LocalStore> out(new LocalStore(std::move(rows), std::move(key)));

@@ -269,17 +269,23 @@ void remove_expired(const std::string& data) {
 bool is_store_lost(const std::string& data_directory) {
   std::error_code error;
   return fs::is_regular_file(data_directory + std::string(kGuard), error) &&
-         !fs::exists(data_directory + "/local", error);
+         !ledger::RowStore::exists(data_directory + "/local");
+}
+
+std::optional<TimeMs> lost_at(const LocalStore& store) {
+  const auto losses = store.scan(kLosses, std::nullopt, 1);
+  if (!losses || losses->empty()) return std::nullopt;
+  return losses->front().key;
 }
 
 std::optional<std::string> loss_warning(const LocalStore& store) {
-  const auto losses = store.scan(kLosses, std::nullopt, 1);
-  if (!losses || losses->empty()) return std::nullopt;
+  const std::optional<TimeMs> lost = lost_at(store);
+  if (!lost) return std::nullopt;
   return fmt::format(
       "the database local/ was missing and was made anew, so this node lacks what the chain does "
       "not have, such as the persons of claims. Stop the node and run `baolian restore BACKUP "
       "--missing` with a backup from before {}",
-      fhir::format_time(losses->front().key, 0));
+      fhir::format_time(*lost, 0));
 }
 
 Result<void> import_old_files(const std::string& data_directory, const LocalStore& store,

@@ -25,7 +25,8 @@ bool is_store_lost(const std::string& data_directory);
 /// LocalStore::open() and import_old_files().
 Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_directory,
                                                      const crypto::Secret& key, TimeMs now);
-/// Says that an earlier store was lost, until `baolian restore --missing` brought its rows back.
+/// When an earlier store was found lost, until `baolian restore --missing` brought its rows back.
+std::optional<TimeMs> lost_at(const LocalStore& store);
 std::optional<std::string> loss_warning(const LocalStore& store);
 
 }  // namespace baolian::node
