@@ -123,7 +123,7 @@ def test(make, _):
                   f"the second one sees what he signs, not what the file says: {second}")
     wait(net, claim, "closed")
     network.check(payable(net, claim) == [0, 420000], f"the review adds what was declined: {payable(net, claim)}")
-    refused = net.cli(ADJUSTER, "claim", "request-review", claim, "--code-file", net.root / "code.txt", fine=(1, 2, 3))
+    refused = net.cli("hospital-b-doctor", "claim", "request-review", claim, "--code-file", net.root / "code.txt", fine=(1, 2, 3))
     network.check("used before" in refused["message"], f"the code of the first review for a second one: {refused}")
 
     refuse_to_pay_nothing(net)
