@@ -62,17 +62,6 @@ Result<MemberId> vault_member_of(const ledger::StateReader& state, const Institu
   return fail(Errc::config_invalid, "the vault key is no member of this institution");
 }
 
-/// Whether all operations are of the membership contract. Members of any institution may send them
-/// through any node: their own may be down, or not admitted yet.
-bool is_governance(const ledger::TransactionBody& body) {
-  using contracts::OperationKind;
-  return std::all_of(body.operations.begin(), body.operations.end(), [](const auto& operation) {
-    const auto kind = static_cast<OperationKind>(operation.kind);
-    return kind >= OperationKind::membership_propose &&
-           kind <= OperationKind::membership_node_synced;
-  });
-}
-
 }  // namespace
 
 /// Members in the order of construction; destroyed in reverse.

@@ -98,8 +98,8 @@ Result<void> ApiAuthenticator::check_key(const PublicKey& key) const {
 
 /// Requires: mutex_ is held.
 Result<void> ApiAuthenticator::check_new(const Seen& id, TimeMs time, TimeMs now) {
-  // The node's clock was ahead and has been corrected. Otherwise the node would refuse every request
-  // until its clock reaches that time again.
+  // The node's clock was ahead and has been corrected. Otherwise the node would refuse every
+  // request until its clock reaches that time again.
   if (forgotten_before_ > now.value + kApiWindowMs) forgotten_before_ = now.value;
   // Applies also after this clock was set back: nonces that were forgotten cannot be recognized as
   // repeated.

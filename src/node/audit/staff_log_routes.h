@@ -11,8 +11,8 @@ namespace baolian::node {
 /// `services` must outlive the routes.
 std::vector<ApiRoute> staff_log_routes(const Services& services);
 
-/// Adds this authority's own staff who read letters or decisions to the answer of
-/// a question about a person or a record. It holds no bill, so the chain does not name them as readers.
+/// Adds this authority's own staff who read letters or decisions to the answer about a person or a
+/// record. It holds no bill, so the chain does not name them as readers.
 ApiRoute with_staff(const Services& services, ApiRoute route);
 
 }  // namespace baolian::node

@@ -258,4 +258,13 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
           })};
 }
 
+bool is_governance(const ledger::TransactionBody& body) {
+  using contracts::OperationKind;
+  return std::all_of(body.operations.begin(), body.operations.end(), [](const auto& operation) {
+    const auto kind = static_cast<OperationKind>(operation.kind);
+    return kind >= OperationKind::membership_propose &&
+           kind <= OperationKind::membership_node_synced;
+  });
+}
+
 }  // namespace baolian::node

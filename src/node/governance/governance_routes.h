@@ -14,4 +14,8 @@ namespace baolian::node {
 std::vector<ApiRoute> governance_routes(const Services& services,
                                         std::function<std::set<InstitutionId>()> connected);
 
+/// Whether all operations are of the membership contract. Members of any institution may send them
+/// through any node: their own may be down, or not admitted yet.
+bool is_governance(const ledger::TransactionBody& body);
+
 }  // namespace baolian::node
