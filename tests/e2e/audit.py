@@ -2,6 +2,7 @@
 test did before. Evidence is verified offline. At the end the nodes get an older state back and go on from there: a saved
 checkpoint tells."""
 
+import contextlib
 import datetime
 import json
 import pathlib
@@ -162,7 +163,8 @@ def ask_about_person(net, ask, record):
     network.check((asked["about"], asked["reason"]) == (PERSON, "complaint 7"), f"the institution knows: {asked}")
     for node in network.NODES:
         for log in (net.root / f"{node}.out", *net.data(node).rglob("*.log")):
-            network.check(PERSON.encode() not in log.read_bytes(), f"the number stands in {log}")
+            with contextlib.suppress(FileNotFoundError):  # a database removes its log when the rows are written
+                network.check(PERSON.encode() not in log.read_bytes(), f"the number stands in {log}")
 
 
 def ask_about_bill(net, ask, bill):
