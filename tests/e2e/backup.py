@@ -100,7 +100,7 @@ def lose_openings(net, older):
     network.wait_for("the insurer has its openings again", 60, lambda: verifier.run(code=0)["whole"], every=0.5)
 
 
-def lose_store(net, policy):
+def lose_store(net, policy, older):
     """The warning stays until a backup from before the loss brings the rows back, also those that staff can end."""
     config = net.directory / "nodes" / INSURER / "node.toml"
 
@@ -118,13 +118,25 @@ def lose_store(net, policy):
     claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
     network.wait_for("without the marks, an adjuster decides", 90,
                      lambda: net.cli(f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "in_review")
-    for made, count in ((backup(net, INSURER), 1), (before, 0)):
+    after = backup(net, INSURER)
+    for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
         restore(net, made, "--missing", "--config", config)
         net.start(INSURER)
         network.check(len(warnings()) == count, f"{count} warnings after the restore of {made['backup']}: {warnings()}")
     held = net.cli(f"{INSURER}-adjuster", "policy", "manual-review")["policies"]
     network.check([one["policy"] for one in held] == [policy], f"staff still decides its claims: {held}")
+
+    # Lost again. The first backups that somebody tries are too old, and from after the first loss.
+    stop(net, INSURER)
+    shutil.rmtree(net.directory / "nodes" / INSURER / "data" / "local")
+    net.start(INSURER)
+    for made, count in ((after, 1), (older, 0), (before, 0)):
+        stop(net, INSURER)
+        restore(net, made, "--missing", "--config", config)
+        net.start(INSURER)
+        network.check(len(warnings()) == count, f"{count} warnings after the restore of {made['backup']}: {warnings()}")
+    network.check(net.cli(f"{INSURER}-adjuster", "policy", "manual-review")["policies"] == held, "the newest backup has the mark")
 
 
 def lose_payee(net):
@@ -191,7 +203,7 @@ def test(make, _):
     lose_openings(net, older)
     lose_payee(net)
     claims = net.cli(f"{INSURER}-adjuster", "claim", "list")["claims"]
-    lose_store(net, claims[0]["policy"])
+    lose_store(net, claims[0]["policy"], older)
     lose_disk(net, made[OBSERVER])
     net.equal_roots()
 

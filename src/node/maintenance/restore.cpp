@@ -213,9 +213,11 @@ namespace {
 
 using ledger::RowStore;
 
-/// Folders whose files a node never removes.
+/// Folders whose files a node never removes, and the marks for manual review. Nothing tells a mark
+/// that was ended from one that was lost, and without a mark the program pays.
 std::vector<std::string> permanent_folders() {
-  std::vector<std::string> out = {"archive", "contents", "key-evidence", "vault/records"};
+  std::vector<std::string> out = {"archive", "contents", "key-evidence", "vault/records",
+                                  "staff-reviews"};
   for (const TableInfo& table : kTables) {
     if (table.only_grows) out.emplace_back(table.folder);
   }
@@ -230,7 +232,8 @@ bool is_in_store(const std::string& folder) {
 
 constexpr std::size_t kRestoredAtOnce = 1000;
 
-/// The rows that say that the node's store was lost and made anew, if the backup is from before.
+/// Removes the rows that say that the node's store was lost and made anew, if the backup is from
+/// before. The backup's own losses take their place.
 Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
                                                    const std::string& data) {
   std::vector<RowStore::Change> out;
@@ -245,6 +248,9 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
   for (const ledger::KeyValue& row : losses) {
     if (!old || !old->has(row.key)) out.push_back({row.key, std::nullopt});
   }
+  if (!old || out.empty()) return out;
+  TRY(const auto earlier, old->scan({table, {}, {}}, kRestoredAtOnce));
+  for (const ledger::KeyValue& row : earlier) out.push_back({row.key, row.value});
   return out;
 }
 
@@ -307,6 +313,18 @@ bool is_in(const std::string& path, const std::string& file_or_folder) {
   return path == file_or_folder || path.starts_with(file_or_folder + "/");
 }
 
+/// Without one of its files the store does not open, so no other backup could complete it.
+void remove_half_store(const std::vector<BackedUpFile>& listed, const std::string& data,
+                       RestoreSummary& summary) {
+  const auto is_local = [](const std::string& path) { return is_in(path, "data/local"); };
+  if (std::none_of(summary.damaged.begin(), summary.damaged.end(), is_local)) return;
+  for (const BackedUpFile& file : listed) {
+    std::error_code error;
+    if (!is_local(file.path)) continue;
+    if (fs::remove(data + "/" + file.path.substr(kDataFolder.size()), error)) --summary.files;
+  }
+}
+
 /// A mistyped folder must not look like one that lacks nothing.
 Result<void> check_folders(const std::vector<BackedUpFile>& listed,
                            const std::vector<std::string>& folders, bool has_store) {
@@ -361,7 +379,8 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     TRY(check_folders(listed, folders, has_store));
   }
   // Files of a store that exists belong together: rows are added to it, one by one.
-  const bool adds_rows = has_store && RowStore::exists(config.data_directory + kLocal);
+  const bool had_store = RowStore::exists(config.data_directory + kLocal);
+  const bool adds_rows = has_store && had_store;
   if (adds_rows) TRY(restore_rows(backup, config.data_directory, folders, run.summary()));
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
@@ -373,6 +392,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
                                  [&](const auto& folder) { return is_in(below, folder); });
     if (is_wanted) TRY(run.put(file, config.data_directory + "/" + below));
   }
+  if (!had_store) remove_half_store(listed, config.data_directory, run.summary());
   if (!has_staff_log) TRY(note_restored_log(config.data_directory, run.info()));
   TRY(sync_file_system(config.data_directory));
   if (!losses.empty()) {

@@ -306,16 +306,16 @@ TEST_CASE("restore: rows that the local store lacks come back, and no others", "
     const auto store = LocalStore::open(path, hospital.key()).value();
     store->erase(kPersons, claim);
     store->put(kPersons, other, std::string("corrected since"));
-    store->erase(kHeldPolicies, policy);  // the review was ended
+    store->erase(kHeldPolicies, policy);
   }
-  CHECK(restore_missing(backup, hospital.config, {}, {})->files == 1);
+  CHECK(restore_missing(backup, hospital.config, {"recipients"}, {})->files == 1);
   {
     const auto store = LocalStore::open(path, hospital.key()).value();
     CHECK(store->get(kPersons, claim).value() == "330200199001011234");
     CHECK(store->get(kPersons, other).value() == "corrected since");
     CHECK_FALSE(store->has(kHeldPolicies, policy));
   }
-  CHECK(restore_missing(backup, hospital.config, {"staff-reviews"}, {})->files == 1);
+  CHECK(restore_missing(backup, hospital.config, {}, {})->files == 1);
   CHECK(LocalStore::open(path, hospital.key()).value()->has(kHeldPolicies, policy));
   fs::remove_all(path);
   REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
