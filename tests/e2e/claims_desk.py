@@ -2,6 +2,7 @@
 adjusters sign, a policy that no program decides, the month's payments."""
 
 import datetime
+import concurrent.futures
 import json
 
 import insured_stays
@@ -151,6 +152,11 @@ def test(make, _):
     for second_id in ([], ["--product", "ab" * 32, "--version-number", "1"]):
         twice = net.cli("insurer-a-adjuster", "product", "publish", net.root / "product-insurer-a.json", *second_id, fine=(1, 2, 3))
         network.check(product in twice["message"], f"the same terms under a second id: {twice}")
+    other = net.root / "at-once.json"
+    other.write_text(json.dumps(terms | {"payer_rank": 77}), encoding="utf-8")
+    with concurrent.futures.ThreadPoolExecutor(4) as clerks:
+        answers = list(clerks.map(lambda _: net.cli("insurer-a-adjuster", "product", "publish", other, fine=None), range(4)))
+    network.check(sum("product" in one for one in answers) == 1, f"the same terms at the same moment: {answers}")
     for person in PERSONS[:2]:
         insured_stays.insure(net, person, product)
     paper_and_part(net)

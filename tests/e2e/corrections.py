@@ -94,8 +94,8 @@ def consent_of_first_person(net, replaced, others):
     answer = net.cli(DOCTOR, "record", "request", replaced)
     network.check(answer["outcome"] == "granted" and answer["content_base64"], f"the same person's: {answer}")
     for record in others:
-        answer = net.cli(DOCTOR, "record", "request", record, fine=(1, 2, 3, 4))
-        network.check("content_base64" not in answer and "granted, but" in answer["message"], f"another's: {answer}")
+        answer = net.cli(DOCTOR, "record", "request", record, fine=(3,))
+        network.check("content_base64" not in answer and "corrected" in answer["advice"], f"another's: {answer}")
 
 
 def looks_at_a_corrected_report(net):
@@ -112,6 +112,7 @@ def looks_at_a_corrected_report(net):
     network.check(net.cli(ADJUSTER, "record", "read", paper, "--purpose", "HPAYMT")["outcome"] == "read", "a paper of an open claim")
     research = net.cli("insurer-a-registrar", "record", "read", paper, "--purpose", "HRESCH", fine=(3,))
     network.check(research["code"] == "purpose_not_allowed", f"an insurer cares for no patient: {research}")
+    network.check("claim" in net.cli(DOCTOR, "record", "request", paper, fine=(3,))["advice"], "no consent opens it")
     network.wait_for("a person has the paper", 30, lambda: state(net, claim) == "in_review")
     network.check(insured_stays.report(net, 60, uninsured, [("surgery", 42000.0, "A")])["corrected"], "another person's stay")
     network.wait_for("the claim is void", 30, lambda: state(net, claim) == "void")
@@ -167,6 +168,34 @@ def insured_after_the_bill(net, terms):
     network.wait_for("an adjuster has it", 60, lambda: state(net, claims[0]["claim"]) == "in_review")
     corrected = insured_stays.report(net, 300, person, [("surgery", 900.01, "A")])["claims"][0]["claim"]
     network.wait_for("an adjuster has the corrected bill too", 60, lambda: state(net, corrected) == "in_review")
+
+
+def corrected_before_any_claim(net, terms):
+    """The correction comes between enrolment and consent, so no claim of the first report ever exists."""
+    person = "999999199006060063"
+    insured_stays.report(net, 302, person, [("surgery", 900.0, "A")])
+    net.cli(ADJUSTER, "policy", "enrol", "--product", terms, *bundles.cover(), "--person", person)
+    network.check(insured_stays.report(net, 302, person, [("surgery", 900.01, "A")])["corrected"], "the report is replaced")
+    net.cli("bureau-officer", "consent", "give", "--person", person, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT",
+            "--class", "bill", "--form", "2026-0120")
+    claims = network.wait_for("the claim is filed", 60, lambda: insured_stays.report(net, 302, person, [("surgery", 900.01, "A")])["claims"])
+    network.wait_for("an adjuster has it", 60, lambda: state(net, claims[0]["claim"]) == "in_review")
+
+
+def withdrawn_then_corrected(net):
+    """A person withdraws the claim for a stay that was another's. A copy does not open on this person's consent any more."""
+    stay = insured_stays.report(net, 61, PERSON, [("surgery", 42000.0, "A")])
+    claim, bill = stay["claims"][0]["claim"], stay["record"]
+    network.wait_for("a person decides", 30, lambda: state(net, claim) == "in_review")
+    net.cli(DOCTOR, "record", "request", bill)
+    known = {one["record"] for one in net.cli(ADJUSTER, "record", "list")["records"]}
+    net.cli("insurer-a-registrar", "claim", "supplement", claim, "--paper", net.root / "paper.txt", fine=(1, 2, 3))
+    network.check({one["record"] for one in net.cli(ADJUSTER, "record", "list")["records"]} == known, "a refused paper is not kept")
+    net.cli("bureau-officer", "claim", "withdraw", claim, "--reference", "W-1")
+    network.check(insured_stays.report(net, 61, RIGHT, [("surgery", 42000.0, "A")])["corrected"], "another person's stay")
+    net.equal_roots()
+    net.cli(DOCTOR, "record", "read", bill, fine=(3,))
+    for_other_auditors(net, [bill])
 
 
 def corrected_after_an_adjuster_asked(net):
@@ -233,7 +262,9 @@ def test(make, _):
     for_other_auditors(net, replaced)
     looks_at_a_corrected_report(net)
     consent_after_correction(net)
+    withdrawn_then_corrected(net)
     insured_after_the_bill(net, terms)
+    corrected_before_any_claim(net, terms)
     corrected_after_an_adjuster_asked(net)
     one_number_at_two_hospitals(net)
     net.equal_roots()

@@ -387,6 +387,7 @@ void add_denials(CLI::App& group, Context& context) {
     show(context, ask_denials(context, *options), [&](const json& answer) {
       print_accesses(answer, "no access was refused");
       print_left_out(answer);
+      fmt::print("refused letters and registrations: 'baolian audit staff' at each institution\n");
       print_reasons(answer);
       print_recorded(answer);
       print_evidence(context, answer);

@@ -169,6 +169,7 @@ class Api {
   Queue writes_;
   Queue questions_;
   bool stopping_ = false;
+  std::mutex publishing_mutex_;  ///< from the check of a product until the chain has it
   std::mutex arriving_mutex_;
   std::set<RequestId> arriving_;  ///< granted requests whose record was not returned yet
   std::vector<std::thread> threads_;

@@ -1,4 +1,6 @@
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 #include "contracts/events.h"
 #include "contracts/operations.h"
@@ -11,6 +13,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/base/audit_log_page.h"
+#include "node/base/refusal.h"
 #include "node/claims/recompute.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -85,6 +88,20 @@ json facts_json(const DecisionFacts& facts) {
   if (facts.payment)
     out["payment"] = payment_with_amount(payment_json(*facts.payment), *facts.payment);
   return out;
+}
+
+/// The chain would refuse the paper but keep its record, which then belongs to no claim. The block
+/// with the insurer's question may still be on its way to this node.
+Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) {
+  constexpr int kLooks = 20;
+  constexpr auto kLookEvery = std::chrono::milliseconds(100);
+  for (int look = 0; look < kLooks; ++look) {
+    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    if (claim && claim->phase == contracts::ClaimPhase::waiting_paper) return ok();
+    std::this_thread::sleep_for(kLookEvery);
+  }
+  return node::refuse(Errc::rejected, contracts::Code::claim_state,
+                      "the claim does not wait for a paper; nothing was stored");
 }
 
 }  // namespace
@@ -225,6 +242,10 @@ Result<std::string> Api::supplement_claim(const ApiCall& call) {
   TRY(const std::string encoded, api::text(body, "content_base64"));
   TRY(const Bytes plain, crypto::base64_decode(encoded));
   TRY(const std::string reference, api::form_reference(body));
+  if (const auto waits = check_waits_for_paper(services_, id); !waits) {
+    return api::log_refusal(services_, call.member, "claim supplement",
+                            contracts::id_cast<Hash>(id), waits.error());
+  }
 
   contracts::RecordsRegister record;
   record.record = {crypto::random_id<RecordId>(), 1};

@@ -69,6 +69,7 @@ Result<std::string> Api::publish_product(const ApiCall& call, const json& body) 
   content.from_day = product.from_day;
   content.to_day = product.to_day;
   TRY(content.content, claims_.contents.put(bytes));
+  const std::lock_guard lock(publishing_mutex_);
   TRY(const auto before, api::written_before<contracts::ProductRegister>(services_, id));
   if (!before) TRY(check_published_once(services_, content));
   TRY(const api::Written<contracts::ProductRegister> written,

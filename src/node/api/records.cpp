@@ -151,22 +151,22 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
   return {contracts::BasisKind::consent, consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
 }
 
-/// The claim for which a person brought this record to the counter of an insurer or authority.
-/// These do not care for patients, so the paper opens only as the claim's other records do.
-std::optional<ClaimId> claim_of_paper(const Services& services, const RecordRef& record,
-                                      contracts::RecordClass record_class) {
-  if (record_class != contracts::RecordClass::bill) return std::nullopt;
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services.state(), contracts::keys::institution(services.self));
-  if (!own || own->is(ledger::InstitutionKind::hospital)) return std::nullopt;
-  std::optional<ClaimId> out;
-  ledger::find_row(services.state(), contracts::keys::claims(), [&](const ledger::KeyValue& row) {
-    const auto claim = decode<contracts::ClaimState>(row.value);
-    if (claim && std::ranges::count(claim->supplements, record) > 0) {
-      out = contracts::keys::last_id<ClaimId>(row.key);
-    }
-    return out.has_value();
-  });
+/// Why a consent does not open this record although the chain would allow it; empty if it does. The
+/// consent is then left out of `basis`, so that the chain refuses and records the attempt.
+std::string check_consent_basis(const Services& services, const RecordRef& record,
+                                contracts::Basis& basis) {
+  const auto facts = record_facts(services.state(), record);
+  if (!facts || basis.kind != contracts::BasisKind::consent) return "";
+  std::string out;
+  if (facts->record.record_class != contracts::RecordClass::bill) return out;
+  if (is_paper_of_claim(services.state(), facts->record)) {
+    out = "this paper was brought for a claim, and opens only under that claim";
+  } else if (is_of_other_person(services.state(), record.record, facts->record.subject)) {
+    out =
+        "the hospital corrected this report: it is not about the person who consented. Ask the "
+        "hospital for the new one";
+  }
+  if (!out.empty()) basis.id = {};
   return out;
 }
 
@@ -350,21 +350,17 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   TRY(refuse_unrecorded(services_, call.member, content.record));
   const auto facts = record_facts(services_.state(), content.record);
   const bool is_own = facts && facts->record.custodian == services_.self;
-  bool is_corrected = false;
-  if (const auto claim = is_own
-                             ? claim_of_paper(services_, content.record, facts->record.record_class)
-                             : std::nullopt) {
-    content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*claim)};
+  std::string advice;
+  if (is_own && is_paper_of_claim(services_.state(), facts->record)) {
+    const ClaimId claim = claim_of_record(services_, named, is_not_over).value_or(ClaimId{});
+    content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
   } else if (is_own) {
     TRY(const Hash registration,
         read_registration(services_, discharges_, call.member, body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     content.basis = basis_of(services_, named, content.purpose, is_not_over);
-    is_corrected =
-        content.basis.kind == contracts::BasisKind::consent && facts &&
-        is_of_other_person(services_.state(), content.record.record, facts->record.subject);
-    if (is_corrected) content.basis.id = {};  // so that the chain refuses and records the attempt
+    advice = check_consent_basis(services_, content.record, content.basis);
   }
   content.mode = mode_of(call.member);
   content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
@@ -372,11 +368,7 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   TRY(const RecordReading reading, services_.access.read(content, id));
   json out =
       access_fields(api::Written<contracts::RecordsRead>{reading.outcome, content}, watch.ms());
-  if (is_corrected) {
-    out["advice"] =
-        "the hospital corrected this report: it is not about the person who consented. Ask the "
-        "hospital for the new one";
-  }
+  if (!advice.empty()) out["advice"] = advice;
   if (!reading.content) return out.dump();
   out["outcome"] = "read";
   if (named.claim) out["papers"] = papers_of(services_, *named.claim);
@@ -419,6 +411,7 @@ Result<std::string> Api::request_record(const ApiCall& call) {
   TRY(const NamedRecord named, read_ref(services_, call, body));
   content.record = named.record;
   content.basis = basis_of(services_, named, content.purpose, contracts::is_readable);
+  const std::string advice = check_consent_basis(services_, content.record, content.basis);
   content.mode = mode_of(call.member);
   content.recipient = services_.vault_member;
   content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
@@ -427,6 +420,7 @@ Result<std::string> Api::request_record(const ApiCall& call) {
       api::write_once(services_, content, id));
   TRY(check_same_member(written, call.member));
   json out = access_fields(written, watch.ms());
+  if (!advice.empty()) out["advice"] = advice;
   if (out.contains("outcome")) return out.dump();
   const auto granted = contracts::find_event<contracts::Granted>(written.outcome.receipt);
   if (!granted) return fail(Errc::internal, "the receipt has neither grant nor denial");

@@ -36,7 +36,7 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   if (entry.evidence.starts_with(StaffEntry::kRefused)) {
     out["outcome"] = std::string(enum_name(AccessOutcome::denied));
     out["code"] = entry.evidence.substr(StaffEntry::kRefused.size());
-    out["why"] = "";
+    out["why"] = "The insurer gave no letter.";
   }
   return out;
 }

@@ -176,13 +176,13 @@ std::vector<ConsentState> consents_of(const ledger::StateReader& state,
   return out;
 }
 
-void find_entry(
-    const ledger::Chain& chain, const ledger::LogId& log, contracts::OperationKind kind,
-    const std::function<bool(const ledger::LogEntry&, const ledger::Operation&)>& visit) {
+void find_entry(const ledger::Chain& chain, const ledger::LogId& log, contracts::OperationKind kind,
+                const std::function<bool(const ledger::LogEntry&, const ledger::Operation&)>& visit,
+                TimeMs from, TimeMs to) {
   constexpr std::size_t kPage = 1000;
   std::uint64_t next = 0;
   while (true) {
-    const auto entries = chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, next, kPage);
+    const auto entries = chain.log_entries(log, from, to, next, kPage);
     const auto rows = chain.operations_of(entries);
     for (std::size_t i = 0; i < entries.size(); ++i) {
       // Only blocks with such an operation are opened.

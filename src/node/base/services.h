@@ -142,9 +142,9 @@ Result<std::vector<PostedDecision>> decisions_of(const ledger::Chain& chain, con
 /// Calls `visit` with each entry of a log that may be of this kind of operation, in order, until it
 /// returns true. Other institutions can make a log as long as they want, so no number of entries is
 /// enough.
-void find_entry(
-    const ledger::Chain& chain, const ledger::LogId& log, contracts::OperationKind kind,
-    const std::function<bool(const ledger::LogEntry&, const ledger::Operation&)>& visit);
+void find_entry(const ledger::Chain& chain, const ledger::LogId& log, contracts::OperationKind kind,
+                const std::function<bool(const ledger::LogEntry&, const ledger::Operation&)>& visit,
+                TimeMs from = {}, TimeMs to = TimeMs{UINT64_MAX});
 /// Whether the consent is attested, not revoked, and within its period at `block_time`.
 bool is_effective(const contracts::ConsentState& consent, TimeMs block_time);
 /// An operation with the proof that it is in a certified block. If the certificate of `height` is

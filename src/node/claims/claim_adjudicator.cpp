@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "contracts/adjudication/explain.h"
+#include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
@@ -46,13 +47,27 @@ constexpr const char* kNotOpened =
     "rows of local/ are missing that open what this policy paid so far; see the warnings of "
     "'baolian node status'";
 
-/// The engine compares days. On the day of the enrolment, the bill could already be known.
-bool was_reported_before_enrolment(const ledger::StateReader& state,
-                                   const contracts::ClaimState& claim) {
-  const auto stay =
-      ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim.encounter));
-  const auto policy = ledger::read_as<contracts::PolicyState>(state, keys::policy(claim.policy));
-  return stay && policy && stay->reported_at < policy->enrolled_at;
+/// The engine compares days. On the day of the enrolment, the bill could already be known. The
+/// state has the time of the last correction only, so the hospital's log is asked as well.
+bool was_reported_before_enrolment(const ledger::Chain& chain, const CaseFile& file) {
+  constexpr std::uint64_t kDayMs = 24 * 3'600'000ULL;
+  const contracts::ClaimState& claim = file.claim;
+  const auto policy =
+      ledger::read_as<contracts::PolicyState>(chain.state(), keys::policy(claim.policy));
+  if (!policy) return false;
+  bool is_before = file.encounter.reported_at < policy->enrolled_at;
+  if (is_before || file.payload.admitted_day != file.policy.enrolled_day) return is_before;
+  const auto is_of_stay = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto report = contracts::content_of<contracts::ClaimsReport>(operation);
+    is_before =
+        report && contracts::encounter_id(claim.reporter, report->encounter) == claim.encounter;
+    return is_before;
+  };
+  find_entry(chain,
+             {ledger::LogKind::reports_of_institution, contracts::id_cast<Hash>(claim.reporter)},
+             contracts::ClaimsReport::kKind, is_of_stay, TimeMs{policy->enrolled_at.value - kDayMs},
+             policy->enrolled_at);
+  return is_before;
 }
 
 /// The marks of policies that staff decides may be lost with the local store. The limit lets an
@@ -542,10 +557,9 @@ bool ClaimAdjudicator::has_person_asked(const ClaimId& claim) const {
          !posted->back().adjusters.empty();
 }
 
-void ClaimAdjudicator::hold_stay(const contracts::ClaimState& claim,
-                                 std::optional<contracts::ReasonCode> reason) const {
+void ClaimAdjudicator::hold_stay(const contracts::ClaimState& claim) const {
   const std::pair key(claim.encounter, claim.policy);
-  if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, {{}, reason});
+  if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, Mark());
 }
 
 /// Passes claims to persons that the program may not decide, whatever the engine's result is.
@@ -559,18 +573,15 @@ void ClaimAdjudicator::keep_from_program(Draft& draft) const {
   if (is_corrected_too_late(services_.state(), claim.encounter)) {
     return leave_to_person(draft.decision, ReasonCode::corrected_too_late);
   }
-  if (was_reported_before_enrolment(services_.state(), claim)) {
-    hold_stay(claim, ReasonCode::stay_before_enrolment);
+  if (was_reported_before_enrolment(services_.chain, draft.file)) {
     return leave_to_person(draft.decision, ReasonCode::stay_before_enrolment);
   }
   // The adjuster who asked for a paper reviews it, even if it could be read automatically.
   if (services_.store.has(kHeldClaims, draft.file.id) || has_person_asked(draft.file.id)) {
     return leave_to_person(draft.decision, ReasonCode::supplement_to_read);
   }
-  // A row that cannot be read holds the stay as well.
-  if (const auto held = services_.store.get(kHeldStays, {claim.encounter, claim.policy});
-      !held || *held) {
-    return leave_to_person(draft.decision, held ? (*held)->reason : std::nullopt);
+  if (services_.store.has(kHeldStays, {claim.encounter, claim.policy})) {
+    return leave_to_person(draft.decision);
   }
   // From protocol version 2 on the program asks for papers only once. A person reviews the answer.
   const bool asks_again = services_.has_rules(2) &&
@@ -721,7 +732,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   drafted.decision =
       contracts::decide(drafted.file.input(drafted.kept.file.standings, {}, std::nullopt));
   leave_to_person(drafted.decision);
-  hold_stay(*claim, std::nullopt);
+  hold_stay(*claim);
   fill_content(drafted, {});
   TRY(seal_escrow(drafted));
   TRY(OperationOutcome outcome, post(drafted.content, {}));

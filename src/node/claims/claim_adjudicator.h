@@ -184,9 +184,9 @@ class ClaimAdjudicator {
   Result<void> add_accumulators(Draft& draft) const;
   Result<void> seal_escrow(Draft& draft) const;
   Result<void> leave_uncountersigned(Draft& draft) const;
-  /// Leaves to staff also the claim that replaces this one after a correction or a withdrawal.
-  void hold_stay(const contracts::ClaimState& claim,
-                 std::optional<contracts::ReasonCode> reason) const;
+  /// An adjuster has acted on this claim, so staff also decides one that replaces it after a
+  /// correction or a withdrawal.
+  void hold_stay(const contracts::ClaimState& claim) const;
   void keep_from_program(Draft& draft) const;
   void fill_content(Draft& draft, const std::string& reason) const;
   Result<OperationOutcome> post(const contracts::ClaimsDecide& content,

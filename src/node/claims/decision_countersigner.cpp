@@ -187,6 +187,11 @@ Result<void> DecisionCountersigner::check_awaited(const contracts::ClaimState& c
     return refuse(Errc::bad_argument, contracts::Code::claim_state,
                   "the claim does not wait for this decision");
   }
+  // Each draft has a new commitment. Its openings are found by it.
+  const auto known = services_.openings.find(content.decision);
+  if (known && known->file.content != encode(content)) {
+    return fail(Errc::bad_argument, "another decision has this commitment");
+  }
   return ok();
 }
 
@@ -207,17 +212,6 @@ bool DecisionCountersigner::is_posted(const contracts::DecisionState& decided,
   return content.escrow == decided.escrow &&
          std::equal(content.lines.begin(), content.lines.end(), decided.invoices.begin(),
                     decided.invoices.end(), led_to_balance);
-}
-
-/// Each draft has a new commitment, by which its openings are found. An insurer that decides alone
-/// could copy the commitment of another claim.
-Result<void> DecisionCountersigner::check_commitment(const ClaimsDecide& content,
-                                                     bool is_on_chain) const {
-  const auto known = services_.openings.find(content.decision);
-  if (!known || known->file.content == encode(content)) return ok();
-  const auto other = decode<ClaimsDecide>(known->file.content);
-  if (is_on_chain && other && other->claim == content.claim) return ok();
-  return fail(Errc::bad_argument, "another decision has this commitment");
 }
 
 Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& from,
@@ -242,7 +236,6 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   } else if (!is_posted(*decided, content)) {
     return fail(Errc::bad_argument, "the decision on the chain is another one");
   }
-  TRY(check_commitment(content, is_on_chain));
 
   // From here on the answer tells whether a payout exceeds a balance. So the checks above must have
   // shown that the insurer may know these balances.

@@ -57,7 +57,6 @@ class DecisionCountersigner {
                              const contracts::ClaimsDecide& content) const;
   bool is_posted(const contracts::DecisionState& decided,
                  const contracts::ClaimsDecide& content) const;
-  Result<void> check_commitment(const contracts::ClaimsDecide& content, bool is_on_chain) const;
   Result<DecisionFile> open_by_balances(const contracts::ClaimsDecide& content,
                                         const CountersignBody& body) const;
   Result<DecisionFile> open_escrow(const contracts::ClaimsDecide& content,

@@ -277,11 +277,10 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const SignedProposal& pro
   const bool is_open =
       claim && claim->phase == ClaimPhase::in_review && claim->next_decision == content.number;
   if (!is_open) return fail(Errc::request_conflict, "the claim was decided meanwhile");
-  if (content.outcome == Outcome::needs_paper) {
-    // Store this before posting. The paper may arrive immediately, and a person must decide on it.
-    hold_stay(*claim, std::nullopt);
-    return post_applied(content, proposal.approvals);
-  }
+  // Store this before others learn of the decision. A paper or a corrected bill may arrive
+  // immediately, and a person must decide on it.
+  hold_stay(*claim);
+  if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(check_unchanged(*claim, content));
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
   TRY(const std::optional<ledger::Cosignature> signature,

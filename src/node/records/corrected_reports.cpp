@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "contracts/claims/claims.h"
+
 namespace baolian::node {
 
 namespace keys = contracts::keys;
@@ -12,14 +14,15 @@ void find_corrected_record(const ledger::StateReader& state,
     const auto claim = decode<contracts::ClaimState>(row.value);
     if (!claim) return false;
     CorrectedRecord one;
-    one.is_replaced = claim->phase == contracts::ClaimPhase::void_;
-    if (!one.is_replaced && !claim->has_flag(contracts::FlagRule::corrected_too_late)) return false;
-    one.hospital = claim->reporter;
-    if (one.is_replaced) {
+    if (contracts::is_over(claim->phase)) {
+      // A claim that was withdrawn before the correction does not become void.
       const auto stay =
           ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim->encounter));
-      if (stay) one.person = stay->care_subject;
+      one.is_replaced = !stay || stay->payload.record != claim->payload.record;
+      if (stay && one.is_replaced) one.person = stay->care_subject;
     }
+    if (!one.is_replaced && !claim->has_flag(contracts::FlagRule::corrected_too_late)) return false;
+    one.hospital = claim->reporter;
     std::vector<contracts::RecordRef> records = claim->supplements;
     records.push_back(claim->payload);
     return std::any_of(records.begin(), records.end(), [&](const contracts::RecordRef& record) {
@@ -37,6 +40,14 @@ bool is_of_other_person(const ledger::StateReader& state, const RecordId& record
     return out;
   });
   return out;
+}
+
+bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordState& record) {
+  if (record.record_class != contracts::RecordClass::bill) return false;
+  const auto keeper =
+      ledger::read_as<contracts::InstitutionState>(state, keys::institution(record.custodian));
+  return keeper && !keeper->is(ledger::InstitutionKind::hospital) &&
+         !keeper->is(ledger::InstitutionKind::pharmacy);
 }
 
 }  // namespace baolian::node

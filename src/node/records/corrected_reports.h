@@ -28,4 +28,8 @@ void find_corrected_record(const ledger::StateReader& state,
 bool is_of_other_person(const ledger::StateReader& state, const RecordId& record,
                         const std::optional<contracts::SubjectId>& person);
 
+/// Whether an insurer or authority took this record at its counter. They do not care for patients,
+/// so it opens only under the claim for which it was brought. A correction cannot mislead then.
+bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordState& record);
+
 }  // namespace baolian::node

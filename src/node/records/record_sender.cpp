@@ -6,6 +6,7 @@
 
 #include "contracts/operations.h"
 #include "node/mesh/institution_messages.h"
+#include "node/records/corrected_reports.h"
 #include "node/submit/idempotent_submission.h"
 #include "node/submit/readiness.h"
 
@@ -25,14 +26,16 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
                      return services.readiness.since(to).has_value();
                    }}) {}
 
-/// Whether the consent is that of a person under whose number this record was reported by mistake.
-/// The chain keeps the first report's pseudonym; only this institution knows of the correction.
-bool RecordSender::is_of_another(const contracts::GrantState& grant) const {
+/// A consent does not open a claim's paper, nor a record that was reported under its person's
+/// number by mistake. The chain keeps the first report's pseudonym; only this institution knows of
+/// the correction.
+bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (grant.basis.kind != contracts::BasisKind::consent) return false;
-  const auto persons = claimants_.later_persons(grant.record.record);
-  if (persons && persons->empty()) return false;
   const auto record = ledger::read_as<contracts::RecordState>(
       services_.state(), contracts::keys::record(grant.record.record));
+  if (record && is_paper_of_claim(services_.state(), *record)) return true;
+  const auto persons = claimants_.later_persons(grant.record.record);
+  if (persons && persons->empty()) return false;
   return !persons || !record ||
          std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
            const auto care = services_.subjects.subject(InstitutionId{}, person);
@@ -44,8 +47,8 @@ void RecordSender::on_granted(const contracts::Granted& event) {
   if (event.custodian != services_.self) return;
   const auto view = grant_view(services_.state(), event.grant);
   if (!view || view->grant.phase != contracts::GrantPhase::granted) return;
-  if (is_of_another(view->grant)) {
-    spdlog::warn("record {} is not sent: its report was corrected and concerns another person",
+  if (is_withheld(view->grant)) {
+    spdlog::warn("record {} is not sent: it is a claim's paper, or of a corrected report",
                  view->grant.record.record.hex());
     return;  // the chain ends the grant at its deadline
   }

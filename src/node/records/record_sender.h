@@ -36,7 +36,7 @@ class RecordSender {
 
  private:
   void sweep();
-  bool is_of_another(const contracts::GrantState& grant) const;
+  bool is_withheld(const contracts::GrantState& grant) const;
 
   struct Place {
     Height height;

@@ -4,7 +4,6 @@
 
 #include <string>
 
-#include "contracts/adjudication/decision.h"
 #include "core/codec.h"
 #include "core/ids.h"
 
@@ -23,18 +22,6 @@ struct StaffNote {
                       field("reason", &StaffNote::reason, between(1, 1024), "in words"),
                       field("by", &StaffNote::by, "member of the staff"),
                       field("since", &StaffNote::since, "civil time, ms"));
-  }
-};
-
-/// Staff decides each claim for this stay under this policy, whatever its bill says.
-struct HeldStay {
-  static constexpr std::string_view kTypeName = "HeldStay";
-  Version<1> version;
-  std::optional<contracts::ReasonCode> reason;
-
-  static constexpr auto fields() {
-    return field_list(field("version", &HeldStay::version, "format version"),
-                      field("reason", &HeldStay::reason, "none: an adjuster took the stay over"));
   }
 };
 

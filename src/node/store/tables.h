@@ -18,7 +18,6 @@ struct AccumulatorOpening;
 struct Authorization;
 struct BillHashes;
 struct CountersignedDecision;
-struct HeldStay;
 struct KeptDecision;
 struct KeptForms;
 struct KeptOrder;
@@ -47,7 +46,7 @@ inline constexpr Table<Salt, KeptStay> kStaysOfBills{5, "stays_of_bills"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
-inline constexpr Table<std::pair<EncounterId, PolicyId>, HeldStay> kHeldStays{23, "held_stays"};
+inline constexpr Table<std::pair<EncounterId, PolicyId>, Mark> kHeldStays{23, "held_stays"};
 inline constexpr Table<ClaimId, StaffNote> kClosedCases{8, "closed_cases"};
 /// What auditors asked, by the commitment on the chain; and orders for bills, the newest last.
 inline constexpr Table<Commitment, KeptQuestion> kAuditQuestions{9, "audit_questions"};
