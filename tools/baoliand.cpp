@@ -239,7 +239,7 @@ Result<void> warn_of_certificate(const node::Config& config) {
   if (config.public_api_listen.empty()) return ok();
   TRY(const net::TlsIdentity own,
       net::load_pem_identity(config.public_api_certificate, config.public_api_key));
-  TRY(const net::CertificateDates dates, net::certificate_dates(own.certificate_der));
+  TRY(const net::CertificateDates dates, net::chain_dates(own));
   const auto text = node::certificate_warning(dates, wall_clock());
   if (text) std::fprintf(stderr, "warning: %s\n", text->c_str());
   return ok();

@@ -35,6 +35,10 @@ Result<std::vector<X509Handle>> read_pem_certificates(const std::string& path) {
     out.push_back(std::move(one));
   }
   if (out.empty()) return openssl_error(Errc::tls_failed, path + " has no certificate in PEM");
+  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) {
+    return openssl_error(Errc::tls_failed, "certificate " + std::to_string(out.size() + 1) +
+                                               " in " + path + " is damaged or cut off");
+  }
   ERR_clear_error();  // the end of the file is one
   return out;
 }
@@ -112,6 +116,15 @@ Result<CertificateDates> certificate_dates(BytesView certificate_der) {
     return TimeMs{static_cast<std::uint64_t>(std::max<std::time_t>(::timegm(&of), 0)) * 1000};
   };
   return CertificateDates{time(first), time(last)};
+}
+
+Result<CertificateDates> chain_dates(const TlsIdentity& identity) {
+  TRY(CertificateDates out, certificate_dates(identity.certificate_der));
+  for (const Bytes& authority : identity.authorities_der) {
+    TRY(const CertificateDates dates, certificate_dates(authority));
+    out = {std::max(out.first, dates.first), std::min(out.last, dates.last)};
+  }
+  return out;
 }
 
 }  // namespace baolian::net

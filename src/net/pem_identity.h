@@ -25,5 +25,7 @@ struct CertificateDates {
 
 /// Returns: Errc::tls_failed for bytes that are no certificate.
 Result<CertificateDates> certificate_dates(BytesView certificate_der);
+/// When the certificate and those of its authorities are all valid. Returns: as above.
+Result<CertificateDates> chain_dates(const TlsIdentity& identity);
 
 }  // namespace baolian::net

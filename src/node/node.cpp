@@ -130,7 +130,7 @@ struct Node::State {
   std::string waits_because;  ///< why this node only receives blocks; empty: it does not
   bool is_joining = false;
   std::unique_ptr<net::HttpsServer> public_server;  // null if not configured
-  Bytes public_certificate;                         // in use, DER
+  Bytes public_certificate;                         // in use, with its authorities
   std::unique_ptr<net::TextServer> metrics_server;  // null if not configured
   Height known_certified;  ///< newest certified height in the log at the start
   std::atomic<bool> failed{false};
@@ -513,15 +513,16 @@ Result<void> Node::State::open_public_api() {
   TRY(const HostPort listen, parse_host_port(config.public_api_listen));
   TRY(net::TlsIdentity identity,
       net::load_pem_identity(config.public_api_certificate, config.public_api_key));
-  if (public_server && identity.certificate_der == public_certificate) return ok();
-  TRY(const net::CertificateDates dates, net::certificate_dates(identity.certificate_der));
+  Bytes certificate = identity.certificate_der;
+  for (const Bytes& authority : identity.authorities_der) append(certificate, authority);
+  if (public_server && certificate == public_certificate) return ok();
+  TRY(const net::CertificateDates dates, net::chain_dates(identity));
   net::HttpsServerConfig server_config;
   server_config.listen_address = listen.host;
   server_config.listen_port = listen.port;
   server_config.body_bytes_max = config.api_body_mib * 1024 * 1024;
   server_config.check_header = api->header_check();
   server_config.allows_tls12 = true;  // of Windows before Server 2022, for example
-  Bytes certificate = identity.certificate_der;
   server_config.identity = std::move(identity);
   public_server.reset();  // frees the port
   TRY(public_server, net::HttpsServer::start(std::move(server_config), api->handler()));

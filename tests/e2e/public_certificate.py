@@ -83,6 +83,16 @@ def test(make, _):
     wrong = net.run(net.programs.node, "--config", other, "--check-config", fine=(1,))
     network.check("is no address of this machine" in wrong.stderr, f"checked also while the node runs: {wrong.stderr}")
 
+    own = (folder / "only.pem").read_text()
+    openssl("x509", "-req", "-in", folder / "below.csr", "-CA", folder / "ca.pem", "-CAkey", folder / "ca.key", "-CAcreateserial",
+            "-extfile", folder / "authority", "-out", folder / "short.pem", "-days", 20)
+    (folder / "node.pem").write_text(own + (folder / "short.pem").read_text()[:200])
+    cut = net.run(net.programs.node, "--config", config, "--check-config", fine=(1,))
+    network.check("certificate 2 in" in cut.stderr, f"the authority's certificate is cut off: {cut.stderr}")
+    (folder / "node.pem").write_text(own + (folder / "short.pem").read_text())
+    net.processes["hospital-a"].send_signal(signal.SIGHUP)
+    view.wait_log(net, "hospital-a", "the certificate of public_api_listen expires in 19 days")
+
     make_certificate(folder, 10)
     soon = net.run(net.programs.node, "--config", config, "--check-config")
     network.check("expires in 9 days" in soon.stderr, f"a warning, no error: {soon.stderr}")
