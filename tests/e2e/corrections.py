@@ -135,6 +135,18 @@ def looks_at_a_corrected_report(net):
     network.check("letters_and_decisions" in [one["what"] for one in left_out], f"the hospital names the bureau: {left_out}")
 
 
+def copy_after_late_correction(net):
+    """The chain does not say what was corrected, so only the hospital may hand the bill out."""
+    stay = insured_stays.report(net, 62, PERSON, [("surgery", 300.0, "A")])
+    network.wait_for("it is paid", 30, lambda: state(net, stay["claims"][0]["claim"]) == "closed")
+    net.cli(DOCTOR, "record", "request", stay["record"])
+    net.cli(DOCTOR, "record", "read", stay["record"])
+    report(net, file_of(net, "too-late", 301.0, number=62), fine=(3,))
+    net.equal_roots()
+    net.cli(DOCTOR, "record", "read", stay["record"], fine=(3,))
+    network.check(net.cli(DOCTOR, "record", "request", stay["record"])["content_base64"], "it is still this person's")
+
+
 def for_other_auditors(net, replaced):
     """The bureau's node learns from the corrected report's claim whose accesses these are."""
     listed = net.cli("bureau-auditor", "audit", "person", "--number", RIGHT)
@@ -184,26 +196,31 @@ def corrected_before_any_claim(net, terms):
 
 def withdrawn_then_corrected(net):
     """A person withdraws the claim for a stay that was another's. A copy does not open on this person's consent any more."""
+    earlier = {one["record"] for one in net.cli(REGISTRAR, "record", "list")["records"]}
     stay = insured_stays.report(net, 61, PERSON, [("surgery", 42000.0, "A")])
     claim, bill = stay["claims"][0]["claim"], stay["record"]
     network.wait_for("a person decides", 30, lambda: state(net, claim) == "in_review")
-    net.cli(DOCTOR, "record", "request", bill)
+    records = {one["record"] for one in net.cli(REGISTRAR, "record", "list")["records"]} - earlier
+    network.check(len(records) == 2 and bill in records, f"the bill and the file from which it was read: {records}")
+    for record in records:
+        net.cli(DOCTOR, "record", "request", record)
     known = {one["record"] for one in net.cli(ADJUSTER, "record", "list")["records"]}
     net.cli("insurer-a-registrar", "claim", "supplement", claim, "--paper", net.root / "paper.txt", fine=(1, 2, 3))
     network.check({one["record"] for one in net.cli(ADJUSTER, "record", "list")["records"]} == known, "a refused paper is not kept")
     net.cli("bureau-officer", "claim", "withdraw", claim, "--reference", "W-1")
     network.check(insured_stays.report(net, 61, RIGHT, [("surgery", 42000.0, "A")])["corrected"], "another person's stay")
     net.equal_roots()
-    net.cli(DOCTOR, "record", "read", bill, fine=(3,))
-    for_other_auditors(net, [bill])
+    for record in records:
+        net.cli(DOCTOR, "record", "read", record, fine=(3,))
+    for_other_auditors(net, records)
 
 
-def corrected_after_an_adjuster_asked(net):
-    """A new bill does not take the stay away from the adjuster who wanted to see a paper."""
-    claim = insured_stays.report(net, 301, RIGHT, [("surgery", 42000.0, "A")])["claims"][0]["claim"]
+def corrected_after_an_adjuster_acted(net, number, step, right_person):
+    """A new bill does not take the stay away from the adjuster."""
+    claim = insured_stays.report(net, number, RIGHT, [("surgery", 42000.0, "A")])["claims"][0]["claim"]
     network.wait_for("a large bill lies with a person", 60, lambda: state(net, claim) == "in_review")
-    net.cli(ADJUSTER, "claim", "ask-paper", claim, "--reason", "the original invoice")
-    corrected = insured_stays.report(net, 301, RIGHT, [("surgery", 420.0, "A")])["claims"][0]["claim"]
+    net.cli(ADJUSTER, "claim", *step[:1], claim, *step[1:], "--reason", "a doubt")
+    corrected = insured_stays.report(net, number, right_person, [("surgery", 420.0, "A")])["claims"][0]["claim"]
     network.wait_for("an adjuster has the small bill", 60, lambda: state(net, corrected) == "in_review")
 
 
@@ -262,10 +279,12 @@ def test(make, _):
     for_other_auditors(net, replaced)
     looks_at_a_corrected_report(net)
     withdrawn_then_corrected(net)
+    copy_after_late_correction(net)
     consent_after_correction(net)
     insured_after_the_bill(net, terms)
     corrected_before_any_claim(net, terms)
-    corrected_after_an_adjuster_asked(net)
+    corrected_after_an_adjuster_acted(net, 301, ["review", "--verdict", "accept"], RIGHT)  # the first of two signatures
+    corrected_after_an_adjuster_acted(net, 303, ["ask-paper"], "999999199005050058")
     one_number_at_two_hospitals(net)
     net.equal_roots()
     print("a total ten times too high was corrected and paid once; later corrections are cases of the insurer")

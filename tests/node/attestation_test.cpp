@@ -14,6 +14,7 @@
 #include "node/attestation/agreed_lists.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/store/consent_forms.h"
+#include "node/store/tables.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -316,7 +317,9 @@ TEST_CASE("codes: valid once, for one person and institution, for 30 days", "[at
   };
   CHECK(shown(first) == AttestationState::confirmed);
   CHECK(shown(first, kNow + AuthorizationCodes::kLifeMs + 1) == AttestationState::code_expired);
+  const auto backup = desk.store->scan(kCodes, std::nullopt, 1).value().front();
   REQUIRE(desk.codes.use(code, first).has_value());
+  desk.store->put(kCodes, backup.key, backup.value);   // an older backup was restored first
   CHECK(shown(first) == AttestationState::confirmed);  // repeated after a crash
   CHECK(shown(id_of<Hash>(2)) == AttestationState::code_used);
   CHECK(desk.codes.use(code, id_of<Hash>(2)).error().code == Errc::already_exists);

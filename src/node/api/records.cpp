@@ -153,18 +153,18 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
 
 /// Why a consent does not open this record although the chain would allow it; empty if it does. The
 /// consent is then left out of `basis`, so that the chain refuses and records the attempt.
-std::string check_consent_basis(const Services& services, const RecordRef& record,
+std::string check_consent_basis(const Services& services, const RecordRef& record, bool is_copy,
                                 contracts::Basis& basis) {
   const auto facts = record_facts(services.state(), record);
   if (!facts || basis.kind != contracts::BasisKind::consent) return "";
   std::string out;
-  if (facts->record.record_class != contracts::RecordClass::bill) return out;
-  if (is_paper_of_claim(services.state(), facts->record)) {
+  if (is_paper_of_claim(services.state(), record)) {
     out = "this paper was brought for a claim, and opens only under that claim";
-  } else if (is_of_other_person(services.state(), record.record, facts->record.subject)) {
+  } else if (may_be_of_other_person(services.state(), record.record, facts->record.subject,
+                                    is_copy ? services.self : facts->record.custodian)) {
     out =
-        "the hospital corrected this report: it is not about the person who consented. Ask the "
-        "hospital for the new one";
+        "the hospital corrected this report, and nothing shows that it is about the person who "
+        "consented. Request the present one from the hospital";
   }
   if (!out.empty()) basis.id = {};
   return out;
@@ -351,7 +351,7 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   const auto facts = record_facts(services_.state(), content.record);
   const bool is_own = facts && facts->record.custodian == services_.self;
   std::string advice;
-  if (is_own && is_paper_of_claim(services_.state(), facts->record)) {
+  if (is_own && is_paper_of_claim(services_.state(), content.record)) {
     const ClaimId claim = claim_of_record(services_, named, is_not_over).value_or(ClaimId{});
     content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
   } else if (is_own) {
@@ -360,7 +360,7 @@ Result<std::string> Api::read_record(const ApiCall& call) {
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     content.basis = basis_of(services_, named, content.purpose, is_not_over);
-    advice = check_consent_basis(services_, content.record, content.basis);
+    advice = check_consent_basis(services_, content.record, /*is_copy=*/true, content.basis);
   }
   content.mode = mode_of(call.member);
   content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
@@ -411,7 +411,8 @@ Result<std::string> Api::request_record(const ApiCall& call) {
   TRY(const NamedRecord named, read_ref(services_, call, body));
   content.record = named.record;
   content.basis = basis_of(services_, named, content.purpose, contracts::is_readable);
-  const std::string advice = check_consent_basis(services_, content.record, content.basis);
+  const std::string advice =
+      check_consent_basis(services_, content.record, /*is_copy=*/false, content.basis);
   content.mode = mode_of(call.member);
   content.recipient = services_.vault_member;
   content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};

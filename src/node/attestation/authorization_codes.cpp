@@ -107,8 +107,12 @@ std::string AuthorizationCodes::give_out(std::uint32_t attestor,
 }
 
 Result<Authorization> AuthorizationCodes::read(const CodeText& code) const {
-  TRY(const auto found, store_.get(kCodes, key_of("code", as_bytes(code.symbols))));
-  return found ? Result<Authorization>(*found) : fail(Errc::not_found, "no such code");
+  const Hash key = key_of("code", as_bytes(code.symbols));
+  TRY(auto found, store_.get(kCodes, key));
+  if (!found) return fail(Errc::not_found, "no such code");
+  TRY(const auto used_for, store_.get(kUsedCodes, key));
+  if (used_for) found->used_for = *used_for;
+  return *found;
 }
 
 bool AuthorizationCodes::is_blocked(const Hash& whose, TimeMs now) const {
@@ -160,13 +164,12 @@ AuthorizationCodes::Found AuthorizationCodes::find(const Shown& shown, TimeMs no
 
 Result<void> AuthorizationCodes::use(const CodeText& code, const Hash& used_for) const {
   const std::lock_guard lock(mutex_);
-  TRY(Authorization authorization, read(code));
+  TRY(const Authorization authorization, read(code));
   if (authorization.used_for == used_for) return ok();
   if (!authorization.used_for.is_zero()) {
     return fail(Errc::already_exists, "this code was used for something else");
   }
-  authorization.used_for = used_for;
-  store_.put(kCodes, key_of("code", as_bytes(code.symbols)), authorization);
+  store_.put(kUsedCodes, key_of("code", as_bytes(code.symbols)), used_for);
   return ok();
 }
 

@@ -557,9 +557,19 @@ bool ClaimAdjudicator::has_person_asked(const ClaimId& claim) const {
          !posted->back().adjusters.empty();
 }
 
-void ClaimAdjudicator::hold_stay(const contracts::ClaimState& claim) const {
-  const std::pair key(claim.encounter, claim.policy);
+void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState& claim) const {
+  const std::pair key(claim.encounter, id);
   if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, Mark());
+}
+
+/// A claim that is still open holds no other one: that is under another policy.
+bool ClaimAdjudicator::is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const {
+  const auto held = services_.store.scan_of(kHeldStays, claim.encounter, SIZE_MAX);
+  return !held || std::any_of(held->begin(), held->end(), [&](const auto& row) {
+    const auto other =
+        ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(row.key.second));
+    return row.key.second == id || (other && contracts::is_over(other->phase));
+  });
 }
 
 /// Passes claims to persons that the program may not decide, whatever the engine's result is.
@@ -580,9 +590,7 @@ void ClaimAdjudicator::keep_from_program(Draft& draft) const {
   if (services_.store.has(kHeldClaims, draft.file.id) || has_person_asked(draft.file.id)) {
     return leave_to_person(draft.decision, ReasonCode::supplement_to_read);
   }
-  if (services_.store.has(kHeldStays, {claim.encounter, claim.policy})) {
-    return leave_to_person(draft.decision);
-  }
+  if (is_stay_held(draft.file.id, claim)) return leave_to_person(draft.decision);
   // From protocol version 2 on the program asks for papers only once. A person reviews the answer.
   const bool asks_again = services_.has_rules(2) &&
                           draft.decision.outcome == Outcome::needs_paper &&
@@ -732,7 +740,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   drafted.decision =
       contracts::decide(drafted.file.input(drafted.kept.file.standings, {}, std::nullopt));
   leave_to_person(drafted.decision);
-  hold_stay(*claim);
+  hold_stay(id, *claim);
   fill_content(drafted, {});
   TRY(seal_escrow(drafted));
   TRY(OperationOutcome outcome, post(drafted.content, {}));

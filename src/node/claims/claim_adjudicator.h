@@ -186,7 +186,8 @@ class ClaimAdjudicator {
   Result<void> leave_uncountersigned(Draft& draft) const;
   /// An adjuster has acted on this claim, so staff also decides one that replaces it after a
   /// correction or a withdrawal.
-  void hold_stay(const contracts::ClaimState& claim) const;
+  void hold_stay(const ClaimId& id, const contracts::ClaimState& claim) const;
+  bool is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const;
   void keep_from_program(Draft& draft) const;
   void fill_content(Draft& draft, const std::string& reason) const;
   Result<OperationOutcome> post(const contracts::ClaimsDecide& content,

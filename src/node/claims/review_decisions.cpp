@@ -217,12 +217,14 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
   const auto proposed = pending_.find(content_hash);
   const auto decided = proposed ? decode<ClaimsDecide>(proposed->content)
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
-  if (decided) {
-    const auto claim =
-        ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(decided->claim));
-    if (claim) TRY(check_decider(*claim, cosignature.key));
-  }
+  const auto claim = decided ? ledger::read_as<contracts::ClaimState>(services_.state(),
+                                                                      keys::claim(decided->claim))
+                             : std::nullopt;
+  if (claim) TRY(check_decider(*claim, cosignature.key));
   TRY(const SignedProposal proposal, pending_.sign(content_hash, cosignature, alone));
+  // Store this before others learn of the verdict. A paper or a corrected bill may arrive
+  // immediately, and a person must decide on it.
+  if (claim) hold_stay(decided->claim, *claim);
   if (!proposal.is_approved()) return Approval{std::nullopt, /*needs_person=*/true, {}};
   // The last verdict counts. An earlier one may still wait for the hospital's signature.
   for (const Hash& other : pending_.approved_for(decided->claim, decided->number)) {
@@ -277,9 +279,6 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const SignedProposal& pro
   const bool is_open =
       claim && claim->phase == ClaimPhase::in_review && claim->next_decision == content.number;
   if (!is_open) return fail(Errc::request_conflict, "the claim was decided meanwhile");
-  // Store this before others learn of the decision. A paper or a corrected bill may arrive
-  // immediately, and a person must decide on it.
-  hold_stay(*claim);
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(check_unchanged(*claim, content));
   TRY(const KeptDecision kept, services_.openings.find(content.decision));

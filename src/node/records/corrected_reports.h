@@ -19,17 +19,20 @@ struct CorrectedRecord {
   std::optional<contracts::SubjectId> person;
 };
 
-/// Visits the bills and papers of corrected reports that had claims, until `visit` returns true.
+/// Visits all records of corrected reports that had claims, until `visit` returns true.
 /// Reads all claims.
 void find_corrected_record(const ledger::StateReader& state,
                            const std::function<bool(const CorrectedRecord&)>& visit);
 
-/// Whether a replaced report has this record, and the new one is not about the record's person.
-bool is_of_other_person(const ledger::StateReader& state, const RecordId& record,
-                        const std::optional<contracts::SubjectId>& person);
+/// Whether a corrected report has this record, and nothing shows that the stay is that of the
+/// record's person. `keeper` would hand it out. After a decision only the reporter knows what was
+/// corrected, and withholds the record itself.
+bool may_be_of_other_person(const ledger::StateReader& state, const RecordId& record,
+                            const std::optional<contracts::SubjectId>& person,
+                            const InstitutionId& keeper);
 
 /// Whether an insurer or authority took this record at its counter. They do not care for patients,
 /// so it opens only under the claim for which it was brought. A correction cannot mislead then.
-bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordState& record);
+bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordRef& record);
 
 }  // namespace baolian::node

@@ -31,11 +31,11 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
 /// the correction.
 bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (grant.basis.kind != contracts::BasisKind::consent) return false;
-  const auto record = ledger::read_as<contracts::RecordState>(
-      services_.state(), contracts::keys::record(grant.record.record));
-  if (record && is_paper_of_claim(services_.state(), *record)) return true;
+  if (is_paper_of_claim(services_.state(), grant.record)) return true;
   const auto persons = claimants_.later_persons(grant.record.record);
   if (persons && persons->empty()) return false;
+  const auto record = ledger::read_as<contracts::RecordState>(
+      services_.state(), contracts::keys::record(grant.record.record));
   return !persons || !record ||
          std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
            const auto care = services_.subjects.subject(InstitutionId{}, person);

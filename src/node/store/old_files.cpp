@@ -284,7 +284,7 @@ std::optional<std::string> loss_warning(const LocalStore& store) {
   return fmt::format(
       "the database local/ was missing and was made anew, so this node lacks what the chain does "
       "not have, such as the persons of claims. Stop the node and run `baolian restore BACKUP "
-      "--missing` with a backup from before {}",
+      "--missing` with the newest backup from before {}",
       fhir::format_time(*lost, 0));
 }
 

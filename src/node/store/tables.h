@@ -46,7 +46,7 @@ inline constexpr Table<Salt, KeptStay> kStaysOfBills{5, "stays_of_bills"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
-inline constexpr Table<std::pair<EncounterId, PolicyId>, Mark> kHeldStays{23, "held_stays"};
+inline constexpr Table<std::pair<EncounterId, ClaimId>, Mark> kHeldStays{23, "held_stays"};
 inline constexpr Table<ClaimId, StaffNote> kClosedCases{8, "closed_cases"};
 /// What auditors asked, by the commitment on the chain; and orders for bills, the newest last.
 inline constexpr Table<Commitment, KeptQuestion> kAuditQuestions{9, "audit_questions"};
@@ -73,6 +73,8 @@ inline constexpr Table<Commitment, KeptForms> kForms{18, "forms"};
 inline constexpr Table<Commitment, Commitment> kFormLines{19, "form_lines"};
 /// By hashes under a key of this node.
 inline constexpr Table<Hash, Authorization> kCodes{20, "codes"};
+/// For what a code was used. A row of its own, so that backups can be restored in any order.
+inline constexpr Table<Hash, Hash> kUsedCodes{24, "used_codes"};
 inline constexpr Table<Hash, WrongCodes> kWrongCodes{21, "wrong_codes"};
 
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
@@ -115,7 +117,8 @@ inline constexpr std::array kTables = {
     info_of(kAskedReporters, "pending-decisions", false),
     info_of(kForms, "consents", true),
     info_of(kFormLines, "consents", true),
-    info_of(kCodes, "authorizations", false),
+    info_of(kCodes, "authorizations", true),
+    info_of(kUsedCodes, "authorizations", true),
     info_of(kWrongCodes, "wrong-codes", false),
 };
 
