@@ -92,6 +92,9 @@ def test(make, _):
     (folder / "node.pem").write_text(own + (folder / "short.pem").read_text())
     net.processes["hospital-a"].send_signal(signal.SIGHUP)
     view.wait_log(net, "hospital-a", "the certificate of public_api_listen expires in 19 days")
+    (folder / "node.pem").write_text(own + (folder / "below.pem").read_text())
+    net.processes["hospital-a"].send_signal(signal.SIGHUP)
+    view.wait_log(net, "hospital-a", "over: the certificate of public_api_listen")
 
     make_certificate(folder, 10)
     soon = net.run(net.programs.node, "--config", config, "--check-config")
