@@ -14,7 +14,8 @@ std::map<std::string, std::string> member_names(const Profile& profile);
 
 /// The adjusters who signed a decision, or that none did: names that this profile knows, else the
 /// first digits of the member's id. `language`: zh or en.
-std::string decided_by(const json& decision, const Profile& profile, const std::string& language);
+std::string decided_by(const nlohmann::json& decision, const Profile& profile,
+                       const std::string& language);
 
 /// Stores a name. The command goes on if that fails, with a note on standard error.
 void name_member(const Profile& profile, const MemberId& member, const std::string& name);

@@ -9,6 +9,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/invoice_search.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/records/record_access.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
