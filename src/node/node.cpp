@@ -755,7 +755,7 @@ void Node::State::watch_local_store() {
   monitor->set_problem("local rows", local->rows().problem());
   if (failed || !is_store_lost(config.data_directory)) return;
   // Rows would go to files that have no name any more.
-  spdlog::error("{}/local was removed: the node stops", config.data_directory);
+  spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");
   failed = true;
 }
 

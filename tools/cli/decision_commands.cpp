@@ -274,7 +274,7 @@ void add_payment_commands(CLI::App& app, Context& context) {
     if (!period->to.empty()) target += fmt::format("&to_ms={}", times->to_ms);
     const std::string newest = with_amounts ? fmt::format("&limit={}", *limit) : "";
     auto answer = client->request_json("GET", target + newest);
-    // A node of an earlier version lists all payments.
+    // A node that does not know `limit` can still list all payments.
     if (!answer && answer.error().context.find("unknown parameter 'limit'") != std::string::npos) {
       answer = client->request_json("GET", target);
     }

@@ -39,7 +39,7 @@ class RowStore {
   static Result<std::unique_ptr<RowStore>> open(const std::string& directory, Access access);
   /// Whether the folder has files of a store, whole or not.
   static bool exists(const std::string& directory);
-  /// Leaves no row only in the log, whose loss could not be told from a crash.
+  /// Flushes the write-ahead log: the next start could not tell an emptied log from a crash.
   ~RowStore();
   RowStore(const RowStore&) = delete;
   RowStore& operator=(const RowStore&) = delete;

@@ -562,7 +562,8 @@ void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState&
   if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, Mark());
 }
 
-/// A claim that is still open holds no other one: that is under another policy.
+/// An open claim of the same stay is under another policy, so its mark does not count. Marks that
+/// cannot be read count.
 bool ClaimAdjudicator::is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const {
   const auto held = services_.store.scan_of(kHeldStays, claim.encounter, SIZE_MAX);
   return !held || std::any_of(held->begin(), held->end(), [&](const auto& row) {

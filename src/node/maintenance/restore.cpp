@@ -232,8 +232,8 @@ bool is_in_store(const std::string& folder) {
 
 constexpr std::size_t kRestoredAtOnce = 1000;
 
-/// Removes the rows that say that the node's store was lost and made anew, if the backup is from
-/// before. The backup's own losses take their place.
+/// The changes to kLosses that a restore of this backup makes. They erase each loss that came after
+/// the backup, and add the losses that the backup itself has.
 Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
                                                    const std::string& data) {
   std::vector<RowStore::Change> out;
@@ -294,7 +294,7 @@ std::set<std::string> lost_folders(const std::vector<BackedUpFile>& listed,
     const std::size_t end = below.find('/');
     if (end == std::string::npos) continue;
     const std::string folder = below.substr(0, end);
-    // An old copy would bring back what staff ended since.
+    // These folders are rows of the store, so their absence is no loss.
     if (is_in_store(folder) && RowStore::exists(data + kLocal)) continue;
     const std::string path = data + "/" + folder;
     if (folder == "local" ? !RowStore::exists(path) : !fs::exists(path)) out.insert(folder);
