@@ -103,7 +103,7 @@ struct Node::State {
   std::unique_ptr<LetterOutbox> letters;
   std::unique_ptr<LetterCounter> letter_counter;
   std::unique_ptr<LetterRoutes> letter_routes;
-  std::unique_ptr<UnfiledEncounters> stays;
+  std::optional<UnfiledEncounters> stays;
   std::unique_ptr<ClaimFiler> filings;
   std::optional<ReportedStays> reported;
   std::optional<UnsentDischarges> unsent;
@@ -372,13 +372,11 @@ Result<void> Node::State::open_services() {
                             wall_clock, *directory, consents.emplace(replica->chain())});
   TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
   notice_channel.emplace(std::move(channel));
-  TRY(notices,
-      NotificationOutbox::open(config.data_directory, keys->key_encryption_key(), *notice_channel));
+  TRY(notices, NotificationOutbox::open(*local, *notice_channel));
   TRY(attestor, Attestor::open(*services, *notices));
   attestation = std::make_unique<AttestationClient>(*services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(*services, *attestation);
-  TRY(stays, UnfiledEncounters::open(config.data_directory + "/pending",
-                                     keys->key_encryption_key().clone(), *subjects));
+  stays.emplace(*local, keys->key_encryption_key(), *subjects);
   filings = std::make_unique<ClaimFiler>(*services, *stays, *claimants, *notices);
   reported.emplace(*services, *stays, *claimants);
   TRY(UnsentDischarges waiting,
@@ -421,10 +419,9 @@ Result<void> Node::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services->state(), one.claim, one.number) && monitor->has_all_blocks();
+    return is_unpaid(services->state(), one.claim, one.number) && monitor->has_caught_up();
   };
-  TRY(payments, PaymentOutbox::open(data + "/payments", keys->key_encryption_key().clone(),
-                                    *payment_service, wall_clock, {.is_owed = is_owed}));
+  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions},
       kAdjudicationThreads);
@@ -435,10 +432,8 @@ Result<void> Node::State::open_claims() {
       *services, *contents, [this](std::optional<std::string> problem) {
         monitor->set_problem("contents", std::move(problem));
       });
-  TRY(std::unique_ptr<LetterStore> letter_store,
-      LetterStore::open(data + "/letters", keys->key_encryption_key().clone()));
   letters = std::make_unique<LetterOutbox>(
-      *services, *claimants, std::move(letter_store),
+      *services, *claimants,
       LetterOutbox::Config{.program = config.letter_program,
                            .program_limit_ms = config.letter_program_limit_ms});
   letter_counter = std::make_unique<LetterCounter>(*services, *letters);

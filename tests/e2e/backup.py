@@ -98,6 +98,9 @@ def lose_openings(net, older):
         f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "closed")
     verifier = Verifier(net, INSURER)
     network.wait_for("the insurer has its openings again", 60, lambda: verifier.run(code=0)["whole"], every=0.5)
+    payments = net.cli(f"{INSURER}-adjuster", "payment", "list")["payments"]
+    network.check([(one["state"], bool(one["reference"])) for one in payments] == [("posted", False)] * 3 + [("posted", True)],
+                  f"the list has the payments that were lost: {payments}")
 
 
 def lose_store(net, policy, older):
@@ -155,7 +158,7 @@ def lose_payee(net):
 
     network.wait_for("the claim is decided", 30, lambda: state() == "decided")
     stop(net, INSURER)
-    for folder in ("local", "payments", "vault"):
+    for folder in ("local", "vault"):
         shutil.rmtree(data / folder)
     shutil.copytree(net.root / "older-local", data / "local")
     (data / "payment-service/delay_ms").unlink()

@@ -78,13 +78,12 @@ struct Hospital : test::HospitalNode {
   ClaimantIndex claimants{services().store};
   FileChannel channel = FileChannel::open(path("notices")).value();
   std::unique_ptr<NotificationOutbox> notices =
-      NotificationOutbox::open(path("."), kek(), channel).value();
-  std::unique_ptr<UnfiledEncounters> stays =
-      UnfiledEncounters::open(path("pending"), kek(), services().subjects).value();
-  ClaimFiler filings{services(), *stays, claimants, *notices};
-  ReportedStays reported{services(), *stays, claimants};
+      NotificationOutbox::open(services().store, channel).value();
+  UnfiledEncounters stays{services().store, kek(), services().subjects};
+  ClaimFiler filings{services(), stays, claimants, *notices};
+  ReportedStays reported{services(), stays, claimants};
   UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();
-  DischargeReporter reporter{services(), {*contents, claimants, *stays, reported, unsent}, filings};
+  DischargeReporter reporter{services(), {*contents, claimants, stays, reported, unsent}, filings};
 
   DischargeOutcome report(const Bill& bill) {
     auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out);
@@ -298,7 +297,7 @@ TEST_CASE("a withdrawn claim comes back only with a consent for this stay", "[no
   Hospital hospital;
   const contracts::SubjectId subject = hospital.insure(kLi);
   CHECK(hospital.result_of({}) == "invited");
-  const UnfiledEncounter stay = hospital.stays->after({}, 1).front();
+  const UnfiledEncounter stay = hospital.stays.take_turn({}, 1).front();
   const auto policy = numbered<PolicyId>(1);
   const auto claim = numbered<ClaimId>(1);
   const auto consent = [&](std::uint64_t number, std::optional<EncounterId> of) {
@@ -329,7 +328,7 @@ TEST_CASE("a withdrawn claim comes back only with a consent for this stay", "[no
     Hospital other;
     other.insure(kLi);
     REQUIRE(other.result_of({}) == "invited");
-    const UnfiledEncounter wrong = other.stays->after({}, 1).front();
+    const UnfiledEncounter wrong = other.stays.take_turn({}, 1).front();
     const auto state = ledger::read_as<contracts::EncounterState>(other.services().state(),
                                                                   keys::encounter(wrong.encounter));
     REQUIRE(other.claimants.keep_corrected(wrong.encounter, {state->payload.record}, kWang)

@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "ledger/fixture.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -35,7 +36,7 @@ struct Persons {
   Persons() : channel(data.path() + "/notices") { restart(); }
   void restart() {
     persons.reset();
-    outbox = NotificationOutbox::open(data.path(), key, channel).value();
+    outbox = NotificationOutbox::open(*store, channel).value();
     persons = EnrolledPersons::open(data.path(), key, *outbox).value();
   }
   void keep(int count) {
@@ -60,6 +61,7 @@ struct Persons {
   }
 
   TemporaryDirectory data;
+  std::unique_ptr<LocalStore> store = test::open_store(data.path());
   crypto::Secret key = crypto::Secret::copy_of(Bytes(32, 9));
   Channel channel;
   std::unique_ptr<NotificationOutbox> outbox;

@@ -1,4 +1,4 @@
-/// Letters to persons: their texts, the files that keep them, and the program that sends them.
+/// Letters to persons: their texts, the store that keeps them, and the program that sends them.
 #include <unistd.h>
 
 #include <chrono>
@@ -13,6 +13,7 @@
 #include "node/correspondence/letter_store.h"
 #include "node/correspondence/letter_text.h"
 #include "node/correspondence/program_run.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -105,14 +106,13 @@ struct Book {
   Book() { restart(); }
   void restart() {
     book.reset();
-    book = LetterStore::open(data.path() + "/letters", key()).value();
-  }
-  static crypto::Secret key() { return crypto::Secret::copy_of(Bytes(32, 7)); }
-  std::vector<std::string> files() const {
-    return files::names_in(data.path() + "/letters", ".sealed").value();
+    store.reset();
+    store = test::open_store(data.path());
+    book = std::make_unique<LetterStore>(*store);
   }
 
   TemporaryDirectory data;
+  std::unique_ptr<LocalStore> store;
   std::unique_ptr<LetterStore> book;
 };
 
@@ -172,60 +172,47 @@ TEST_CASE("letter: without a counter that speaks for persons no review is offere
 TEST_CASE("letter: waits until it was given, and is found afterwards", "[letter]") {
   Book it;
   for (const std::uint64_t claim : {1ULL, 2ULL, 3ULL}) {
-    REQUIRE(it.book->keep(numbered<Hash>(claim), letter_of(claim)).has_value());
+    it.book->keep(numbered<Hash>(claim), letter_of(claim));
   }
   Letter given = letter_of(2);
   given.handover = Handover{};
   given.handover->form = "R-1";
-  REQUIRE(it.book->keep(numbered<Hash>(2), given).has_value());
-  REQUIRE(it.book->give(numbered<Hash>(2)).has_value());
-  REQUIRE(it.book->give(numbered<Hash>(2)).has_value());
+  it.book->give(numbered<Hash>(2), given);
+  it.book->give(numbered<Hash>(2), letter_of(2));
   for (int run = 0; run < 2; ++run) {
     CHECK(it.book->is_waiting(numbered<Hash>(1)));
     CHECK_FALSE(it.book->is_waiting(numbered<Hash>(2)));
     CHECK(it.book->is_given(numbered<Hash>(2)));
     CHECK(it.book->find(numbered<Hash>(2)).value().handover->form == "R-1");
     CHECK(it.book->find(numbered<Hash>(9)).error().code == Errc::not_found);
-    const auto waiting = it.book->waiting(Hash{}, 10);
+    const auto waiting = it.book->waiting(Hash{}, 10).value();
     REQUIRE(waiting.size() == 2);
     CHECK(waiting[0].person == "********0018");
-    CHECK(it.book->waiting(waiting[0].decision, 10).size() == 1);
-    CHECK(it.book->waiting(Hash{}, 1).size() == 1);
+    CHECK(it.book->waiting(waiting[0].decision, 10)->size() == 1);
+    CHECK(it.book->waiting(Hash{}, 1)->size() == 1);
     it.restart();
   }
-  REQUIRE(it.book->drop(numbered<Hash>(3)).has_value());
-  CHECK(it.files().size() == 2);
-  for (const auto& name : it.files()) {
-    const Bytes bytes = files::read_file(it.data.path() + "/letters/" + name + ".sealed").value();
+  it.book->drop(numbered<Hash>(3), letter_of(3));
+  CHECK(it.book->claims_waiting([](const ClaimId&) { return true; }).value() ==
+        std::vector{letter_of(1).claim});
+  CHECK(it.book->find(numbered<Hash>(3)).error().code == Errc::not_found);
+  for (const auto& file : std::filesystem::directory_iterator(it.data.path() + "/local")) {
+    const Bytes bytes = files::read_file(file.path().string()).value();
     CHECK_FALSE(contains(std::string(as_text(bytes)), kInsured));
     CHECK_FALSE(contains(std::string(as_text(bytes)), "600.00"));
   }
 }
 
-TEST_CASE("letter: a crash between the two files leaves one given letter", "[letter]") {
+TEST_CASE("letter: a given one stays given when a backup brings the waiting one back", "[letter]") {
   Book it;
-  REQUIRE(it.book->keep(numbered<Hash>(1), letter_of(1)).has_value());
-  const std::string waiting = it.data.path() + "/letters/" + numbered<Hash>(1).hex() + ".sealed";
-  const Bytes before = files::read_file(waiting).value();
-  REQUIRE(it.book->give(numbered<Hash>(1)).has_value());
-  REQUIRE(files::replace_file(waiting, before).has_value());
-  it.restart();
-  CHECK(it.files().size() == 1);
-  CHECK(it.book->waiting(Hash{}, 10).empty());
-}
-
-TEST_CASE("letter: a damaged one stops the start and is named by its file alone", "[letter]") {
-  Book it;
-  REQUIRE(it.book->keep(numbered<Hash>(1), letter_of(1)).has_value());
-  it.book.reset();
-  const std::string path = it.data.path() + "/letters/" + numbered<Hash>(1).hex() + ".sealed";
-  Bytes bytes = files::read_file(path).value();
-  bytes.back() ^= 1;
-  REQUIRE(files::replace_file(path, bytes).has_value());
-  const auto opened = LetterStore::open(it.data.path() + "/letters", Book::key());
-  REQUIRE_FALSE(opened.has_value());
-  CHECK(contains(opened.error().context, numbered<Hash>(1).hex()));
-  CHECK_FALSE(contains(opened.error().context, kInsured));
+  for (const std::uint64_t claim : {1ULL, 2ULL, 3ULL}) {
+    if (claim != 2) it.book->give(numbered<Hash>(claim), letter_of(claim));
+    it.store->put(kWaitingLetters, numbered<Hash>(claim), letter_of(claim));
+  }
+  CHECK_FALSE(it.book->is_waiting(numbered<Hash>(1)));
+  CHECK(it.book->decisions_waiting(Hash{}, 1).value() == std::vector{numbered<Hash>(2)});
+  it.book->give(numbered<Hash>(1), letter_of(1));
+  CHECK_FALSE(it.store->has(kWaitingLetters, numbered<Hash>(1)));
 }
 
 Result<Config> config_with(const std::string& line) {

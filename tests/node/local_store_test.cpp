@@ -10,10 +10,14 @@
 #include "ledger/fixture.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/claims/pending_decisions.h"
+#include "node/correspondence/letter_store.h"
+#include "node/correspondence/notification_outbox.h"
+#include "node/discharges/unfiled_encounters.h"
 #include "node/store/audit_questions.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
 #include "node/store/old_files.h"
+#include "node/store/payment_order.h"
 #include "node/store/staff_note.h"
 #include "node/store/store_copy.h"
 #include "node/store/stored_bills.h"
@@ -114,8 +118,53 @@ KeptForms kept_forms() {
   return out;
 }
 
+/// An open and a finished payment, letter, notice and stay.
+void write_old_work(const Data& data) {
+  const std::string open = id_of<Hash>(1).hex();
+  const std::string finished = id_of<Hash>(2).hex();
+  PaymentOrder order;
+  order.instruction = {id_of<Hash>(1), PayeeKind::person, "330200199001011234", 700, "CNY"};
+  order.ordered_at = TimeMs{5};
+  REQUIRE(data.folder("payments").put_object(open, order).has_value());
+  order.instruction.decision = id_of<Hash>(2);
+  order.ordered_at = TimeMs{6};
+  REQUIRE(data.folder("payments").put_object(finished + ".posted", order).has_value());
+  Letter letter;
+  letter.text_zh = "通知书";
+  REQUIRE(data.folder("letters").put_object(open, letter).has_value());
+  REQUIRE(data.folder("letters").put_object(finished + ".given", letter).has_value());
+  const Notice notice{{}, id_of<Hash>(1), NoticeKind::paid, "330200199001011234", "您好"};
+  REQUIRE(data.folder("notice-outbox").put_object(open, notice).has_value());
+  REQUIRE(data.folder("notice-receipts").put_object(finished, NoticeReceipt()).has_value());
+  UnfiledEncounter stay;
+  stay.person = "330200199001011234";
+  REQUIRE(data.folder("pending").put_object(open, stay).has_value());
+  REQUIRE(data.folder("pending-filed", "filed").put_object("21000-" + finished, stay).has_value());
+}
+
+void check_imported_work(const LocalStore& store) {
+  const auto open = id_of<Hash>(1);
+  const auto finished = id_of<Hash>(2);
+  CHECK(store.get(kOpenPayments, open).value()->instruction.amount == 700);
+  CHECK(store.get(kPostedPayments, finished).value()->ordered_at == TimeMs{6});
+  CHECK(store.keys(kPaymentsByTime, std::nullopt, 10).value() ==
+        std::vector{std::pair(newest_first(TimeMs{6}), finished),
+                    std::pair(newest_first(TimeMs{5}), open)});
+  const LetterStore letters(store);
+  CHECK(letters.is_waiting(open));
+  CHECK(letters.is_given(finished));
+  CHECK(letters.claims_waiting([](const ClaimId&) { return true; })->size() == 1);
+  CHECK(letters.find(finished)->text_zh == "通知书");
+  CHECK(store.get(kWaitingNotices, open).value()->text == "您好");
+  CHECK(store.has(kNoticeReceipts, finished));
+  CHECK(store.get(kStays, id_of<Commitment>(1)).value()->person == "330200199001011234");
+  const TimeMs lapses_at{21'000 * kLapseDayMs + 1'234};
+  CHECK(store.has(kFiledStays, {day_of_lapse(lapses_at), id_of<EncounterId>(2)}));
+}
+
 /// One file of each kind that an earlier program wrote.
 void write_old_files(const Data& data) {
+  write_old_work(data);
   const std::string id = id_of<Hash>(1).hex();
   const auto persons = data.folder("recipients");
   REQUIRE(persons.put(id, as_bytes("330200199001011234")).has_value());
@@ -152,6 +201,7 @@ void write_old_files(const Data& data) {
 }
 
 void check_imported(const LocalStore& store) {
+  check_imported_work(store);
   const auto id = id_of<Hash>(1);
   CHECK(store.get(kPersons, id).value() == "330200199001011234");
   CHECK(store.get(kLaterPersons, id_of<RecordId>(1)).value() == "P1\n");
@@ -187,10 +237,10 @@ TEST_CASE("old files: each of them is a row afterwards, and the folders are away
   // What an earlier program does first.
   CHECK_FALSE(vault::SealedDirectory::open(data.path + "/openings", "openings", data.key.clone())
                   .has_value());
-  for (const char* folder : {"recipients", "reported", "staff-reviews", "questions", "openings",
-                             "pending-decisions", "consents", "authorizations", "wrong-codes"}) {
-    CHECK_FALSE(fs::is_directory(data.path + "/" + folder));
-    CHECK(fs::exists(data.path + "/old-files/" + folder));
+  for (const TableInfo& table : kTables) {
+    if (table.folder.empty()) continue;
+    CHECK_FALSE(fs::is_directory(fs::path(data.path) / table.folder));
+    CHECK(fs::exists(fs::path(data.path) / "old-files" / table.folder));
   }
 }
 

@@ -6,12 +6,14 @@
 
 #include <chrono>
 #include <filesystem>
+#include <set>
 #include <sstream>
 #include <thread>
 
 #include "core/file.h"
 #include "ledger/fixture.h"
 #include "node/claims/payment_outbox.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -36,8 +38,6 @@ Notice notice_of(std::uint64_t about, NoticeKind kind = NoticeKind::decided) {
   out.text = notice_text(kind, "示例保险公司");
   return out;
 }
-
-crypto::Secret key() { return crypto::Secret::copy_of(Bytes(32, 9)); }
 
 /// A channel that fails as often as it is told, and remembers what reached persons.
 class ScriptedChannel final : public NoticeChannel {
@@ -66,11 +66,13 @@ struct Sender {
   explicit Sender(NoticeChannel& to) : channel(to) { restart(); }
   void restart() {
     outbox.reset();
-    outbox = NotificationOutbox::open(data.path(), key(), channel).value();
+    outbox = NotificationOutbox::open(*store, channel).value();
   }
   void work_at(std::uint64_t ms) { outbox->work(kStart + ms); }
+  auto receipts() const { return store->scan(kNoticeReceipts, std::nullopt, 100).value(); }
 
   TemporaryDirectory data;
+  std::unique_ptr<LocalStore> store = test::open_store(data.path());
   NoticeChannel& channel;
   std::unique_ptr<NotificationOutbox> outbox;
 };
@@ -98,8 +100,7 @@ TEST_CASE("notice: delivered once, however often it is posted and whatever resta
     }
     if (replay == 0) {
       CHECK(sender.outbox->open_count() == 5);
-      CHECK(sender.outbox->receipts().value().empty());
-      CHECK(sender.outbox->receipt(notice_of(1).id).error().code == Errc::not_found);
+      CHECK(sender.receipts().empty());
     }
     sender.restart();
     for (std::uint64_t about = 0; about < 5; ++about) {
@@ -110,15 +111,15 @@ TEST_CASE("notice: delivered once, however often it is posted and whatever resta
     CHECK(sender.outbox->open_count() == 0);
     CHECK(channel.calls == 5);
   }
-  const auto receipts = sender.outbox->receipts().value();
+  const auto receipts = sender.receipts();
   REQUIRE(receipts.size() == 5);
-  for (const auto& receipt : receipts) {
+  for (const auto& [id, receipt] : receipts) {
+    CHECK(receipt.notice == id);
     CHECK(receipt.receipt == "sms-1");
     CHECK(receipt.kind == NoticeKind::decided);
     CHECK(receipt.delivered_at == kStart);
   }
-  CHECK(sender.outbox->receipt(notice_of(1).id).value().notice == notice_of(1).id);
-  CHECK(files::names_in(sender.data.path() + "/notice-outbox", "").value().empty());
+  CHECK_FALSE(sender.store->has(kWaitingNotices, notice_of(1).id));
 }
 
 TEST_CASE("notice: a channel that fails twice is asked again after 1 and 2 s", "[notice]") {
@@ -156,49 +157,23 @@ TEST_CASE("notice: one that cannot be delivered keeps no other waiting", "[notic
   CHECK(channel.delivered.size() == 40);
 }
 
-TEST_CASE("notice: it waits until its receipt is durable", "[notice]") {
-  TemporaryDirectory files;
-  FileChannel channel = FileChannel::open(files.path() + "/notices").value();
-  Sender sender(channel);
-  REQUIRE(sender.outbox->post(notice_of(1)).has_value());
-  const std::string receipts = sender.data.path() + "/notice-receipts";
-  std::filesystem::rename(receipts, receipts + ".away");
-  sender.work_at(0);
-  CHECK(sender.outbox->open_count() == 1);
-  CHECK(files::names_in(files.path() + "/notices", "").value().size() == 1);
-  std::filesystem::rename(receipts + ".away", receipts);
-  sender.restart();
-  sender.work_at(1);
-  CHECK(sender.outbox->open_count() == 0);
-  CHECK(files::names_in(files.path() + "/notices", "").value().size() == 1);
-  CHECK(sender.outbox->receipts().value().size() == 1);
-}
-
-TEST_CASE("notice: a crash between receipt and removal does not deliver again", "[notice]") {
+TEST_CASE("notice: a delivered one that a backup brings back is not delivered again", "[notice]") {
   ScriptedChannel channel;
   Sender sender(channel);
   REQUIRE(sender.outbox->post(notice_of(1)).has_value());
-  const std::string waiting =
-      sender.data.path() + "/notice-outbox/" + notice_of(1).id.hex() + ".sealed";
-  const Bytes before = files::read_file(waiting).value();
   sender.work_at(0);
-  REQUIRE(files::replace_file(waiting, before).has_value());
+  sender.store->put(kWaitingNotices, notice_of(1).id, notice_of(1));
   sender.restart();
   sender.work_at(1);
   CHECK(channel.calls == 1);
   CHECK(sender.outbox->open_count() == 0);
-  CHECK_FALSE(std::filesystem::exists(waiting));
+  CHECK_FALSE(sender.store->has(kWaitingNotices, notice_of(1).id));
 }
 
-TEST_CASE("notice: posting fails without a durable place and for what nobody could read",
-          "[notice]") {
+TEST_CASE("notice: posting fails for what nobody could read", "[notice]") {
   ScriptedChannel channel;
   channel.receipt.clear();  // an unusable receipt is still a delivery
   Sender sender(channel);
-  const std::string outbox = sender.data.path() + "/notice-outbox";
-  std::filesystem::rename(outbox, outbox + ".away");
-  CHECK(sender.outbox->post(notice_of(1)).error().code == Errc::io_failed);
-  std::filesystem::rename(outbox + ".away", outbox);
   Notice nobody = notice_of(2);
   nobody.recipient.clear();
   Notice garbled = notice_of(2);
@@ -215,24 +190,7 @@ TEST_CASE("notice: posting fails without a durable place and for what nobody cou
   CHECK(channel.calls == 0);
   REQUIRE(sender.outbox->post(notice_of(1)).has_value());
   sender.work_at(0);
-  CHECK(sender.outbox->receipt(notice_of(1).id).value().receipt == "delivered");
-}
-
-TEST_CASE("notice: a damaged waiting notice stops the start and is named by its file alone",
-          "[notice]") {
-  ScriptedChannel channel;
-  Sender sender(channel);
-  REQUIRE(sender.outbox->post(notice_of(1)).has_value());
-  sender.outbox.reset();
-  const std::string name = notice_of(1).id.hex() + ".sealed";
-  const std::string path = sender.data.path() + "/notice-outbox/" + name;
-  Bytes bytes = files::read_file(path).value();
-  bytes.back() ^= 1;
-  REQUIRE(files::replace_file(path, bytes).has_value());
-  const auto opened = NotificationOutbox::open(sender.data.path(), key(), channel);
-  REQUIRE_FALSE(opened.has_value());
-  CHECK(opened.error().code == Errc::cannot_open);
-  CHECK(opened.error().context.find(name) != std::string::npos);
+  CHECK(sender.receipts().at(0).value.receipt == "delivered");
 }
 
 TEST_CASE("notice: the file is readable, private, masked, and written once", "[notice]") {
@@ -369,6 +327,7 @@ std::vector<std::string> places_of(const std::string& root, std::string_view tex
 TEST_CASE("privacy: a planted person stands in the bank's own file and in no error, log or file",
           "[notice][payment][privacy]") {
   TemporaryDirectory data;
+  const auto store = test::open_store(data.path());
   CapturedLog log;
   std::string errors;
   PaymentOrder order;
@@ -379,8 +338,7 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
   const auto announce = [](const PaymentOrder&) {};
   {
     Gossip gossip;
-    const auto outbox =
-        PaymentOutbox::open(data.path() + "/payments", key(), gossip, clock).value();
+    const auto outbox = PaymentOutbox::open(*store, gossip, clock, {}).value();
     REQUIRE(outbox->order(order).has_value());
     errors += outbox->order(conflict).error().context;
     outbox->work(kStart, announce);
@@ -388,7 +346,7 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
     CHECK(outbox->find(numbered<Hash>(1)).value().last_reason.find(kPerson) != std::string::npos);
   }
   const auto bank = EmbeddedPaymentService::open(data.path() + "/payment-service", clock).value();
-  const auto outbox = PaymentOutbox::open(data.path() + "/payments", key(), *bank, clock).value();
+  const auto outbox = PaymentOutbox::open(*store, *bank, clock, {}).value();
   TimeMs now = kStart;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
   while (outbox->find(numbered<Hash>(1)).value().state != PaymentState::paid) {
@@ -400,11 +358,11 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
   down.failures = 1;
   FileChannel files = FileChannel::open(data.path() + "/notices").value();
   {
-    const auto notices = NotificationOutbox::open(data.path(), key(), down).value();
+    const auto notices = NotificationOutbox::open(*store, down).value();
     REQUIRE(notices->post(notice_of(1)).has_value());
     notices->work(kStart);
   }
-  const auto notices = NotificationOutbox::open(data.path(), key(), files).value();
+  const auto notices = NotificationOutbox::open(*store, files).value();
   notices->work(kStart);
   REQUIRE(notices->post(notice_of(2)).has_value());  // stays in the outbox
   std::filesystem::rename(data.path() + "/notices", data.path() + "/away");

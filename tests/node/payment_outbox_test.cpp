@@ -10,6 +10,7 @@
 #include "core/file.h"
 #include "core/prng.h"
 #include "ledger/fixture.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -80,7 +81,7 @@ struct Insurer {
 
   void restart() {
     outbox.reset();
-    outbox = PaymentOutbox::open(directory(), key(), *service, [this] { return now; }).value();
+    outbox = PaymentOutbox::open(*store, *service, [this] { return now; }, {}).value();
   }
   void work() {
     outbox->work(now, [this](const PaymentOrder& order) { announced.push_back(order); });
@@ -89,13 +90,12 @@ struct Insurer {
     now = kStart + ms;
     work();
   }
-  std::string directory() const { return data.path() + "/payments"; }
   PaymentOrder found(std::uint64_t decision) const {
     return outbox->find(numbered<Hash>(decision)).value();
   }
-  static crypto::Secret key() { return crypto::Secret::copy_of(Bytes(32, 9)); }
 
   TemporaryDirectory data;
+  std::unique_ptr<LocalStore> store = test::open_store(data.path());
   PaymentService* service;
   TimeMs now = kStart;
   std::vector<PaymentOrder> announced;
@@ -122,7 +122,7 @@ TEST_CASE("payment: ordered, paid, announced, posted", "[payment]") {
   REQUIRE(insurer.outbox->posted(numbered<Hash>(1)).has_value());
   CHECK(insurer.found(1).state == PaymentState::posted);
   CHECK(insurer.outbox->open_orders().empty());
-  CHECK(insurer.outbox->list().value().size() == 1);
+  CHECK(insurer.outbox->newest({}, TimeMs{UINT64_MAX}, 10)->orders.size() == 1);
   insurer.work_at(7'200'000);
   CHECK(bank.instructions == 1);
   CHECK(insurer.announced.size() == 1);
@@ -223,33 +223,12 @@ TEST_CASE("payment: an order is durable before it is sent, and sent after a cras
           "[payment]") {
   ScriptedBank bank;
   Insurer insurer(bank);
-  std::filesystem::rename(insurer.directory(), insurer.directory() + ".away");
-  CHECK(insurer.outbox->order(order_of(1)).error().code == Errc::io_failed);
-  insurer.work_at(0);
-  CHECK(bank.instructions == 0);
-  std::filesystem::rename(insurer.directory() + ".away", insurer.directory());
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.restart();
   CHECK(bank.instructions == 0);
   insurer.work_at(1);
   insurer.work_at(2);
   CHECK(insurer.announced.size() == 1);
-}
-
-TEST_CASE("payment: an answer that cannot be stored is announced to nobody and asked for again",
-          "[payment]") {
-  ScriptedBank bank;
-  Insurer insurer(bank);
-  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
-  insurer.work_at(0);
-  std::filesystem::rename(insurer.directory(), insurer.directory() + ".away");
-  insurer.work_at(1);
-  CHECK(insurer.announced.empty());
-  std::filesystem::rename(insurer.directory() + ".away", insurer.directory());
-  insurer.work_at(10'000);
-  insurer.work_at(10'001);
-  CHECK(insurer.announced.size() == 1);
-  CHECK(bank.payments.size() == 1);
 }
 
 TEST_CASE("payment: a paid order is announced after every restart until it is posted, unchanged",
@@ -277,22 +256,69 @@ TEST_CASE("payment: a paid order is announced after every restart until it is po
   CHECK(insurer.found(1).answer->reference == bank.reference(numbered<Hash>(1)));
 }
 
-TEST_CASE("payment: a crash between posted and the removal of the open order leaves it posted",
+TEST_CASE("payment: a posted order stays posted when a backup brings the open one back",
           "[payment]") {
   ScriptedBank bank;
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
   insurer.work_at(1);
-  const std::string open_file = insurer.directory() + "/" + numbered<Hash>(1).hex() + ".sealed";
-  const Bytes before = files::read_file(open_file).value();
+  const PaymentOrder before = insurer.found(1);
   REQUIRE(insurer.outbox->posted(numbered<Hash>(1)).has_value());
-  REQUIRE(files::replace_file(open_file, before).has_value());
+  insurer.store->put(kOpenPayments, numbered<Hash>(1), before);
   insurer.restart();
   insurer.work_at(2);
   CHECK(insurer.announced.size() == 1);
   CHECK(insurer.found(1).state == PaymentState::posted);
-  CHECK_FALSE(std::filesystem::exists(open_file));
+  CHECK_FALSE(insurer.store->has(kOpenPayments, numbered<Hash>(1)));
+}
+
+TEST_CASE("payment: what the chain shows as paid is not sent, and a backup brings its reference",
+          "[payment]") {
+  ScriptedBank bank;
+  Insurer insurer(bank);
+  const Hash decision = numbered<Hash>(1);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  PaymentOrder backed_up = insurer.found(1);
+  CHECK_FALSE(insurer.outbox->knows_payment(decision));
+  insurer.outbox->rebuild(order_of(1));
+  insurer.store->put(kOpenPayments, decision, backed_up);
+  insurer.restart();
+  insurer.work_at(0);
+  CHECK(bank.instructions == 0);
+  CHECK(insurer.outbox->knows_payment(decision));
+  CHECK(insurer.found(1).state == PaymentState::posted);
+  backed_up.answer = PaymentAnswer{PaymentOutcome::paid, "BANK-1", "", kStart};
+  insurer.store->put(kPostedPayments, decision, backed_up);
+  const auto page = insurer.outbox->newest({}, TimeMs{UINT64_MAX}, 10).value();
+  REQUIRE(page.orders.size() == 1);
+  CHECK(page.orders[0].answer->reference == "BANK-1");
+}
+
+TEST_CASE("payment: pages go back in time and do not divide the orders of one moment",
+          "[payment]") {
+  ScriptedBank bank;
+  Insurer insurer(bank);
+  for (std::uint64_t i = 0; i < 600; ++i) {
+    insurer.now = kStart + i / 3;
+    REQUIRE(insurer.outbox->order(order_of(i + 1)).has_value());
+  }
+  std::vector<std::size_t> sizes;
+  std::set<Hash> seen;
+  for (TimeMs to{UINT64_MAX};;) {
+    const auto page = insurer.outbox->newest({}, to, 280).value();
+    sizes.push_back(page.orders.size());
+    for (const PaymentOrder& order : page.orders) seen.insert(order.instruction.decision);
+    CHECK(page.orders.front().ordered_at < page.orders.back().ordered_at);
+    if (!page.has_older) break;
+    to = page.orders.front().ordered_at;
+  }
+  CHECK(sizes == std::vector<std::size_t>{282, 282, 36});
+  CHECK(seen.size() == 600);
+  const auto period = insurer.outbox->newest(kStart + 5, kStart + 7, 6).value();
+  CHECK(period.orders.size() == 6);
+  CHECK(period.orders.front().ordered_at == kStart + 5);
+  CHECK_FALSE(period.has_older);
 }
 
 TEST_CASE("payment: the order of a decision stays as it is; another amount is a conflict",
@@ -362,22 +388,6 @@ TEST_CASE("payment: a clock set back by days does not keep a payment waiting", "
   CHECK(bank.instructions == 1);
   insurer.work_at(0);
   CHECK(bank.instructions == 2);
-}
-
-TEST_CASE("payment: a damaged order stops the start and is named by its file alone", "[payment]") {
-  ScriptedBank bank;
-  Insurer insurer(bank);
-  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
-  insurer.outbox.reset();
-  const std::string name = numbered<Hash>(1).hex() + ".sealed";
-  Bytes bytes = files::read_file(insurer.directory() + "/" + name).value();
-  bytes.back() ^= 1;
-  REQUIRE(files::replace_file(insurer.directory() + "/" + name, bytes).has_value());
-  const auto opened = PaymentOutbox::open(insurer.directory(), Insurer::key(), bank, {}, {});
-  REQUIRE_FALSE(opened.has_value());
-  CHECK(opened.error().code == Errc::cannot_open);
-  CHECK(opened.error().context.find(name) != std::string::npos);
-  CHECK(opened.error().context.find("999999") == std::string::npos);
 }
 
 TEST_CASE("payment: many orders are all paid, a bounded number at a time", "[payment]") {
@@ -456,7 +466,7 @@ TEST_CASE("payment: nothing is lost or paid twice, whatever is lost, late, refus
 struct Rehearsal {
   TemporaryDirectory data;
   std::string bank = data.path() + "/payment-service";
-  std::string payments = data.path() + "/payments";
+  std::unique_ptr<LocalStore> store = test::open_store(data.path());
   TimeMs now = kStart;
   std::uint64_t step_ms = 2'000;
   std::map<Hash, std::set<std::string>> references;  // announced, by decision
@@ -471,8 +481,7 @@ struct Rehearsal {
   }
   void restart_outbox() {
     outbox.reset();
-    outbox =
-        PaymentOutbox::open(payments, Insurer::key(), *service, [this] { return now; }).value();
+    outbox = PaymentOutbox::open(*store, *service, [this] { return now; }, {}).value();
   }
   void work() {
     now = now + step_ms;

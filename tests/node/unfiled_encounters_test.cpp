@@ -3,6 +3,7 @@
 #include <set>
 
 #include "ledger/fixture.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -33,10 +34,15 @@ vault::SubjectKeys subject_keys() {
 struct Stays {
   ledger::test::TemporaryDirectory directory;
   vault::SubjectKeys subjects = subject_keys();
-  std::unique_ptr<UnfiledEncounters> stays = open();
+  std::unique_ptr<LocalStore> rows;
+  std::optional<UnfiledEncounters> stays;
 
-  std::unique_ptr<UnfiledEncounters> open() const {
-    return UnfiledEncounters::open(directory.path() + "/pending", key(9), subjects).value();
+  Stays() { restart(); }
+  void restart() {
+    stays.reset();
+    rows.reset();
+    rows = test::open_store(directory.path());
+    stays.emplace(*rows, key(9), subjects);
   }
   std::vector<UnfiledEncounter> of(const InstitutionId& insurer, std::string_view person) const {
     return stays->of_subject(subjects.subject(insurer, person).value());
@@ -59,29 +65,28 @@ TEST_CASE("a stay is found by each insurer's pseudonym of its person, and after 
   const UnfiledEncounter first = stay_of(1, kLi);
   const UnfiledEncounter second = stay_of(2, kLi);
   const UnfiledEncounter other = stay_of(3, kWang);
-  for (const auto& stay : {first, second, other}) REQUIRE(store.stays->keep(stay).has_value());
+  for (const auto& stay : {first, second, other}) store.stays->keep(stay);
   for (int run = 0; run < 2; ++run) {
     CHECK(store.stays->size() == 3);
     CHECK(store.of(kInsurerA, kLi).size() == 2);
     CHECK(store.of(kInsurerB, kLi).size() == 2);
     CHECK(store.of(kInsurerB, kWang) == std::vector{other});
-    store.stays.reset();
-    store.stays = store.open();
+    store.restart();
   }
-  store.stays->forget(first.list());
+  store.stays->forget(first);
   CHECK(store.of(kInsurerA, kLi) == std::vector{second});
-  CHECK(store.open()->size() == 2);
+  CHECK(store.stays->size() == 2);
 }
 
 TEST_CASE("two reports of one stay are two stays here", "[node][pending]") {
   Stays store;
   UnfiledEncounter again = stay_of(1, kLi);
-  REQUIRE(store.stays->keep(again).has_value());
+  store.stays->keep(again);
   again.list_salt = numbered<Salt>(7);
-  REQUIRE(store.stays->keep(again).has_value());
-  REQUIRE(store.stays->keep(again).has_value());
+  store.stays->keep(again);
+  store.stays->keep(again);
   CHECK(store.stays->size() == 2);
-  store.stays->forget(stay_of(1, kLi).list());
+  store.stays->forget(stay_of(1, kLi));
   CHECK(store.of(kInsurerA, kLi) == std::vector{again});
 }
 
@@ -90,31 +95,31 @@ TEST_CASE("a stay whose claims are filed comes back until it lapses", "[node][pe
   const TimeMs lapses{20'000 * kDay};
   Stays store;
   const UnfiledEncounter filed = stay_of(1, kLi);
-  REQUIRE(store.stays->keep(filed).has_value());
-  REQUIRE(store.stays->put_aside(filed, lapses).has_value());
+  store.stays->keep(filed);
+  store.stays->put_aside(filed, lapses);
   CHECK(store.stays->size() == 0);
-  store.stays.reset();
-  store.stays = store.open();
+  store.restart();
   CHECK(store.stays->size() == 0);
   store.stays->forget_lapsed(lapses);
-  const auto back = store.stays->bring_back(filed.encounter, lapses);
-  REQUIRE(back.has_value());
-  CHECK(*back == filed);
+  CHECK(store.stays->find(filed.list(), filed.encounter, lapses) == filed);
+  store.stays->bring_back(filed.encounter, lapses);
   CHECK(store.of(kInsurerA, kLi) == std::vector{filed});
-  CHECK(store.open()->size() == 1);
-  CHECK(store.stays->bring_back(filed.encounter, lapses).error().code == Errc::not_found);
-  REQUIRE(store.stays->put_aside(filed, lapses).has_value());
+  CHECK(store.stays->size() == 1);
+  store.stays->put_aside(filed, lapses);
   store.stays->forget_lapsed(lapses + kDay);
-  CHECK_FALSE(store.stays->bring_back(filed.encounter, lapses).has_value());
+  store.stays->bring_back(filed.encounter, lapses);
+  CHECK(store.stays->size() == 0);
+  CHECK(store.rows->keys(kStaysOfPersons, std::nullopt, 1)->empty());
 }
 
 TEST_CASE("turns reach every stay once", "[node][pending]") {
   Stays store;
-  for (std::uint64_t i = 1; i <= 5; ++i) REQUIRE(store.stays->keep(stay_of(i, kLi)).has_value());
+  for (std::uint64_t i = 1; i <= 5; ++i) store.stays->keep(stay_of(i, kLi));
   std::vector<std::size_t> turns;
   std::set<Commitment> seen;
   Commitment last;
-  for (auto turn = store.stays->after(last, 2); !turn.empty(); turn = store.stays->after(last, 2)) {
+  for (auto turn = store.stays->take_turn(last, 2); !turn.empty();
+       turn = store.stays->take_turn(last, 2)) {
     turns.push_back(turn.size());
     for (const auto& stay : turn) seen.insert(stay.list());
     last = turn.back().list();
@@ -123,14 +128,15 @@ TEST_CASE("turns reach every stay once", "[node][pending]") {
   CHECK(seen.size() == 5);
 }
 
-TEST_CASE("a damaged stay stops the start and is named", "[node][pending]") {
+TEST_CASE("the keys of the index do not show a pseudonym of the chain", "[node][pending]") {
   Stays store;
-  const UnfiledEncounter stay = stay_of(1, kLi);
-  REQUIRE(store.stays->keep(stay).has_value());
-  const auto opened =
-      UnfiledEncounters::open(store.directory.path() + "/pending", key(8), store.subjects);
-  REQUIRE_FALSE(opened.has_value());
-  CHECK(opened.error().context.find(stay.list().hex()) != std::string::npos);
+  store.stays->keep(stay_of(1, kLi));
+  const auto keys = store.rows->keys(kStaysOfPersons, std::nullopt, 10).value();
+  REQUIRE(keys.size() == 2);
+  for (const auto& insurer : {kInsurerA, kInsurerB}) {
+    const std::string pseudonym = to_hex(encode(store.subjects.subject(insurer, kLi).value()));
+    for (const auto& one : keys) CHECK(pseudonym.find(one.first.hex()) == std::string::npos);
+  }
 }
 
 }  // namespace

@@ -90,6 +90,14 @@ Result<void> check_blob_files(rocksdb::DB& database) {
   return ok();
 }
 
+/// The least key that is greater than all with this prefix; empty if there is none.
+Bytes first_key_behind(BytesView prefix) {
+  Bytes out = to_bytes(prefix);
+  while (!out.empty() && out.back() == 0xFF) out.pop_back();
+  if (!out.empty()) ++out.back();
+  return out;
+}
+
 }  // namespace
 
 RowStore::RowStore(std::unique_ptr<rocksdb::DB> database, Access access)
@@ -139,7 +147,7 @@ std::optional<std::string> RowStore::problem() const {
   return problem_;
 }
 
-void RowStore::commit(const std::vector<Change>& changes) {
+void RowStore::write(const std::vector<Change>& changes, bool syncs) {
   rocksdb::WriteBatch batch;
   rocksdb::Status status;
   for (const Change& one : changes) {
@@ -147,9 +155,9 @@ void RowStore::commit(const std::vector<Change>& changes) {
         one.value ? batch.Put(slice(one.key), slice(*one.value)) : batch.Delete(slice(one.key));
     if (!status.ok()) break;
   }
-  rocksdb::WriteOptions durable;
-  durable.sync = true;
-  if (status.ok()) status = database_->Write(durable, &batch);
+  rocksdb::WriteOptions options;
+  options.sync = syncs;
+  if (status.ok()) status = database_->Write(options, &batch);
   if (!status.ok()) stop_process("writing", row_error(status, database_->GetName()).context);
 }
 
@@ -170,7 +178,12 @@ Result<std::optional<Bytes>> RowStore::read(BytesView key) const {
 
 Result<std::vector<KeyValue>> RowStore::scan(const KeyRange& range, std::size_t limit) const {
   std::vector<KeyValue> out;
-  const std::unique_ptr<rocksdb::Iterator> row(database_->NewIterator({}));
+  // Without a bound, RocksDB passes all erased rows behind the range before it stops.
+  const Bytes end = first_key_behind(range.prefix);
+  const rocksdb::Slice bound = slice(end);
+  rocksdb::ReadOptions options;
+  if (!end.empty()) options.iterate_upper_bound = &bound;
+  const std::unique_ptr<rocksdb::Iterator> row(database_->NewIterator(options));
   for (row->Seek(slice(range.first())); row->Valid() && out.size() < limit; row->Next()) {
     if (!range.has(view(row->key()))) break;
     out.push_back({to_bytes(view(row->key())), to_bytes(view(row->value()))});

@@ -46,7 +46,9 @@ class RowStore {
 
   /// Applies all changes or none. A failed write ends the process: the next start sees what the
   /// disk has, and no caller acts on a row that is not there. Requires: Access::write.
-  void commit(const std::vector<Change>& changes);
+  void commit(const std::vector<Change>& changes) { write(changes, true); }
+  /// As commit(), but a power failure before the next commit() can undo it.
+  void commit_later(const std::vector<Change>& changes) { write(changes, false); }
   /// Ends the process if the disk cannot tell: the caller would act as if the row was not there.
   bool has(BytesView key) const;
   /// Returns: Errc::store_corrupt, Errc::io_failed.
@@ -61,6 +63,7 @@ class RowStore {
 
  private:
   RowStore(std::unique_ptr<rocksdb::DB> database, Access access);
+  void write(const std::vector<Change>& changes, bool syncs);
   Error noted(Error error) const;
 
   std::unique_ptr<rocksdb::DB> database_;

@@ -64,7 +64,7 @@ Result<std::string> LetterRoutes::list(const ApiCall& call) const {
   if (const auto cursor = call.http.query.find("after"); cursor != call.http.query.end()) {
     TRY(after, api::id_from<Hash>(cursor->second, "'after'"));
   }
-  const auto page = letters_.waiting(after, limit);
+  TRY(const auto page, letters_.letters().waiting(after, limit));
   json letters = json::array();
   for (const auto& letter : page) {
     letters.push_back(

@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <set>
 
 #include "node/api/api.h"
@@ -11,36 +10,14 @@ namespace baolian::node {
 using api::json;
 using ledger::Role;
 
-namespace {
-
-/// Leaves only the newest `limit` payments, and others of the same time as the oldest of them.
-/// Returns the time before which the rest was ordered; nullopt if nothing is left out.
-std::optional<TimeMs> keep_newest(std::vector<PaymentOrder>& orders, std::uint64_t limit) {
-  if (orders.size() <= limit) return std::nullopt;
-  const TimeMs oldest = orders[orders.size() - limit].ordered_at;
-  const auto begin = std::find_if(orders.begin(), orders.end(), [&](const PaymentOrder& order) {
-    return order.ordered_at >= oldest;
-  });
-  const bool leaves_out = begin != orders.begin();
-  orders.erase(orders.begin(), begin);
-  return leaves_out ? std::optional(oldest) : std::nullopt;
-}
-
-}  // namespace
-
 Result<std::string> Api::list_payments(const ApiCall& call) {
   TRY(api::require_role(call.member, {Role::claims_adjuster, Role::compliance, Role::auditor}));
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
   TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
   TRY(const std::uint64_t to_ms, api::query_number(call.http, "to_ms", UINT64_MAX));
   TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
-  TRY(std::vector<PaymentOrder> orders, claims_.payments.list());
-  std::erase_if(orders, [&](const PaymentOrder& order) {
-    return order.ordered_at.value < from_ms || order.ordered_at.value >= to_ms;
-  });
-  std::stable_sort(orders.begin(), orders.end(),
-                   [](const auto& a, const auto& b) { return a.ordered_at < b.ordered_at; });
-  const std::optional<TimeMs> older = keep_newest(orders, limit);
+  TRY(const auto page, claims_.payments.newest(TimeMs{from_ms}, TimeMs{to_ms}, limit));
+  const std::vector<PaymentOrder>& orders = page.orders;
   ClaimView view;
   if (with_amounts == 1 && !orders.empty()) {
     std::set<ClaimId> claims;
@@ -55,7 +32,7 @@ Result<std::string> Api::list_payments(const ApiCall& call) {
                              : payment_json(order));
   }
   json out = {{"payments", payments}, {"older_to_ms", nullptr}};
-  if (older) out["older_to_ms"] = older->value;
+  if (page.has_older) out["older_to_ms"] = orders.front().ordered_at.value;
   if (view.height.value > 0) out["access_height"] = view.height.value;
   return out.dump();
 }

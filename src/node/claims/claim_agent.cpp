@@ -120,16 +120,12 @@ void ClaimAgent::notify(NoticeKind kind, const Id& of, std::uint32_t number,
   notice.recipient = *person;
   notice.text = notice_text(kind, institution_name(services_.state(), services_.self),
                             notice_places(service_counters(services_, reporter, insurer)));
-  post(std::move(notice), [this, kind, of, number, reporter, insurer] {
-    notify(kind, of, number, reporter, insurer);
-  });
+  post(notice);
 }
 
-void ClaimAgent::post(Notice notice, const std::function<void()>& again) {
+void ClaimAgent::post(const Notice& notice) {
   const auto posted = parts_.notices.post(notice);
-  if (posted) return;
-  spdlog::warn("a notice waits: {}", errc_name(posted.error().code));
-  services_.retries.schedule(services_.clock().value, again);
+  if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }
 
 void ClaimAgent::notify_of_claim(NoticeKind kind, const ClaimId& id, std::uint32_t number) {
@@ -271,7 +267,7 @@ void ClaimAgent::on_review_requested(const contracts::ReviewRequested& event, He
 void ClaimAgent::settle(const ClaimId& claim, std::uint16_t number) {
   const auto decision = read_decision(services_, claim, number);
   if (!decision) return;
-  if (decision->paid_at != TimeMs{}) return;
+  if (decision->paid_at != TimeMs{}) return rebuild_payment(claim, number, decision->decided_at);
   const auto kept = services_.openings.find(decision->decision);
   if (!kept) {
     spdlog::error("claim {}: decision {}: {}", claim.hex().substr(0, 12), number,
@@ -279,6 +275,21 @@ void ClaimAgent::settle(const ClaimId& claim, std::uint16_t number) {
     return;
   }
   order_payment(claim, number, *kept);
+}
+
+/// After a restore the chain can have a payment of which this node knows nothing.
+void ClaimAgent::rebuild_payment(const ClaimId& claim, std::uint16_t number, TimeMs decided_at) {
+  const Hash decision = decision_id(claim, number);
+  if (parts_.payments.knows_payment(decision)) return;
+  const std::uint64_t amount = payout_of(claim, number).value_or(0);
+  if (amount == 0) return;
+  PaymentOrder order;
+  // Nothing is sent, so the payee does not matter.
+  order.instruction = {decision, PayeeKind::person, "-", amount, services_.genesis.currency};
+  order.claim = claim;
+  order.number = number;
+  order.ordered_at = decided_at;
+  parts_.payments.rebuild(std::move(order));
 }
 
 void ClaimAgent::order_payment(const ClaimId& claim, std::uint16_t number,
@@ -299,9 +310,7 @@ void ClaimAgent::order_payment(const ClaimId& claim, std::uint16_t number,
   order.claim = claim;
   order.number = number;
   if (const auto ordered = parts_.payments.order(order); !ordered) {
-    spdlog::warn("a payment waits: {}", errc_name(ordered.error().code));
-    services_.retries.schedule(services_.clock().value,
-                               [this, claim, number] { settle(claim, number); });
+    spdlog::error("claim {} is not paid: {}", claim.hex().substr(0, 12), ordered.error().context);
     return;
   }
   work_on_payments(services_.clock());
@@ -341,7 +350,8 @@ void ClaimAgent::submit_payment(const ClaimId& claim, std::uint16_t number,
 
 void ClaimAgent::on_paid(const contracts::ClaimPaid& event) {
   if (event.insurer != services_.self) return;
-  (void)parts_.payments.posted(decision_id(event.claim, event.number));
+  if (!parts_.payments.posted(decision_id(event.claim, event.number)))
+    settle(event.claim, event.number);
   // A payout of 0 is posted as paid too, but the person gets no money and needs no notice.
   if (payout_of(event.claim, event.number).value_or(0) == 0) return;
   notify_of_claim(NoticeKind::paid, event.claim, event.number);

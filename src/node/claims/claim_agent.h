@@ -56,6 +56,7 @@ class ClaimAgent {
   void settle(const ClaimId& claim, std::uint16_t number);
   void notify_decided(const ClaimId& claim, std::uint16_t number);
   void order_payment(const ClaimId& claim, std::uint16_t number, const KeptDecision& kept);
+  void rebuild_payment(const ClaimId& claim, std::uint16_t number, TimeMs decided_at);
   void post_nothing_due(const ClaimId& claim, std::uint16_t number);
   void submit_payment(const ClaimId& claim, std::uint16_t number, const Commitment& reference);
   void request_records(const ClaimId& claim);
@@ -67,7 +68,7 @@ class ClaimAgent {
   template <typename Id>
   void notify(NoticeKind kind, const Id& of, std::uint32_t number, const InstitutionId& reporter,
               const InstitutionId& insurer);
-  void post(Notice notice, const std::function<void()>& again);
+  void post(const Notice& notice);
   void notify_of_claim(NoticeKind kind, const ClaimId& claim, std::uint32_t number);
 
   const Services& services_;

@@ -7,22 +7,10 @@
 #include <utility>
 
 #include "crypto/commitment.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
-
-constexpr std::string_view kPostedSuffix = ".posted";
-
-std::string open_name(const Hash& decision) { return decision.hex(); }
-std::string posted_name(const Hash& decision) {
-  return decision.hex() + std::string(kPostedSuffix);
-}
-
-/// The decision id in a file name.
-Result<Hash> decision_of(std::string_view name) {
-  if (name.ends_with(kPostedSuffix)) name.remove_suffix(kPostedSuffix.size());
-  return Hash::from_hex_text(name);
-}
 
 // Answers come from an external service, so they are checked before they are stored.
 bool is_keepable_reference(std::string_view reference) {
@@ -37,77 +25,39 @@ bool is_paid(const PaymentOrder& order) {
   return order.state == PaymentState::paid || order.state == PaymentState::posted;
 }
 
-/// Whether the fields of an order that is not posted agree with each other.
-bool is_consistent(const PaymentOrder& order) {
-  return order.state != PaymentState::posted && is_paid(order) == order.answer.has_value();
-}
-
 }  // namespace
 
-PaymentOutbox::PaymentOutbox(vault::SealedDirectory files, PaymentService& service, Clock clock,
+PaymentOutbox::PaymentOutbox(const LocalStore& store, PaymentService& service, Clock clock,
                              const Config& config)
-    : files_(std::move(files)), service_(service), clock_(std::move(clock)), config_(config) {}
+    : store_(store), service_(service), clock_(std::move(clock)), config_(config) {}
 
-Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const std::string& directory,
-                                                           crypto::Secret key,
+Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& store,
                                                            PaymentService& service, Clock clock,
                                                            const Config& config) {
-  TRY(vault::SealedDirectory files,
-      vault::SealedDirectory::open(directory, "payments", std::move(key)));
-  std::unique_ptr<PaymentOutbox> outbox(
-      new PaymentOutbox(std::move(files), service, std::move(clock), config));
-  TRY(outbox->load());
-  return outbox;
-}
-
-Result<void> PaymentOutbox::load() {
-  TRY(const std::vector<std::string> names, files_.names());
-  for (const auto& name : names) {
-    TRY(const Hash decision, decision_of(name));
-    if (name.ends_with(kPostedSuffix)) {
-      posted_.insert(decision);
+  std::unique_ptr<PaymentOutbox> out(new PaymentOutbox(store, service, std::move(clock), config));
+  TRY(auto rows, store.scan(kOpenPayments, std::nullopt, LocalStore::kAllRows));
+  Changes finished;
+  for (auto& [decision, order] : rows) {
+    const bool is_rebuilt = !is_paid(order) && store.has(kRebuiltPayments, decision);
+    if (is_rebuilt || store.has(kPostedPayments, decision)) {
+      finished.erase(kOpenPayments, decision);
       continue;
     }
-    // Files are written atomically. One that does not open is damaged and must be restored.
-    auto order = read(name);
-    if (!order || order->instruction.decision != decision || !is_consistent(*order)) {
-      return fail(order ? Errc::not_canonical : order.error().code,
-                  "the payment order payments/" + name +
-                      ".sealed cannot be read; restore it, or remove it: it is ordered again from "
-                      "its decision, and a payment already made is not repeated");
-    }
-    open_.emplace(decision, *std::move(order));
+    if (is_paid(order)) out->unannounced_.push_back(decision);
+    out->open_.emplace(decision, std::move(order));
   }
-  for (const auto& decision : posted_) {  // crash between marking as posted and removing
-    if (open_.erase(decision) > 0) TRY(files_.erase(open_name(decision)));
-  }
-  for (const auto& [decision, order] : open_) {
-    if (is_paid(order)) unannounced_.push_back(decision);
-  }
-  return ok();
-}
-
-Result<PaymentOrder> PaymentOutbox::read(const std::string& name) const {
-  return files_.get_object<PaymentOrder>(name);
-}
-
-Result<void> PaymentOutbox::keep(const std::string& name, const PaymentOrder& order) const {
-  return files_.put_object(name, order);
+  store.commit_later(std::move(finished));
+  return out;
 }
 
 Result<void> PaymentOutbox::order(const PaymentOrder& order) {
   TRY(check_instruction(order.instruction));
   const Hash& decision = order.instruction.decision;
   const std::lock_guard lock(mutex_);
-  if (const auto known = open_.find(decision); known != open_.end() || posted_.contains(decision)) {
-    std::optional<PaymentInstruction> first;
-    if (known != open_.end()) {
-      first = known->second.instruction;
-    } else {
-      TRY(PaymentOrder posted, read(posted_name(decision)));
-      first = std::move(posted.instruction);
-    }
-    if (*first == order.instruction) return ok();
+  TRY(std::optional<PaymentOrder> first, store_.get(kPostedPayments, decision));
+  if (const auto known = open_.find(decision); known != open_.end()) first = known->second;
+  if (first && first->instruction == order.instruction) return ok();
+  if (first) {
     return fail(Errc::request_conflict,
                 "this decision has a payment order with another payee, amount or currency, which "
                 "stays as it is; a person must look at it");
@@ -117,7 +67,10 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order) {
   fresh.claim = order.claim;
   fresh.number = order.number;
   fresh.ordered_at = clock_();
-  TRY(keep(open_name(decision), fresh));
+  Changes changes;
+  changes.put(kOpenPayments, decision, fresh);
+  changes.put(kPaymentsByTime, {newest_first(fresh.ordered_at), decision}, Mark());
+  store_.commit(std::move(changes));
   open_.emplace(decision, std::move(fresh));
   return ok();
 }
@@ -144,27 +97,34 @@ void PaymentOutbox::take_answers(TimeMs now) {
     answers.swap(inbox_->answers);
   }
   const std::lock_guard lock(mutex_);
-  for (const auto& answered : answers) take(answered, now);
+  Changes changes;
+  for (const auto& answered : answers) {
+    if (const PaymentOrder* order = take(answered, now)) {
+      changes.put(kOpenPayments, answered.decision, *order);
+    }
+  }
+  if (changes.size() > 0) store_.commit(std::move(changes));
 }
 
-void PaymentOutbox::take(const Answered& answered, TimeMs now) {
+/// Returns the order if the answer changed it.
+const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
   const auto found = open_.find(answered.decision);
-  if (found == open_.end()) return;  // already posted
+  if (found == open_.end()) return nullptr;  // already posted
   const std::string decision = answered.decision.hex();
   const PaymentAnswer& answer = answered.answer;
   const bool is_payment = answer.outcome == PaymentOutcome::paid;
   if (is_payment && !is_keepable_reference(answer.reference)) {
     spdlog::error("payment of decision {}: the service gave no usable reference; asked again",
                   decision);
-    return;
+    return nullptr;
   }
-  PaymentOrder next = found->second;
+  PaymentOrder& next = found->second;
   if (is_paid(next)) {  // a late answer to an earlier instruction
     if (is_payment && answer.reference != next.answer->reference) {
       spdlog::error("payment of decision {}: the service gave two references; have it checked",
                     decision);
     }
-    return;
+    return nullptr;
   }
   if (is_payment) {
     next.state = PaymentState::paid;
@@ -177,14 +137,8 @@ void PaymentOutbox::take(const Answered& answered, TimeMs now) {
     spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
                  next.attempts);
   }
-  if (auto kept = keep(open_name(answered.decision), next); !kept) {
-    // The answer has had no effect yet. The service will repeat it.
-    spdlog::warn("payment of decision {}: the answer could not be stored ({}); asked again",
-                 decision, errc_name(kept.error().code));
-    return;
-  }
   if (is_payment) unannounced_.push_back(answered.decision);
-  found->second = std::move(next);
+  return &next;
 }
 
 void PaymentOutbox::send_due(TimeMs now) {
@@ -217,7 +171,7 @@ std::uint64_t PaymentOutbox::pause_without_answer_ms(std::uint32_t attempts) con
 
 Result<void> PaymentOutbox::posted(const Hash& decision) {
   const std::lock_guard lock(mutex_);
-  if (posted_.contains(decision)) return ok();
+  if (store_.has(kPostedPayments, decision)) return ok();
   const auto found = open_.find(decision);
   if (found == open_.end()) {
     return fail(Errc::not_found, "no payment of this decision was ordered here");
@@ -227,25 +181,44 @@ Result<void> PaymentOutbox::posted(const Hash& decision) {
   }
   PaymentOrder done = found->second;
   done.state = PaymentState::posted;
-  TRY(keep(posted_name(decision), done));
-  posted_.insert(decision);
+  Changes changes;
+  changes.put(kPostedPayments, decision, done);
+  changes.erase(kOpenPayments, decision);
+  store_.commit_later(std::move(changes));
   open_.erase(found);
-  // If this fails, the next start removes the file.
-  if (!files_.erase(open_name(decision))) {
-    spdlog::warn("payment of decision {}: its open order could not be removed", decision.hex());
-  }
   return ok();
+}
+
+bool PaymentOutbox::knows_payment(const Hash& decision) const {
+  const std::lock_guard lock(mutex_);
+  if (const auto found = open_.find(decision); found != open_.end()) return is_paid(found->second);
+  return store_.has(kPostedPayments, decision) || store_.has(kRebuiltPayments, decision);
+}
+
+void PaymentOutbox::rebuild(PaymentOrder order) {
+  const Hash decision = order.instruction.decision;
+  order.state = PaymentState::posted;
+  order.last_reason = "paid according to the chain; this node has lost the reference";
+  Changes changes;
+  changes.put(kRebuiltPayments, decision, order);
+  changes.put(kPaymentsByTime, {newest_first(order.ordered_at), decision}, Mark());
+  changes.erase(kOpenPayments, decision);
+  const std::lock_guard lock(mutex_);
+  store_.commit_later(std::move(changes));
+  open_.erase(decision);
 }
 
 Result<PaymentOrder> PaymentOutbox::find(const Hash& decision) const {
   {
     const std::lock_guard lock(mutex_);
     if (const auto found = open_.find(decision); found != open_.end()) return found->second;
-    if (!posted_.contains(decision)) {
-      return fail(Errc::not_found, "no payment of this decision was ordered here");
-    }
   }
-  return read(posted_name(decision));  // posted orders never change
+  TRY(std::optional<PaymentOrder> posted, store_.get(kPostedPayments, decision));
+  if (!posted) {
+    TRY(posted, store_.get(kRebuiltPayments, decision));
+  }
+  if (!posted) return fail(Errc::not_found, "no payment of this decision was ordered here");
+  return *std::move(posted);
 }
 
 std::vector<PaymentOrder> PaymentOutbox::open_orders() const {
@@ -255,21 +228,30 @@ std::vector<PaymentOrder> PaymentOutbox::open_orders() const {
   return out;
 }
 
-Result<std::vector<PaymentOrder>> PaymentOutbox::list() const {
-  std::vector<PaymentOrder> out;
-  std::vector<Hash> posted;
-  {
-    const std::lock_guard lock(mutex_);
-    for (const auto& [decision, order] : open_) out.push_back(order);
-    posted.assign(posted_.begin(), posted_.end());
+Result<PaymentOutbox::Page> PaymentOutbox::newest(TimeMs from, TimeMs to, std::size_t limit) const {
+  constexpr std::size_t kKeysAtOnce = 256;
+  Page out;
+  std::pair after{newest_first(to), Hash()};
+  for (bool has_more = true; has_more;) {
+    TRY(const auto keys, store_.keys(kPaymentsByTime, after, kKeysAtOnce));
+    has_more = keys.size() == kKeysAtOnce;
+    for (const auto& key : keys) {
+      after = key;
+      const TimeMs at = newest_first(key.first);
+      const bool is_full = out.orders.size() >= std::max<std::size_t>(limit, 1) &&
+                           at != out.orders.back().ordered_at;
+      if (at < from || is_full) {
+        out.has_older = at >= from;
+        has_more = false;
+        break;
+      }
+      if (at >= to) continue;
+      TRY(PaymentOrder order, find(key.second));
+      // An order that was made again after a loss has the time of each.
+      if (order.ordered_at == at) out.orders.push_back(std::move(order));
+    }
   }
-  for (const auto& decision : posted) {
-    TRY(PaymentOrder order, read(posted_name(decision)));
-    out.push_back(std::move(order));
-  }
-  std::sort(out.begin(), out.end(), [](const PaymentOrder& a, const PaymentOrder& b) {
-    return a.instruction.decision < b.instruction.decision;
-  });
+  std::reverse(out.orders.begin(), out.orders.end());
   return out;
 }
 

@@ -6,7 +6,6 @@
 /// therefore occur between it and the outbox as with an external service.
 #pragma once
 
-#include <array>
 #include <chrono>
 #include <condition_variable>
 #include <deque>
@@ -19,67 +18,16 @@
 #include <string_view>
 #include <thread>
 
-#include "contracts/claims/decision_operations.h"
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
+#include "node/store/payment_order.h"
 
 namespace baolian::node {
-
-using contracts::PayeeKind;
-
-/// A payment to be made. Identifies a person: never logged, stored only sealed.
-struct PaymentInstruction {
-  static constexpr std::string_view kTypeName = "PaymentInstruction";
-  static constexpr std::uint32_t kPayeeBytesMax = 128;
-  static constexpr std::uint32_t kCurrencyBytesMax = 8;
-  Hash decision;  ///< id of the decision; idempotency key
-  PayeeKind kind = PayeeKind::person;
-  std::string payee;         ///< person id as known to the insurer, or name of an institution
-  std::uint64_t amount = 0;  ///< minor units of the currency; above 0
-  std::string currency;      ///< code, for example CNY
-
-  static constexpr auto fields() {
-    return field_list(
-        field("decision", &PaymentInstruction::decision, "id of the decision: idempotency key"),
-        field("kind", &PaymentInstruction::kind, "what the payee is"),
-        field("payee", &PaymentInstruction::payee, between(1, kPayeeBytesMax),
-              "person id, or name of the institution"),
-        field("amount", &PaymentInstruction::amount, "minor units"),
-        field("currency", &PaymentInstruction::currency, between(1, kCurrencyBytesMax),
-              "currency code"));
-  }
-  friend bool operator==(const PaymentInstruction&, const PaymentInstruction&) = default;
-};
 
 /// Returns: Errc::bad_argument if payee or currency is empty, too long or not UTF-8, or if the
 /// amount is zero. The text names the field but not its value.
 Result<void> check_instruction(const PaymentInstruction& instruction);
-
-enum class PaymentOutcome : std::uint8_t { paid = 1, refused = 2 };
-constexpr auto enum_names(PaymentOutcome) {
-  return std::array<std::string_view, 3>{"", "paid", "refused"};
-}
-
-struct PaymentAnswer {
-  static constexpr std::string_view kTypeName = "PaymentAnswer";
-  static constexpr std::uint32_t kReferenceBytesMax = 128;
-  static constexpr std::uint32_t kReasonBytesMax = 256;
-  PaymentOutcome outcome = PaymentOutcome::refused;
-  std::string reference;  ///< assigned by the service; empty if refused
-  std::string reason;     ///< of a refusal; may contain personal data, never logged
-  TimeMs at;              ///< time of the payment or refusal, by the service's clock
-
-  static constexpr auto fields() {
-    return field_list(
-        field("outcome", &PaymentAnswer::outcome, "paid or refused"),
-        field("reference", &PaymentAnswer::reference, at_most(kReferenceBytesMax),
-              "the service's reference of a payment"),
-        field("reason", &PaymentAnswer::reason, at_most(kReasonBytesMax), "of a refusal"),
-        field("at", &PaymentAnswer::at, "by the service's clock, ms"));
-  }
-  friend bool operator==(const PaymentAnswer&, const PaymentAnswer&) = default;
-};
 
 /// Interface to a payment service.
 class PaymentService {

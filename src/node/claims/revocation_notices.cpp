@@ -24,7 +24,7 @@ void ClaimAgent::on_consent_revoked(const contracts::ConsentRevoked& event) {
   notice.recipient = *person;
   notice.text = notice_text(notice.kind, institution_name(services_.state(), services_.self),
                             notice_places(service_counters(services_, services_.self, {})));
-  post(std::move(notice), [this, event] { on_consent_revoked(event); });
+  post(notice);
 }
 
 }  // namespace baolian::node

@@ -1,6 +1,5 @@
 #include "node/correspondence/claimant_index.h"
 
-#include <limits>
 #include <sstream>
 
 #include "node/store/tables.h"
@@ -8,8 +7,6 @@
 
 namespace baolian::node {
 namespace {
-
-constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 
 std::set<std::string> lines_of(const std::string& text) {
   std::set<std::string> out;
@@ -72,7 +69,7 @@ Result<std::set<std::string>> ClaimantIndex::later_persons(const RecordId& recor
 }
 
 Result<std::map<RecordId, std::set<std::string>>> ClaimantIndex::corrected() const {
-  TRY(const auto rows, store_.scan(kLaterPersons, std::nullopt, kAll));
+  TRY(const auto rows, store_.scan(kLaterPersons, std::nullopt, LocalStore::kAllRows));
   std::map<RecordId, std::set<std::string>> out;
   for (const auto& [record, text] : rows) out.emplace(record, lines_of(text));
   return out;

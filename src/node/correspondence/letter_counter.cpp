@@ -15,25 +15,16 @@ namespace {
 namespace keys = contracts::keys;
 
 constexpr std::uint64_t kInsurerAnswerMs = 30'000;
-constexpr std::size_t kOwnPage = 1'000;
 
 /// Claims of a person for which this insurer has a letter that waits.
 Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
                                                  const LetterOutbox& letters,
                                                  std::string_view person) {
   TRY(const contracts::SubjectId subject, services.subjects.subject(services.self, person));
-  std::vector<ClaimId> out;
-  Hash after;
-  while (true) {
-    const auto page = letters.waiting(after, kOwnPage);
-    for (const auto& letter : page) {
-      const auto claim =
-          ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(letter.claim));
-      if (claim && claim->subject == subject) out.push_back(letter.claim);
-    }
-    if (page.size() < kOwnPage) return out;
-    after = page.back().decision;
-  }
+  return letters.letters().claims_waiting([&](const ClaimId& id) {
+    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    return claim && claim->subject == subject;
+  });
 }
 
 }  // namespace

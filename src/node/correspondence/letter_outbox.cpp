@@ -89,11 +89,10 @@ RequestId request_of_hour(const InstitutionId& from, const LetterQuestion& quest
 
 }  // namespace
 
-LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claimants,
-                           std::unique_ptr<LetterStore> letters, Config config)
+LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config)
     : services_(services),
       claimants_(claimants),
-      letters_(std::move(letters)),
+      letters_(services.store),
       config_(std::move(config)),
       counters_("letters", kCounterThreads),
       deliveries_("delivery", config_.program.empty() ? 1 : kDeliveryThreads) {}
@@ -145,7 +144,7 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
 }
 
 Result<Letter> LetterOutbox::letter_of(const ClaimId& claim, std::uint16_t number) const {
-  auto kept = letters_->find(decision_id(claim, number));
+  auto kept = letters_.find(decision_id(claim, number));
   if (kept || kept.error().code != Errc::not_found) return kept;
   return write(claim, number);
 }
@@ -153,14 +152,14 @@ Result<Letter> LetterOutbox::letter_of(const ClaimId& claim, std::uint16_t numbe
 std::uint16_t LetterOutbox::count_waiting(const ClaimId& id, const ClaimState& claim) const {
   std::uint16_t out = 0;
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
-    if (letters_->is_waiting(decision_id(id, n))) ++out;
+    if (letters_.is_waiting(decision_id(id, n))) ++out;
   }
   return out;
 }
 
 Result<std::uint16_t> LetterOutbox::choose(const ClaimId& id, const ClaimState& claim) const {
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
-    if (letters_->is_waiting(decision_id(id, n))) return n;
+    if (letters_.is_waiting(decision_id(id, n))) return n;
   }
   for (std::uint16_t n = claim.next_decision; n-- > 1;) {
     if (payable_decision(services_, id, n) || waits_for_papers(claim, n)) return n;
@@ -176,25 +175,25 @@ void LetterOutbox::settle(const ClaimId& id, std::uint16_t number, bool is_new,
   const auto state = payable_decision(services_, id, number);
   const bool owes = state && state->owes_explanation();
   const bool asks = !state && waits_for_papers(*claim, number);
-  if (letters_->is_given(decision) || letters_->is_waiting(decision)) {
-    const auto letter = letters_->find(decision);
+  if (letters_.is_given(decision) || letters_.is_waiting(decision)) {
+    const auto letter = letters_.find(decision);
     if (!letter) return;
     const bool is_sent = letter->handover && letter->handover->by == HandoverBy::program;
     if (is_sent && owes) return post_program_receipt(id, number, *letter);
     const bool is_explained = state && state->explained_at != TimeMs{};
     if (is_sent || is_explained) {
-      (void)letters_->give(decision);
+      letters_.give(decision, *letter);
     } else if (letter->asks_for_papers && !asks) {
-      (void)letters_->drop(decision);
+      letters_.drop(decision, *letter);
     }
     return;
   }
   const bool is_for_program = is_new && state && !config_.program.empty();
   if (!owes && !asks && !is_for_program) return;
   const auto letter = write(id, number);
-  const auto kept = letter ? letters_->keep(decision, *letter) : Result<void>(letter.error());
-  if (kept) return;
-  spdlog::warn("the letter about claim {} waits: {}", id.hex().substr(0, 12), kept.error().context);
+  if (letter) return letters_.keep(decision, *letter);
+  spdlog::warn("the letter about claim {} waits: {}", id.hex().substr(0, 12),
+               letter.error().context);
   services_.retries.schedule(
       services_.clock().value + Backoff{}.pause_ms(attempts + 1) - Retries::kPauseMs,
       [=, this] { settle(id, number, is_new, attempts + 1); });
@@ -242,7 +241,7 @@ Result<LetterAnswer> LetterOutbox::open(const ClaimId& id, std::uint16_t number,
   TRY(out.height, reader.record ? reader.record() : record_access(claim, id, reader));
   out.number = number;
   const std::uint16_t waiting = count_waiting(id, claim);
-  const bool is_one_of_them = letters_->is_waiting(decision_id(id, number));
+  const bool is_one_of_them = letters_.is_waiting(decision_id(id, number));
   out.more = static_cast<std::uint16_t>(waiting - (is_one_of_them ? 1 : 0));
   out.text = letter.text(language);
   return out;
@@ -287,11 +286,8 @@ Result<Height> LetterOutbox::post_receipt(Letter letter, Handover handover) {
     return state && state->owes_explanation();
   };
   if (!owes()) {  // a copy, a request for papers, or a decision that withholds nothing
-    if (!letters_->is_given(decision)) {
-      letter.handover = std::move(handover);
-      TRY(letters_->keep(decision, letter));
-      TRY(letters_->give(decision));
-    }
+    letter.handover = std::move(handover);
+    letters_.give(decision, letter);
     return services_.chain.certified_height();
   }
   // claims.explained commits to one text. Post no second one while the first may still execute.
@@ -301,7 +297,7 @@ Result<Height> LetterOutbox::post_receipt(Letter letter, Handover handover) {
   }
   handover.request = crypto::random_id<RequestId>();
   letter.handover = handover;
-  TRY(letters_->keep(decision, letter));
+  letters_.keep(decision, letter);
   TRY(const std::vector<OperationOutcome> outcomes,
       services_.submitter.submit_and_wait(
           services_.gateway_key(),
@@ -311,9 +307,7 @@ Result<Height> LetterOutbox::post_receipt(Letter letter, Handover handover) {
   if (outcome.receipt.status != ledger::ReceiptStatus::applied && owes()) {
     return receipt_error(outcome.receipt);
   }
-  if (const auto done = letters_->give(decision); !done) {
-    spdlog::warn("a letter that was handed over is still listed: {}", errc_name(done.error().code));
-  }
+  letters_.give(decision, letter);
   return outcome.height;
 }
 
@@ -325,49 +319,51 @@ void LetterOutbox::work(TimeMs now) {
   next_look_ = now + kLookEveryMs;
   Hash after;
   while (true) {
-    const auto page = letters_->waiting(after, kLookPage);
-    for (const auto& letter : page) {
+    const auto page = letters_.decisions_waiting(after, kLookPage);
+    if (!page) return;  // the store reports its problem
+    for (const Hash& decision : *page) {
       const std::lock_guard lock(mutex_);
-      Attempt& attempt = attempts_[letter.decision];
+      Attempt& attempt = attempts_[decision];
       const bool is_due = Backoff::is_due(attempt.next.value, now.value, config_.backoff.max_ms);
       if (attempt.is_running || !is_due) continue;
       attempt.is_running = true;
-      deliveries_.post([this, letter] { send(letter); });
+      deliveries_.post([this, decision] { send(decision); });
     }
-    if (page.size() < kLookPage) return;
-    after = page.back().decision;
+    if (page->size() < kLookPage) return;
+    after = page->back();
   }
 }
 
 /// Runs on a thread of deliveries_.
-void LetterOutbox::send(const LetterStore::Waiting& letter) {
+void LetterOutbox::send(const Hash& decision) {
   if (stopping_) return;
-  const auto sent = run(letter);
+  const auto letter = letters_.find(decision);
+  const auto sent = letter ? run(decision, *letter) : Result<void>(letter.error());
   const std::lock_guard lock(mutex_);
   if (sent) {
-    attempts_.erase(letter.decision);
+    attempts_.erase(decision);
     services_.retries.schedule(
         services_.clock().value,
-        [this, claim = letter.claim, number = letter.number] { settle(claim, number, false); });
+        [this, claim = letter->claim, number = letter->number] { settle(claim, number, false); });
     return;
   }
-  Attempt& attempt = attempts_[letter.decision];
+  Attempt& attempt = attempts_[decision];
   ++attempt.count;
   attempt.next = services_.clock() + config_.backoff.pause_ms(attempt.count);
   attempt.is_running = false;
-  spdlog::warn("the letter about claim {} was not delivered: {}; tried again",
-               letter.claim.hex().substr(0, 12), sent.error().context);
+  const std::string about = letter ? "claim " + letter->claim.hex().substr(0, 12) : "a decision";
+  spdlog::warn("the letter about {} was not delivered: {}; tried again", about,
+               sent.error().context);
 }
 
-Result<void> LetterOutbox::run(const LetterStore::Waiting& waiting) {
-  TRY(Letter letter, letters_->find(waiting.decision));
+Result<void> LetterOutbox::run(const Hash& decision, Letter letter) {
   if (letter.handover && letter.handover->by == HandoverBy::program) return ok();
-  if (!letters_->is_waiting(waiting.decision)) return ok();  // handed over at a counter
+  if (!letters_.is_waiting(decision)) return ok();  // handed over at a counter
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");
   }
-  const std::string head = "Letter-Id: " + waiting.decision.hex() +
-                           "\nRecipient: " + letter.person + "\nLanguage: zh\n\n";
+  const std::string head =
+      "Letter-Id: " + decision.hex() + "\nRecipient: " + letter.person + "\nLanguage: zh\n\n";
   Bytes input;
   input.reserve(head.size() + letter.text_zh.size());
   input.insert(input.end(), head.begin(), head.end());
@@ -376,14 +372,15 @@ Result<void> LetterOutbox::run(const LetterStore::Waiting& waiting) {
   crypto::wipe(input);
   TRY(std::move(done));
   // If a counter handed the letter over while the program ran, its receipt stays.
-  TRY(const Letter now, letters_->find(waiting.decision));
-  if (!letters_->is_waiting(waiting.decision) || now.handover != letter.handover) return ok();
+  TRY(const Letter now, letters_.find(decision));
+  if (!letters_.is_waiting(decision) || now.handover != letter.handover) return ok();
   Handover handover;
   handover.by = HandoverBy::program;
   handover.place = services_.self;
   handover.at = services_.clock();
   letter.handover = handover;
-  return letters_->keep(waiting.decision, letter);
+  letters_.keep(decision, letter);
+  return ok();
 }
 
 /// The request id is derived from the decision, so the outbox recognizes it after a restart.

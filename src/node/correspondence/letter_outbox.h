@@ -48,8 +48,7 @@ class LetterOutbox {
     Backoff backoff{.first_ms = 10'000};      ///< after a failed delivery
   };
   /// `services` outlives this object.
-  LetterOutbox(const Services& services, const ClaimantIndex& claimants,
-               std::unique_ptr<LetterStore> letters, Config config);
+  LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config);
   ~LetterOutbox();
   void stop();
 
@@ -73,9 +72,7 @@ class LetterOutbox {
   /// another text; Errc::not_certified while the outcome of an earlier receipt is open.
   Result<Height> give(const LetterGiven& given);
 
-  std::vector<LetterStore::Waiting> waiting(const Hash& after, std::size_t limit) const {
-    return letters_->waiting(after, limit);
-  }
+  const LetterStore& letters() const { return letters_; }
 
  private:
   struct Attempt {
@@ -93,14 +90,14 @@ class LetterOutbox {
   Result<Height> post_receipt(Letter letter, Handover handover);
   void post_program_receipt(const ClaimId& claim, std::uint16_t number, const Letter& letter);
   contracts::ClaimsExplained explained(const Letter& letter, contracts::Language language) const;
-  void send(const LetterStore::Waiting& letter);
-  Result<void> run(const LetterStore::Waiting& letter);
+  void send(const Hash& decision);
+  Result<void> run(const Hash& decision, Letter letter);
   LetterReply answer(const InstitutionId& from, const LetterRequest& request);
   Result<LetterAnswer> answer(const InstitutionId& from, const LetterQuestion& question);
 
   const Services& services_;
   const ClaimantIndex& claimants_;
-  const std::unique_ptr<LetterStore> letters_;
+  LetterStore letters_;
   const Config config_;
   std::atomic<bool> stopping_{false};
   std::mutex questions_mutex_;

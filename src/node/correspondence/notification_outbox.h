@@ -7,7 +7,6 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -15,10 +14,10 @@
 #include "core/ids.h"
 #include "core/result.h"
 #include "node/correspondence/notice_channel.h"
-#include "node/submit/backoff.h"
-#include "vault/sealed_directory.h"
 
 namespace baolian::node {
+
+class LocalStore;
 
 /// Derives the id of a notice from its event; equal after every restart. `about` is the claim or
 /// encounter. `number` distinguishes events that can occur repeatedly, such as decisions.
@@ -43,48 +42,28 @@ struct NoticeReceipt {
   }
 };
 
-/// Invariant:   a notice leaves the outbox only after its receipt is durable.
+/// Invariant:   a notice leaves the outbox in the commit that stores its receipt.
 /// Threads:     work() on one thread; the rest on any. Calls of the channel are serialized.
-/// Persistence: <id>.sealed in notice-outbox/, and in notice-receipts/ once delivered.
+/// Persistence: rows of the local store. Only notices that wait are in memory.
 class NotificationOutbox {
  public:
-  struct Config {
-    Backoff backoff{};                    ///< after a failed delivery
-    std::size_t deliveries_at_once = 16;  ///< per call of work(), because the channel may block
-  };
-
-  /// Creates both directories in `data_directory`, which must exist. `channel` outlives this
-  /// object. Requires: a key of 32 bytes. Returns: Errc::io_failed; Errc::cannot_open and codec
-  /// errors for a damaged notice, whose file the text names.
-  static Result<std::unique_ptr<NotificationOutbox>> open(const std::string& data_directory,
-                                                          const crypto::Secret& key,
-                                                          NoticeChannel& channel,
-                                                          const Config& config);
-  static Result<std::unique_ptr<NotificationOutbox>> open(const std::string& data_directory,
-                                                          const crypto::Secret& key,
-                                                          NoticeChannel& channel) {
-    return open(data_directory, key, channel, Config{});
-  }
+  /// `store` and `channel` outlive this object. Returns: the errors of LocalStore::scan().
+  static Result<std::unique_ptr<NotificationOutbox>> open(const LocalStore& store,
+                                                          NoticeChannel& channel);
 
   /// Stores a notice durably; a later work() delivers it. Does nothing if one with this id exists.
-  /// Returns: Errc::bad_argument if recipient or text is empty, too long or not UTF-8;
-  /// Errc::io_failed.
+  /// Returns: Errc::bad_argument if recipient or text is empty, too long or not UTF-8.
   Result<void> post(const Notice& notice);
 
   /// Delivers a notice immediately and stores the receipt. Does nothing if the group already has
   /// one. The caller must store the recipients and try again after an error. Returns: the errors of
-  /// the channel; Errc::io_failed.
+  /// the channel.
   Result<void> deliver_to_group(const GroupNotice& notice, TimeMs now);
 
-  /// Delivers the notices that are due.
+  /// Delivers some of the notices that are due.
   void work(TimeMs now);
 
   std::size_t open_count() const;
-  /// Receipts of all delivered notices, ascending by notice. Reads every file. Returns:
-  /// Errc::io_failed, Errc::cannot_open and codec errors for a file that cannot be read.
-  Result<std::vector<NoticeReceipt>> receipts() const;
-  /// Returns: Errc::not_found if the notice was not delivered; otherwise as receipts().
-  Result<NoticeReceipt> receipt(const Hash& notice) const;
 
  private:
   struct Waiting {
@@ -93,22 +72,17 @@ class NotificationOutbox {
     TimeMs next_attempt;         ///< zero: immediately
   };
 
-  NotificationOutbox(vault::SealedDirectory outbox, vault::SealedDirectory receipts,
-                     NoticeChannel& channel, const Config& config);
-  Result<void> load();
-  Result<Notice> read_waiting(const std::string& name) const;
+  NotificationOutbox(const LocalStore& store, NoticeChannel& channel)
+      : store_(store), channel_(channel) {}
   std::vector<Notice> take_due(TimeMs now);
   Result<void> deliver(const Notice& notice, TimeMs now);
-  Result<void> keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt, TimeMs now);
+  void keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt, TimeMs now);
 
-  const vault::SealedDirectory outbox_;
-  const vault::SealedDirectory receipts_;
+  const LocalStore& store_;
   NoticeChannel& channel_;
-  const Config config_;
   std::mutex calling_;  ///< held during calls of the channel; locked before mutex_
   mutable std::mutex mutex_;
   std::map<Hash, Waiting> waiting_;
-  std::set<Hash> delivered_;
 };
 
 }  // namespace baolian::node

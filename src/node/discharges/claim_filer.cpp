@@ -248,7 +248,7 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   const Commitment list = stay.list();
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
   // Another report of the stay was accepted, or this one has lapsed.
-  if (encounter->record_list != list || encounter->lapses_at < now) return forget(list);
+  if (encounter->record_list != list || encounter->lapses_at < now) return forget(stay);
   const Fileable fileable = find(stay);
   // A policy with an insurer whose key is missing cannot be seen.
   const bool is_complete = fileable.policies == 0 && insurers_without_key_.empty();
@@ -269,15 +269,14 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
       [this, stay, fileable](const auto& outcomes) { end(stay, fileable, outcomes); });
 }
 
-void ClaimFiler::forget(const Commitment& list) {
-  stays_.forget(list);
+void ClaimFiler::forget(const UnfiledEncounter& stay) {
+  stays_.forget(stay);
   const std::lock_guard lock(mutex_);
-  refused_.erase(list);
+  refused_.erase(stay.list());
 }
 
 void ClaimFiler::put_aside(const UnfiledEncounter& stay, TimeMs lapses_at) {
-  // Store it first. On an error the stay remains, and the next turn tries again.
-  if (!stays_.put_aside(stay, lapses_at)) return;
+  stays_.put_aside(stay, lapses_at);
   const std::lock_guard lock(mutex_);
   refused_.erase(stay.list());
 }
@@ -295,7 +294,7 @@ void ClaimFiler::bring_back(const ledger::Event& event) {
     if (!claim || claim->reporter != services_.self) continue;
     const auto encounter = ledger::read_as<contracts::EncounterState>(
         services_.state(), keys::encounter(claim->encounter));
-    if (encounter) (void)stays_.bring_back(claim->encounter, encounter->lapses_at);
+    if (encounter) stays_.bring_back(claim->encounter, encounter->lapses_at);
   }
 }
 
@@ -348,8 +347,7 @@ void ClaimFiler::invite(const contracts::Reported& event) {
       notice_text(notice.kind, institution_name(services_.state(), services_.self),
                   notice_places(service_counters(services_, services_.self, InstitutionId{})));
   if (auto posted = notices_.post(notice); !posted) {
-    spdlog::warn("an invitation waits: {}", errc_name(posted.error().code));
-    services_.retries.schedule(services_.clock().value, [this, event] { invite(event); });
+    spdlog::error("a person gets no invitation: {}", posted.error().context);
   }
 }
 
@@ -375,7 +373,7 @@ void ClaimFiler::work(TimeMs now) {
   }
   if (!Backoff::is_due(next_turn_.value, now.value, kTurnEveryMs)) return;
   next_turn_ = now + kTurnEveryMs;
-  const std::vector<UnfiledEncounter> stays = stays_.after(turn_, kStaysATurn);
+  const std::vector<UnfiledEncounter> stays = stays_.take_turn(turn_, kStaysATurn);
   for (const UnfiledEncounter& stay : stays) look_at(stay);
   turn_ = stays.size() < kStaysATurn ? Commitment{} : stays.back().list();
 }

@@ -85,7 +85,7 @@ class ClaimFiler {
   std::optional<Consent> consent_for(const UnfiledEncounter& stay,
                                      const contracts::SubjectId& subject,
                                      std::optional<TimeMs> withdrawn_at) const;
-  void forget(const Commitment& list);
+  void forget(const UnfiledEncounter& stay);
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
   void bring_back(const ledger::Event& event);
   void invite(const contracts::Reported& event);

@@ -31,6 +31,10 @@ using contracts::RecordRef;
 constexpr auto kTurnMax = std::chrono::seconds(10);
 constexpr std::uint64_t kUnsentEveryMs = 5'000;
 constexpr std::uint64_t kUnsentPauseMs = 600'000;
+/// Of one file. Operations of other institutions wait for the block that has them.
+constexpr std::size_t kReportsInFlight = 8;
+/// On a slow network more are in flight, so that a file ends before its client stops waiting.
+constexpr std::uint64_t kReportEveryMs = 40;
 
 /// Whether the network may have taken nothing: no block came in time.
 bool is_unanswered(const Error& error) {
@@ -257,7 +261,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
   }
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
   stores_.reported.keep(out.stay.list(), hashes, out.stay.encounter, out.encounter_number);
-  TRY(stores_.stays.keep(out.stay));
+  stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
   stores_.claimants.keep(out.stay.encounter, out.stay.person);
   return out;
@@ -523,25 +527,30 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   }
   TRY(std::vector<Open> open, prepare_all(std::move(discharges), source.kept_since));
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
-  for (auto& next : open) {
-    next.outcome.sealed_ms = sealed_ms;
-    if (!next.is_settled && source.network) send(next);
-  }
   std::optional<Error> first_error;
-  for (auto& next : open) {
+  Result<void> network = source.network;
+  std::size_t sent = 0;
+  for (std::size_t i = 0; i < open.size(); ++i) {
+    const std::size_t due =
+        std::max<std::size_t>(i + kReportsInFlight, (watch.ms() - sealed_ms) / kReportEveryMs);
+    for (; network && sent < std::min(open.size(), due); ++sent) {
+      if (!open[sent].is_settled) send(open[sent]);
+    }
+    Open& next = open[i];
+    next.outcome.sealed_ms = sealed_ms;
     if (!next.is_settled) {
-      const auto outcomes = source.network
-                                ? next.answer.get()
-                                : Result<std::vector<OperationOutcome>>(source.network.error());
+      const auto outcomes =
+          i < sent ? next.answer.get() : Result<std::vector<OperationOutcome>>(network.error());
       if (outcomes) {
         settle(next.prepared, *outcomes, next.outcome);
         const auto refused = contracts::code_name(contracts::Code::invoice_already_reported);
         next.outcome.was_overtaken = next.is_new && next.outcome.code == refused;
       } else {
         // What was not sent or timed out does not execute. After other errors the outcome is open.
-        if (outcomes.error().code == Errc::timed_out || !source.network) {
-          stores_.stays.forget(next.prepared.stay.list());
+        if (outcomes.error().code == Errc::timed_out || i >= sent) {
+          stores_.stays.forget(next.prepared.stay);
         }
+        if (is_unanswered(outcomes.error())) network = outcomes.error();
         if (!first_error) first_error = outcomes.error();
       }
     }
@@ -568,7 +577,7 @@ void DischargeReporter::settle(const Prepared& prepared,
           : std::nullopt;
   if (amended && !amended->taken_back) {
     refuse_late(result);
-    stores_.stays.forget(prepared.stay.list());
+    stores_.stays.forget(prepared.stay);
     return;
   }
   result.is_corrected = amended.has_value();
@@ -580,7 +589,7 @@ void DischargeReporter::settle(const Prepared& prepared,
           "the earlier report and its claims are void, and this one was not taken; correct the "
           "cause and send the stay again";
     }
-    stores_.stays.forget(prepared.stay.list());
+    stores_.stays.forget(prepared.stay);
     return;
   }
   for (const auto& event : reported.receipt.events) {

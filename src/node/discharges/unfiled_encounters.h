@@ -4,23 +4,25 @@
 /// A hospital may have 100,000 of them, of which a new consent concerns one. They are therefore
 /// indexed by the pseudonym that an insurer's policies and consents use on the chain.
 ///
-/// Once all claims of a stay are filed, it is put aside on disk. If a claim is withdrawn, it can be
+/// Once all claims of a stay are filed, it is put aside. If a claim is withdrawn, it can be
 /// filed again until the report lapses.
 ///
-/// Persistence: files sealed under the key-encryption key, because they identify persons.
+/// Persistence: rows of the local store; only their number is in memory.
 #pragma once
 
-#include <map>
-#include <memory>
+#include <atomic>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/operations.h"
-#include "vault/sealed_directory.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
+
+class Changes;
+class LocalStore;
 
 /// A stay that was reported twice has two entries. Only the one whose report the chain accepted has
 /// a salt that opens the commitments.
@@ -54,27 +56,24 @@ struct UnfiledEncounter {
   }
 };
 
+/// A row that cannot be read counts as missing; the store reports that as its problem.
+///
 /// Threads: safe for concurrent use.
 class UnfiledEncounters {
  public:
-  /// `subjects` outlives this object. Returns: Errc::io_failed; Errc::cannot_open and codec errors
-  /// for a damaged file.
-  static Result<std::unique_ptr<UnfiledEncounters>> open(std::string directory,
-                                                         crypto::Secret key_encryption_key,
-                                                         const vault::SubjectKeys& subjects);
+  /// `store` and `subjects` outlive this object.
+  UnfiledEncounters(const LocalStore& store, const crypto::Secret& key_encryption_key,
+                    const vault::SubjectKeys& subjects);
 
-  /// The entry is durable when this returns. Returns: Errc::io_failed.
-  Result<void> keep(const UnfiledEncounter& stay);
-  /// Removes an entry; does nothing if there is none. A file that could not be deleted is read
-  /// again at the next start.
-  void forget(const Commitment& list);
+  /// The entry is durable when this returns.
+  void keep(const UnfiledEncounter& stay);
+  void forget(const UnfiledEncounter& stay);
   /// Moves an entry to the stays whose claims are all filed. bring_back() can restore it until
-  /// `lapses_at`. Durable when this returns. Returns: Errc::io_failed; the entry then remains.
-  Result<void> put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
-  /// Restores an entry after a claim of the stay was withdrawn. Requires: the `lapses_at` of
-  /// put_aside(). Returns: Errc::not_found if it was not put aside, Errc::cannot_open,
-  /// Errc::io_failed.
-  Result<UnfiledEncounter> bring_back(const EncounterId& encounter, TimeMs lapses_at);
+  /// `lapses_at`.
+  void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
+  /// Restores an entry after a claim of the stay was withdrawn. Does nothing if it was not put
+  /// aside. Requires: the `lapses_at` of put_aside().
+  void bring_back(const EncounterId& encounter, TimeMs lapses_at);
   /// Deletes entries that were put aside and have lapsed.
   void forget_lapsed(TimeMs now) const;
 
@@ -82,26 +81,25 @@ class UnfiledEncounters {
   std::optional<UnfiledEncounter> find(const Commitment& list, const EncounterId& encounter,
                                        TimeMs lapses_at) const;
 
-  std::size_t size() const;
-  /// Stays of the person with this pseudonym.
+  std::size_t size() const { return count_; }
+  /// Stays of the person with this pseudonym. If a stay was imported, or kept before this node had
+  /// the insurer's key, it is found only after take_turn() has passed it.
   std::vector<UnfiledEncounter> of_subject(const contracts::SubjectId& subject) const;
   /// At most `count` entries after `list`, in ascending order. Zeros: from the first one.
-  std::vector<UnfiledEncounter> after(const Commitment& list, std::size_t count) const;
+  std::vector<UnfiledEncounter> take_turn(const Commitment& list, std::size_t count) const;
 
  private:
-  UnfiledEncounters(vault::SealedDirectory files, vault::SealedDirectory aside,
-                    const vault::SubjectKeys& subjects)
-      : files_(std::move(files)), aside_(std::move(aside)), subjects_(subjects) {}
-  Result<UnfiledEncounter> read(const std::string& name) const;
-  void add(const UnfiledEncounter& stay);
-  std::vector<contracts::SubjectId> pseudonyms_of(const UnfiledEncounter& stay) const;
+  Hash hash_of(const contracts::SubjectId& subject) const;
+  std::vector<Hash> hashes_of_person(const UnfiledEncounter& stay) const;
+  void add(const UnfiledEncounter& stay, Changes with);
+  void erase(const UnfiledEncounter& stay, Changes with);
 
-  vault::SealedDirectory files_;
-  vault::SealedDirectory aside_;  ///< named by day of lapse and encounter
+  const LocalStore& store_;
+  /// The chain does not show whose a stay without a claim is, so the keys of the index must not.
+  const crypto::Secret index_key_;
   const vault::SubjectKeys& subjects_;
-  mutable std::mutex mutex_;  // guards the members below
-  std::map<Commitment, UnfiledEncounter> stays_;
-  std::multimap<contracts::SubjectId, Commitment> of_subject_;
+  std::mutex mutex_;  // held from the look at a stay's row until it is changed and counted
+  std::atomic<std::size_t> count_{0};
 };
 
 }  // namespace baolian::node

@@ -1,5 +1,7 @@
 #include "node/maintenance/required_files.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -233,21 +235,13 @@ class RequiredCheck {
       add(bills_, list, at, has_row(kBills, encounter.record_list, "reported/" + list));
       add(balances_, id, at, has_balances(encounter));
       if (encounter.lapses_at <= now + kLapseMarginMs) return;
-      const bool waits = has_sealed("pending", list);
-      if (encounter.claims == 0) {
-        add(unfiled_, list, at, waits);
-      } else {
-        add(filed_, id, at,
-            waits || was_put_aside(id, encounter.lapses_at) || has_sealed("pending", list));
-      }
+      const bool waits = has_row(kStays, encounter.record_list, "pending/" + list);
+      if (encounter.claims == 0) return add(unfiled_, list, at, waits);
+      const TimeMs day = day_of_lapse(encounter.lapses_at);
+      add(filed_, id, at,
+          waits || has_row(kFiledStays, {day, keys::last_id<EncounterId>(key)},
+                           fmt::format("pending-filed/{:05}-{}", day.value / kLapseDayMs, id)));
     });
-  }
-
-  /// Files of pending-filed/ begin with the day on which the report lapses (unfiled_encounters.h).
-  bool was_put_aside(const std::string& encounter, TimeMs lapses_at) const {
-    std::string day = std::to_string(lapses_at.value / kDayMs);
-    day.insert(0, day.size() < 5 ? 5 - day.size() : 0, '0');
-    return has_sealed("pending-filed", day + "-" + encounter);
   }
 
   void check_claims() {
@@ -265,10 +259,12 @@ class RequiredCheck {
 
   void check_decision(const ClaimId& claim, std::uint16_t number,
                       const contracts::DecisionState& decision) {
-    const std::string id = decision_id(claim, number).hex();
+    const Hash key = decision_id(claim, number);
+    const std::string id = key.hex();
     if (decision.explained_at != TimeMs{}) {
       add(letters_, id, decision.explained_at,
-          has_sealed("letters", id) || has_sealed("letters", id + ".given"));
+          has_row(kGivenLetters, key, "letters/" + id + ".given") ||
+              has_row(kWaitingLetters, key, "letters/" + id));
     }
     if (!books_.were_opened) return;
     const auto opened = books_.decisions.find(decision.decision);
@@ -276,7 +272,9 @@ class RequiredCheck {
     add(decisions_, claim.hex() + "-" + std::to_string(number), decision.decided_at, is_here);
     if (is_here && opened->second && decision.paid_at != TimeMs{}) {
       add(payments_, id, decision.paid_at,
-          has_sealed("payments", id) || has_sealed("payments", id + ".posted"));
+          has_row(kPostedPayments, key, "payments/" + id + ".posted") ||
+              has_row(kOpenPayments, key, "payments/" + id) ||
+              has_row(kRebuiltPayments, key, "payments/" + id));
     }
   }
 
@@ -311,9 +309,8 @@ class RequiredCheck {
     });
   }
 
-  static constexpr std::uint64_t kDayMs = 86'400'000;
   /// Files of lapsed stays are removed by the day.
-  static constexpr std::uint64_t kLapseMarginMs = 2 * kDayMs;
+  static constexpr std::uint64_t kLapseMarginMs = 2 * kLapseDayMs;
 
   const std::string& data_;
   const AuditStore& chain_;

@@ -178,6 +178,15 @@ std::optional<std::int64_t> own_clock_error_ms(const NodeFacts& facts) {
   return -median;
 }
 
+bool CatchUp::is_done(const NodeFacts& facts) {
+  if (!follows_chain(judge(facts))) {
+    goal_.reset();
+    return false;
+  }
+  if (!goal_) goal_ = network_height(facts);
+  return facts.certified >= *goal_;
+}
+
 Health judge(const NodeFacts& facts) {
   if (facts.is_stopped) {
     return {false, "stopped", "this node has stopped voting",

@@ -112,6 +112,16 @@ inline bool follows_chain(const Health& health) {
          health.reason == "clock" || health.reason == "no_keys";
 }
 
+/// Notices when a node has caught up. On a busy chain a node is nearly always a block behind, so
+/// the goal is the height that the network had when the node began to follow it.
+class CatchUp {
+ public:
+  bool is_done(const NodeFacts& facts);
+
+ private:
+  std::optional<Height> goal_;  ///< nullopt: the node does not follow the chain
+};
+
 /// Problems that delay or prevent writes: no quorum, no leader, a wrong clock.
 std::vector<std::string> obstacles(const NodeFacts& facts);
 /// What is wrong with the dates of the certificate of public_api_listen, or will be soon.

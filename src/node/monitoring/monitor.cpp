@@ -204,9 +204,10 @@ Result<void> Monitor::expect_blocks() const {
   return fail(Errc::not_certified, node::obstacles(now).front() + ". Nothing was done");
 }
 
-bool Monitor::has_all_blocks() const {
+bool Monitor::has_caught_up() {
   const NodeFacts now = facts();
-  return follows_chain(judge(now)) && heights_behind(now) == 0;
+  const std::lock_guard lock(mutex_);
+  return catch_up_.is_done(now);
 }
 
 void Monitor::set_problem(const std::string& subject, std::optional<std::string> text) {

@@ -43,8 +43,8 @@ class Monitor {
   /// Asks the peers, measures the disk and logs what has changed. Call about once a second.
   void watch();
   NodeFacts facts() const;
-  /// Whether the node has all blocks of the network, as far as it can tell.
-  bool has_all_blocks() const;
+  /// Whether the node follows the chain and has all blocks from before that.
+  bool has_caught_up();
   std::uint64_t view_changes() const;
 
   /// Problems that delay or prevent writes (health.h). A node that has just started is not yet
@@ -90,6 +90,7 @@ class Monitor {
   mutable std::atomic<std::uint64_t> could_write_ms_;
   mutable std::mutex mutex_;  // guards the members below
   ChangeLog changes_;
+  CatchUp catch_up_;
   std::map<std::string, std::string> problems_;  // newest, by institution
   std::map<std::string, std::string> found_;     // by set_problem()
   std::optional<net::CertificateDates> certificate_;

@@ -62,14 +62,20 @@ Result<std::unique_ptr<LocalStore>> LocalStore::open(const std::string& director
   return out;
 }
 
-void LocalStore::commit(Changes changes) const {
+std::vector<ledger::RowStore::Change> LocalStore::encrypted(Changes changes) const {
   for (ledger::RowStore::Change& row : changes.rows_) {
     if (!row.value) continue;
-    Bytes encrypted = encrypt_row(key_, row.key, *row.value);
+    Bytes value = encrypt_row(key_, row.key, *row.value);
     crypto::wipe(*row.value);
-    row.value = std::move(encrypted);
+    row.value = std::move(value);
   }
-  rows_->commit(changes.rows_);
+  return std::move(changes.rows_);
+}
+
+void LocalStore::commit(Changes changes) const { rows_->commit(encrypted(std::move(changes))); }
+
+void LocalStore::commit_later(Changes changes) const {
+  rows_->commit_later(encrypted(std::move(changes)));
 }
 
 Result<std::optional<crypto::Secret>> LocalStore::read(const Bytes& row_key) const {

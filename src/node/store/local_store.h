@@ -122,6 +122,8 @@ Result<crypto::Secret> decrypt_row(const crypto::Secret& key, BytesView row_key,
 
 class LocalStore {
  public:
+  static constexpr std::size_t kAllRows = SIZE_MAX;
+
   template <typename Key, typename Value>
   struct Row {
     Key key;
@@ -133,6 +135,9 @@ class LocalStore {
 
   /// All or nothing; durable when it returns. A failed write ends the process.
   void commit(Changes changes) const;
+  /// As commit(), but a power failure before the next commit() can undo it. For changes that the
+  /// node would make again.
+  void commit_later(Changes changes) const;
   /// One change as a commit of its own.
   template <typename Key, typename Value>
   void put(const Table<Key, Value>& table, const std::type_identity_t<Key>& key,
@@ -168,9 +173,21 @@ class LocalStore {
   Result<std::vector<Row<Key, Value>>> scan(const Table<Key, Value>& table,
                                             const std::type_identity_t<std::optional<Key>>& after,
                                             std::size_t limit) const {
-    Bytes from = after ? row_key(table, *after) : Bytes();
-    if (after) from.push_back(0);
-    return typed<Key, Value>({table.number}, from, limit);
+    return typed<Key, Value>({table.number}, key_after(table, after), limit);
+  }
+  /// As scan(), without decrypting the rows. Returns: Errc::store_corrupt, Errc::io_failed.
+  template <typename Key, typename Value>
+  Result<std::vector<Key>> keys(const Table<Key, Value>& table,
+                                const std::type_identity_t<std::optional<Key>>& after,
+                                std::size_t limit) const {
+    TRY(const std::vector<ledger::KeyValue> rows,
+        rows_->scan({Bytes{table.number}, key_after(table, after), {}}, limit));
+    std::vector<Key> out;
+    for (const ledger::KeyValue& row : rows) {
+      BytesView key = BytesView(row.key).subspan(1);
+      out.push_back(take_key<Key>(key));
+    }
+    return out;
   }
   /// The rows whose keys begin with `first`. Returns: as get().
   template <typename First, typename Second, typename Value>
@@ -193,6 +210,13 @@ class LocalStore {
       : rows_(std::move(rows)), key_(std::move(key)) {}
 
   static Result<void> create(const std::string& directory, const crypto::Secret& key);
+  template <typename Key, typename Value>
+  static Bytes key_after(const Table<Key, Value>& table, const std::optional<Key>& after) {
+    Bytes out = after ? row_key(table, *after) : Bytes();
+    if (after) out.push_back(0);
+    return out;
+  }
+  std::vector<ledger::RowStore::Change> encrypted(Changes changes) const;
   Result<std::optional<crypto::Secret>> read(const Bytes& row_key) const;
   Result<std::vector<Opened>> read_range(const Bytes& prefix, const Bytes& from,
                                          std::size_t limit) const;

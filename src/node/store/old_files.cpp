@@ -14,6 +14,8 @@
 #include "node/base/disk_space.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
+#include "node/store/letter.h"
+#include "node/store/payment_order.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
 #include "vault/sealed_directory.h"
@@ -53,6 +55,14 @@ bool put_as(Changes& rows, const Table<Id, Value>& table, std::optional<std::str
   const auto id = hex ? Id::from_hex_text(*hex) : Result<Id>(fail(Errc::bad_hex, ""));
   if (id) rows.put_plain(row_key(table, *id), to_bytes(plain));
   return id.has_value();
+}
+
+template <typename Number>
+Result<Number> decimal(std::string_view digits) {
+  Number out = 0;
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+  if (read.ec == std::errc() && read.ptr == digits.data() + digits.size()) return out;
+  return fail(Errc::not_found, "its name is not known");
 }
 
 Result<void> known(bool is_known) {
@@ -109,10 +119,7 @@ Result<void> add_pending_decision(Changes& rows, std::string_view name, BytesVie
   const auto asked = between(name, "asked-", "");
   if (!asked || asked->find('-') == std::string_view::npos) return known(false);
   TRY(const ClaimId claim, ClaimId::from_hex_text(asked->substr(0, asked->find('-'))));
-  const std::string_view digits = asked->substr(asked->find('-') + 1);
-  std::uint16_t number = 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  if (read.ec != std::errc() || read.ptr != digits.data() + digits.size()) return known(false);
+  TRY(const auto number, decimal<std::uint16_t>(asked->substr(asked->find('-') + 1)));
   rows.put_plain(row_key(kAskedReporters, decision_id(claim, number)), to_bytes(plain));
   return ok();
 }
@@ -124,11 +131,36 @@ Result<void> add_forms(Changes& rows, std::string_view, BytesView plain) {
   return ok();
 }
 
-Result<void> add_code(Changes& rows, std::string_view name, BytesView plain) {
-  return known(put_as(rows, kCodes, name, plain));
+/// For folders whose files are named by the key of their row.
+template <const auto& kTable>
+Result<void> add_row(Changes& rows, std::string_view name, BytesView plain) {
+  return known(put_as(rows, kTable, name, plain));
 }
-Result<void> add_wrong_codes(Changes& rows, std::string_view name, BytesView plain) {
-  return known(put_as(rows, kWrongCodes, name, plain));
+
+Result<void> add_payment(Changes& rows, std::string_view name, BytesView plain) {
+  TRY(const PaymentOrder order, decode<PaymentOrder>(plain));
+  rows.put(kPaymentsByTime, {newest_first(order.ordered_at), order.instruction.decision}, Mark());
+  return known(put_as(rows, kPostedPayments, between(name, "", ".posted"), plain) ||
+               put_as(rows, kOpenPayments, name, plain));
+}
+
+Result<void> add_letter(Changes& rows, std::string_view name, BytesView plain) {
+  if (put_as(rows, kGivenLetters, between(name, "", ".given"), plain)) return ok();
+  TRY(const Letter letter, decode<Letter>(plain));
+  TRY(const Hash decision, Hash::from_hex_text(name));
+  rows.put(kWaitingLetters, decision, letter);
+  rows.put(kLettersOfClaims, {letter.claim, decision}, Mark());
+  return ok();
+}
+
+/// `DAY-ENCOUNTER`: the day is decimal.
+Result<void> add_filed_stay(Changes& rows, std::string_view name, BytesView plain) {
+  const std::size_t dash = name.find('-');
+  if (dash == std::string_view::npos) return known(false);
+  TRY(const auto day, decimal<std::uint32_t>(name.substr(0, dash)));
+  TRY(const EncounterId encounter, EncounterId::from_hex_text(name.substr(dash + 1)));
+  rows.put_plain(row_key(kFiledStays, {TimeMs{day * kLapseDayMs}, encounter}), to_bytes(plain));
+  return ok();
 }
 
 struct Folder {
@@ -147,8 +179,14 @@ constexpr std::array kFolders = {
     Folder{"openings", "openings", add_openings, true},
     Folder{"pending-decisions", "pending-decisions", add_pending_decision, true},
     Folder{"consents", "consent-forms", add_forms, false},
-    Folder{"authorizations", "authorizations", add_code, false},
-    Folder{"wrong-codes", "wrong-codes", add_wrong_codes, false}};
+    Folder{"authorizations", "authorizations", add_row<kCodes>, false},
+    Folder{"wrong-codes", "wrong-codes", add_row<kWrongCodes>, false},
+    Folder{"payments", "payments", add_payment, true},
+    Folder{"letters", "letters", add_letter, true},
+    Folder{"notice-outbox", "notice-outbox", add_row<kWaitingNotices>, true},
+    Folder{"notice-receipts", "notice-receipts", add_row<kNoticeReceipts>, false},
+    Folder{"pending", "pending", add_row<kStays>, true},
+    Folder{"pending-filed", "filed", add_filed_stay, false}};
 
 /// Table 0: folders whose rows are all here.
 Bytes imported_key(const Folder& folder) {
@@ -216,7 +254,8 @@ class FolderImport {
         plain ? folder_.add_rows(rows, name, plain->view()) : Result<void>(plain.error());
     if (!added && folder_.is_needed) {
       return fail(added.error().code,
-                  fmt::format("{}/{}.sealed is damaged: restore it from a backup ({})",
+                  fmt::format("{}/{}.sealed is damaged: restore it from a backup. Without one, "
+                              "move it away; docs/operations.md says what is lost then ({})",
                               folder_.name, name, added.error().context));
     }
     if (!added) {

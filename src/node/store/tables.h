@@ -23,8 +23,13 @@ struct KeptForms;
 struct KeptOrder;
 struct KeptQuestion;
 struct KeptStay;
+struct Letter;
+struct Notice;
+struct NoticeReceipt;
+struct PaymentOrder;
 struct SignedProposal;
 struct StaffNote;
+struct UnfiledEncounter;
 struct WrongCodes;
 
 /// Value of a table that only says which keys are in it.
@@ -77,6 +82,36 @@ inline constexpr Table<Hash, Authorization> kCodes{20, "codes"};
 inline constexpr Table<Hash, Hash> kUsedCodes{24, "used_codes"};
 inline constexpr Table<Hash, WrongCodes> kWrongCodes{21, "wrong_codes"};
 
+/// Payments, letters and notices each have a table for open ones and one for finished ones. A
+/// backup can bring an open row back; the finished row counts then. Payments and letters are by
+/// decision_id().
+inline constexpr Table<Hash, PaymentOrder> kOpenPayments{25, "open_payments"};
+inline constexpr Table<Hash, PaymentOrder> kPostedPayments{26, "posted_payments"};
+/// Payments that the chain has and whose answer this node lost. A backup may bring the posted row.
+inline constexpr Table<Hash, PaymentOrder> kRebuiltPayments{36, "rebuilt_payments"};
+inline constexpr Table<Hash, Letter> kWaitingLetters{27, "waiting_letters"};
+inline constexpr Table<Hash, Letter> kGivenLetters{28, "given_letters"};
+inline constexpr Table<Hash, Notice> kWaitingNotices{29, "waiting_notices"};
+inline constexpr Table<Hash, NoticeReceipt> kNoticeReceipts{30, "notice_receipts"};
+/// Of the letters that wait.
+inline constexpr Table<std::pair<ClaimId, Hash>, Mark> kLettersOfClaims{35, "letters_of_claims"};
+/// By newest_first() of the time of the order.
+inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kPaymentsByTime{31, "payments_by_time"};
+/// Reverses the order of times, and restores it.
+constexpr TimeMs newest_first(TimeMs time) { return TimeMs{~time.value}; }
+
+/// Stays that may still be filed, by the commitment to their record list; and that commitment by a
+/// hash of each pseudonym of the person, under a key of this node.
+inline constexpr Table<Commitment, UnfiledEncounter> kStays{32, "stays"};
+inline constexpr Table<std::pair<Hash, Commitment>, Mark> kStaysOfPersons{33, "stays_of_persons"};
+/// Stays whose claims are all filed, by day_of_lapse().
+inline constexpr Table<std::pair<TimeMs, EncounterId>, UnfiledEncounter> kFiledStays{34,
+                                                                                     "filed_stays"};
+inline constexpr std::uint64_t kLapseDayMs = 86'400'000;
+constexpr TimeMs day_of_lapse(TimeMs lapses_at) {
+  return TimeMs{lapses_at.value / kLapseDayMs * kLapseDayMs};
+}
+
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
 inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
 
@@ -120,6 +155,18 @@ inline constexpr std::array kTables = {
     info_of(kCodes, "authorizations", true),
     info_of(kUsedCodes, "authorizations", true),
     info_of(kWrongCodes, "wrong-codes", false),
+    info_of(kOpenPayments, "payments", false),
+    info_of(kPostedPayments, "payments", true),
+    info_of(kRebuiltPayments, "payments", true),
+    info_of(kPaymentsByTime, "payments", true),
+    info_of(kWaitingLetters, "letters", false),
+    info_of(kLettersOfClaims, "letters", false),
+    info_of(kGivenLetters, "letters", true),
+    info_of(kWaitingNotices, "notice-outbox", false),
+    info_of(kNoticeReceipts, "notice-receipts", true),
+    info_of(kStays, "pending", false),
+    info_of(kStaysOfPersons, "pending", false),
+    info_of(kFiledStays, "pending-filed", false),
 };
 
 }  // namespace baolian::node

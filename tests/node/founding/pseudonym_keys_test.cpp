@@ -7,6 +7,7 @@
 #include "node/base/node_keys.h"
 #include "node/discharges/unfiled_encounters.h"
 #include "node/founding/fixture.h"
+#include "node/test_store.h"
 
 namespace baolian::node {
 namespace {
@@ -172,17 +173,16 @@ TEST_CASE("the key of an insurer that joined later is checked against its card",
 TEST_CASE("a stay that was kept without an insurer's key is found after the key arrived",
           "[founding]") {
   const ledger::test::TemporaryDirectory directory;
+  const auto store = node::test::open_store(directory.path());
   const auto open = [&](const vault::SubjectKeys& subjects) {
-    return UnfiledEncounters::open(directory.path() + "/pending",
-                                   crypto::Secret::copy_of(Bytes(32, 9)), subjects)
-        .value();
+    return UnfiledEncounters(*store, crypto::Secret::copy_of(Bytes(32, 9)), subjects);
   };
   UnfiledEncounter stay;
   stay.person = "999999198001010018";
   const InstitutionId insurer = institution(kInsurerB).id;
   crypto::Keystore keystore = founders().keystore(kHospitalA);
   const auto before = vault::SubjectKeys::load(keystore, genesis()).value();
-  REQUIRE(open(before)->keep(stay).has_value());
+  open(before).keep(stay);
   REQUIRE_FALSE(before.subject(insurer, stay.person).has_value());
 
   const PassedKeys passed = pass(kInsurerB, kHospitalA, {"own"}).value();
@@ -190,7 +190,8 @@ TEST_CASE("a stay that was kept without an insurer's key is found after the key 
   const auto after = vault::SubjectKeys::load(keystore, genesis()).value();
   const auto subject = after.subject(insurer, stay.person);
   REQUIRE(subject.has_value());
-  CHECK(open(after)->of_subject(*subject) == std::vector{stay});
+  CHECK(open(after).take_turn({}, 10) == std::vector{stay});
+  CHECK(open(after).of_subject(*subject) == std::vector{stay});
 }
 
 }  // namespace

@@ -69,6 +69,23 @@ TEST_CASE("health: a validator counts itself only if its own vote counts", "[ope
   CHECK_FALSE(judge(facts).is_ready);
 }
 
+TEST_CASE("health: a node catches up on a chain that is always a block ahead", "[operation]") {
+  NodeFacts facts = healthy();
+  CatchUp catch_up;
+  const auto is_done_at = [&](std::uint64_t certified, std::uint64_t network) {
+    facts.certified = Height{certified};
+    facts.highest_seen = Height{network};
+    return catch_up.is_done(facts);
+  };
+  CHECK_FALSE(is_done_at(1'000, 1'010));
+  CHECK_FALSE(is_done_at(1'009, 1'012));
+  CHECK(is_done_at(1'010, 1'013));
+  CHECK(is_done_at(1'020, 1'021));
+  CHECK_FALSE(is_done_at(1'020, 2'000));  // it was cut off
+  CHECK_FALSE(is_done_at(1'990, 2'000));
+  CHECK(is_done_at(2'000, 2'001));
+}
+
 TEST_CASE("health: Raft does not judge the time of its leader", "[operation]") {
   NodeFacts facts = healthy();
   facts.is_raft = true;

@@ -1,0 +1,15 @@
+/// A local store in a folder of a test.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "node/store/tables.h"
+
+namespace baolian::node::test {
+
+inline std::unique_ptr<LocalStore> open_store(const std::string& data_directory) {
+  return LocalStore::open(data_directory + "/local", crypto::Secret::copy_of(Bytes(32, 9))).value();
+}
+
+}  // namespace baolian::node::test
