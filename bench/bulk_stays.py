@@ -4,7 +4,7 @@ single stays to the same insurer, one after the other.
     bench/bulk_stays.py --node build/release/bin/baoliand --cli build/release/bin/baolian --load build/release/bin/baolian-load
 
 Five nodes on this machine, nothing else at work. Printed is the time from the call of `baolian discharge` until the insurer's
-node shows the claim as paid: alone, then beside the bulk."""
+node shows the claim as paid: alone, then beside the bulk. For a slow stay, the times of its blocks show which step waited."""
 import concurrent.futures
 import json
 import os
@@ -23,6 +23,7 @@ FILE = 1000  # stays
 ALONE = 10
 SINGLE = 1000
 PAUSE_S = 1
+SLOW_S = 2
 
 
 def person(number):
@@ -30,7 +31,7 @@ def person(number):
 
 
 def seconds_until_paid(net, number):
-    begin = time.monotonic()
+    begin, called = time.monotonic(), time.time()
     report = insured_stays.report(net, number, person(BULK + number), [("surgery", 4200.0, "A")], hospital="hospital-b")
     claim = report["claims"][0]["claim"]
 
@@ -39,7 +40,11 @@ def seconds_until_paid(net, number):
         return state and state["state"] in ("paid", "closed")
 
     network.wait_for("paid", 120, paid, every=0.02)
-    return time.monotonic() - begin
+    seconds = time.monotonic() - begin
+    if seconds > SLOW_S:
+        entries = net.cli("insurer-a-adjuster", "claim", "timeline", claim)["entries"]
+        print("         " + ", ".join(f"{one['operation']} {one['time_ms'] / 1000 - called:.1f}" for one in entries))
+    return seconds
 
 
 def bulk_files(folder):

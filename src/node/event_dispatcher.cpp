@@ -22,8 +22,9 @@ constexpr std::uint64_t kReplayHeights = 64;
 constexpr auto kResendEvery = std::chrono::milliseconds(500);
 /// Threads that answer other institutions. Some wait for a block.
 constexpr std::size_t kRequestThreads = 8;
-/// For messages, and for the events of new blocks, before the other ones have a turn.
-constexpr auto kTurn = std::chrono::milliseconds(50);
+/// For messages, and for the events of new blocks, before the other ones have a turn. A claim
+/// waits for a round of turns at each of its six steps.
+constexpr auto kTurn = std::chrono::milliseconds(10);
 
 /// Requests that need none of the parts that only the agents' thread may use.
 bool is_request(std::uint8_t kind) {
@@ -58,6 +59,7 @@ void EventDispatcher::stop() {
   wake_.notify_all();
   if (thread_.joinable()) thread_.join();
   requests_.stop();
+  notices_.close();
 }
 
 Height EventDispatcher::load_cursor() const {
@@ -148,7 +150,7 @@ void EventDispatcher::take_turn(Height target) {
   act_on_queue(Steady::now() + kTurn);
   const TimeMs now = services_.clock();
   parts_.reading.work();
-  parts_.notices.work(now);
+  deliver_notices();
   parts_.letters.work(now);
   parts_.contents.work(now);
   parts_.claims.work(now);
@@ -158,6 +160,15 @@ void EventDispatcher::take_turn(Height target) {
   parts_.governance.work(now);
   services_.readiness.work(now);
   services_.retries.run_due(now.value);
+}
+
+/// On a thread of its own, because the channel may block.
+void EventDispatcher::deliver_notices() {
+  if (parts_.notices.open_count() == 0 || delivers_notices_.exchange(true)) return;
+  notices_.post([this] {
+    parts_.notices.work(services_.clock());
+    delivers_notices_ = false;
+  });
 }
 
 void EventDispatcher::take_messages(Steady::time_point end) {

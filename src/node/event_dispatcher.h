@@ -7,6 +7,7 @@
 ///              block twice is harmless, because every step checks the state before it acts.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <functional>
@@ -30,6 +31,7 @@
 #include "node/records/bill_deposits.h"
 #include "node/records/delivery_receiver.h"
 #include "node/records/record_sender.h"
+#include "replica/work_queue.h"
 
 namespace baolian::node {
 
@@ -89,6 +91,7 @@ class EventDispatcher {
   bool queue(std::vector<Occurred> events);
   void act_on_queue(Steady::time_point end);
   InstitutionId hospital_of(const ledger::Event& event) const;
+  void deliver_notices();
   void take_messages(Steady::time_point end);
   void take_message(const InstitutionId& from, Bytes message);
   std::optional<Height> answer(const InstitutionId& from, BytesView message, bool is_last);
@@ -111,6 +114,8 @@ class EventDispatcher {
   InstitutionQueue<Occurred, 256> events_;
   std::thread thread_;
   InstitutionRequests requests_;
+  std::atomic<bool> delivers_notices_{false};
+  WorkQueue notices_{"notices", 1};
 };
 
 }  // namespace baolian::node

@@ -41,7 +41,7 @@ constexpr std::uint64_t kEarlierPayerEveryMs = 2'000;
 constexpr std::uint64_t kSignatureMs = 10'000;
 constexpr std::uint64_t kSilenceEveryMs = 1'000;
 /// Decisions that one hospital may have to sign at a time. Its other claims wait.
-constexpr std::size_t kUnsignedMax = 64;
+constexpr std::size_t kUnsignedMax = 16;
 
 constexpr const char* kNotOpened =
     "rows of local/ are missing that open what this policy paid so far; see the warnings of "
