@@ -433,6 +433,19 @@ Result<std::string> stated_currency(const BundleEntry& claim) {
   return std::string{};
 }
 
+/// An invoice with a code exists once, and export programs drop or add leading zeros. Without a
+/// code, zeros may tell two numbers apart.
+bool is_same_invoice(const Invoice& a, const Invoice& b) {
+  const auto number_of = [](const Invoice& invoice) {
+    const std::string number = normalized(invoice.number);
+    const bool counts_zeros = normalized(invoice.code).empty() ||
+                              number.find_first_not_of("0123456789") != std::string::npos;
+    return counts_zeros ? number
+                        : number.substr(std::min(number.find_first_not_of('0'), number.size()));
+  };
+  return same_normalized(a.code, b.code) && number_of(a) == number_of(b);
+}
+
 Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPayload& payload) {
   const std::string place = claim.place();
   TRY(refuse_modifiers(*claim.resource, place));
@@ -444,8 +457,7 @@ Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPa
   TRY(const bool has_number, read_numbers(claim, invoice));
   if (!has_number) stay.numbered_by_id.push_back(payload.invoices.size());
   for (const Invoice& other : payload.invoices) {
-    if (same_normalized(other.code, invoice.code) &&
-        same_normalized(other.number, invoice.number)) {
+    if (is_same_invoice(other, invoice)) {
       return fail(Errc::fhir_invalid, place + ": an earlier Claim of the stay is the same invoice");
     }
   }

@@ -343,6 +343,8 @@ void EventDispatcher::act_on_claim(const ledger::Event& event, Height height) {
     parts_.claims.on_explained(*explained);
   } else if (const auto withdrawn = contracts::event_as<contracts::ClaimWithdrawn>(event)) {
     parts_.claims.on_withdrawn(*withdrawn, height);
+  } else if (const auto amended = contracts::event_as<contracts::DischargeAmended>(event)) {
+    parts_.claims.on_amended(*amended);
   } else if (const auto revoked = contracts::event_as<contracts::ConsentRevoked>(event)) {
     parts_.claims.on_consent_revoked(*revoked);
   } else if (const auto alarms = contracts::event_as<contracts::AlarmsRaised>(event)) {

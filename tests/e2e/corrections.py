@@ -237,6 +237,49 @@ def one_number_at_two_hospitals(net):
     network.check(not refused, f"a number without a code counts for its stay only: {refused[:2]}")
 
 
+def one_invoice_in_two_spellings(net):
+    """With and without its leading zeros, in one file: as two stays, and as two invoices of one stay."""
+    bundle = insured_stays.many_stays([RIGHT, PERSON], first_number=400)
+    claims = bundles.resources(bundle, "Claim")
+    for claim, number in zip(claims, ("002002", "2002")):
+        claim["identifier"][1]["value"] = number
+    path = net.root / "zeros.json"
+    path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    codes = [one.get("code") for one in net.cli(REGISTRAR, "discharge", path, fine=(3,))["discharges"]]
+    network.check(codes[1] == "invoice_already_reported" and not codes[0], f"the second is refused: {codes}")
+    bundle = bundles.stay(402, RIGHT, [("surgery", 400.0, "A")])
+    entry = next(one for one in bundle["entry"] if one["resource"]["resourceType"] == "Claim")
+    entry["resource"]["identifier"][1]["value"] = "002007"
+    twin = json.loads(json.dumps(entry))
+    twin.pop("fullUrl", None)
+    twin["resource"]["id"] = "twin"
+    twin["resource"]["identifier"][1]["value"] = "2007"
+    bundle["entry"].append(twin)
+    path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    refused = net.run(net.programs.cli, "--profile", net.profile(REGISTRAR), "discharge", path, fine=(1, 2, 3))
+    network.check("the same invoice" in refused.stdout + refused.stderr, refused.stdout + refused.stderr)
+
+
+def letter_after_late_correction(net, claim):
+    """No counter hands it over before the insurer knows whose stay it is. The hospital knows of further corrections."""
+    def gets_letter(clerk):
+        return "letter" in net.cli(clerk, "letter", "deliver", claim, "--reference", "L-2", fine=(0, 1, 2, 3))
+
+    clerks = (ADJUSTER, "bureau-officer", REGISTRAR)
+    network.check(not any(map(gets_letter, clerks)), "the letter is held back")
+    net.cli(ADJUSTER, "claim", "close-case", claim, "--same-person", "--reason", "the hospital confirms it")
+    network.check(all(map(gets_letter, clerks)), "the letter is handed over")
+    other = insured_stays.report(net, 2, PERSON, [("surgery", 310.0, "A")])["claims"][0]["claim"]
+    network.wait_for("it is paid", 30, lambda: state(net, other) == "closed")
+    path = net.root / "other-person.json"
+    path.write_text(json.dumps(bundles.stay(2, "999999197003030038", [("surgery", 310.0, "A")]), ensure_ascii=False), encoding="utf-8")
+    report(net, path, fine=(3,))
+    network.wait_for("the insurer has a case", 10, lambda: other in cases(net))
+    net.cli(ADJUSTER, "claim", "close-case", other, "--same-person", "--reason", "by mistake")
+    answer = net.cli(REGISTRAR, "letter", "deliver", other, "--reference", "L-3", fine=(1, 2, 3))
+    network.check("letter" not in answer, f"the hospital knows better: {answer}")
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -274,6 +317,7 @@ def test(make, _):
     report(net, file_of(net, "later", 4000.0), fine=(3,))
     net.cli(ADJUSTER, "claim", "close-case", claim, "--reason", "spoke with the hospital")
     network.check(not cases(net) and paid(net, claim) == [420000], "the case is closed, what was paid stays paid")
+    letter_after_late_correction(net, claim)
     replaced = two_wrong_persons(net)
     consent_of_first_person(net, first["record"], replaced)
     for_other_auditors(net, replaced)
@@ -286,6 +330,7 @@ def test(make, _):
     corrected_after_an_adjuster_acted(net, 301, ["review", "--verdict", "accept"], RIGHT)  # the first of two signatures
     corrected_after_an_adjuster_acted(net, 303, ["ask-paper"], "999999199005050058")
     one_number_at_two_hospitals(net)
+    one_invoice_in_two_spellings(net)
     net.equal_roots()
     print("a total ten times too high was corrected and paid once; later corrections are cases of the insurer")
 

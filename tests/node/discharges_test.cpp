@@ -168,6 +168,12 @@ TEST_CASE("a stay and an invoice of version 1 are recognised in every spelling a
   const Bytes bill = to_bytes("sealed");
   const auto sealed = vault::seal_record({encounter.payload.record, 1}, bill).value();
   REQUIRE(hospital.services().records.put(sealed).has_value());
+  UnfiledEncounter waiting;
+  waiting.encounter = stay;
+  waiting.person = kLi;
+  waiting.admitted_day = waiting.discharged_day = kDayOfBill;
+  hospital.stays.keep(waiting);
+  encounter.record_list = waiting.list();
   hospital.write(keys::encounter(stay), encounter);
   hospital.write(keys::invoice(invoice), contracts::InvoiceState{{}, stay, {}, {}, {}});
 
@@ -211,6 +217,17 @@ TEST_CASE("invoice numbers without a code are those of one stay", "[node][discha
         "unfiled");
   CHECK(hospital.result_of({.stay = "3", .invoice = "000017", .code = "", .amount = 1}) ==
         "rejected invoice_already_reported");
+}
+
+TEST_CASE("a waiting stay that was lost with the local store is reported again",
+          "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  const UnfiledEncounter stay = hospital.stays.take_turn({}, 1).front();
+  hospital.stays.forget(stay);
+  hospital.services().store.erase(kBills, stay.list());
+  CHECK(hospital.result_of({}) == "unfiled corrected");
+  CHECK(hospital.stays.size() == 1);
 }
 
 TEST_CASE("a bill that lost a zero or its code is the same bill", "[node][discharges]") {
@@ -262,6 +279,39 @@ TEST_CASE("a discharge that meets a cut line is reported when the line is back",
   hospital.reporter.stop();  // ends when everything that waits was tried
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(corrected) == "unfiled repeated");
+}
+
+TEST_CASE("a kept file does not replace a bill that was sent again after it",
+          "[node][discharges]") {
+  Hospital hospital;
+  const Bill right;
+  REQUIRE(hospital.result_of(right) == "unfiled");
+  hospital.cut_line(true);
+  hospital.move_clock(10);
+  REQUIRE_FALSE(hospital.reporter.report(Bill{.amount = 20}.text(), fhir::BaseCostItem::leave_out)
+                    .has_value());
+  CHECK(hospital.result_of(right) == "unfiled repeated");
+  hospital.cut_line(false);
+  hospital.run_retries();
+  hospital.reporter.stop();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.result_of(right) == "unfiled repeated");
+}
+
+TEST_CASE("a further stay with one number is corrected to another person or day",
+          "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  Bill second{.person = kWang, .invoice = "0840000002", .day = "2025-11-03", .amount = 800};
+  REQUIRE(hospital.result_of(second) == "unfiled");
+  second.person = kLi;
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+  CHECK(hospital.result_of(second) == "unfiled repeated");
+  second.day = "2025-11-05";
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+  CHECK(hospital.result_of({}) == "unfiled repeated");
+  second.stay = "ZY-9999";
+  CHECK(hospital.result_of(second) == "rejected invoice_already_reported");
 }
 
 TEST_CASE("the person is invited by the certified report, once", "[node][discharges]") {

@@ -181,12 +181,14 @@ void print_payouts(const json& answer) {
                       {"amount", input::Align::right}});
   std::uint64_t total = 0;
   std::size_t zeros = 0;
+  std::size_t unknown = 0;
   for (const json& payout : answer["entries"]) {
     table.add_row({table_time(number_at(payout, "time_ms")),
                    short_id(payout.value("claim", json())), text_at(payout, "decision"),
                    text_at(payout, "reporter_name"), amount_text(payout, currency)});
     total += number_at(payout, "amount_fen");
     zeros += payout.value("nothing_paid", false) ? 1U : 0U;
+    unknown += payout.value("amount_fen", json()).is_number() ? 0U : 1U;
   }
   const std::size_t count = answer["entries"].size();
   if (count == 0) {
@@ -200,6 +202,11 @@ void print_payouts(const json& answer) {
   } else if (count > 0) {
     fmt::print("total {}; {} of them pay nothing\n",
                fhir::format_money(total, fhir::currency_minor_digits(currency), currency), zeros);
+    if (unknown > 0) {
+      fmt::print(
+          "INCOMPLETE: the total lacks {} that this node cannot show; see `baolian node status`\n",
+          counted(unknown, "amount", "amounts"));
+    }
   }
   if (const auto older = number_at(answer, "first_index_here"); older > 0) {
     fmt::print("INCOMPLETE: the first {} entries are older than this node's chain\n", older);

@@ -328,20 +328,31 @@ void add_cases(CLI::App& group, Context& context) {
 
   auto* close = group.add_subcommand("close-case", "You have looked at a corrected bill");
   close->footer(
-      "A hospital corrected a bill after the decision. Speak with it, then close the case. What "
-      "was\n"
-      "paid stays paid; a review that the person requests can add to it.\n\n"
-      "Example:\n  baolian claim close-case 41d0… --reason 与医院核对，金额无变化");
+      "A hospital corrected a bill after the decision. Speak with it, then close the case.\n"
+      "What was paid stays paid; a review that the person requests can add to it.\n"
+      "The letters of the claim are held back until you give --same-person.\n\n"
+      "Example:\n  baolian claim close-case 41d0… --same-person --reason 与医院核对，金额无变化");
+  auto is_same = std::make_shared<bool>(false);
   auto id = std::make_shared<std::string>();
   auto reason = std::make_shared<std::string>();
   close->add_option("claim", *id, "claim id")->required();
   close->add_option("--reason", *reason, "what came of it")->required();
-  close->callback([id, reason, &context] {
+  close->add_flag("--same-person", *is_same,
+                  "the hospital confirms that the stay is this person's");
+  close->callback([id, reason, is_same, &context] {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
-    show(context,
-         client->request_json("POST", "/v1/claims/" + *id + "/close-case", {{"reason", *reason}}),
-         [](const json& answer) { fmt::print("case of {} closed\n", text_at(answer, "claim")); });
+    json body = {{"reason", *reason}};
+    if (*is_same) body["same_person"] = true;  // older nodes refuse the field
+    show(context, client->request_json("POST", "/v1/claims/" + *id + "/close-case", body),
+         [](const json& answer) {
+           fmt::print("case of {} closed\n", text_at(answer, "claim"));
+           if (!answer.value("same_person", true)) {
+             fmt::print(
+                 "its letters stay held back; repeat this with --same-person if the stay is this "
+                 "person's\n");
+           }
+         });
   });
 }
 

@@ -190,7 +190,7 @@ std::vector<RouteFields> records_and_claims() {
         {"item_classes", Kind::objects, {{"item", Kind::number}, {"class"}}},
         {"refused_items", Kind::objects, {{"item", Kind::number}, {"reason"}}},
         {"expenses", Kind::objects, {{"liability", Kind::number}, {"amount_fen", Kind::number}}}}},
-      {"POST", "/v1/claims/*/close-case", {}, {{"reason"}}},
+      {"POST", "/v1/claims/*/close-case", {}, {{"reason"}, {"same_person", Kind::flag}}},
       {"POST",
        "/v1/manual-reviews",
        {},

@@ -89,7 +89,10 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   if (!claim || claim->insurer() != staff.services.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
-  if (!is_corrected(staff, id, *claim)) {
+  TRY(const bool is_same_person, api::flag_or(body, "same_person", false));
+  // The hospital's answer may come after the case was closed.
+  const bool was_closed = is_same_person && staff.services.store.has(kClosedCases, id);
+  if (!was_closed && !is_corrected(staff, id, *claim)) {
     return fail(Errc::bad_argument,
                 "the claim has no corrected bill to look at; a claim in review ends with a "
                 "decision");
@@ -97,8 +100,11 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   TRY(const StaffNote note, note_of(staff, call, body));
   TRY(api::log_action(staff.services, call.member, "claim close-case",
                       contracts::id_cast<Hash>(id)));
-  staff.services.store.put(kClosedCases, id, note);
-  return json{{"claim", id.hex()}, {"case", "closed"}}.dump();
+  Changes changes;
+  changes.put(kClosedCases, id, note);
+  if (is_same_person) changes.put(kSamePersons, id, Mark());
+  staff.services.store.commit(std::move(changes));
+  return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 
 Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {

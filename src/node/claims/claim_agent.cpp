@@ -178,9 +178,15 @@ void ClaimAgent::on_withdrawn(const contracts::ClaimWithdrawn& event, Height hei
 /// Closes the letter that asked for papers once the claim no longer waits for them.
 void ClaimAgent::end_question(const ClaimId& id) {
   const auto claim = read_claim(services_, id);
-  if (!claim || claim->next_decision < 2) return;
-  parts_.letters.settle(id, static_cast<std::uint16_t>(claim->next_decision - 1),
-                        /*is_new=*/false);
+  for (std::uint16_t n = 1; claim && n < claim->next_decision; ++n) {
+    if (!read_decision(services_, id, n)) parts_.letters.settle(id, n, /*is_new=*/false);
+  }
+}
+
+void ClaimAgent::on_amended(const contracts::DischargeAmended& event) {
+  for (const contracts::WithdrawnClaim& one : event.claims) {
+    if (one.insurer == services_.self) end_question(one.claim);
+  }
 }
 
 void ClaimAgent::request_records(const ClaimId& id) {
@@ -218,6 +224,7 @@ void ClaimAgent::on_decided(const contracts::ClaimDecided& event) {
   }
   if (event.insurer != services_.self) return;
   request_records(event.claim);
+  if (event.number > 1) end_question(event.claim);
   switch (event.outcome) {
     case Outcome::needs_paper:
       parts_.letters.settle(event.claim, event.number, /*is_new=*/true);

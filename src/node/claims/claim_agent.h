@@ -35,6 +35,7 @@ class ClaimAgent {
   void on_opened(const contracts::ClaimOpened& event);
   void on_supplemented(const contracts::ClaimSupplemented& event);
   void on_withdrawn(const contracts::ClaimWithdrawn& event, Height height);
+  void on_amended(const contracts::DischargeAmended& event);
   void on_consent_revoked(const contracts::ConsentRevoked& event);
   void on_received(const contracts::Received& event);
   void on_released(const contracts::Released& event);

@@ -68,6 +68,14 @@ Result<std::set<std::string>> ClaimantIndex::later_persons(const RecordId& recor
   return lines(store_, kLaterPersons, record);
 }
 
+bool ClaimantIndex::is_of_other_person(const EncounterId& stay, const RecordId& bill) const {
+  const auto later = later_persons(bill);
+  if (later && later->empty()) return false;
+  auto first = find(bill);
+  if (!first) first = find(stay);
+  return !later || !first || *later != std::set{*first};
+}
+
 Result<std::map<RecordId, std::set<std::string>>> ClaimantIndex::corrected() const {
   TRY(const auto rows, store_.scan(kLaterPersons, std::nullopt, LocalStore::kAllRows));
   std::map<RecordId, std::set<std::string>> out;

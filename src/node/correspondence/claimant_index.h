@@ -37,6 +37,8 @@ class ClaimantIndex {
                               const std::string& person) const;
   /// The persons of later reports of the stay that this record belongs to; empty if there are none.
   Result<std::set<std::string>> later_persons(const RecordId& record) const;
+  /// Whether a later report names another person than this bill does. True if that is unknown.
+  bool is_of_other_person(const EncounterId& stay, const RecordId& bill) const;
   /// The persons of later reports, by record.
   Result<std::map<RecordId, std::set<std::string>>> corrected() const;
 

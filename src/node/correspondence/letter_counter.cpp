@@ -58,6 +58,10 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
   if (claim->insurer() == services_.self) return hand_over_own(visit);
   TRY(check_insurer_stays(services_.state(), claim->insurer()));
+  if (ClaimantIndex(services_.store).is_of_other_person(claim->encounter, claim->payload.record)) {
+    return fail(Errc::request_conflict,
+                "this stay was corrected to another person, so its letter is not handed over");
+  }
   if (!contracts::may_act(contracts::standing_of(services_.state(), services_.self))) {
     return refuse(Errc::rejected, contracts::Code::sender_institution_suspended,
                   "this institution is suspended, so no insurer answers it");

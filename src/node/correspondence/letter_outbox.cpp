@@ -16,6 +16,7 @@
 #include "node/correspondence/letter_text.h"
 #include "node/correspondence/program_run.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/tables.h"
 #include "node/submit/idempotent_submission.h"
 #include "node/submit/retries.h"
 #include "node/submit/submitter.h"
@@ -53,6 +54,18 @@ std::optional<DecisionState> payable_decision(const Services& services, const Cl
 /// Whether this decision asked for the papers that the claim is waiting for.
 bool waits_for_papers(const ClaimState& claim, std::uint16_t number) {
   return claim.phase == ClaimPhase::waiting_paper && number + 1 == claim.next_decision;
+}
+
+/// A letter has days, amounts and treatments of the stay. The chain does not show whether a late
+/// correction named another person.
+Result<void> check_person_stands(const Services& services, const ClaimId& id) {
+  TRY(const ClaimState claim, claim_here(services, id));
+  if (!is_corrected_too_late(services.state(), claim.encounter) ||
+      services.store.has(kSamePersons, id))
+    return ok();
+  return fail(Errc::request_conflict,
+              "the hospital corrected this stay, perhaps to another person. The letter waits until "
+              "the insurer has asked it and run 'baolian claim close-case --same-person'");
 }
 
 /// A decision that asks for papers is not in the state; it is read from the claim's log.
@@ -235,6 +248,7 @@ Result<LetterAnswer> LetterOutbox::open(const ClaimId& id, std::uint16_t number,
   if (number == 0) {
     TRY(number, choose(id, claim));
   }
+  TRY(check_person_stands(services_, id));
   TRY(const Letter letter, letter_of(id, number));
   if (reader.log) TRY(reader.log());
   LetterAnswer out;
@@ -359,6 +373,10 @@ void LetterOutbox::send(const Hash& decision) {
 Result<void> LetterOutbox::run(const Hash& decision, Letter letter) {
   if (letter.handover && letter.handover->by == HandoverBy::program) return ok();
   if (!letters_.is_waiting(decision)) return ok();  // handed over at a counter
+  TRY(const ClaimState claim, claim_here(services_, letter.claim));
+  // settle() removes it.
+  if (letter.asks_for_papers && !waits_for_papers(claim, letter.number)) return ok();
+  TRY(check_person_stands(services_, letter.claim));
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");
   }

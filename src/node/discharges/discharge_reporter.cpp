@@ -41,6 +41,11 @@ bool is_unanswered(const Error& error) {
   return error.code == Errc::not_certified || error.code == Errc::timed_out;
 }
 
+bool is_duplicate(const std::string& code) {
+  return code == contracts::code_name(contracts::Code::invoice_already_reported) ||
+         code == contracts::code_name(contracts::Code::encounter_already_reported);
+}
+
 /// The result for a correction that came after an insurer had decided on a claim of the stay.
 void refuse_late(DischargeOutcome& outcome) {
   outcome.outcome = "rejected";
@@ -81,6 +86,23 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   // This node countersigns payouts later and then needs the openings of these balances.
   services.openings.keep(balances);
   return lines;
+}
+
+/// Nobody waits for the answer to a kept file.
+void log_kept(const DischargeReport& report) {
+  std::map<std::string, std::size_t> refused;
+  std::size_t reported = 0;
+  for (const DischargeOutcome& one : report.outcomes) {
+    ++(one.outcome == "rejected" ? refused[one.code] : reported);
+  }
+  if (reported > 0)
+    spdlog::info("{} discharges that waited for the network were reported", reported);
+  for (const auto& [code, count] : refused) {
+    spdlog::warn(
+        "{} discharges that waited for the network were refused with {}; send their file again to "
+        "see which",
+        count, code);
+  }
 }
 
 /// The result for a bill that was reported as another stay.
@@ -199,9 +221,11 @@ struct DischargeReporter::Prepared {
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
 };
 
-Result<DischargeReporter::Prepared> DischargeReporter::prepare(
-    fhir::Discharge discharge, const ReportedStays::Place& place, const BillHashes& hashes,
-    const std::vector<InvoiceTag>& tags) {
+Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
+                                                               const ReportedStays::Place& place,
+                                                               const BillHashes& hashes,
+                                                               const std::vector<InvoiceTag>& tags,
+                                                               TimeMs arrived) {
   contracts::ClaimPayload& payload = discharge.payload;
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
@@ -260,7 +284,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
   }
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
-  stores_.reported.keep(out.stay.list(), hashes, out.stay.encounter, out.encounter_number);
+  stores_.reported.keep(out.stay.list(), hashes, out.stay.encounter, out.encounter_number, arrived);
   stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
   stores_.claimants.keep(out.stay.encounter, out.stay.person);
@@ -320,8 +344,8 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
 }
 
 Result<DischargeReporter::Open> DischargeReporter::open_one(
-    fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named,
-    std::optional<TimeMs> kept_since, StaysOfFile& others) {
+    fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named, const Source& source,
+    StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string number = bill.encounter_number;
   const ReportedStays::Place place = stores_.reported.place_of(bill, others);
@@ -330,8 +354,9 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   Open out;
   out.outcome.encounter_number = number;
   out.is_settled = true;
-  const bool is_newer = earlier && kept_since && earlier->state.reported_at > *kept_since;
+  const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
   if (earlier && (earlier->bill == hashes.bill || is_newer)) {
+    stores_.reported.keep_repeated(*earlier, source.arrived);
     out.outcome = first_result(*earlier, bill);
     return out;
   }
@@ -361,7 +386,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
   if (!services_.has_rules(2)) fhir::fit_version1(discharge.payload, named);
-  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices));
+  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
   out.is_settled = false;
   out.is_new = !is_known;
   return out;
@@ -393,12 +418,12 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
 }
 
 Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
-    std::vector<fhir::Discharge> discharges, std::optional<TimeMs> kept_since) {
+    std::vector<fhir::Discharge> discharges, const Source& source) {
   const auto named = services_.has_rules(2) ? std::vector<contracts::CodeRange>{} : codes_named();
   std::vector<Open> open;
   StaysOfFile others;
   for (fhir::Discharge& discharge : discharges) {
-    TRY(Open next, open_one(std::move(discharge), named, kept_since, others));
+    TRY(Open next, open_one(std::move(discharge), named, source, others));
     open.push_back(std::move(next));
   }
   return open;
@@ -412,6 +437,11 @@ class DischargeReporter::Turn {
       : reporter_(reporter) {
     for (const fhir::Discharge& discharge : discharges) {
       stays_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
+      // The chain would take two spellings of one invoice.
+      for (const contracts::Invoice& invoice : discharge.payload.invoices) {
+        const auto tags = invoice_spellings(reporter.services_, invoice.code, invoice.number);
+        if (!tags.empty()) stays_.insert(contracts::id_cast<EncounterTag>(tags.back()));
+      }
     }
     std::unique_lock lock(reporter_.mutex_);
     has_begun_ = reporter_.ended_.wait_for(lock, kTurnMax, [this] {
@@ -445,23 +475,25 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
   if (!stores_.unsent.files().empty()) send_unsent_later();
 }
 
+/// Another report can overtake one of this file: another hospital's with the same invoice number
+/// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
+Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
+  auto out = report_once(source);
+  const auto was_overtaken = [](const DischargeOutcome& one) { return one.was_overtaken; };
+  if (!out || std::none_of(out->outcomes.begin(), out->outcomes.end(), was_overtaken)) return out;
+  TRY(DischargeReport again, report_once(source));
+  if (again.outcomes.size() != out->outcomes.size()) return out;
+  for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
+    if (was_overtaken(out->outcomes[i])) out->outcomes[i] = std::move(again.outcomes[i]);
+  }
+  return out;
+}
+
 Result<DischargeReport> DischargeReporter::report(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
                                                   const Result<void>& network) {
   const TimeMs arrived = services_.clock();
-  const Source source{file, base_cost_item, std::nullopt, network};
-  auto out = report_once(source);
-  // Two hospitals used one number without a code at the same moment. The second attempt finds the
-  // other hospital's number on the chain and uses a tag of its own.
-  const auto was_overtaken = [](const DischargeOutcome& one) { return one.was_overtaken; };
-  if (out && std::any_of(out->outcomes.begin(), out->outcomes.end(), was_overtaken)) {
-    auto again = report_once(source);
-    if (!again || again->outcomes.size() != out->outcomes.size()) return out;
-    for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
-      if (was_overtaken(out->outcomes[i])) out->outcomes[i] = std::move(again->outcomes[i]);
-    }
-    return out;
-  }
+  auto out = report_file({file, base_cost_item, arrived, false, network});
   if (out || !is_unanswered(out.error())) return out;
   if (!stores_.unsent.keep(file, base_cost_item, arrived)) return out;
   send_unsent_later();
@@ -490,15 +522,15 @@ void DischargeReporter::send_unsent() {
                     errc_name(content.error().code));
       continue;
     }
-    const auto report = report_once({as_text(content->view()), file.base_cost_item, file.arrived});
+    const auto report =
+        report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
     if (!report && (is_unanswered(report.error()) || report.error().code == Errc::busy)) {
       failed_at_ = services_.chain.certified_height();
       next_attempt_ = services_.clock() + kUnsentPauseMs;
       return send_unsent_later();
     }
     if (report) {
-      spdlog::info("{} discharges that waited for the network were reported",
-                   report->outcomes.size());
+      log_kept(*report);
     } else {
       spdlog::warn("discharges that waited for the network were refused: {}",
                    report.error().context);
@@ -525,7 +557,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   if (!turn.has_begun()) {
     return fail(Errc::busy, "another request reports the same stay and waits for the network");
   }
-  TRY(std::vector<Open> open, prepare_all(std::move(discharges), source.kept_since));
+  TRY(std::vector<Open> open, prepare_all(std::move(discharges), source));
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
   std::optional<Error> first_error;
   Result<void> network = source.network;
@@ -543,8 +575,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
           i < sent ? next.answer.get() : Result<std::vector<OperationOutcome>>(network.error());
       if (outcomes) {
         settle(next.prepared, *outcomes, next.outcome);
-        const auto refused = contracts::code_name(contracts::Code::invoice_already_reported);
-        next.outcome.was_overtaken = next.is_new && next.outcome.code == refused;
+        next.outcome.was_overtaken = next.is_new && is_duplicate(next.outcome.code);
       } else {
         // What was not sent or timed out does not execute. After other errors the outcome is open.
         if (outcomes.error().code == Errc::timed_out || i >= sent) {

@@ -34,7 +34,7 @@ struct DischargeOutcome {
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
   bool is_repeated = false;    ///< same content as an earlier report, whose result this is
   bool is_corrected = false;   ///< replaces an earlier report, whose claims are void
-  bool was_overtaken = false;  ///< its invoice was new when it was sent, and refused as known
+  bool was_overtaken = false;  ///< it was new when it was sent, and refused as known
   RecordId payload;
   std::vector<ReportedClaim> claims;
   std::vector<std::string> problems;
@@ -96,14 +96,16 @@ class DischargeReporter {
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
-  /// A file, and since when it is kept. Stays that were reported later are newer than the file.
+  /// A file. If it was kept, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;
     fhir::BaseCostItem base_cost_item;
-    std::optional<TimeMs> kept_since;
+    TimeMs arrived;
+    bool was_kept = false;
     Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
   };
 
+  Result<DischargeReport> report_file(const Source& source);
   Result<DischargeReport> report_once(const Source& source);
   void send_unsent();
   void send_unsent_later();
@@ -112,11 +114,12 @@ class DischargeReporter {
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                DischargeReport& out) const;
   Result<std::vector<Open>> prepare_all(std::vector<fhir::Discharge> discharges,
-                                        std::optional<TimeMs> kept_since);
+                                        const Source& source);
   Result<Open> open_one(fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named,
-                        std::optional<TimeMs> kept_since, StaysOfFile& others);
+                        const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
-                           const BillHashes& hashes, const std::vector<InvoiceTag>& tags);
+                           const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
+                           TimeMs arrived);
   std::vector<InvoiceTag> invoice_tags(const fhir::Discharge& discharge, const EncounterTag& stay,
                                        const StaysOfFile& others) const;
   void send(Open& open);

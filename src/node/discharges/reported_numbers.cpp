@@ -88,6 +88,16 @@ InvoiceTag invoice_tag(const Services& services, std::string_view code, std::str
   return services.subjects.invoice_tag(normalized(code), normalized(number));
 }
 
+std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_view code,
+                                          std::string_view number) {
+  std::vector<InvoiceTag> out;
+  if (normalized(code).empty()) return out;
+  for (const std::string& spelling : with_zeros(normalized(number))) {
+    out.push_back(invoice_tag(services, code, spelling));
+  }
+  return out;
+}
+
 EncounterTag further_stay_tag(const Services& services, std::string_view number,
                               const std::string& person, std::uint32_t admitted_day) {
   // A normalized number has no line breaks, so this text is the number of no other stay.
@@ -147,12 +157,8 @@ std::optional<InvoiceTag> reported_invoice(const Services& services, std::string
                                            std::string_view number) {
   const InvoiceTag usual = invoice_tag(services, code, number);
   if (is_invoice_reported(services, usual)) return usual;
-  // An invoice with a code exists once. Other numbers are local, and zeros may tell them apart.
-  if (!normalized(code).empty()) {
-    for (const std::string& spelling : with_zeros(normalized(number))) {
-      const InvoiceTag tag = invoice_tag(services, code, spelling);
-      if (is_invoice_reported(services, tag)) return tag;
-    }
+  for (const InvoiceTag& tag : invoice_spellings(services, code, number)) {
+    if (is_invoice_reported(services, tag)) return tag;
   }
   if (!has_old_reports(services)) return std::nullopt;
   const std::set<std::string> numbers = usual_spellings(number);

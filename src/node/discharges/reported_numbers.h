@@ -20,6 +20,11 @@ EncounterTag stay_tag(const Services& services, std::string_view number);
 /// is the id of the institution.
 InvoiceTag invoice_tag(const Services& services, std::string_view code, std::string_view number);
 
+/// The tags of an invoice with each count of leading zeros. The last one is the same for all of
+/// these spellings. Empty without a code: such numbers are local, and zeros may tell them apart.
+std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_view code,
+                                          std::string_view number);
+
 /// Tag of a stay whose number another stay of this institution has already: some hospitals begin
 /// again each year, or use the number of the patient's file. `person` is a normalized id.
 EncounterTag further_stay_tag(const Services& services, std::string_view number,

@@ -63,14 +63,19 @@ Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
 }
 
 void ReportedStays::keep(const Commitment& record_list, const BillHashes& bill,
-                         const EncounterId& stay, const std::string& number) const {
+                         const EncounterId& stay, const std::string& number, TimeMs arrived) const {
   Changes changes;
+  changes.put(kArrivals, record_list, arrived);
   changes.put(kBills, record_list, bill);
   // The chain may refuse this report because of the valid one, which must stay known.
   if (!find_copy(bill, {})) {
     changes.put(kStaysOfBills, copy_name(bill.stripped), KeptStay{{}, stay, number});
   }
   services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::keep_repeated(const EarlierReport& report, TimeMs arrived) const {
+  if (arrived > report.arrived) services_.store.put(kArrivals, report.state.record_list, arrived);
 }
 
 std::optional<std::string> ReportedStays::find_copy(const BillHashes& bill,
@@ -90,8 +95,12 @@ std::optional<std::string> ReportedStays::find_copy(const BillHashes& bill,
 }
 
 std::optional<EarlierReport> ReportedStays::report_of(const EncounterTag& tag) const {
+  return report_of(contracts::encounter_id(services_.self, tag));
+}
+
+std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encounter) const {
   EarlierReport out;
-  out.encounter = contracts::encounter_id(services_.self, tag);
+  out.encounter = encounter;
   auto state =
       ledger::read_as<contracts::EncounterState>(services_.state(), keys::encounter(out.encounter));
   if (!state) return std::nullopt;
@@ -107,10 +116,16 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterTag& tag) c
         return claim.state.has_flag(contracts::FlagRule::corrected_too_late);
       });
   out.bill = kept_bill(out.state.record_list);
-  // Lost with the disk after the last backup. No insurer can get the bill, so a new report replaces
-  // it, whatever it says.
-  const bool is_lost = !out.bill && !services_.records.contains(
-                                        {out.state.payload.record, out.state.payload.version});
+  const auto arrived = services_.store.get(kArrivals, out.state.record_list);
+  out.arrived = arrived && *arrived ? **arrived : out.state.reported_at;
+  // Lost after the last backup. No insurer can get the bill, or no claim can be filed. So a new
+  // report replaces it, whatever it says.
+  const bool has_bill =
+      services_.records.contains({out.state.payload.record, out.state.payload.version});
+  const bool is_lost =
+      !out.bill &&
+      (!has_bill ||
+       (out.claims.empty() && !stays_.find(out.state.record_list, encounter, out.state.lapses_at)));
   if (is_lost && !out.has_decision) out.bill = Hash{};
   return out;
 }
@@ -149,6 +164,38 @@ bool ReportedStays::is_same_stay(const EncounterId& encounter,
   return bill_hash(with_that_person) == kept_bill(reported.record_list);
 }
 
+/// The tag of a further stay has its person and day. A correction of these is found by its invoice.
+std::optional<ReportedStays::Place> ReportedStays::owner_of_invoices(
+    const contracts::ClaimPayload& bill) const {
+  const ledger::StateReader& state = services_.state();
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto tag = reported_invoice(services_, invoice.code, invoice.number);
+    const auto owner =
+        tag ? ledger::read_as<contracts::InvoiceState>(state, keys::invoice(*tag)) : std::nullopt;
+    auto earlier = owner ? report_of(owner->encounter) : std::nullopt;
+    if (!earlier || earlier->state.reporter != services_.self) continue;
+    const auto number = number_of(*earlier);
+    const bool is_it = number && same_normalized(*number, bill.encounter_number) &&
+                       is_same_stay(earlier->encounter, earlier->state, bill);
+    const auto place = is_it ? position_of(*earlier) : std::nullopt;
+    if (!place) continue;
+    const auto leaves = services_.chain.shared_leaves(place->height);
+    if (!leaves) continue;
+    const auto operation = decode<ledger::Operation>((*leaves)[place->leaf].operation);
+    if (!operation) continue;
+    const auto report = contracts::content_of<contracts::ClaimsReport>(*operation);
+    if (report) return Place{report->encounter, std::move(earlier)};
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> ReportedStays::number_of(const EarlierReport& report) const {
+  const auto bill = services_.store.get(kBills, report.state.record_list);
+  if (!bill || !*bill) return std::nullopt;
+  const auto stay = services_.store.get(kStaysOfBills, copy_name((*bill)->stripped));
+  return stay && *stay ? std::optional((*stay)->number) : std::nullopt;
+}
+
 ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill,
                                              const StaysOfFile& file) const {
   const StayFacts stay = facts_of(bill);
@@ -160,7 +207,7 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
     if (!earlier || is_same_stay(earlier->encounter, earlier->state, bill)) {
       return {*reported, std::move(earlier)};
     }
-    return {further, std::nullopt};
+    return owner_of_invoices(bill).value_or(Place{further, std::nullopt});
   }
   const EncounterTag first = stay_tag(services_, bill.encounter_number);
   const auto other = file.stays.find(first);
@@ -176,7 +223,12 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   // Use the tag of an earlier report if there is one, so that the chain refuses the duplicate.
   const auto reported = reported_invoice(services_, code, invoice.number);
   const InvoiceTag tag = reported.value_or(invoice_tag(services_, code, invoice.number));
-  if (!is_local) return tag;
+  if (!is_local) {
+    for (const InvoiceTag& spelling : invoice_spellings(services_, code, invoice.number)) {
+      if (!reported && file.invoices.contains(spelling)) return spelling;
+    }
+    return tag;
+  }
   const InvoiceTag further = further_invoice_tag(services_, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;
   const auto owner =

@@ -44,6 +44,7 @@ struct EarlierReport {
   contracts::EncounterState state;
   std::vector<Claim> claims;  ///< without those that ended undecided
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
+  TimeMs arrived;  ///< the last file with this bill; the time of the report if that is not kept
   bool has_decision = false;  ///< a claim has a payable decision; corrections are refused
   bool is_case_open = false;  ///< the insurers know of a correction that came too late
 };
@@ -79,7 +80,9 @@ class ReportedStays {
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const BillHashes& bill, const EncounterId& stay,
-            const std::string& number) const;
+            const std::string& number, TimeMs arrived) const;
+  /// The bill came again, so older files that wait for the network must not replace it.
+  void keep_repeated(const EarlierReport& report, TimeMs arrived) const;
   /// The bill, the documents of the stay, and the papers for its claims.
   std::vector<RecordId> records_of(const EarlierReport& report) const;
   /// The position of an encounter's report on the chain; nullopt if this node lacks its block.
@@ -91,6 +94,9 @@ class ReportedStays {
 
  private:
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
+  std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
+  std::optional<Place> owner_of_invoices(const contracts::ClaimPayload& bill) const;
+  std::optional<std::string> number_of(const EarlierReport& report) const;
   bool is_same_stay(const EncounterId& encounter, const contracts::EncounterState& reported,
                     const contracts::ClaimPayload& bill) const;
   std::optional<Hash> kept_bill(const Commitment& record_list) const;

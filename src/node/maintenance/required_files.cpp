@@ -232,15 +232,18 @@ class RequiredCheck {
       const std::string list = encounter.record_list.hex();
       const TimeMs at = encounter.reported_at;
       add(persons_, id, {}, has_row(kPersons, keys::last_id<Hash>(key), "recipients/" + id));
-      add(bills_, list, at, has_row(kBills, encounter.record_list, "reported/" + list));
+      const bool has_bill = has_row(kBills, encounter.record_list, "reported/" + list);
+      add(bills_, list, at, has_bill);
       add(balances_, id, at, has_balances(encounter));
       if (encounter.lapses_at <= now + kLapseMarginMs) return;
       const bool waits = has_row(kStays, encounter.record_list, "pending/" + list);
       if (encounter.claims == 0) return add(unfiled_, list, at, waits);
       const TimeMs day = day_of_lapse(encounter.lapses_at);
-      add(filed_, id, at,
+      const bool is_here =
           waits || has_row(kFiledStays, {day, keys::last_id<EncounterId>(key)},
-                           fmt::format("pending-filed/{:05}-{}", day.value / kLapseDayMs, id)));
+                           fmt::format("pending-filed/{:05}-{}", day.value / kLapseDayMs, id));
+      // A stay that 0.1.0 reported and a later program filed does not date the upgrade.
+      add(filed_, id, is_here && !has_bill ? TimeMs{UINT64_MAX} : at, is_here);
     });
   }
 

@@ -48,11 +48,15 @@ inline constexpr Table<EncounterId, std::string> kReplacedRecords{3, "replaced_r
 /// last, by a hash under a key of this node.
 inline constexpr Table<Commitment, BillHashes> kBills{4, "bills"};
 inline constexpr Table<Salt, KeptStay> kStaysOfBills{5, "stays_of_bills"};
+/// When the last file arrived that had a reported bill, by the commitment to the record list.
+inline constexpr Table<Commitment, TimeMs> kArrivals{37, "arrivals"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
 inline constexpr Table<std::pair<EncounterId, ClaimId>, Mark> kHeldStays{23, "held_stays"};
 inline constexpr Table<ClaimId, StaffNote> kClosedCases{8, "closed_cases"};
+/// Claims whose bill was corrected too late, and whose person is still the right one.
+inline constexpr Table<ClaimId, Mark> kSamePersons{38, "same_persons"};
 /// What auditors asked, by the commitment on the chain; and orders for bills, the newest last.
 inline constexpr Table<Commitment, KeptQuestion> kAuditQuestions{9, "audit_questions"};
 inline constexpr Table<std::pair<ClaimId, TimeMs>, KeptOrder> kBillOrders{10, "bill_orders"};
@@ -137,10 +141,12 @@ inline constexpr std::array kTables = {
     info_of(kReplacedRecords, "recipients", true),
     info_of(kBills, "reported", true),
     info_of(kStaysOfBills, "reported", true),
+    info_of(kArrivals, "reported", true),
     info_of(kHeldPolicies, "staff-reviews", false),
     info_of(kHeldClaims, "staff-reviews", false),
     info_of(kHeldStays, "staff-reviews", false),
     info_of(kClosedCases, "staff-reviews", false),
+    info_of(kSamePersons, "staff-reviews", false),
     info_of(kAuditQuestions, "questions", false),
     info_of(kBillOrders, "questions", false),
     info_of(kDecisions, "openings", true),

@@ -211,6 +211,22 @@ TEST_CASE("required files: decisions, payments and letters of own claims", "[req
   CHECK(node.report.damage_count() == 0);
 }
 
+TEST_CASE("required files: an old stay that is filed after the upgrade changes nothing for others",
+          "[required-files]") {
+  Node node;
+  for (const std::uint8_t number : Bytes{1, 2}) {
+    contracts::EncounterState encounter;
+    encounter.reporter = kSelf;
+    encounter.reported_at = TimeMs{number};
+    encounter.record_list = id_of<Commitment>(number);
+    encounter.lapses_at = wall_clock() + 100ULL * 86'400'000;
+    encounter.claims = 1;
+    node.put(keys::encounter(id_of<EncounterId>(number)), encounter);
+  }
+  node.add_file("pending/" + id_of<Commitment>(1).hex() + ".sealed");
+  CHECK(node.part("stays whose claims are filed").missing == 0);
+}
+
 TEST_CASE("required files: what an older program did not keep is no damage", "[required-files]") {
   Node node;
   const auto report = [&](std::uint8_t number, std::uint64_t at) {
