@@ -170,7 +170,7 @@ TEST_CASE("notice: a delivered one that a backup brings back is not delivered ag
   CHECK_FALSE(sender.store->has(kWaitingNotices, notice_of(1).id));
 }
 
-TEST_CASE("notice: posting fails for what nobody could read", "[notice]") {
+TEST_CASE("notice: the outbox refuses an invalid recipient or text", "[notice]") {
   ScriptedChannel channel;
   channel.receipt.clear();  // an unusable receipt is still a delivery
   Sender sender(channel);

@@ -37,7 +37,7 @@ class LetterStore {
   void keep(const Hash& decision, const Letter& letter);
   /// Stores a letter as handed over. Does nothing if it already is.
   void give(const Hash& decision, const Letter& letter);
-  /// Removes a letter that asked for papers, once the claim no longer waits for them.
+  /// Removes a request for papers that its claim does not need.
   void drop(const Hash& decision, const Letter& letter);
   /// Finds a letter that waits or was handed over. Returns: Errc::not_found; the errors of
   /// LocalStore::get().

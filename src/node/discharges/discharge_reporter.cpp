@@ -88,7 +88,7 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   return lines;
 }
 
-/// Nobody waits for the answer to a kept file.
+/// Logs the results of a kept file, because its client has already disconnected.
 void log_kept(const DischargeReport& report) {
   std::map<std::string, std::size_t> refused;
   std::size_t reported = 0;
@@ -99,8 +99,8 @@ void log_kept(const DischargeReport& report) {
     spdlog::info("{} discharges that waited for the network were reported", reported);
   for (const auto& [code, count] : refused) {
     spdlog::warn(
-        "{} discharges that waited for the network were refused with {}; send their file again to "
-        "see which",
+        "{} discharges that waited for the network were refused with {}; send the newest version "
+        "of these stays again",
         count, code);
   }
 }
