@@ -102,8 +102,9 @@ std::vector<net::Frame> frames_of(Bytes message, std::uint64_t number) {
   return out;
 }
 
-/// Validators send a STATUS at least every second.
-constexpr std::uint64_t kAnswersMs = 3'000;
+/// A process counts as running for this long after its last message. An idle observer may send
+/// nothing but its question for a report, every five seconds (PeerReports).
+constexpr std::uint64_t kAnswersMs = 10'000;
 
 bool is_of_consensus(MessageClass message_class) {
   return message_class != MessageClass::sync && message_class != MessageClass::transaction;
