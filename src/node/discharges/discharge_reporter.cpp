@@ -32,9 +32,9 @@ constexpr auto kTurnMax = std::chrono::seconds(10);
 constexpr std::uint64_t kUnsentEveryMs = 5'000;
 constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// Of one file. Operations of other institutions wait for the block that has them.
-constexpr std::size_t kReportsInFlight = 8;
+constexpr std::size_t kReportsInFlight = 4;
 /// On a slow network more are in flight, so that a file ends before its client stops waiting.
-constexpr std::uint64_t kReportEveryMs = 40;
+constexpr std::uint64_t kReportEveryMs = 55;
 
 /// Whether the network may have taken nothing: no block came in time.
 bool is_unanswered(const Error& error) {
