@@ -21,6 +21,9 @@ Result<void> check_value(const crypto::Parameter& changed, std::uint16_t protoco
   if (name.ends_with("_ms") && changed.value > kLongestMs) {
     return fail(Errc::bad_argument, name + " is a time in milliseconds, at most 100 years");
   }
+  if (name == "cover_days_min" && changed.value > contracts::kCoverDaysMax) {
+    return fail(Errc::bad_argument, name + " is at most 366, the longest cover");
+  }
   if (!name.empty()) return ok();
   const auto known = contracts::default_parameters(protocol_version);
   const auto usual = std::find_if(known.begin(), known.end(),

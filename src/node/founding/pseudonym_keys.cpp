@@ -49,6 +49,11 @@ Result<std::vector<PseudonymKey>> chosen_keys(const std::vector<PseudonymKey>& k
     }
     if (out.size() > before) continue;
     if (name == "all") return fail(Errc::not_found, "there is no key that this institution needs");
+    if (name == "own") {
+      return fail(Errc::not_found,
+                  "only an insurer has a key of its own; one that joined after the founding adds "
+                  "--joined with its own card");
+    }
     std::string list;
     for (const PseudonymKey& key : known) list += (list.empty() ? "" : ", ") + key.name;
     return fail(Errc::not_found, "no key is called " + name + "; the keys are " + list);
