@@ -433,17 +433,19 @@ Result<std::string> stated_currency(const BundleEntry& claim) {
   return std::string{};
 }
 
-/// An invoice with a code exists once, and export programs drop or add leading zeros. Without a
-/// code, zeros may tell two numbers apart.
+/// An invoice with a code exists once, and export programs drop the code, or drop or add leading
+/// zeros. If neither has a code, zeros may tell two numbers apart.
 bool is_same_invoice(const Invoice& a, const Invoice& b) {
-  const auto number_of = [](const Invoice& invoice) {
-    const std::string number = normalized(invoice.number);
-    const bool counts_zeros = normalized(invoice.code).empty() ||
-                              number.find_first_not_of("0123456789") != std::string::npos;
-    return counts_zeros ? number
-                        : number.substr(std::min(number.find_first_not_of('0'), number.size()));
+  const auto plain = [](const std::string& written) {
+    const std::string text = normalized(written);
+    if (text.find_first_not_of("0123456789") != std::string::npos) return text;
+    return text.substr(std::min(text.find_first_not_of('0'), text.size()));
   };
-  return same_normalized(a.code, b.code) && number_of(a) == number_of(b);
+  const bool a_has_code = !normalized(a.code).empty();
+  const bool b_has_code = !normalized(b.code).empty();
+  if (!a_has_code && !b_has_code) return same_normalized(a.number, b.number);
+  return plain(a.number) == plain(b.number) &&
+         (!a_has_code || !b_has_code || plain(a.code) == plain(b.code));
 }
 
 Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPayload& payload) {

@@ -269,6 +269,14 @@ def letter_after_late_correction(net, claim):
     network.check(not any(map(gets_letter, clerks)), "the letter is held back")
     net.cli(ADJUSTER, "claim", "close-case", claim, "--same-person", "--reason", "the hospital confirms it")
     network.check(all(map(gets_letter, clerks)), "the letter is handed over")
+    report(net, file_of(net, "later", 4000.0), fine=(3,))
+    network.check(not cases(net), "the same correction again opens no case")
+    report(net, file_of(net, "latest", 3900.0), fine=(3,))
+    network.wait_for("another correction opens the case again", 10, lambda: claim in cases(net))
+    network.check(not any(map(gets_letter, clerks)), "the letter is held back again")
+    for flags in (["--same-person"], []):
+        net.cli(ADJUSTER, "claim", "close-case", claim, *flags, "--reason", "asked again")
+        network.check(gets_letter(ADJUSTER) == bool(flags) and not cases(net), f"the last answer counts: {flags}")
     other = insured_stays.report(net, 2, PERSON, [("surgery", 310.0, "A")])["claims"][0]["claim"]
     network.wait_for("it is paid", 30, lambda: state(net, other) == "closed")
     path = net.root / "other-person.json"
@@ -315,6 +323,7 @@ def test(make, _):
     network.check("insurer" in late["message"], f"the hospital learns who knows of it: {late}")
     network.wait_for("the insurer has a case", 10, lambda: cases(net) == {claim: "bill_corrected"})
     report(net, file_of(net, "later", 4000.0), fine=(3,))
+    net.equal_roots()
     net.cli(ADJUSTER, "claim", "close-case", claim, "--reason", "spoke with the hospital")
     network.check(not cases(net) and paid(net, claim) == [420000], "the case is closed, what was paid stays paid")
     letter_after_late_correction(net, claim)

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <future>
 #include <nlohmann/json.hpp>
+#include <regex>
 
 #include "contracts/claims/encounter_id.h"
 #include "contracts/consent/state.h"
@@ -31,6 +32,7 @@ struct Bill {
   std::string code = "33060126";  ///< of the invoice; may be empty
   std::string day = "2025-12-14";
   double amount = 200.50;
+  std::string admitted = day + "T08:00:00+08:00";
 
   std::string text() const {
     const std::string names = "https://baolian.example/fhir/NamingSystem/";
@@ -41,14 +43,13 @@ struct Bill {
         {"resourceType", "Patient"},
         {"id", "p1"},
         {"identifier", {{{"system", "urn:oid:2.16.156.10011.1.3"}, {"value", person}}}}};
-    const json encounter = {
-        {"resourceType", "Encounter"},
-        {"id", "e1"},
-        {"identifier", {{{"value", stay}}}},
-        {"status", "finished"},
-        {"class", {{"code", "IMP"}}},
-        {"subject", {{"reference", "Patient/p1"}}},
-        {"period", {{"start", day + "T08:00:00+08:00"}, {"end", day + "T11:00:00+08:00"}}}};
+    const json encounter = {{"resourceType", "Encounter"},
+                            {"id", "e1"},
+                            {"identifier", {{{"value", stay}}}},
+                            {"status", "finished"},
+                            {"class", {{"code", "IMP"}}},
+                            {"subject", {{"reference", "Patient/p1"}}},
+                            {"period", {{"start", admitted}, {"end", day + "T11:00:00+08:00"}}}};
     const json claim = {
         {"resourceType", "Claim"},
         {"id", "c1"},
@@ -70,6 +71,18 @@ struct Bill {
         .dump();
   }
 };
+
+/// One bundle with the stays of all bills.
+std::string file_of(const std::vector<Bill>& bills) {
+  json out = json::parse(bills.front().text());
+  for (std::size_t i = 1; i < bills.size(); ++i) {
+    const std::string text = std::regex_replace(bills[i].text(), std::regex("([\"/][pec])1\""),
+                                                "$01" + std::to_string(i + 1) + "\"");
+    const json bundle = json::parse(text);
+    for (const json& entry : bundle["entry"]) out["entry"].push_back(entry);
+  }
+  return out.dump();
+}
 
 struct Hospital : test::HospitalNode {
   using HospitalNode::HospitalNode;
@@ -308,10 +321,102 @@ TEST_CASE("a further stay with one number is corrected to another person or day"
   CHECK(hospital.result_of(second) == "unfiled corrected");
   CHECK(hospital.result_of(second) == "unfiled repeated");
   second.day = "2025-11-05";
+  second.admitted = "2025-11-05T08:00:00+08:00";
   CHECK(hospital.result_of(second) == "unfiled corrected");
   CHECK(hospital.result_of({}) == "unfiled repeated");
   second.stay = "ZY-9999";
   CHECK(hospital.result_of(second) == "rejected invoice_already_reported");
+}
+
+TEST_CASE("a corrected further stay is found by what it says now", "[node][discharges]") {
+  constexpr const char* kZhao = "999999197003030038";
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  const std::string code = GENERATE("33060126", "");
+  Bill second{.person = kWang, .invoice = "2", .code = code, .day = "2025-11-03"};
+  REQUIRE(hospital.result_of(second) == "unfiled");
+  const EncounterTag tag = newest_stay(hospital.services(), second.stay, kWang);
+  CHECK(tag != stay_tag(hospital.services(), second.stay));
+  second.person = kZhao;
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+  CHECK(newest_stay(hospital.services(), second.stay, kZhao) == tag);
+  second.invoice = "3";
+  second.admitted = "2025-11-02T08:00:00+08:00";
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+
+  // Its tag was made of this person and day.
+  const Bill real{.person = kWang, .invoice = "4", .day = "2025-11-03", .amount = 70};
+  CHECK(hospital.result_of(real) == "unfiled");
+  for (const Bill& bill : {Bill(), second, real}) {
+    CHECK(hospital.result_of(bill) == "unfiled repeated");
+  }
+}
+
+TEST_CASE("an invoice says which of two stays is corrected", "[node][discharges]") {
+  Hospital hospital;
+  const Bill other{.person = kWang, .invoice = "2", .amount = 80};
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  REQUIRE(hospital.result_of(other) == "unfiled");
+  CHECK(hospital.result_of({.person = kWang}) == "unfiled corrected");
+  CHECK(hospital.result_of(other) == "unfiled repeated");
+  CHECK(hospital.result_of({.person = kWang, .invoice = "3"}) ==
+        "rejected encounter_already_reported");
+}
+
+TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {
+  Hospital hospital;
+  const Bill first{.admitted = "2025-12-12T08:00:00+08:00"};
+  Bill next{.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14T15:00:00+08:00"};
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  SECTION("after the discharge") {
+    CHECK(hospital.result_of(next) == "unfiled");
+    CHECK(hospital.result_of(first) == "unfiled repeated");
+  }
+  SECTION("before it") {
+    next.admitted = "2025-12-14T10:00:00+08:00";
+    CHECK(hospital.result_of(next) == "unfiled corrected");
+  }
+}
+
+TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {
+  Hospital hospital;
+  const Bill other{.person = kWang, .invoice = "2", .amount = 80};
+  const std::string file = file_of({{.amount = 4000}, other, {.amount = 9000}, other});
+  for (const bool is_again : {false, true}) {
+    const auto report = hospital.reporter.report(file, fhir::BaseCostItem::leave_out);
+    REQUIRE(report.has_value());
+    CHECK(report->skipped.size() == 2);
+    REQUIRE(report->outcomes.size() == 2);
+    CHECK(report->outcomes.front().outcome == "unfiled");
+    CHECK(report->outcomes.front().is_repeated == is_again);
+    CHECK(hospital.stays.size() == 1);
+  }
+}
+
+TEST_CASE("an invoice code is the same without its leading zero", "[node][discharges]") {
+  const bool is_first_printed = GENERATE(false, true);
+  Hospital hospital;
+  const std::string printed = "033001900111";
+  const std::string cut = printed.substr(1);
+  REQUIRE(hospital.result_of({.code = is_first_printed ? printed : cut}) == "unfiled");
+  const Bill copy{.stay = "9", .code = is_first_printed ? cut : printed, .amount = 1};
+  CHECK(hospital.result_of(copy) == "rejected invoice_already_reported");
+}
+
+TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({.invoice = "777"}) == "unfiled");
+  hospital.cut_line(true);
+  const Bill owner{.stay = "2", .person = kWang, .invoice = "777"};
+  for (const Bill& bill : {Bill{.invoice = "778"}, owner}) {
+    hospital.move_clock(10);
+    REQUIRE_FALSE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value());
+  }
+  hospital.cut_line(false);
+  hospital.run_retries();
+  hospital.reporter.stop();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.result_of(owner) == "unfiled repeated");
 }
 
 TEST_CASE("the person is invited by the certified report, once", "[node][discharges]") {

@@ -33,10 +33,11 @@ std::string due_text(const json& letter) {
 }
 
 void print_waiting(const json& answer) {
+  constexpr const char* kHeld = " HELD: see `claim close-case --help`";
   input::Table table({{"claim"}, {"person"}, {"about"}, {"due"}});
   for (const auto& letter : answer["letters"]) {
     table.add_row({text_at(letter, "claim"), text_at(letter, "person"), text_at(letter, "about"),
-                   due_text(letter)});
+                   due_text(letter) + (letter.value("held", false) ? kHeld : "")});
   }
   fmt::print("{}{} letters wait\n", table.text(), answer["letters"].size());
 }

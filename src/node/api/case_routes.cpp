@@ -3,6 +3,7 @@
 #include "contracts/claims/state.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/correspondence/corrected_cases.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
 
@@ -28,7 +29,7 @@ struct Staff {
 bool is_corrected(const Staff& staff, const ClaimId& id, const ClaimState& claim) {
   return !contracts::is_over(claim.phase) &&
          is_corrected_too_late(staff.services.state(), claim.encounter) &&
-         !staff.services.store.has(kClosedCases, id);
+         !is_case_closed(staff.services, id);
 }
 
 /// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
@@ -90,20 +91,24 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
   TRY(const bool is_same_person, api::flag_or(body, "same_person", false));
-  // The hospital's answer may come after the case was closed.
-  const bool was_closed = is_same_person && staff.services.store.has(kClosedCases, id);
-  if (!was_closed && !is_corrected(staff, id, *claim)) {
+  // The hospital's answer may come after the case was closed, and an adjuster may have erred.
+  const LocalStore& store = staff.services.store;
+  const bool changes_answer =
+      store.has(kClosedCases, id) && (is_same_person || store.has(kSamePersons, id));
+  if (!changes_answer && !is_corrected(staff, id, *claim)) {
     return fail(Errc::bad_argument,
                 "the claim has no corrected bill to look at; a claim in review ends with a "
                 "decision");
   }
-  TRY(const StaffNote note, note_of(staff, call, body));
-  TRY(api::log_action(staff.services, call.member, "claim close-case",
-                      contracts::id_cast<Hash>(id)));
+  TRY(StaffNote note, note_of(staff, call, body));
+  // is_case_closed() compares it with the times of blocks.
+  note.since = staff.services.chain.header(staff.services.chain.height())->timestamp;
+  TRY(api::log_action(staff.services, call.member, "claim close-case", contracts::id_cast<Hash>(id),
+                      is_same_person ? "same person" : ""));
   Changes changes;
   changes.put(kClosedCases, id, note);
-  if (is_same_person) changes.put(kSamePersons, id, Mark());
-  staff.services.store.commit(std::move(changes));
+  is_same_person ? changes.put(kSamePersons, id, Mark()) : changes.erase(kSamePersons, id);
+  store.commit(std::move(changes));
   return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 

@@ -10,7 +10,7 @@
 #include "contracts/parameters.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/base/refusal.h"
-#include "node/discharges/reported_numbers.h"
+#include "node/discharges/reported_stays.h"
 #include "node/records/record_access.h"
 
 namespace baolian::node::api {

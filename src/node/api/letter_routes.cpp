@@ -4,6 +4,7 @@
 
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/correspondence/corrected_cases.h"
 #include "node/records/record_access.h"
 
 namespace baolian::node {
@@ -72,6 +73,7 @@ Result<std::string> LetterRoutes::list(const ApiCall& call) const {
          {"decision", letter.number},
          {"person", letter.person},
          {"about", letter.asks_for_papers ? "papers" : "decision"},
+         {"held", are_letters_held(services_, letter.claim)},
          {"due_ms", letter.due == TimeMs{} ? json(nullptr) : json(letter.due.value)}});
   }
   json next = nullptr;

@@ -13,6 +13,7 @@
 #include "node/base/decision_id.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/correspondence/corrected_cases.h"
 #include "node/correspondence/letter_text.h"
 #include "node/correspondence/program_run.h"
 #include "node/store/commitment_openings.h"
@@ -56,13 +57,9 @@ bool waits_for_papers(const ClaimState& claim, std::uint16_t number) {
   return claim.phase == ClaimPhase::waiting_paper && number + 1 == claim.next_decision;
 }
 
-/// A letter has days, amounts and treatments of the stay. The chain does not show whether a late
-/// correction named another person.
 Result<void> check_person_stands(const Services& services, const ClaimId& id) {
-  TRY(const ClaimState claim, claim_here(services, id));
-  if (!is_corrected_too_late(services.state(), claim.encounter) ||
-      services.store.has(kSamePersons, id))
-    return ok();
+  TRY(claim_here(services, id));
+  if (!are_letters_held(services, id)) return ok();
   return fail(Errc::request_conflict,
               "the hospital corrected this stay, perhaps to another person. The letter waits until "
               "the insurer has asked it and run 'baolian claim close-case --same-person'");

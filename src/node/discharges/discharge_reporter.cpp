@@ -15,6 +15,7 @@
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "fhir/bill_version1.h"
+#include "fhir/dates.h"
 #include "fhir/person_number.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/discharges/reported_numbers.h"
@@ -88,8 +89,9 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   return lines;
 }
 
-/// Logs the results of a kept file, because its client has already disconnected.
-void log_kept(const DischargeReport& report) {
+/// Logs the results of a kept file, because its client has already disconnected. Encounter numbers
+/// do not belong in the log.
+void log_kept(const DischargeReport& report, TimeMs arrived) {
   std::map<std::string, std::size_t> refused;
   std::size_t reported = 0;
   for (const DischargeOutcome& one : report.outcomes) {
@@ -100,19 +102,18 @@ void log_kept(const DischargeReport& report) {
   for (const auto& [code, count] : refused) {
     spdlog::warn(
         "{} discharges that waited for the network were refused with {}; send the newest version "
-        "of these stays again",
-        count, code);
+        "of the stays in the file of {} again",
+        count, code, fhir::format_time(arrived, 0));
   }
 }
 
-/// The result for a bill that was reported as another stay.
-DischargeOutcome refuse_copy(const std::string& number, const std::string& earlier) {
+/// The result for a bill that this node refuses because of another reported stay.
+DischargeOutcome refuse_reported(const std::string& number, std::string message) {
   DischargeOutcome out;
   out.encounter_number = number;
   out.outcome = "rejected";
   out.code = std::string(contracts::code_name(contracts::Code::encounter_already_reported));
-  out.message = "the same bill was reported as stay " + earlier +
-                ": person, times, items, amounts and invoices are equal. Nothing is to be done";
+  out.message = std::move(message);
   return out;
 }
 
@@ -219,6 +220,8 @@ struct DischargeReporter::Prepared {
   std::vector<std::string> problems;
   std::string encounter_number;
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
+  Commitment corrected_list;            ///< the record list of that report
+  Hash bill;                            ///< BillHashes::bill
 };
 
 Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
@@ -279,12 +282,14 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   }
   if (is_correction) {
     out.corrects = earlier->encounter;
+    out.corrected_list = earlier->state.record_list;
+    out.bill = hashes.bill;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
     out.operations.insert(out.operations.begin(),
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
   }
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
-  stores_.reported.keep(out.stay.list(), hashes, out.stay.encounter, out.encounter_number, arrived);
+  stores_.reported.keep(out.stay.list(), payload, hashes, place.tag, arrived);
   stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
   stores_.claimants.keep(out.stay.encounter, out.stay.person);
@@ -354,6 +359,12 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   Open out;
   out.outcome.encounter_number = number;
   out.is_settled = true;
+  if (place.is_ambiguous) {
+    out.outcome = refuse_reported(number,
+                                  "the bill may correct either of two stays with this number. Send "
+                                  "it with the invoice or within the days of one of them only");
+    return out;
+  }
   const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
   if (earlier && (earlier->bill == hashes.bill || is_newer)) {
     stores_.reported.keep_repeated(*earlier, source.arrived);
@@ -366,23 +377,28 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
       earlier || std::any_of(invoices.begin(), invoices.end(), [this](const InvoiceTag& tag) {
         return services_.state().read(contracts::keys::invoice(tag)).has_value();
       });
-  if (const auto copy = is_known ? std::nullopt : stores_.reported.find_copy(hashes, others)) {
-    out.outcome = refuse_copy(number, *copy);
+  const bool may_be_copy = !is_known || others.bills.contains(hashes.stripped);
+  if (const auto copy = may_be_copy ? stores_.reported.find_copy(hashes, others) : std::nullopt) {
+    out.outcome = refuse_reported(number, "the same bill was reported as stay " + *copy +
+                                              ": person, times, items, amounts and invoices are "
+                                              "equal. Nothing is to be done");
     return out;
   }
   const bool is_late = earlier && earlier->bill && earlier->has_decision && services_.has_rules(2);
   if (is_late) {
     out.prepared.encounter_number = number;
     out.prepared.corrects = earlier->encounter;
+    out.prepared.corrected_list = earlier->state.record_list;
+    out.prepared.bill = hashes.bill;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
     out.prepared.operations = {
         contracts::make_operation(amendment, crypto::random_id<RequestId>())};
     TRY(keep_person(*earlier, vault::normalize_person_id(bill.person.value)));
-    out.is_settled = earlier->is_case_open;
+    out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);
     return out;
   }
-  others.stays.emplace(place.tag, facts_of(bill));
+  others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
   if (!services_.has_rules(2)) fhir::fit_version1(discharge.payload, named);
@@ -405,13 +421,28 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
                                                                 DischargeReport& out) const {
   out.skipped = std::move(file.skipped);
   out.passed_over = std::move(file.passed_over);
-  std::vector<fhir::Discharge> reportable;
+  std::vector<fhir::Discharge*> valid;
+  std::vector<const contracts::ClaimPayload*> bills;
   for (fhir::Discharge& discharge : file.discharges) {
     const Result<void> checked = check_reportable(discharge.payload);
     if (checked) {
-      reportable.push_back(std::move(discharge));
+      valid.push_back(&discharge);
+      bills.push_back(&discharge.payload);
     } else {
       out.skipped.push_back({discharge.payload.encounter_number, checked.error()});
+    }
+  }
+  // The order of a bundle's entries has no meaning, so it does not show which version is right.
+  const std::set<std::size_t> versions = find_versions(services_, bills);
+  std::vector<fhir::Discharge> reportable;
+  for (std::size_t i = 0; i < valid.size(); ++i) {
+    if (versions.contains(i)) {
+      out.skipped.push_back({bills[i]->encounter_number,
+                             fail(Errc::fhir_invalid,
+                                  "the file has this stay in two versions; send the right one "
+                                  "alone")});
+    } else {
+      reportable.push_back(std::move(*valid[i]));
     }
   }
   return reportable;
@@ -436,26 +467,25 @@ class DischargeReporter::Turn {
   Turn(DischargeReporter& reporter, const std::vector<fhir::Discharge>& discharges)
       : reporter_(reporter) {
     for (const fhir::Discharge& discharge : discharges) {
-      stays_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
+      tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
       // The chain would take two spellings of one invoice.
       for (const contracts::Invoice& invoice : discharge.payload.invoices) {
         const auto tags = invoice_spellings(reporter.services_, invoice.code, invoice.number);
-        if (!tags.empty()) stays_.insert(contracts::id_cast<EncounterTag>(tags.back()));
+        if (!tags.empty()) tags_.insert(tags.back());
       }
     }
     std::unique_lock lock(reporter_.mutex_);
     has_begun_ = reporter_.ended_.wait_for(lock, kTurnMax, [this] {
-      return std::none_of(stays_.begin(), stays_.end(), [this](const EncounterTag& stay) {
-        return reporter_.under_way_.contains(stay);
-      });
+      return std::none_of(tags_.begin(), tags_.end(),
+                          [this](const Tag& tag) { return reporter_.under_way_.contains(tag); });
     });
-    if (has_begun_) reporter_.under_way_.insert(stays_.begin(), stays_.end());
+    if (has_begun_) reporter_.under_way_.insert(tags_.begin(), tags_.end());
   }
   ~Turn() {
     if (!has_begun_) return;
     {
       const std::lock_guard lock(reporter_.mutex_);
-      for (const EncounterTag& stay : stays_) reporter_.under_way_.erase(stay);
+      for (const Tag& tag : tags_) reporter_.under_way_.erase(tag);
     }
     reporter_.ended_.notify_all();
   }
@@ -465,7 +495,7 @@ class DischargeReporter::Turn {
 
  private:
   DischargeReporter& reporter_;
-  std::set<EncounterTag> stays_;
+  std::set<Tag> tags_;
   bool has_begun_ = false;
 };
 
@@ -515,7 +545,10 @@ void DischargeReporter::send_unsent() {
   const bool may_succeed = height > failed_at_ || services_.submitter.warnings().empty() ||
                            services_.clock() >= next_attempt_;
   if (!may_succeed) return send_unsent_later();
-  for (const UnsentDischarges::File& file : stores_.unsent.files()) {
+  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
+  const std::size_t count = files.size();
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const UnsentDischarges::File file = files[i];
     const auto content = stores_.unsent.content(file);
     if (!content) {
       spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
@@ -529,8 +562,16 @@ void DischargeReporter::send_unsent() {
       next_attempt_ = services_.clock() + kUnsentPauseMs;
       return send_unsent_later();
     }
+    // An older file may correct the stay that has an invoice of this one by mistake. So this file
+    // has a second turn after all older ones.
+    const auto is_taken = [](const DischargeOutcome& one) { return is_duplicate(one.code); };
+    if (report && i + 1 < count &&
+        std::any_of(report->outcomes.begin(), report->outcomes.end(), is_taken)) {
+      files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
+      continue;
+    }
     if (report) {
-      log_kept(*report);
+      log_kept(*report, file.arrived);
     } else {
       spdlog::warn("discharges that waited for the network were refused: {}",
                    report.error().context);
@@ -608,6 +649,7 @@ void DischargeReporter::settle(const Prepared& prepared,
           : std::nullopt;
   if (amended && !amended->taken_back) {
     refuse_late(result);
+    stores_.reported.keep_late_bill(prepared.corrected_list, prepared.bill);
     stores_.stays.forget(prepared.stay);
     return;
   }

@@ -6,6 +6,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "contracts/operations.h"
@@ -96,6 +97,7 @@ class DischargeReporter {
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
+  using Tag = std::variant<EncounterTag, InvoiceTag>;
   /// A file. If it was kept, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;
@@ -135,7 +137,7 @@ class DischargeReporter {
   ClaimFiler& filings_;
   std::mutex mutex_;  // guards under_way_
   std::condition_variable ended_;
-  std::set<EncounterTag> under_way_;
+  std::set<Tag> under_way_;
   std::mutex codes_mutex_;     // guards the next two
   std::set<Hash> codes_read_;  ///< products and maps whose codes are in codes_
   std::set<contracts::CodeRange> codes_;

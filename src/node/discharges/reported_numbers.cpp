@@ -4,7 +4,6 @@
 #include <array>
 #include <set>
 
-#include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/state_keys.h"
 #include "core/normalized_text.h"
@@ -17,7 +16,6 @@ namespace keys = contracts::keys;
 /// Widths of CHAR columns that export programs pad with spaces.
 constexpr std::array<std::size_t, 9> kColumnWidths{10, 12, 16, 18, 20, 24, 30, 32, 50};
 constexpr std::size_t kSpacesMax = 4;
-constexpr std::uint32_t kDaysToFile = 800;  ///< a report lapses after two years
 
 std::string in_lower_case(std::string text) {
   for (char& c : text) {
@@ -57,16 +55,27 @@ std::vector<std::string> with_zeros(const std::string& number) {
   return out;
 }
 
+/// The code as it is written, without leading zeros, and with those that give it the length of a
+/// printed code. The last one is the same for all of these.
+std::vector<std::string> code_spellings(const std::string& code) {
+  constexpr std::array<std::size_t, 3> kLengths{8, 10, 12};
+  const std::vector<std::string> all = with_zeros(code);
+  const std::string& plain = all.front();
+  const auto printed = std::find_if(all.begin(), all.end(), [&](const std::string& one) {
+    return std::binary_search(kLengths.begin(), kLengths.end(), one.size());
+  });
+  std::vector<std::string> out = {code};
+  for (const std::string& one : {plain, printed == all.end() ? plain : *printed}) {
+    std::erase(out, one);
+    out.push_back(one);
+  }
+  return out;
+}
+
 /// Only chains that began with protocol version 1 have reports with unnormalized numbers. They keep
 /// them after an upgrade.
 bool has_old_reports(const Services& services) {
   return ledger::first_members(services.genesis).epoch().protocol_version < 2;
-}
-
-bool is_stay_reported(const Services& services, const EncounterTag& tag) {
-  return services.state()
-      .read(keys::encounter(contracts::encounter_id(services.self, tag)))
-      .has_value();
 }
 
 bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
@@ -92,17 +101,21 @@ std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_
                                           std::string_view number) {
   std::vector<InvoiceTag> out;
   if (normalized(code).empty()) return out;
-  for (const std::string& spelling : with_zeros(normalized(number))) {
-    out.push_back(invoice_tag(services, code, spelling));
+  for (const std::string& code_spelling : code_spellings(normalized(code))) {
+    for (const std::string& spelling : with_zeros(normalized(number))) {
+      out.push_back(invoice_tag(services, code_spelling, spelling));
+    }
   }
   return out;
 }
 
 EncounterTag further_stay_tag(const Services& services, std::string_view number,
-                              const std::string& person, std::uint32_t admitted_day) {
+                              const std::string& person, std::uint32_t admitted_day,
+                              std::size_t attempt) {
   // A normalized number has no line breaks, so this text is the number of no other stay.
-  return services.subjects.encounter_tag(
-      services.self, normalized(number) + "\n" + person + "\n" + std::to_string(admitted_day));
+  std::string text = normalized(number) + "\n" + person + "\n" + std::to_string(admitted_day);
+  if (attempt > 0) text += "\n" + std::to_string(attempt);
+  return services.subjects.encounter_tag(services.self, text);
 }
 
 InvoiceTag further_invoice_tag(const Services& services, std::string_view number,
@@ -130,6 +143,12 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
   return {out.begin(), out.end()};
 }
 
+bool is_stay_reported(const Services& services, const EncounterTag& tag) {
+  return services.state()
+      .read(keys::encounter(contracts::encounter_id(services.self, tag)))
+      .has_value();
+}
+
 std::optional<EncounterTag> reported_stay(const Services& services, std::string_view number) {
   const EncounterTag usual = stay_tag(services, number);
   if (is_stay_reported(services, usual)) return usual;
@@ -139,18 +158,6 @@ std::optional<EncounterTag> reported_stay(const Services& services, std::string_
     if (is_stay_reported(services, tag)) return tag;
   }
   return std::nullopt;
-}
-
-EncounterTag newest_stay(const Services& services, std::string_view number,
-                         std::string_view person) {
-  const std::string id = vault::normalize_person_id(person);
-  const std::uint32_t today =
-      contracts::civil_day(services.clock(), services.genesis.utc_offset_minutes);
-  for (std::uint32_t day = today; day + kDaysToFile > today; --day) {
-    const EncounterTag tag = further_stay_tag(services, number, id, day);
-    if (is_stay_reported(services, tag)) return tag;
-  }
-  return reported_stay(services, number).value_or(stay_tag(services, number));
 }
 
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,

@@ -20,24 +20,25 @@ EncounterTag stay_tag(const Services& services, std::string_view number);
 /// is the id of the institution.
 InvoiceTag invoice_tag(const Services& services, std::string_view code, std::string_view number);
 
-/// The tags of an invoice with each count of leading zeros. The last one is the same for all of
-/// these spellings. Empty without a code: such numbers are local, and zeros may tell them apart.
+/// The tags of an invoice with other counts of leading zeros in code and number. The last one is
+/// the same for all of these spellings. Empty without a code: such numbers are local, and zeros may
+/// tell them apart.
 std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_view code,
                                           std::string_view number);
 
 /// Tag of a stay whose number another stay of this institution has already: some hospitals begin
-/// again each year, or use the number of the patient's file. `person` is a normalized id.
+/// again each year, or use the number of the patient's file. `person` is a normalized id. A stay
+/// keeps its tag when person or day are corrected, so a tag may be taken: count `attempt` up then.
 EncounterTag further_stay_tag(const Services& services, std::string_view number,
-                              const std::string& person, std::uint32_t admitted_day);
+                              const std::string& person, std::uint32_t admitted_day,
+                              std::size_t attempt = 0);
 /// Tag of an invoice without code whose number an invoice of another stay has already.
 InvoiceTag further_invoice_tag(const Services& services, std::string_view number,
                                const EncounterId& stay);
 
+bool is_stay_reported(const Services& services, const EncounterTag& tag);
 /// The tag under which the chain has a stay of this institution; nullopt if it was not reported.
 std::optional<EncounterTag> reported_stay(const Services& services, std::string_view number);
-/// The tag of the person's newest stay with this number, reported or still to be reported.
-EncounterTag newest_stay(const Services& services, std::string_view number,
-                         std::string_view person);
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
                                            std::string_view number);
 /// The tags of all reported invoices with this number and no code, of one hospital or, for zeros,

@@ -1,6 +1,7 @@
 #include "node/discharges/reported_stays.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
@@ -8,7 +9,6 @@
 #include "contracts/events.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
-#include "fhir/comparable_bill.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/tables.h"
 
@@ -19,9 +19,38 @@ namespace keys = contracts::keys;
 
 constexpr std::size_t kReportsOfBlockMax = 100'000;
 
-Hash bill_hash(const contracts::ClaimPayload& bill) {
-  const std::string text = fhir::comparable_bill(bill);
-  return crypto::sha256(as_bytes(text));
+/// The name does not show the number or the sign: it depends on a key of this node.
+Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
+  const std::string text = normalized(number) + "\n" + sign;
+  const Hash hash = crypto::sha256(as_bytes(text));
+  return services.keys.salt_of("further-stay",
+                               RequestId::from(hash.view().first(RequestId::kSize)));
+}
+
+/// A name for each Likeness: a stay that is like this bill has one of them too.
+std::vector<Salt> names_of(const Services& services, const contracts::ClaimPayload& bill) {
+  const std::string& number = bill.encounter_number;
+  std::vector<Salt> out = {name_of(services, number, vault::normalize_person_id(bill.person.value)),
+                           name_of(services, number, hash_for(bill, "").hex())};
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto tags = invoice_spellings(services, invoice.code, invoice.number);
+    if (!tags.empty()) out.push_back(name_of(services, number, tags.back().hex()));
+  }
+  return out;
+}
+
+/// Also stays that had this name before a correction, or that the chain refused.
+std::vector<EncounterTag> further_stays(const Services& services, const Salt& name) {
+  std::vector<EncounterTag> out;
+  if (const auto rows = services.store.scan_of(kFurtherStays, name, LocalStore::kAllRows)) {
+    for (const auto& row : *rows) out.push_back(row.key.second);
+  }
+  return out;
+}
+
+std::optional<StayTimes> times_of(const Services& services, const Commitment& record_list) {
+  const auto kept = services.store.get(kStayTimes, record_list);
+  return kept ? *kept : std::nullopt;
 }
 
 std::vector<EarlierReport::Claim> claims_of(const Services& services,
@@ -39,21 +68,22 @@ std::vector<EarlierReport::Claim> claims_of(const Services& services,
 
 }  // namespace
 
-BillHashes hashes_of(const contracts::ClaimPayload& bill) {
-  contracts::ClaimPayload stripped = bill;
-  stripped.encounter_number.clear();
-  stripped.admitted = TimeMs{bill.admitted_day};
-  stripped.discharged = TimeMs{bill.discharged_day};
-  for (contracts::Invoice& invoice : stripped.invoices) {
-    invoice.code.clear();
-    const std::string number = normalized(invoice.number);
-    invoice.number = number.substr(std::min(number.find_first_not_of('0'), number.size()));
+EncounterTag newest_stay(const Services& services, std::string_view number,
+                         std::string_view person) {
+  const std::string id = vault::normalize_person_id(person);
+  const EncounterTag first = reported_stay(services, number).value_or(stay_tag(services, number));
+  std::vector<EncounterTag> tags = further_stays(services, name_of(services, number, id));
+  tags.push_back(first);
+  std::pair<TimeMs, EncounterTag> newest{{}, first};
+  for (const EncounterTag& tag : tags) {
+    const EncounterId stay = contracts::encounter_id(services.self, tag);
+    const auto reported =
+        ledger::read_as<contracts::EncounterState>(services.state(), keys::encounter(stay));
+    const auto whose = ClaimantIndex(services.store).find(stay);
+    const auto times = reported ? times_of(services, reported->record_list) : std::nullopt;
+    if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
   }
-  return {{}, bill_hash(bill), bill_hash(stripped)};
-}
-
-StayFacts facts_of(const contracts::ClaimPayload& bill) {
-  return {vault::normalize_person_id(bill.person.value), bill.admitted_day, bill.discharged_day};
+  return newest.second;
 }
 
 /// The name does not show the bill: it depends on a key of this node.
@@ -62,16 +92,32 @@ Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
                                 RequestId::from(stripped_bill.view().first(RequestId::kSize)));
 }
 
-void ReportedStays::keep(const Commitment& record_list, const BillHashes& bill,
-                         const EncounterId& stay, const std::string& number, TimeMs arrived) const {
+void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
+                         const BillHashes& hashes, const EncounterTag& stay, TimeMs arrived) const {
   Changes changes;
   changes.put(kArrivals, record_list, arrived);
-  changes.put(kBills, record_list, bill);
+  changes.put(kBills, record_list, hashes);
+  changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
+  if (stay != stay_tag(services_, bill.encounter_number)) {
+    for (const Salt& name : names_of(services_, bill)) {
+      changes.put(kFurtherStays, {name, stay}, Mark());
+    }
+  }
   // The chain may refuse this report because of the valid one, which must stay known.
-  if (!find_copy(bill, {})) {
-    changes.put(kStaysOfBills, copy_name(bill.stripped), KeptStay{{}, stay, number});
+  if (!find_copy(hashes, {})) {
+    const KeptStay kept{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number};
+    changes.put(kStaysOfBills, copy_name(hashes.stripped), kept);
   }
   services_.store.commit(std::move(changes));
+}
+
+bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) const {
+  const auto last = services_.store.get(kLateBills, report.state.record_list);
+  return last && *last == bill;
+}
+
+void ReportedStays::keep_late_bill(const Commitment& record_list, const Hash& bill) const {
+  services_.store.put(kLateBills, record_list, bill);
 }
 
 void ReportedStays::keep_repeated(const EarlierReport& report, TimeMs arrived) const {
@@ -110,11 +156,6 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
     const bool can_end = contracts::is_readable(claim.state) && claim.state.reviews == 0;
     out.has_decision = out.has_decision || !can_end;
   }
-  out.is_case_open =
-      !out.claims.empty() &&
-      std::all_of(out.claims.begin(), out.claims.end(), [](const EarlierReport::Claim& claim) {
-        return claim.state.has_flag(contracts::FlagRule::corrected_too_late);
-      });
   out.bill = kept_bill(out.state.record_list);
   const auto arrived = services_.store.get(kArrivals, out.state.record_list);
   out.arrived = arrived && *arrived ? **arrived : out.state.reported_at;
@@ -135,84 +176,57 @@ std::optional<Hash> ReportedStays::kept_bill(const Commitment& record_list) cons
   return kept && *kept ? std::optional((*kept)->bill) : std::nullopt;
 }
 
-bool ReportedStays::is_same_stay(const EncounterId& encounter,
-                                 const contracts::EncounterState& reported,
-                                 const contracts::ClaimPayload& bill) const {
-  // An invoice with a code exists once. So the person or the days were corrected.
-  const bool has_its_invoice = std::any_of(
-      bill.invoices.begin(), bill.invoices.end(), [&](const contracts::Invoice& invoice) {
-        const auto tag = invoice.code.empty()
-                             ? std::nullopt
-                             : reported_invoice(services_, invoice.code, invoice.number);
-        return tag && std::binary_search(reported.invoices.begin(), reported.invoices.end(), *tag);
-      });
-  if (has_its_invoice) return true;
-  StayFacts earlier;
+StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
+                                         const contracts::EncounterState& reported) const {
+  StayFacts out;
+  out.times = times_of(services_, reported.record_list);
+  out.invoices = {reported.invoices.begin(), reported.invoices.end()};
+  out.bill = kept_bill(reported.record_list);
   if (const auto stay = stays_.find(reported.record_list, encounter, reported.lapses_at)) {
-    earlier = {stay->person, stay->admitted_day, stay->discharged_day};
+    out.person = stay->person;
+    out.admitted_day = stay->admitted_day;
+    out.discharged_day = stay->discharged_day;
   } else if (const auto person = claimants_.find(encounter)) {
-    earlier = {vault::normalize_person_id(*person),
-               contracts::first_day_of_month(reported.first_month),
-               contracts::first_day_of_month(reported.last_month + 1U) - 1};
-  } else {
-    return true;
+    out.person = vault::normalize_person_id(*person);
+    out.admitted_day = contracts::first_day_of_month(reported.first_month);
+    out.discharged_day = contracts::first_day_of_month(reported.last_month + 1U) - 1;
   }
-  if (facts_of(bill).is_same(earlier)) return true;
-  // If nothing else differs, the person was corrected.
-  contracts::ClaimPayload with_that_person = bill;
-  with_that_person.person.value = earlier.person;
-  return bill_hash(with_that_person) == kept_bill(reported.record_list);
-}
-
-/// The tag of a further stay has its person and day. A correction of these is found by its invoice.
-std::optional<ReportedStays::Place> ReportedStays::owner_of_invoices(
-    const contracts::ClaimPayload& bill) const {
-  const ledger::StateReader& state = services_.state();
-  for (const contracts::Invoice& invoice : bill.invoices) {
-    const auto tag = reported_invoice(services_, invoice.code, invoice.number);
-    const auto owner =
-        tag ? ledger::read_as<contracts::InvoiceState>(state, keys::invoice(*tag)) : std::nullopt;
-    auto earlier = owner ? report_of(owner->encounter) : std::nullopt;
-    if (!earlier || earlier->state.reporter != services_.self) continue;
-    const auto number = number_of(*earlier);
-    const bool is_it = number && same_normalized(*number, bill.encounter_number) &&
-                       is_same_stay(earlier->encounter, earlier->state, bill);
-    const auto place = is_it ? position_of(*earlier) : std::nullopt;
-    if (!place) continue;
-    const auto leaves = services_.chain.shared_leaves(place->height);
-    if (!leaves) continue;
-    const auto operation = decode<ledger::Operation>((*leaves)[place->leaf].operation);
-    if (!operation) continue;
-    const auto report = contracts::content_of<contracts::ClaimsReport>(*operation);
-    if (report) return Place{report->encounter, std::move(earlier)};
-  }
-  return std::nullopt;
-}
-
-std::optional<std::string> ReportedStays::number_of(const EarlierReport& report) const {
-  const auto bill = services_.store.get(kBills, report.state.record_list);
-  if (!bill || !*bill) return std::nullopt;
-  const auto stay = services_.store.get(kStaysOfBills, copy_name((*bill)->stripped));
-  return stay && *stay ? std::optional((*stay)->number) : std::nullopt;
+  return out;
 }
 
 ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill,
                                              const StaysOfFile& file) const {
-  const StayFacts stay = facts_of(bill);
-  const EncounterTag further =
-      further_stay_tag(services_, bill.encounter_number, stay.person, stay.admitted_day);
-  if (auto earlier = report_of(further)) return {further, std::move(earlier)};
-  if (const auto reported = reported_stay(services_, bill.encounter_number)) {
-    auto earlier = report_of(*reported);
-    if (!earlier || is_same_stay(earlier->encounter, earlier->state, bill)) {
-      return {*reported, std::move(earlier)};
-    }
-    return owner_of_invoices(bill).value_or(Place{further, std::nullopt});
+  const std::string& number = bill.encounter_number;
+  const StayFacts facts = facts_of(services_, bill);
+  const std::optional<EncounterTag> first = reported_stay(services_, number);
+  // This tag needs no row, so it is found also after the local store was lost.
+  std::set<EncounterTag> tags = {
+      further_stay_tag(services_, number, facts.person, facts.admitted_day)};
+  if (first) tags.insert(*first);
+  for (const Salt& name : names_of(services_, bill)) {
+    for (const EncounterTag& tag : further_stays(services_, name)) tags.insert(tag);
   }
-  const EncounterTag first = stay_tag(services_, bill.encounter_number);
-  const auto other = file.stays.find(first);
-  const bool is_other = other != file.stays.end() && !other->second.is_same(stay);
-  return {is_other ? further : first, std::nullopt};
+  Place out;
+  Likeness best = Likeness::none;
+  for (const EncounterTag& tag : tags) {
+    auto earlier = file.stays.contains(tag) ? std::nullopt : report_of(tag);
+    if (!earlier) continue;
+    const Likeness like =
+        likeness(bill, facts, facts_of_report(earlier->encounter, earlier->state));
+    if (like > best) {
+      best = like;
+      out = {tag, std::move(earlier)};
+    } else if (like == best && out.earlier) {
+      out.is_ambiguous = true;
+    }
+  }
+  if (out.earlier) return out;
+  out.tag = first.value_or(stay_tag(services_, number));
+  for (std::size_t attempt = 0;
+       file.stays.contains(out.tag) || is_stay_reported(services_, out.tag); ++attempt) {
+    out.tag = further_stay_tag(services_, number, facts.person, facts.admitted_day, attempt);
+  }
+  return out;
 }
 
 InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
@@ -236,9 +250,10 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   const auto other = owner ? ledger::read_as<contracts::EncounterState>(
                                  services_.state(), keys::encounter(owner->encounter))
                            : std::nullopt;
-  const bool is_same =
-      !other || owner->encounter == stay ||
-      (other->reporter == services_.self && is_same_stay(owner->encounter, *other, bill));
+  const bool is_same = !other || owner->encounter == stay ||
+                       (other->reporter == services_.self &&
+                        likeness(bill, facts_of(services_, bill),
+                                 facts_of_report(owner->encounter, *other)) != Likeness::none);
   return is_same ? tag : further;
 }
 

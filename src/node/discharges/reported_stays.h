@@ -14,25 +14,14 @@
 #include "contracts/claims/state.h"
 #include "node/base/services.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/discharges/stay_facts.h"
 #include "node/discharges/unfiled_encounters.h"
-#include "node/store/stored_bills.h"
 
 namespace baolian::node {
 
-BillHashes hashes_of(const contracts::ClaimPayload& bill);
-
-/// Person and days of a stay. They show whether two stays with one number are the same.
-struct StayFacts {
-  std::string person;  ///< normalized id
-  std::uint32_t admitted_day = 0;
-  std::uint32_t discharged_day = 0;
-
-  bool is_same(const StayFacts& other) const {
-    return person == other.person && admitted_day <= other.discharged_day &&
-           other.admitted_day <= discharged_day;
-  }
-};
-StayFacts facts_of(const contracts::ClaimPayload& bill);
+/// The tag of the person's newest stay with this number, reported or still to be reported.
+EncounterTag newest_stay(const Services& services, std::string_view number,
+                         std::string_view person);
 
 /// The valid report of the same stay on the chain.
 struct EarlierReport {
@@ -46,12 +35,11 @@ struct EarlierReport {
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
   TimeMs arrived;  ///< the last file with this bill; the time of the report if that is not kept
   bool has_decision = false;  ///< a claim has a payable decision; corrections are refused
-  bool is_case_open = false;  ///< the insurers know of a correction that came too late
 };
 
 /// The stays and invoices of a file that are to be reported before the next one.
 struct StaysOfFile {
-  std::map<EncounterTag, StayFacts> stays;
+  std::set<EncounterTag> stays;
   std::set<InvoiceTag> invoices;
   std::map<Hash, std::string> bills;  ///< number of the stay, by BillHashes::stripped
 };
@@ -67,9 +55,10 @@ class ReportedStays {
   struct Place {
     EncounterTag tag;
     std::optional<EarlierReport> earlier;  ///< of the same stay
+    bool is_ambiguous = false;             ///< the bill is as like another reported stay
   };
-  /// Another stay with the same number is no earlier report: its person differs, or its days. The
-  /// stay then gets a tag of its own.
+  /// The reported stay with this number that the bill is most like. If it is like none, the stay
+  /// gets a tag of its own.
   Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file) const;
   /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
@@ -79,8 +68,11 @@ class ReportedStays {
   std::optional<std::string> find_copy(const BillHashes& bill, const StaysOfFile& file) const;
 
   /// Keeps what the functions above need. Durable when this returns.
-  void keep(const Commitment& record_list, const BillHashes& bill, const EncounterId& stay,
-            const std::string& number, TimeMs arrived) const;
+  void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
+            const BillHashes& hashes, const EncounterTag& stay, TimeMs arrived) const;
+  /// Whether this is the last bill that came too late, of which the insurers were told.
+  bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
+  void keep_late_bill(const Commitment& record_list, const Hash& bill) const;
   /// The bill came again, so older files that wait for the network must not replace it.
   void keep_repeated(const EarlierReport& report, TimeMs arrived) const;
   /// The bill, the documents of the stay, and the papers for its claims.
@@ -95,10 +87,8 @@ class ReportedStays {
  private:
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
-  std::optional<Place> owner_of_invoices(const contracts::ClaimPayload& bill) const;
-  std::optional<std::string> number_of(const EarlierReport& report) const;
-  bool is_same_stay(const EncounterId& encounter, const contracts::EncounterState& reported,
-                    const contracts::ClaimPayload& bill) const;
+  StayFacts facts_of_report(const EncounterId& encounter,
+                            const contracts::EncounterState& reported) const;
   std::optional<Hash> kept_bill(const Commitment& record_list) const;
   Salt copy_name(const Hash& stripped_bill) const;
 

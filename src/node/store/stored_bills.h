@@ -25,6 +25,19 @@ struct BillHashes {
   }
 };
 
+struct StayTimes {
+  static constexpr std::string_view kTypeName = "StayTimes";
+  Version<1> version;
+  TimeMs admitted;
+  TimeMs discharged;
+
+  static constexpr auto fields() {
+    return field_list(field("version", &StayTimes::version, "format version"),
+                      field("admitted", &StayTimes::admitted, "as in the bill"),
+                      field("discharged", &StayTimes::discharged, "as in the bill"));
+  }
+};
+
 /// The stay as which a bill was reported last.
 struct KeptStay {
   static constexpr std::string_view kTypeName = "KeptStay";

@@ -29,6 +29,7 @@ struct NoticeReceipt;
 struct PaymentOrder;
 struct SignedProposal;
 struct StaffNote;
+struct StayTimes;
 struct UnfiledEncounter;
 struct WrongCodes;
 
@@ -50,6 +51,12 @@ inline constexpr Table<Commitment, BillHashes> kBills{4, "bills"};
 inline constexpr Table<Salt, KeptStay> kStaysOfBills{5, "stays_of_bills"};
 /// When the last file arrived that had a reported bill, by the commitment to the record list.
 inline constexpr Table<Commitment, TimeMs> kArrivals{37, "arrivals"};
+/// By the same: the times of the stay, and the hash of the last bill that came too late to correct
+/// it.
+inline constexpr Table<Commitment, StayTimes> kStayTimes{39, "stay_times"};
+inline constexpr Table<Commitment, Hash> kLateBills{40, "late_bills"};
+/// Stays whose number an earlier stay has, by hashes of what a correction may share with them.
+inline constexpr Table<std::pair<Salt, EncounterTag>, Mark> kFurtherStays{41, "further_stays"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
@@ -142,6 +149,9 @@ inline constexpr std::array kTables = {
     info_of(kBills, "reported", true),
     info_of(kStaysOfBills, "reported", true),
     info_of(kArrivals, "reported", true),
+    info_of(kStayTimes, "reported", true),
+    info_of(kLateBills, "reported", false),
+    info_of(kFurtherStays, "reported", true),
     info_of(kHeldPolicies, "staff-reviews", false),
     info_of(kHeldClaims, "staff-reviews", false),
     info_of(kHeldStays, "staff-reviews", false),

@@ -1,0 +1,31 @@
+#include "node/correspondence/corrected_cases.h"
+
+#include "contracts/claims/state.h"
+#include "contracts/state_keys.h"
+#include "node/store/staff_note.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+
+bool is_case_closed(const Services& services, const ClaimId& id) {
+  const auto note = services.store.get(kClosedCases, id);
+  if (!note || !*note) return false;
+  bool is_corrected_again = false;
+  const auto is_correction = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    is_corrected_again =
+        contracts::content_of<contracts::ClaimsAmendDischarge>(operation).has_value();
+    return is_corrected_again;
+  };
+  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(id)},
+             contracts::OperationKind::claims_amend_discharge, is_correction, (*note)->since + 1);
+  return !is_corrected_again;
+}
+
+bool are_letters_held(const Services& services, const ClaimId& id) {
+  const auto claim =
+      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(id));
+  return claim && is_corrected_too_late(services.state(), claim->encounter) &&
+         !(services.store.has(kSamePersons, id) && is_case_closed(services, id));
+}
+
+}  // namespace baolian::node

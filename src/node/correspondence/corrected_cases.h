@@ -1,0 +1,16 @@
+/// The case that an insurer has when a hospital corrects a stay after a payable decision.
+#pragma once
+
+#include "node/base/services.h"
+
+namespace baolian::node {
+
+/// Whether an adjuster has closed the case, and the hospital has sent no other correction since.
+bool is_case_closed(const Services& services, const ClaimId& id);
+
+/// Whether the stay of this claim was corrected too late, and no adjuster has confirmed its person
+/// since. A letter has days, amounts and treatments of the stay, and the chain does not show
+/// whether the correction named another person.
+bool are_letters_held(const Services& services, const ClaimId& id);
+
+}  // namespace baolian::node

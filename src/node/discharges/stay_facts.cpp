@@ -1,0 +1,115 @@
+#include "node/discharges/stay_facts.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/normalized_text.h"
+#include "crypto/hash.h"
+#include "fhir/comparable_bill.h"
+#include "node/discharges/reported_numbers.h"
+
+namespace baolian::node {
+namespace {
+
+Hash bill_hash(const contracts::ClaimPayload& bill) {
+  const std::string text = fhir::comparable_bill(bill);
+  return crypto::sha256(as_bytes(text));
+}
+
+/// Whether `later` is a readmission. On the day of the discharge the times decide. Two stays of the
+/// same single day count as one, whose times were corrected.
+bool follows(const StayFacts& earlier, const StayFacts& later) {
+  if (earlier.discharged_day != later.admitted_day) {
+    return earlier.discharged_day < later.admitted_day;
+  }
+  if (!earlier.times || !later.times || earlier.admitted_day == later.discharged_day) return false;
+  return earlier.times->discharged <= later.times->admitted &&
+         earlier.times->admitted < later.times->admitted &&
+         earlier.times->discharged < later.times->discharged;
+}
+
+/// Without the comparison that needs a hash of the bill.
+Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
+  if (facts.bill == other.bill) return Likeness::all;
+  const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
+  if (std::any_of(other.invoices.begin(), other.invoices.end(), is_shared)) {
+    return Likeness::invoice;
+  }
+  const bool is_same = other.person.empty() || (facts.person == other.person &&
+                                                !follows(facts, other) && !follows(other, facts));
+  return is_same ? Likeness::person_and_time : Likeness::none;
+}
+
+}  // namespace
+
+BillHashes hashes_of(const contracts::ClaimPayload& bill) {
+  contracts::ClaimPayload stripped = bill;
+  stripped.encounter_number.clear();
+  stripped.admitted = TimeMs{bill.admitted_day};
+  stripped.discharged = TimeMs{bill.discharged_day};
+  for (contracts::Invoice& invoice : stripped.invoices) {
+    invoice.code.clear();
+    const std::string number = normalized(invoice.number);
+    invoice.number = number.substr(std::min(number.find_first_not_of('0'), number.size()));
+  }
+  return {{}, bill_hash(bill), bill_hash(stripped)};
+}
+
+Hash hash_for(contracts::ClaimPayload bill, std::string person) {
+  bill.person.value = std::move(person);
+  return bill_hash(bill);
+}
+
+StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
+  StayFacts out;
+  out.person = vault::normalize_person_id(bill.person.value);
+  out.admitted_day = bill.admitted_day;
+  out.discharged_day = bill.discharged_day;
+  out.times = StayTimes{{}, bill.admitted, bill.discharged};
+  out.bill = bill_hash(bill);
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
+    if (spellings.empty()) continue;
+    out.invoices.insert(spellings.begin(), spellings.end());
+    // A node of version 0.1.0 may have used yet another spelling.
+    if (const auto tag = reported_invoice(services, invoice.code, invoice.number)) {
+      out.invoices.insert(*tag);
+    }
+  }
+  return out;
+}
+
+Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
+                  const StayFacts& other) {
+  const Likeness plain = plain_likeness(facts, other);
+  const bool differs_in_person = plain == Likeness::none && facts.person != other.person &&
+                                 hash_for(bill, other.person) == other.bill;
+  return differs_in_person ? Likeness::all_but_person : plain;
+}
+
+std::set<std::size_t> find_versions(const Services& services,
+                                    const std::vector<const contracts::ClaimPayload*>& bills) {
+  std::map<std::string, std::vector<std::size_t>> by_number;
+  for (std::size_t i = 0; i < bills.size(); ++i) {
+    by_number[normalized(bills[i]->encounter_number)].push_back(i);
+  }
+  std::set<std::size_t> out;
+  for (const auto& [number, positions] : by_number) {
+    if (positions.size() == 1) continue;
+    std::vector<StayFacts> facts;
+    std::vector<Hash> without_person;
+    for (const std::size_t position : positions) {
+      facts.push_back(facts_of(services, *bills[position]));
+      without_person.push_back(hash_for(*bills[position], ""));
+      const std::size_t last = facts.size() - 1;
+      for (std::size_t i = 0; i < last; ++i) {
+        const Likeness like = plain_likeness(facts[last], facts[i]);
+        const bool is_same = like != Likeness::none || without_person[i] == without_person[last];
+        if (is_same && like != Likeness::all) out.insert({positions[i], position});
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace baolian::node

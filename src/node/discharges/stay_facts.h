@@ -1,0 +1,48 @@
+/// Decides whether two bills with one encounter number are of the same stay. Some hospitals use a
+/// number again, and a correction may change the person, the days or the invoices.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "contracts/claims/payload.h"
+#include "node/base/services.h"
+#include "node/store/stored_bills.h"
+
+namespace baolian::node {
+
+BillHashes hashes_of(const contracts::ClaimPayload& bill);
+
+/// What is known of the bill of a stay.
+struct StayFacts {
+  std::string person;  ///< normalized id; empty: person and days are not known
+  std::uint32_t admitted_day = 0;
+  std::uint32_t discharged_day = 0;
+  std::optional<StayTimes> times;
+  std::set<InvoiceTag> invoices;  ///< of a new bill: those with a code, in all spellings
+  std::optional<Hash> bill;       ///< BillHashes::bill
+};
+StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
+
+/// What a bill shares with another one. Each value is a stronger sign than those before it.
+enum class Likeness : std::uint8_t {
+  none,
+  person_and_time,  ///< also if neither is known of the other bill
+  all_but_person,
+  invoice,  ///< one with a code: it exists once
+  all,
+};
+/// Requires: `facts` are those of `bill`.
+Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
+                  const StayFacts& other);
+
+/// The positions of the bills whose stay is among `bills` in another version too.
+std::set<std::size_t> find_versions(const Services& services,
+                                    const std::vector<const contracts::ClaimPayload*>& bills);
+
+/// BillHashes::bill of the same bill for another person.
+Hash hash_for(contracts::ClaimPayload bill, std::string person);
+
+}  // namespace baolian::node
