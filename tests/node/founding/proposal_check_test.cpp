@@ -105,6 +105,8 @@ TEST_CASE("a proposal gives no step of a claim less than ten seconds", "[governa
   CHECK_FALSE(sets(contracts::ParameterId::insurer_decide_ms, 120));
   CHECK(sets(contracts::ParameterId::grant_automatic_ms, 10'000));
   CHECK(sets(contracts::ParameterId::approval_percent, 60));
+  CHECK(sets(contracts::ParameterId::cover_days_min, 366));
+  CHECK_FALSE(sets(contracts::ParameterId::cover_days_min, 367));
   // Deadlines would begin again at zero and be over at once.
   CHECK_FALSE(sets(contracts::ParameterId::countersign_silence_ms, UINT64_MAX));
   CHECK(sets(contracts::ParameterId::countersign_silence_ms, 3'000'000'000'000));
