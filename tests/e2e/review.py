@@ -116,6 +116,13 @@ def test(make, _):
     proposal.write_text(json.dumps(first))
     again = net.cli(ADJUSTER, "claim", "review", claim, "--proposal", proposal)
     network.check(again["outcome"] == "another_person_must_sign", "the same person signed twice")
+    keys = net.root / "adjuster.keys.json"
+    net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), "member", "new-keys", "--request", keys)
+    net.cli("insurer-a-security", "member", "rotate-key", keys)
+    finished = net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), "member", "new-keys", "--finish")
+    network.check("warning" not in finished.stderr, finished.stderr)
+    again = net.cli(ADJUSTER, "claim", "review", claim, "--proposal", proposal)
+    network.check(again["outcome"] == "another_person_must_sign", "the same person signed with an old and a new key")
     proposal.write_text(json.dumps(first | {"payable_fen": 1, "explanation_en": "This decision pays 0.01 CNY."}))
     second = net.cli(REVIEWER, "claim", "review", claim, "--proposal", proposal)
     network.check(second["outcome"] == "decided", f"two persons decide: {second}")

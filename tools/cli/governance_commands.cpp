@@ -44,10 +44,13 @@ void print_proposals(const GovernanceView& view) {
                       {"until (" + zone_text() + ")"},
                       {"reason"}});
   for (const json& one : proposals) {
+    // The number that is needed today says nothing about an earlier vote.
+    std::string approvals = std::to_string(one["approvals"].size());
+    if (text_at(one, "outcome") == "open") {
+      approvals += fmt::format(" of {}", number_at(view.answer, "approvals_needed"));
+    }
     table.add_row({short_id(one["proposal"]), text_at(one, "by_name"), text_at(one, "outcome"),
-                   fmt::format("{} of {}", one["approvals"].size(),
-                               number_at(view.answer, "approvals_needed")),
-                   fmt::format("{}", one["rejections"].size()),
+                   approvals, fmt::format("{}", one["rejections"].size()),
                    table_time(number_at(one, "expires_ms")), text_at(one, "reason")});
   }
   fmt::print("{}", table.text());

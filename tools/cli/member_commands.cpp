@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/commands.h"
 #include "cli/member_keys.h"
@@ -229,6 +230,22 @@ void add_suspend(CLI::App& group, Context& context) {
   });
 }
 
+/// Says nothing if the node does not answer, or if the old key has ended.
+void warn_if_not_rotated(const Context& context, const Profile& profile) {
+  std::error_code error;
+  if (!std::filesystem::exists(profile.keystore_file + ".next", error)) return;
+  const auto members = read_members(context);
+  const auto next = members ? make_next_keys(profile) : Result<MemberRequest>(members.error());
+  if (!next) return;
+  for (const json& row : members->value("members", json::array())) {
+    if (exact_text_at(row, "key") == next->member.signing_key.hex()) return;
+  }
+  fmt::print(stderr,
+             "warning: the chain does not have the new keys yet, so the node refuses you until "
+             "'member rotate-key' has run. The old keys are in {}.old\n",
+             profile.keystore_file);
+}
+
 void add_new_keys(CLI::App& group, Context& context) {
   auto file = std::make_shared<std::string>();
   auto finish = std::make_shared<bool>(false);
@@ -245,6 +262,7 @@ void add_new_keys(CLI::App& group, Context& context) {
     const auto profile = context.profile();
     if (!profile) return context.failed(profile.error());
     if (*finish) {
+      warn_if_not_rotated(context, *profile);
       const auto taken = take_next_keystore(profile->keystore_file);
       if (!taken) return context.failed(taken.error());
       return show(context, Result<json>(json{{"keystore", profile->keystore_file}}),

@@ -9,8 +9,11 @@
 namespace baolian::node {
 namespace {
 
-void put_approval(std::vector<ledger::Cosignature>& approvals, const ledger::Cosignature& one) {
-  std::erase_if(approvals, [&](const auto& earlier) { return earlier.key == one.key; });
+void put_approval(std::vector<ledger::Cosignature>& approvals, const ledger::Cosignature& one,
+                  const std::set<PublicKey>& other_keys) {
+  std::erase_if(approvals, [&](const auto& earlier) {
+    return earlier.key == one.key || other_keys.contains(earlier.key);
+  });
   if (approvals.size() < SignedProposal::kPersonsMax) approvals.push_back(one);
 }
 
@@ -44,15 +47,16 @@ Hash PendingDecisions::propose(SignedProposal proposal) {
 }
 
 Result<SignedProposal> PendingDecisions::sign(const Hash& name, const ledger::Cosignature& approval,
-                                              const std::optional<ledger::Cosignature>& alone) {
+                                              const std::optional<ledger::Cosignature>& alone,
+                                              const std::set<PublicKey>& other_keys) {
   const std::lock_guard lock(mutex_);
   const auto found = proposals_.find(name);
   if (found == proposals_.end()) {
     return fail(Errc::not_found, "no such proposal is open; propose again");
   }
   SignedProposal next = found->second.proposal;
-  put_approval(next.approvals, approval);
-  if (alone) put_approval(next.approvals_alone, *alone);
+  put_approval(next.approvals, approval, other_keys);
+  if (alone) put_approval(next.approvals_alone, *alone, other_keys);
   store_.put(kSignedProposals, name, next);
   found->second.proposal = next;
   return next;

@@ -9,6 +9,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "contracts/claims/decision_operations.h"
@@ -54,10 +55,12 @@ class PendingDecisions {
   /// Keeps a proposal in memory until it is signed. If too many are unsigned, the oldest is
   /// dropped. Returns its name: SHA-256 of the content.
   Hash propose(SignedProposal proposal);
-  /// Adds an adjuster's signatures and replaces earlier ones of the same key. `alone` is the
-  /// signature over the second form, if given. Durable when this returns. Returns: Errc::not_found.
+  /// Adds an adjuster's signatures and replaces earlier ones of the same key and of `other_keys`,
+  /// which this adjuster had before. `alone` is the signature over the second form, if given.
+  /// Durable when this returns. Returns: Errc::not_found.
   Result<SignedProposal> sign(const Hash& name, const ledger::Cosignature& approval,
-                              const std::optional<ledger::Cosignature>& alone);
+                              const std::optional<ledger::Cosignature>& alone,
+                              const std::set<PublicKey>& other_keys = {});
   std::optional<SignedProposal> find(const Hash& name) const;
   /// Names of all proposals with at least one signature.
   std::vector<Hash> signed_names() const;

@@ -66,6 +66,14 @@ std::vector<contracts::RecordRef> papers_of(const CaseFile& file) {
   return out;
 }
 
+/// A member's keys can be replaced, and the validators compare keys only.
+bool is_same_member(const ledger::StateReader& state, const PublicKey& a, const PublicKey& b) {
+  const auto one = member_of_key(state, a);
+  const auto other = member_of_key(state, b);
+  return one && other && one->institution == other->institution &&
+         one->member.id == other->member.id;
+}
+
 }  // namespace
 
 /// Refuses a ruling that would count a bill a second time in the sums of its policy year. Adding to
@@ -125,7 +133,7 @@ Result<void> ClaimAdjudicator::check_decider(const contracts::ClaimState& claim,
       ledger::read_as<contracts::PolicyState>(services_.state(), keys::policy(claim.policy));
   if (!policy) return ok();
   const auto enrolment = services_.forms.find_operation(policy->consent.evidence);
-  if (!enrolment || enrolment->taken_by != adjuster) return ok();
+  if (!enrolment || !is_same_member(services_.state(), enrolment->taken_by, adjuster)) return ok();
   return fail(Errc::not_authorized,
               "you enrolled this person, so another adjuster decides on the claim");
 }
@@ -221,7 +229,12 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
                                                                       keys::claim(decided->claim))
                              : std::nullopt;
   if (claim) TRY(check_decider(*claim, cosignature.key));
-  TRY(const SignedProposal proposal, pending_.sign(content_hash, cosignature, alone));
+  std::set<PublicKey> own_keys;
+  const auto earlier = proposed ? proposed->approvals : std::vector<ledger::Cosignature>();
+  for (const ledger::Cosignature& one : earlier) {
+    if (is_same_member(services_.state(), one.key, cosignature.key)) own_keys.insert(one.key);
+  }
+  TRY(const SignedProposal proposal, pending_.sign(content_hash, cosignature, alone, own_keys));
   // Store this before others learn of the verdict. A paper or a corrected bill may arrive
   // immediately, and a person must decide on it.
   if (claim) hold_stay(decided->claim, *claim);
