@@ -307,6 +307,9 @@ def ask_about_claim(net, ask, claim):
     network.check(again["bill"]["items"][0]["amount_fen"] == 420000, f"the bill that came under the order: {again['bill']}")
     network.check("4,200.00" in again["decisions"][0]["explanation_en"], f"with its explanation: {again}")
     ask.ask("insurer-a-compliance", "claim", claim, fine=(REFUSED,))
+    for member, outcome in ((OFFICER, "read"), ("bureau-compliance", "denied")):
+        read = net.cli(member, "record", "read", again["record"], "--purpose", "HLEGAL", fine=(0, REFUSED))
+        network.check(read["outcome"] == outcome, f"{member} opens what came under the order: {read}")
     file = net.root / "court.json"
     ask.ask(OFFICER, "claim", claim, "--recompute", "--prove", file, "--show-amounts")
     network.check(net.cli(OFFICER, "audit", "checkpoint", file)["checkpoint"] == "same", "the court's file is part of the chain")

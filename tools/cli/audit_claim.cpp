@@ -63,7 +63,9 @@ Result<void> open_own_escrows(const Context& context, json& answer, json& files)
     if (!kept) {
       return fail(Errc::not_authorized,
                   "this escrow is sealed to another person: ask as the member of role "
-                  "escrow_reader that `baolian audit members` shows");
+                  "escrow_reader that `baolian audit members` shows. A bill that came under an "
+                  "order opens alone with `baolian record read " +
+                      text_at(answer, "record") + " --purpose HLEGAL`");
     }
     TRY(const Bytes bytes, from_hex(text_at(decision, "content")));
     TRY(const auto content, decode<contracts::ClaimsDecide>(bytes));
@@ -172,7 +174,12 @@ void print_claim_answer(const Profile& profile, const json& answer, const std::s
 void print_ordered_bill(const Context& context, const json& answer, const std::string& language) {
   const auto bytes = crypto::base64_decode(answer.value("bill_base64", ""));
   const auto bill = bytes ? read_bill(*bytes) : std::nullopt;
-  if (bill) fmt::print("\n{}\n", bill_text(*bill, bill_money(context), language));
+  if (!bill) return;
+  fmt::print("\n{}\n", bill_text(*bill, bill_money(context), language));
+  for (const json& paper : answer.value("papers", json::array())) {
+    fmt::print("paper of this claim: baolian record read {} --purpose HLEGAL --output FILE\n",
+               input::printable(paper.get<std::string>()));
+  }
 }
 
 bool holds(const json& answer) {

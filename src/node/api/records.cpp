@@ -12,6 +12,7 @@
 #include "crypto/random.h"
 #include "node/api/api.h"
 #include "node/api/api_json.h"
+#include "node/audit/ordered_case.h"
 #include "node/base/attested_consents.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/corrected_reports.h"
@@ -350,8 +351,12 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   TRY(refuse_unrecorded(services_, call.member, content.record));
   const auto facts = record_facts(services_.state(), content.record);
   const bool is_own = facts && facts->record.custodian == services_.self;
+  const bool is_by_law = !is_own && content.purpose == contracts::Purpose::hlegal;
   std::string advice;
-  if (is_own && is_paper_of_claim(services_.state(), content.record)) {
+  if (const auto order = is_by_law ? order_for(services_, content.record) : std::nullopt) {
+    content.basis = *order;
+    content.trigger = contracts::Trigger::audit;
+  } else if (is_own && is_paper_of_claim(services_.state(), content.record)) {
     const ClaimId claim = claim_of_record(services_, named, is_not_over).value_or(ClaimId{});
     content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
   } else if (is_own) {

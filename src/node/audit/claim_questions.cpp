@@ -49,7 +49,11 @@ Result<std::vector<PostedDecision>> payable_decisions(const ledger::Chain& chain
 }
 
 json claim_facts(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
+  json papers = json::array();
+  for (const auto& paper : claim.supplements) papers.push_back(paper.record.hex());
   return {{"claim", id.hex()},
+          {"record", claim.payload.record.hex()},
+          {"papers", std::move(papers)},
           {"state", std::string(enum_name(claim.phase))},
           {"policy", claim.policy.hex()},
           {"insurer_name", institution_name(services.state(), claim.insurer())},
