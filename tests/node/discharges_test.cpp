@@ -33,6 +33,7 @@ struct Bill {
   std::string day = "2025-12-14";
   double amount = 200.50;
   std::string admitted = day + "T08:00:00+08:00";
+  std::string hour = "11";  ///< of the discharge
 
   std::string text() const {
     const std::string names = "https://baolian.example/fhir/NamingSystem/";
@@ -43,13 +44,14 @@ struct Bill {
         {"resourceType", "Patient"},
         {"id", "p1"},
         {"identifier", {{{"system", "urn:oid:2.16.156.10011.1.3"}, {"value", person}}}}};
-    const json encounter = {{"resourceType", "Encounter"},
-                            {"id", "e1"},
-                            {"identifier", {{{"value", stay}}}},
-                            {"status", "finished"},
-                            {"class", {{"code", "IMP"}}},
-                            {"subject", {{"reference", "Patient/p1"}}},
-                            {"period", {{"start", admitted}, {"end", day + "T11:00:00+08:00"}}}};
+    const json encounter = {
+        {"resourceType", "Encounter"},
+        {"id", "e1"},
+        {"identifier", {{{"value", stay}}}},
+        {"status", "finished"},
+        {"class", {{"code", "IMP"}}},
+        {"subject", {{"reference", "Patient/p1"}}},
+        {"period", {{"start", admitted}, {"end", day + "T" + hour + ":00:00+08:00"}}}};
     const json claim = {
         {"resourceType", "Claim"},
         {"id", "c1"},
@@ -357,7 +359,11 @@ TEST_CASE("an invoice says which of two stays is corrected", "[node][discharges]
   const Bill other{.person = kWang, .invoice = "2", .amount = 80};
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of(other) == "unfiled");
+  // The invoice of one stay, person and days of the other.
+  CHECK(hospital.result_of({.person = kWang, .amount = 80}) ==
+        "rejected encounter_already_reported");
   CHECK(hospital.result_of({.person = kWang}) == "unfiled corrected");
+  CHECK(hospital.result_of({.person = kWang, .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of(other) == "unfiled repeated");
   CHECK(hospital.result_of({.person = kWang, .invoice = "3"}) ==
         "rejected encounter_already_reported");
@@ -376,6 +382,43 @@ TEST_CASE("a readmission on the day of the discharge is another stay", "[node][d
     next.admitted = "2025-12-14T10:00:00+08:00";
     CHECK(hospital.result_of(next) == "unfiled corrected");
   }
+}
+
+TEST_CASE("two stays of one day count both", "[node][discharges]") {
+  Hospital hospital;
+  const Bill night{.invoice = "2", .admitted = "2025-12-14T01:00:00+08:00", .hour = "03"};
+  REQUIRE(hospital.result_of(night) == "unfiled");
+  CHECK(hospital.result_of({}) == "unfiled");
+}
+
+TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
+  Hospital hospital;
+  const std::vector<Bill> versions = {
+      {}, {.day = "2025-12-01"}, {.invoice = "2", .day = "2025-12-01"}};
+  const bool is_cut = GENERATE(false, true);
+  hospital.cut_line(is_cut);
+  for (const Bill& bill : versions) {
+    hospital.move_clock(10);
+    REQUIRE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value() !=
+            is_cut);
+  }
+  hospital.cut_line(false);
+  hospital.run_retries();
+  hospital.reporter.stop();
+  CHECK(hospital.result_of(versions.back()) == "unfiled repeated");
+  CHECK(hospital.result_of(versions.front()) == "unfiled corrected");
+}
+
+TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({.invoice = "007001", .code = ""}) == "unfiled");
+  const LocalStore& store = hospital.services().store;
+  store.erase(kBills, hospital.stays.take_turn({}, 1).front().list());
+  CHECK(hospital.result_of({.stay = "9", .invoice = "7001", .code = ""}) ==
+        "rejected encounter_already_reported");
+  CHECK(hospital.result_of({.person = kWang, .invoice = "007001", .code = ""}) ==
+        "rejected encounter_already_reported");
+  CHECK(hospital.result_of({.stay = "9", .invoice = "7002", .amount = 30}) == "unfiled");
 }
 
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {

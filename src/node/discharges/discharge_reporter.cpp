@@ -18,6 +18,7 @@
 #include "fhir/dates.h"
 #include "fhir/person_number.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/commitment_openings.h"
 #include "node/submit/retries.h"
@@ -289,7 +290,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
   }
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
-  stores_.reported.keep(out.stay.list(), payload, hashes, place.tag, arrived);
+  stores_.reported.keep(out.stay.list(), payload, hashes, place, arrived);
   stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
   stores_.claimants.keep(out.stay.encounter, out.stay.person);
@@ -348,25 +349,44 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   return out;
 }
 
+/// Why this bill is one that was reported as another stay; empty if it is none. `is_known`: the chain
+/// has its stay or one of its invoices.
+std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
+                                            const BillHashes& hashes, bool is_known,
+                                            const StaysOfFile& others) const {
+  if (is_known && !others.bills.contains(hashes.stripped)) return "";
+  if (const auto copy = stores_.reported.find_copy(hashes, others)) {
+    return "the same bill was reported as stay " + *copy +
+           ": person, times, items, amounts and invoices are equal. Nothing is to be done";
+  }
+  if (!is_old_copy(services_, stores_.stays, bill)) return "";
+  return "an earlier program of this node reported a stay of this person with the same period and "
+         "amounts. If this is another stay, speak with the insurer";
+}
+
 Result<DischargeReporter::Open> DischargeReporter::open_one(
     fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named, const Source& source,
     StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string number = bill.encounter_number;
-  const ReportedStays::Place place = stores_.reported.place_of(bill, others);
+  const ReportedStays::Place place = stores_.reported.place_of(bill, others, source.arrived);
   const std::optional<EarlierReport>& earlier = place.earlier;
   const BillHashes hashes = hashes_of(bill);
   Open out;
   out.outcome.encounter_number = number;
   out.is_settled = true;
   if (place.is_ambiguous) {
-    out.outcome = refuse_reported(number,
-                                  "the bill may correct either of two stays with this number. Send "
-                                  "it with the invoice or within the days of one of them only");
+    out.outcome =
+        refuse_reported(number,
+                        "the bill may correct either of two stays with this number; check "
+                        "its person, days and invoice number");
     return out;
   }
   const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
   if (earlier && (earlier->bill == hashes.bill || is_newer)) {
+    // Yet older files may share more with this version than with the newest one.
+    if (earlier->bill != hashes.bill)
+      stores_.reported.keep_version(place, bill, source.arrived + 1);
     stores_.reported.keep_repeated(*earlier, source.arrived);
     out.outcome = first_result(*earlier, bill);
     return out;
@@ -377,11 +397,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
       earlier || std::any_of(invoices.begin(), invoices.end(), [this](const InvoiceTag& tag) {
         return services_.state().read(contracts::keys::invoice(tag)).has_value();
       });
-  const bool may_be_copy = !is_known || others.bills.contains(hashes.stripped);
-  if (const auto copy = may_be_copy ? stores_.reported.find_copy(hashes, others) : std::nullopt) {
-    out.outcome = refuse_reported(number, "the same bill was reported as stay " + *copy +
-                                              ": person, times, items, amounts and invoices are "
-                                              "equal. Nothing is to be done");
+  if (const auto why = copy_message(bill, hashes, is_known, others); !why.empty()) {
+    out.outcome = refuse_reported(number, why);
     return out;
   }
   const bool is_late = earlier && earlier->bill && earlier->has_decision && services_.has_rules(2);
@@ -394,6 +411,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
     out.prepared.operations = {
         contracts::make_operation(amendment, crypto::random_id<RequestId>())};
     TRY(keep_person(*earlier, vault::normalize_person_id(bill.person.value)));
+    stores_.reported.keep_version(place, bill, TimeMs{UINT64_MAX});
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);
     return out;

@@ -117,6 +117,8 @@ class DischargeReporter {
                                                DischargeReport& out) const;
   Result<std::vector<Open>> prepare_all(std::vector<fhir::Discharge> discharges,
                                         const Source& source);
+  std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
+                           bool is_known, const StaysOfFile& others) const;
   Result<Open> open_one(fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named,
                         const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,

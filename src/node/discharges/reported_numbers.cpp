@@ -16,6 +16,8 @@ namespace keys = contracts::keys;
 /// Widths of CHAR columns that export programs pad with spaces.
 constexpr std::array<std::size_t, 9> kColumnWidths{10, 12, 16, 18, 20, 24, 30, 32, 50};
 constexpr std::size_t kSpacesMax = 4;
+constexpr std::size_t kCodeDigitsMax = 12;
+constexpr std::size_t kNumberDigitsMax = 20;
 
 std::string in_lower_case(std::string text) {
   for (char& c : text) {
@@ -42,32 +44,14 @@ std::set<std::string> usual_spellings(std::string_view number) {
 
 /// The number with each count of leading zeros: export programs drop or add them. Only the number
 /// itself if it has other characters than digits.
-std::vector<std::string> with_zeros(const std::string& number) {
-  constexpr std::size_t kDigitsMax = 20;
+std::vector<std::string> with_zeros(const std::string& number, std::size_t digits_max) {
   const bool is_digits = number.find_first_not_of("0123456789") == std::string::npos;
   const std::size_t first = number.find_first_not_of('0');
-  if (!is_digits || first == std::string::npos || number.size() > kDigitsMax) return {number};
+  if (!is_digits || first == std::string::npos || number.size() > digits_max) return {number};
   const std::string plain = number.substr(first);
   std::vector<std::string> out;
-  for (std::size_t size = plain.size(); size <= kDigitsMax; ++size) {
+  for (std::size_t size = plain.size(); size <= digits_max; ++size) {
     out.push_back(std::string(size - plain.size(), '0') + plain);
-  }
-  return out;
-}
-
-/// The code as it is written, without leading zeros, and with those that give it the length of a
-/// printed code. The last one is the same for all of these.
-std::vector<std::string> code_spellings(const std::string& code) {
-  constexpr std::array<std::size_t, 3> kLengths{8, 10, 12};
-  const std::vector<std::string> all = with_zeros(code);
-  const std::string& plain = all.front();
-  const auto printed = std::find_if(all.begin(), all.end(), [&](const std::string& one) {
-    return std::binary_search(kLengths.begin(), kLengths.end(), one.size());
-  });
-  std::vector<std::string> out = {code};
-  for (const std::string& one : {plain, printed == all.end() ? plain : *printed}) {
-    std::erase(out, one);
-    out.push_back(one);
   }
   return out;
 }
@@ -101,8 +85,8 @@ std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_
                                           std::string_view number) {
   std::vector<InvoiceTag> out;
   if (normalized(code).empty()) return out;
-  for (const std::string& code_spelling : code_spellings(normalized(code))) {
-    for (const std::string& spelling : with_zeros(normalized(number))) {
+  for (const std::string& code_spelling : with_zeros(normalized(code), kCodeDigitsMax)) {
+    for (const std::string& spelling : with_zeros(normalized(number), kNumberDigitsMax)) {
       out.push_back(invoice_tag(services, code_spelling, spelling));
     }
   }

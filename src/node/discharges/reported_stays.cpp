@@ -9,6 +9,7 @@
 #include "contracts/events.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
+#include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/tables.h"
 
@@ -27,22 +28,40 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
+/// One spelling of each invoice that has a code.
+std::vector<InvoiceTag> coded_invoices(const Services& services,
+                                       const contracts::ClaimPayload& bill) {
+  std::vector<InvoiceTag> out;
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto tags = invoice_spellings(services, invoice.code, invoice.number);
+    if (!tags.empty()) out.push_back(tags.back());
+  }
+  return out;
+}
+
 /// A name for each Likeness: a stay that is like this bill has one of them too.
 std::vector<Salt> names_of(const Services& services, const contracts::ClaimPayload& bill) {
   const std::string& number = bill.encounter_number;
   std::vector<Salt> out = {name_of(services, number, vault::normalize_person_id(bill.person.value)),
                            name_of(services, number, hash_for(bill, "").hex())};
-  for (const contracts::Invoice& invoice : bill.invoices) {
-    const auto tags = invoice_spellings(services, invoice.code, invoice.number);
-    if (!tags.empty()) out.push_back(name_of(services, number, tags.back().hex()));
+  for (const InvoiceTag& tag : coded_invoices(services, bill)) {
+    out.push_back(name_of(services, number, tag.hex()));
   }
   return out;
 }
 
+/// The first stay of a number is found by that number.
+void put_names(const Services& services, const contracts::ClaimPayload& bill,
+               const EncounterTag& stay, Changes& changes) {
+  if (stay == stay_tag(services, bill.encounter_number)) return;
+  for (const Salt& name : names_of(services, bill))
+    changes.put(kStaysOfSigns, {name, stay}, Mark());
+}
+
 /// Also stays that had this name before a correction, or that the chain refused.
-std::vector<EncounterTag> further_stays(const Services& services, const Salt& name) {
+std::vector<EncounterTag> stays_named(const Services& services, const Salt& name) {
   std::vector<EncounterTag> out;
-  if (const auto rows = services.store.scan_of(kFurtherStays, name, LocalStore::kAllRows)) {
+  if (const auto rows = services.store.scan_of(kStaysOfSigns, name, LocalStore::kAllRows)) {
     for (const auto& row : *rows) out.push_back(row.key.second);
   }
   return out;
@@ -72,7 +91,7 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
                          std::string_view person) {
   const std::string id = vault::normalize_person_id(person);
   const EncounterTag first = reported_stay(services, number).value_or(stay_tag(services, number));
-  std::vector<EncounterTag> tags = further_stays(services, name_of(services, number, id));
+  std::vector<EncounterTag> tags = stays_named(services, name_of(services, number, id));
   tags.push_back(first);
   std::pair<TimeMs, EncounterTag> newest{{}, first};
   for (const EncounterTag& tag : tags) {
@@ -93,21 +112,40 @@ Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
 }
 
 void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
-                         const BillHashes& hashes, const EncounterTag& stay, TimeMs arrived) const {
+                         const BillHashes& hashes, const Place& place, TimeMs arrived) const {
+  const EncounterTag& stay = place.tag;
   Changes changes;
   changes.put(kArrivals, record_list, arrived);
   changes.put(kBills, record_list, hashes);
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
-  if (stay != stay_tag(services_, bill.encounter_number)) {
-    for (const Salt& name : names_of(services_, bill)) {
-      changes.put(kFurtherStays, {name, stay}, Mark());
-    }
+  put_names(services_, bill, stay, changes);
+  if (place.earlier && place.earlier->bill) {
+    const Salt replaced = name_of(services_, bill.encounter_number, place.earlier->bill->hex());
+    changes.put(kStaysOfSigns, {replaced, stay}, Mark());
   }
   // The chain may refuse this report because of the valid one, which must stay known.
   if (!find_copy(hashes, {})) {
     const KeptStay kept{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number};
     changes.put(kStaysOfBills, copy_name(hashes.stripped), kept);
   }
+  services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::keep_version(const Place& place, const contracts::ClaimPayload& bill,
+                                 TimeMs until) const {
+  const StayFacts facts = facts_of(services_, bill);
+  Changes changes;
+  changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill},
+              OtherVersion{{},
+                           until,
+                           facts.person,
+                           facts.admitted_day,
+                           facts.discharged_day,
+                           *facts.times,
+                           coded_invoices(services_, bill)});
+  put_names(services_, bill, place.tag, changes);
+  const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
+  changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   services_.store.commit(std::move(changes));
 }
 
@@ -194,8 +232,39 @@ StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
   return out;
 }
 
+Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport& report,
+                                    const contracts::ClaimPayload& bill, const StayFacts& facts,
+                                    TimeMs arrived) const {
+  const StayFacts present = facts_of_report(report.encounter, report.state);
+  Likeness out = likeness(bill, facts, present);
+  if (!present.bill && facts.person != present.person &&
+      has_same_amounts(services_, report.state, bill)) {
+    out = std::max(out, Likeness::one_sign);
+  }
+  // An outdated version again. If a correction gave the stay to another person, the first one may
+  // really have had such a stay.
+  const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
+  if (facts.person == present.person && services_.store.has(kStaysOfSigns, {replaced, tag})) {
+    out = std::max(out, Likeness::both_signs);
+  }
+  const auto versions =
+      services_.store.scan_of(kOtherVersions, report.state.record_list, LocalStore::kAllRows);
+  if (!versions) return out;
+  for (const auto& [key, one] : *versions) {
+    if (arrived >= one.until) continue;
+    const StayFacts other{one.person,
+                          one.admitted_day,
+                          one.discharged_day,
+                          one.times,
+                          {one.invoices.begin(), one.invoices.end()},
+                          key.second};
+    out = std::max(out, likeness(bill, facts, other));
+  }
+  return out;
+}
+
 ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill,
-                                             const StaysOfFile& file) const {
+                                             const StaysOfFile& file, TimeMs arrived) const {
   const std::string& number = bill.encounter_number;
   const StayFacts facts = facts_of(services_, bill);
   const std::optional<EncounterTag> first = reported_stay(services_, number);
@@ -204,15 +273,14 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
       further_stay_tag(services_, number, facts.person, facts.admitted_day)};
   if (first) tags.insert(*first);
   for (const Salt& name : names_of(services_, bill)) {
-    for (const EncounterTag& tag : further_stays(services_, name)) tags.insert(tag);
+    for (const EncounterTag& tag : stays_named(services_, name)) tags.insert(tag);
   }
   Place out;
   Likeness best = Likeness::none;
   for (const EncounterTag& tag : tags) {
     auto earlier = file.stays.contains(tag) ? std::nullopt : report_of(tag);
     if (!earlier) continue;
-    const Likeness like =
-        likeness(bill, facts, facts_of_report(earlier->encounter, earlier->state));
+    const Likeness like = likeness_to(tag, *earlier, bill, facts, arrived);
     if (like > best) {
       best = like;
       out = {tag, std::move(earlier)};

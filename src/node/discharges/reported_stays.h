@@ -59,7 +59,8 @@ class ReportedStays {
   };
   /// The reported stay with this number that the bill is most like. If it is like none, the stay
   /// gets a tag of its own.
-  Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file) const;
+  Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file,
+                 TimeMs arrived) const;
   /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
   InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
@@ -69,7 +70,10 @@ class ReportedStays {
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
-            const BillHashes& hashes, const EncounterTag& stay, TimeMs arrived) const;
+            const BillHashes& hashes, const Place& place, TimeMs arrived) const;
+  /// A version of the stay that does not replace the earlier report. place_of() finds the stay by
+  /// it for files that arrived before `until`. Requires: place.earlier.
+  void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
   /// Whether this is the last bill that came too late, of which the insurers were told.
   bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
   void keep_late_bill(const Commitment& record_list, const Hash& bill) const;
@@ -87,6 +91,9 @@ class ReportedStays {
  private:
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
+  Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
+                       const contracts::ClaimPayload& bill, const StayFacts& facts,
+                       TimeMs arrived) const;
   StayFacts facts_of_report(const EncounterId& encounter,
                             const contracts::EncounterState& reported) const;
   std::optional<Hash> kept_bill(const Commitment& record_list) const;

@@ -16,13 +16,12 @@ Hash bill_hash(const contracts::ClaimPayload& bill) {
   return crypto::sha256(as_bytes(text));
 }
 
-/// Whether `later` is a readmission. On the day of the discharge the times decide. Two stays of the
-/// same single day count as one, whose times were corrected.
+/// Whether `later` is a readmission. On the day of the discharge the times decide.
 bool follows(const StayFacts& earlier, const StayFacts& later) {
   if (earlier.discharged_day != later.admitted_day) {
     return earlier.discharged_day < later.admitted_day;
   }
-  if (!earlier.times || !later.times || earlier.admitted_day == later.discharged_day) return false;
+  if (!earlier.times || !later.times) return false;
   return earlier.times->discharged <= later.times->admitted &&
          earlier.times->admitted < later.times->admitted &&
          earlier.times->discharged < later.times->discharged;
@@ -32,12 +31,11 @@ bool follows(const StayFacts& earlier, const StayFacts& later) {
 Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   if (facts.bill == other.bill) return Likeness::all;
   const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
-  if (std::any_of(other.invoices.begin(), other.invoices.end(), is_shared)) {
-    return Likeness::invoice;
-  }
-  const bool is_same = other.person.empty() || (facts.person == other.person &&
-                                                !follows(facts, other) && !follows(other, facts));
-  return is_same ? Likeness::person_and_time : Likeness::none;
+  const bool has_invoice = std::any_of(other.invoices.begin(), other.invoices.end(), is_shared);
+  const bool has_time = other.person.empty() || (facts.person == other.person &&
+                                                 !follows(facts, other) && !follows(other, facts));
+  if (has_invoice && has_time) return Likeness::both_signs;
+  return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
 
 }  // namespace
@@ -81,10 +79,9 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
 
 Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
                   const StayFacts& other) {
-  const Likeness plain = plain_likeness(facts, other);
-  const bool differs_in_person = plain == Likeness::none && facts.person != other.person &&
-                                 hash_for(bill, other.person) == other.bill;
-  return differs_in_person ? Likeness::all_but_person : plain;
+  const bool differs_in_person =
+      facts.person != other.person && hash_for(bill, other.person) == other.bill;
+  return differs_in_person ? Likeness::all_but_person : plain_likeness(facts, other);
 }
 
 std::set<std::size_t> find_versions(const Services& services,

@@ -29,9 +29,11 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
 /// What a bill shares with another one. Each value is a stronger sign than those before it.
 enum class Likeness : std::uint8_t {
   none,
-  person_and_time,  ///< also if neither is known of the other bill
+  /// An invoice with a code, which exists once; or the person and some time. Also if neither is
+  /// known of the other bill.
+  one_sign,
+  both_signs,
   all_but_person,
-  invoice,  ///< one with a code: it exists once
   all,
 };
 /// Requires: `facts` are those of `bill`.

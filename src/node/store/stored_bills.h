@@ -38,6 +38,30 @@ struct StayTimes {
   }
 };
 
+/// A version of a stay that the chain does not have: it came too late, or a newer one overtook it.
+struct OtherVersion {
+  static constexpr std::string_view kTypeName = "OtherVersion";
+  Version<1> version;
+  TimeMs until;
+  std::string person;
+  std::uint32_t admitted_day = 0;
+  std::uint32_t discharged_day = 0;
+  StayTimes times;
+  std::vector<InvoiceTag> invoices;
+
+  static constexpr auto fields() {
+    return field_list(
+        field("version", &OtherVersion::version, "format version"),
+        field("until", &OtherVersion::until, "it counts for files that arrived before"),
+        field("person", &OtherVersion::person, at_most(128), "normalized person id"),
+        field("admitted_day", &OtherVersion::admitted_day, "civil day"),
+        field("discharged_day", &OtherVersion::discharged_day, "civil day"),
+        field("times", &OtherVersion::times, "as in the bill"),
+        field("invoices", &OtherVersion::invoices, at_most(contracts::kInvoicesMax),
+              "one spelling of each that has a code"));
+  }
+};
+
 /// The stay as which a bill was reported last.
 struct KeptStay {
   static constexpr std::string_view kTypeName = "KeptStay";

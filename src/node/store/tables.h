@@ -26,6 +26,7 @@ struct KeptStay;
 struct Letter;
 struct Notice;
 struct NoticeReceipt;
+struct OtherVersion;
 struct PaymentOrder;
 struct SignedProposal;
 struct StaffNote;
@@ -55,8 +56,11 @@ inline constexpr Table<Commitment, TimeMs> kArrivals{37, "arrivals"};
 /// it.
 inline constexpr Table<Commitment, StayTimes> kStayTimes{39, "stay_times"};
 inline constexpr Table<Commitment, Hash> kLateBills{40, "late_bills"};
-/// Stays whose number an earlier stay has, by hashes of what a correction may share with them.
-inline constexpr Table<std::pair<Salt, EncounterTag>, Mark> kFurtherStays{41, "further_stays"};
+/// By the same and the hash of the bill: versions of the stay that are not on the chain.
+inline constexpr Table<std::pair<Commitment, Hash>, OtherVersion> kOtherVersions{42,
+                                                                                 "other_versions"};
+/// Stays by hashes of their number and of what a correction may share with them.
+inline constexpr Table<std::pair<Salt, EncounterTag>, Mark> kStaysOfSigns{41, "stays_of_signs"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
@@ -151,7 +155,8 @@ inline constexpr std::array kTables = {
     info_of(kArrivals, "reported", true),
     info_of(kStayTimes, "reported", true),
     info_of(kLateBills, "reported", false),
-    info_of(kFurtherStays, "reported", true),
+    info_of(kOtherVersions, "reported", true),
+    info_of(kStaysOfSigns, "reported", true),
     info_of(kHeldPolicies, "staff-reviews", false),
     info_of(kHeldClaims, "staff-reviews", false),
     info_of(kHeldStays, "staff-reviews", false),

@@ -1,0 +1,89 @@
+#include "node/discharges/old_reports.h"
+
+#include <algorithm>
+#include <set>
+
+#include "contracts/calendar.h"
+#include "contracts/state_keys.h"
+#include "node/store/commitment_openings.h"
+#include "node/store/stored_bills.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+namespace keys = contracts::keys;
+
+/// Another export of the same stay may have another time of day.
+TimeMs earliest_report(const contracts::ClaimPayload& bill) {
+  constexpr std::uint64_t kDayMs = 86'400'000;
+  return TimeMs{bill.discharged.value - std::min(bill.discharged.value, kDayMs)};
+}
+
+/// The stays of the person that wait for a claim, and those whose bill an insurer has requested
+/// since this discharge.
+std::set<EncounterId> stays_since(const Services& services, const UnfiledEncounters& stays,
+                                  const contracts::ClaimPayload& bill) {
+  std::set<EncounterId> out;
+  const auto add_claim = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
+    if (!request || request->basis.kind != contracts::BasisKind::claim) return false;
+    const auto claim = ledger::read_as<contracts::ClaimState>(
+        services.state(), keys::claim(contracts::id_cast<ClaimId>(request->basis.id)));
+    if (claim) out.insert(claim->encounter);
+    return false;
+  };
+  for (const InstitutionId& audience : services.subjects.audiences()) {
+    const auto subject = services.subjects.subject(audience, bill.person.value);
+    if (!subject) continue;
+    for (const UnfiledEncounter& stay : stays.of_subject(*subject)) out.insert(stay.encounter);
+  }
+  if (const auto care = services.subjects.subject(InstitutionId{}, bill.person.value)) {
+    find_entry(services.chain,
+               {ledger::LogKind::reads_of_subject, contracts::subject_log_id(*care)},
+               contracts::RecordsRequest::kKind, add_claim, earliest_report(bill));
+  }
+  return out;
+}
+
+}  // namespace
+
+bool has_same_amounts(const Services& services, const contracts::EncounterState& report,
+                      const contracts::ClaimPayload& bill) {
+  const bool has_period = report.reported_at >= earliest_report(bill) &&
+                          report.first_month == contracts::civil_month(bill.admitted_day) &&
+                          report.last_month == contracts::civil_month(bill.discharged_day);
+  if (!has_period) return false;
+  std::multiset<std::uint64_t> reported;
+  for (const InvoiceTag& tag : report.invoices) {
+    const auto invoice =
+        ledger::read_as<contracts::InvoiceState>(services.state(), keys::invoice(tag));
+    const auto opening = invoice ? services.openings.sum(invoice->reported) : std::nullopt;
+    if (!opening) return false;
+    reported.insert(opening->amount);
+  }
+  std::multiset<std::uint64_t> billed;
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto balance = contracts::initial_balance(invoice);
+    billed.insert(balance ? *balance : 0);
+  }
+  return billed == reported;
+}
+
+bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
+                 const contracts::ClaimPayload& bill) {
+  const std::set<EncounterId> found = stays_since(services, stays, bill);
+  return std::any_of(found.begin(), found.end(), [&](const EncounterId& id) {
+    const auto report =
+        ledger::read_as<contracts::EncounterState>(services.state(), keys::encounter(id));
+    if (!report || report->reporter != services.self) return false;
+    const auto hashes = services.store.get(kBills, report->record_list);
+    if (hashes && *hashes && !(*hashes)->stripped.is_zero()) return false;
+    const auto stay = stays.find(report->record_list, id, report->lapses_at);
+    const bool has_days = !stay || (stay->admitted_day == bill.admitted_day &&
+                                    stay->discharged_day == bill.discharged_day);
+    return has_days && has_same_amounts(services, *report, bill);
+  });
+}
+
+}  // namespace baolian::node
