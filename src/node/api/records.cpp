@@ -12,11 +12,12 @@
 #include "crypto/random.h"
 #include "node/api/api.h"
 #include "node/api/api_json.h"
-#include "node/audit/ordered_case.h"
 #include "node/base/attested_consents.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/record_access.h"
+#include "node/store/audit_questions.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -150,6 +151,21 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
   }
   const auto consent = consent_for(services, named.record, purpose);
   return {contracts::BasisKind::consent, consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
+}
+
+/// The newest order of this institution for a claim that has this bill or paper.
+std::optional<contracts::Basis> order_for(const Services& services, const RecordRef& record) {
+  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
+  if (!orders) return std::nullopt;
+  const KeptOrder* newest = nullptr;
+  for (const auto& [key, order] : *orders) {
+    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(),
+                                                              contracts::keys::claim(order.claim));
+    const bool is_newer = newest == nullptr || order.prepared > newest->prepared;
+    if (is_newer && claim && contracts::names_record(*claim, record)) newest = &order;
+  }
+  if (newest == nullptr) return std::nullopt;
+  return contracts::Basis{contracts::BasisKind::legal, order_id(newest->salt, newest->reference)};
 }
 
 /// Why a consent does not open this record although the chain would allow it; empty if it does. The

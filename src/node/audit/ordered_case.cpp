@@ -3,12 +3,10 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
-#include "contracts/claims/claims.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
 #include "node/records/record_access.h"
-#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -112,20 +110,6 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
 }
 
 }  // namespace
-
-std::optional<contracts::Basis> order_for(const Services& services, const RecordRef& record) {
-  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
-  if (!orders) return std::nullopt;
-  const KeptOrder* newest = nullptr;
-  for (const auto& [key, order] : *orders) {
-    const auto claim =
-        ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(order.claim));
-    const bool is_newer = newest == nullptr || order.prepared > newest->prepared;
-    if (is_newer && claim && contracts::names_record(*claim, record)) newest = &order;
-  }
-  if (newest == nullptr) return std::nullopt;
-  return contracts::Basis{contracts::BasisKind::legal, order_id(newest->salt, newest->reference)};
-}
 
 Result<CaseFile> open_ordered_case(const Services& services, const PublicContents& contents,
                                    const contracts::MemberState& member, const ClaimId& id) {

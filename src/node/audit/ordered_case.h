@@ -13,8 +13,4 @@ namespace baolian::node {
 Result<CaseFile> open_ordered_case(const Services& services, const PublicContents& contents,
                                    const contracts::MemberState& member, const ClaimId& id);
 
-/// The newest order of this institution for a claim that has this bill or paper.
-std::optional<contracts::Basis> order_for(const Services& services,
-                                          const contracts::RecordRef& record);
-
 }  // namespace baolian::node

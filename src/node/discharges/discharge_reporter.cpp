@@ -349,8 +349,8 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   return out;
 }
 
-/// Why this bill is one that was reported as another stay; empty if it is none. `is_known`: the chain
-/// has its stay or one of its invoices.
+/// Why this bill is one that was reported as another stay; empty if it is none. `is_known`: the
+/// chain has its stay or one of its invoices.
 std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
                                             const BillHashes& hashes, bool is_known,
                                             const StaysOfFile& others) const {
