@@ -190,6 +190,9 @@ def test(make, _):
     older = pay_claims(net)
     check_all_whole(net)
 
+    code = net.root / "code.txt"
+    code.write_text(net.cli("bureau-officer", "consent", "authorize", "--person", PERSONS[0], "--grantee", net.institution("insurer-b"),
+                            "--to", "2099-12-31")["code"], encoding="utf-8")
     load = net.load("--clients", 4, "--count", 200, "--give-up-s", 120)
     made = {name: backup(net, name) for name in (HOSPITAL, INSURER, OBSERVER)}
     net.finish_load(load, 200)
@@ -208,6 +211,9 @@ def test(make, _):
     claims = net.cli(f"{INSURER}-adjuster", "claim", "list")["claims"]
     lose_store(net, claims[0]["policy"], older)
     lose_disk(net, made[OBSERVER])
+    given = net.cli("insurer-b-registrar", "consent", "give", "--person", PERSONS[0], "--grantee", net.institution("insurer-b"),
+                    "--code-file", code, fine=(3,))
+    network.check("never given out" in given["message"], f"a code of the backup may have been used since: {given}")
     net.equal_roots()
 
 

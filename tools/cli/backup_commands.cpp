@@ -146,7 +146,9 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   }
   print_damaged(summary);
   if (!arguments.missing) print_next_steps(summary, arguments);
-  fmt::print("- A hospital reports the stays since that backup again.\n");
+  fmt::print(
+      "- A hospital reports the stays since that backup again.\n"
+      "- One-time codes are not restored: persons who lost theirs get new ones.\n");
 }
 
 void run_restore_all(Context& context, const RestoreArguments& arguments) {

@@ -57,6 +57,21 @@ Result<void> note_restored_log(const std::string& data, const BackupInfo& info) 
                              as_bytes(std::to_string(info.started_ms)));
 }
 
+/// No restore brings one-time codes back: nothing shows which were used after the backup.
+Result<void> erase_codes(const std::string& data) {
+  using ledger::RowStore;
+  std::vector<RowStore::Change> changes;
+  if (const auto store = RowStore::open(data + kLocal, RowStore::Access::read)) {
+    TRY(const auto rows, (*store)->scan({Bytes{kCodes.number}, {}, {}}, LocalStore::kAllRows));
+    for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
+  }
+  if (changes.empty()) return ok();
+  const AsOwner owner(data);
+  TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
+  store->commit(changes);
+  return ok();
+}
+
 /// Writes files of a backup back.
 class RestoreRun {
  public:
@@ -71,6 +86,7 @@ class RestoreRun {
 
   /// Gives the file its name only after its content was compared. An existing file stays.
   Result<void> put(const BackedUpFile& file, const std::string& to) {
+    if (file.path.starts_with("data/authorizations/")) return ok();  // see erase_codes()
     std::error_code error;
     if (fs::exists(to, error)) {
       ++out_.present;
@@ -202,6 +218,7 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
                                    : config_target(file.path, target.directory);
     if (!to.empty()) TRY(run.put(file, to));
   }
+  TRY(erase_codes(data));
   TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
   TRY(write_config(backup, target, data, run.summary()));
@@ -261,6 +278,7 @@ Result<void> restore_rows(const std::string& backup, const std::string& data,
   const AsOwner owner(data);
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
   for (const TableInfo& table : kTables) {
+    if (table.number == kCodes.number) continue;  // see erase_codes()
     const bool is_wanted = std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
       return folder == table.folder || folder == "local";
     });
@@ -392,7 +410,10 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
                                  [&](const auto& folder) { return is_in(below, folder); });
     if (is_wanted) TRY(run.put(file, config.data_directory + "/" + below));
   }
-  if (!had_store) remove_half_store(listed, config.data_directory, run.summary());
+  if (!had_store) {
+    remove_half_store(listed, config.data_directory, run.summary());
+    TRY(erase_codes(config.data_directory));
+  }
   if (!has_staff_log) TRY(note_restored_log(config.data_directory, run.info()));
   TRY(sync_file_system(config.data_directory));
   if (!losses.empty()) {
