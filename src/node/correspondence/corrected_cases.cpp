@@ -10,14 +10,20 @@ namespace baolian::node {
 bool is_case_closed(const Services& services, const ClaimId& id) {
   const auto note = services.store.get(kClosedCases, id);
   if (!note || !*note) return false;
+  const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
+  // A node that began with a later snapshot cannot see whether a correction came before that.
+  if (services.chain.first_log_index(log) > 0) {
+    const auto base = services.chain.header(services.chain.base());
+    if (!base || (*note)->since < base->timestamp) return false;
+  }
   bool is_corrected_again = false;
   const auto is_correction = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
     is_corrected_again =
         contracts::content_of<contracts::ClaimsAmendDischarge>(operation).has_value();
     return is_corrected_again;
   };
-  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(id)},
-             contracts::OperationKind::claims_amend_discharge, is_correction, (*note)->since + 1);
+  find_entry(services.chain, log, contracts::OperationKind::claims_amend_discharge, is_correction,
+             (*note)->since + 1);
   return !is_corrected_again;
 }
 
