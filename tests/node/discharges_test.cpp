@@ -354,19 +354,37 @@ TEST_CASE("a corrected further stay is found by what it says now", "[node][disch
   }
 }
 
-TEST_CASE("an invoice says which of two stays is corrected", "[node][discharges]") {
+TEST_CASE("a bill that fits two stays corrects neither", "[node][discharges]") {
   Hospital hospital;
   const Bill other{.person = kWang, .invoice = "2", .amount = 80};
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of(other) == "unfiled");
   // The invoice of one stay, person and days of the other.
-  CHECK(hospital.result_of({.person = kWang, .amount = 80}) ==
-        "rejected encounter_already_reported");
-  CHECK(hospital.result_of({.person = kWang}) == "unfiled corrected");
-  CHECK(hospital.result_of({.person = kWang, .amount = 90}) == "unfiled corrected");
+  for (const double amount : {80.0, Bill().amount}) {
+    CHECK(hospital.result_of({.person = kWang, .amount = amount}) ==
+          "rejected encounter_already_reported");
+  }
+  CHECK(hospital.result_of({}) == "unfiled repeated");
   CHECK(hospital.result_of(other) == "unfiled repeated");
-  CHECK(hospital.result_of({.person = kWang, .invoice = "3"}) ==
-        "rejected encounter_already_reported");
+}
+
+TEST_CASE("the person is corrected although the invoice lost or got its code",
+          "[node][discharges]") {
+  const bool had_code = GENERATE(false, true);
+  Hospital hospital;
+  const std::string code = Bill().code;
+  REQUIRE(hospital.result_of({.code = had_code ? code : ""}) == "unfiled");
+  CHECK(hospital.result_of({.person = kWang, .code = had_code ? "" : code}) == "unfiled corrected");
+}
+
+TEST_CASE("a replaced bill is not reported under another number", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  REQUIRE(hospital.result_of({.invoice = "2", .amount = 90}) == "unfiled corrected");
+  CHECK(hospital.result_of({.stay = "9"}) == "rejected encounter_already_reported");
+  // That number is another person's stay now.
+  REQUIRE(hospital.result_of({.person = kWang, .invoice = "2"}) == "unfiled corrected");
+  CHECK(hospital.result_of({.stay = "9"}) == "unfiled");
 }
 
 TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {

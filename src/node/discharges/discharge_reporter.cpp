@@ -355,9 +355,9 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
                                             const BillHashes& hashes, bool is_known,
                                             const StaysOfFile& others) const {
   if (is_known && !others.bills.contains(hashes.stripped)) return "";
-  if (const auto copy = stores_.reported.find_copy(hashes, others)) {
+  if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, others)) {
     return "the same bill was reported as stay " + *copy +
-           ": person, times, items, amounts and invoices are equal. Nothing is to be done";
+           ": person, times, items, amounts and invoices are equal. Only that stay counts";
   }
   if (!is_old_copy(services_, stores_.stays, bill)) return "";
   return "an earlier program of this node reported a stay of this person with the same period and "

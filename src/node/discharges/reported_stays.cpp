@@ -43,7 +43,7 @@ std::vector<InvoiceTag> coded_invoices(const Services& services,
 std::vector<Salt> names_of(const Services& services, const contracts::ClaimPayload& bill) {
   const std::string& number = bill.encounter_number;
   std::vector<Salt> out = {name_of(services, number, vault::normalize_person_id(bill.person.value)),
-                           name_of(services, number, hash_for(bill, "").hex())};
+                           name_of(services, number, hashes_for(bill, "").stripped.hex())};
   for (const InvoiceTag& tag : coded_invoices(services, bill)) {
     out.push_back(name_of(services, number, tag.hex()));
   }
@@ -123,12 +123,16 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
     const Salt replaced = name_of(services_, bill.encounter_number, place.earlier->bill->hex());
     changes.put(kStaysOfSigns, {replaced, stay}, Mark());
   }
-  // The chain may refuse this report because of the valid one, which must stay known.
-  if (!find_copy(hashes, {})) {
-    const KeptStay kept{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number};
-    changes.put(kStaysOfBills, copy_name(hashes.stripped), kept);
-  }
+  put_copy_name(bill, hashes.stripped, stay, changes);
   services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
+                                  const EncounterTag& stay, Changes& changes) const {
+  // The chain may refuse this report because of the valid one, which must stay known.
+  if (find_copy(bill, stripped, {})) return;
+  changes.put(kStaysOfBills, copy_name(stripped),
+              KeptStay{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number});
 }
 
 void ReportedStays::keep_version(const Place& place, const contracts::ClaimPayload& bill,
@@ -142,8 +146,10 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
                            facts.admitted_day,
                            facts.discharged_day,
                            *facts.times,
-                           coded_invoices(services_, bill)});
+                           coded_invoices(services_, bill),
+                           facts.stripped});
   put_names(services_, bill, place.tag, changes);
+  put_copy_name(bill, facts.stripped, place.tag, changes);
   const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
   changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   services_.store.commit(std::move(changes));
@@ -162,19 +168,27 @@ void ReportedStays::keep_repeated(const EarlierReport& report, TimeMs arrived) c
   if (arrived > report.arrived) services_.store.put(kArrivals, report.state.record_list, arrived);
 }
 
-std::optional<std::string> ReportedStays::find_copy(const BillHashes& bill,
+std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayload& bill,
+                                                    const Hash& stripped,
                                                     const StaysOfFile& file) const {
-  const auto in_file = file.bills.find(bill.stripped);
+  const auto in_file = file.bills.find(stripped);
   if (in_file != file.bills.end()) return in_file->second;
-  const auto kept = services_.store.get(kStaysOfBills, copy_name(bill.stripped));
+  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
   if (!kept || !*kept) return std::nullopt;
   const KeptStay& stay = **kept;
   // The other report may have been refused, or corrected since.
   const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
                                                                    keys::encounter(stay.encounter));
   if (!reported) return std::nullopt;
-  const auto valid = services_.store.get(kBills, reported->record_list);
-  const bool is_same = valid && *valid && (*valid)->stripped == bill.stripped;
+  // Another version of that stay is a copy too, as long as it is about this person and time.
+  const StayFacts present = facts_of_report(stay.encounter, *reported);
+  bool is_same = present.stripped == stripped ||
+                 (present.bill && has_same_time(facts_of(services_, bill), present));
+  const auto versions =
+      services_.store.scan_of(kOtherVersions, reported->record_list, LocalStore::kAllRows);
+  if (versions && present.person == vault::normalize_person_id(bill.person.value)) {
+    for (const auto& one : *versions) is_same = is_same || one.value.stripped == stripped;
+  }
   return is_same ? std::optional(stay.number) : std::nullopt;
 }
 
@@ -219,7 +233,10 @@ StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
   StayFacts out;
   out.times = times_of(services_, reported.record_list);
   out.invoices = {reported.invoices.begin(), reported.invoices.end()};
-  out.bill = kept_bill(reported.record_list);
+  if (const auto kept = services_.store.get(kBills, reported.record_list); kept && *kept) {
+    out.bill = (*kept)->bill;
+    out.stripped = (*kept)->stripped;
+  }
   if (const auto stay = stays_.find(reported.record_list, encounter, reported.lapses_at)) {
     out.person = stay->person;
     out.admitted_day = stay->admitted_day;
@@ -245,7 +262,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
   // really have had such a stay.
   const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
   if (facts.person == present.person && services_.store.has(kStaysOfSigns, {replaced, tag})) {
-    out = std::max(out, Likeness::both_signs);
+    out = std::max(out, Likeness::invoice_person_and_time);
   }
   const auto versions =
       services_.store.scan_of(kOtherVersions, report.state.record_list, LocalStore::kAllRows);
@@ -257,7 +274,8 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
                           one.discharged_day,
                           one.times,
                           {one.invoices.begin(), one.invoices.end()},
-                          key.second};
+                          key.second,
+                          one.stripped};
     out = std::max(out, likeness(bill, facts, other));
   }
   return out;
@@ -318,10 +336,10 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   const auto other = owner ? ledger::read_as<contracts::EncounterState>(
                                  services_.state(), keys::encounter(owner->encounter))
                            : std::nullopt;
-  const bool is_same = !other || owner->encounter == stay ||
-                       (other->reporter == services_.self &&
-                        likeness(bill, facts_of(services_, bill),
-                                 facts_of_report(owner->encounter, *other)) != Likeness::none);
+  if (!other || owner->encounter == stay) return tag;
+  if (other->reporter != services_.self) return further;
+  const StayFacts earlier = facts_of_report(owner->encounter, *other);
+  const bool is_same = earlier.person.empty() || has_same_time(facts_of(services_, bill), earlier);
   return is_same ? tag : further;
 }
 

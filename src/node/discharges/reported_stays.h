@@ -65,8 +65,10 @@ class ReportedStays {
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
   InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
                     bool is_id, const EncounterId& stay, const StaysOfFile& file) const;
-  /// The number under which the same bill was reported as another stay, if it was.
-  std::optional<std::string> find_copy(const BillHashes& bill, const StaysOfFile& file) const;
+  /// The number under which the same bill was reported as another stay, if it was. `stripped`:
+  /// of its BillHashes.
+  std::optional<std::string> find_copy(const contracts::ClaimPayload& bill, const Hash& stripped,
+                                       const StaysOfFile& file) const;
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
@@ -91,6 +93,8 @@ class ReportedStays {
  private:
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
+  void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
+                     const EncounterTag& stay, Changes& changes) const;
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
                        const contracts::ClaimPayload& bill, const StayFacts& facts,
                        TimeMs arrived) const;

@@ -32,13 +32,16 @@ Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   if (facts.bill == other.bill) return Likeness::all;
   const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
   const bool has_invoice = std::any_of(other.invoices.begin(), other.invoices.end(), is_shared);
-  const bool has_time = other.person.empty() || (facts.person == other.person &&
-                                                 !follows(facts, other) && !follows(other, facts));
-  if (has_invoice && has_time) return Likeness::both_signs;
+  const bool has_time = other.person.empty() || has_same_time(facts, other);
+  if (has_invoice && has_time) return Likeness::invoice_person_and_time;
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
 
 }  // namespace
+
+bool has_same_time(const StayFacts& a, const StayFacts& b) {
+  return a.person == b.person && !follows(a, b) && !follows(b, a);
+}
 
 BillHashes hashes_of(const contracts::ClaimPayload& bill) {
   contracts::ClaimPayload stripped = bill;
@@ -53,9 +56,9 @@ BillHashes hashes_of(const contracts::ClaimPayload& bill) {
   return {{}, bill_hash(bill), bill_hash(stripped)};
 }
 
-Hash hash_for(contracts::ClaimPayload bill, std::string person) {
+BillHashes hashes_for(contracts::ClaimPayload bill, std::string person) {
   bill.person.value = std::move(person);
-  return bill_hash(bill);
+  return hashes_of(bill);
 }
 
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
@@ -64,7 +67,9 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
   out.admitted_day = bill.admitted_day;
   out.discharged_day = bill.discharged_day;
   out.times = StayTimes{{}, bill.admitted, bill.discharged};
-  out.bill = bill_hash(bill);
+  const BillHashes hashes = hashes_of(bill);
+  out.bill = hashes.bill;
+  out.stripped = hashes.stripped;
   for (const contracts::Invoice& invoice : bill.invoices) {
     const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
     if (spellings.empty()) continue;
@@ -79,9 +84,11 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
 
 Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
                   const StayFacts& other) {
-  const bool differs_in_person =
-      facts.person != other.person && hash_for(bill, other.person) == other.bill;
-  return differs_in_person ? Likeness::all_but_person : plain_likeness(facts, other);
+  const Likeness plain = plain_likeness(facts, other);
+  if (plain != Likeness::none || facts.person == other.person) return plain;
+  const BillHashes hashes = hashes_for(bill, other.person);
+  const bool is_same = hashes.bill == other.bill || hashes.stripped == other.stripped;
+  return is_same ? Likeness::one_sign : Likeness::none;
 }
 
 std::set<std::size_t> find_versions(const Services& services,
@@ -97,7 +104,7 @@ std::set<std::size_t> find_versions(const Services& services,
     std::vector<Hash> without_person;
     for (const std::size_t position : positions) {
       facts.push_back(facts_of(services, *bills[position]));
-      without_person.push_back(hash_for(*bills[position], ""));
+      without_person.push_back(hashes_for(*bills[position], "").stripped);
       const std::size_t last = facts.size() - 1;
       for (std::size_t i = 0; i < last; ++i) {
         const Likeness like = plain_likeness(facts[last], facts[i]);

@@ -23,17 +23,20 @@ struct StayFacts {
   std::optional<StayTimes> times;
   std::set<InvoiceTag> invoices;  ///< of a new bill: those with a code, in all spellings
   std::optional<Hash> bill;       ///< BillHashes::bill
+  Hash stripped;                  ///< BillHashes::stripped
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
+
+/// Whether both are of one person, and overlap in time.
+bool has_same_time(const StayFacts& a, const StayFacts& b);
 
 /// What a bill shares with another one. Each value is a stronger sign than those before it.
 enum class Likeness : std::uint8_t {
   none,
-  /// An invoice with a code, which exists once; or the person and some time. Also if neither is
-  /// known of the other bill.
+  /// An invoice with a code, which exists once; everything but the person; or the person and some
+  /// time. Also if neither is known of the other bill.
   one_sign,
-  both_signs,
-  all_but_person,
+  invoice_person_and_time,
   all,
 };
 /// Requires: `facts` are those of `bill`.
@@ -44,7 +47,7 @@ Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
 std::set<std::size_t> find_versions(const Services& services,
                                     const std::vector<const contracts::ClaimPayload*>& bills);
 
-/// BillHashes::bill of the same bill for another person.
-Hash hash_for(contracts::ClaimPayload bill, std::string person);
+/// The hashes of the same bill for another person.
+BillHashes hashes_for(contracts::ClaimPayload bill, std::string person);
 
 }  // namespace baolian::node

@@ -48,6 +48,7 @@ struct OtherVersion {
   std::uint32_t discharged_day = 0;
   StayTimes times;
   std::vector<InvoiceTag> invoices;
+  Hash stripped;
 
   static constexpr auto fields() {
     return field_list(
@@ -58,7 +59,8 @@ struct OtherVersion {
         field("discharged_day", &OtherVersion::discharged_day, "civil day"),
         field("times", &OtherVersion::times, "as in the bill"),
         field("invoices", &OtherVersion::invoices, at_most(contracts::kInvoicesMax),
-              "one spelling of each that has a code"));
+              "one spelling of each that has a code"),
+        field("stripped", &OtherVersion::stripped, "as in BillHashes"));
   }
 };
 
