@@ -49,6 +49,9 @@ def test(make, options):
     network.check("person_key" in refused["message"] + refused["code"], f"another's key revoked: {refused}")
     net.cli("hospital-b-doctor", "consent", "revoke", given["consent"], *own)
     network.check(read(net, record)["outcome"] == "denied", "read after the person revoked")
+    staff = net.cli("hospital-b-compliance", "audit", "staff")["entries"]
+    refused = [one["action"] for one in staff if one["evidence"].startswith("REFUSED")]
+    network.check(refused == ["consent give", "consent revoke"], f"the staff log says what was refused: {staff}")
     net.equal_roots()
 
 

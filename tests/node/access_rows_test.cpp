@@ -6,6 +6,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "node/audit/member_history.h"
+#include "node/records/record_access.h"
 #include "node/store/audit_questions.h"
 #include "node/verify_fixture.h"
 #include "support/catch.h"
@@ -103,6 +104,16 @@ std::unique_ptr<ledger::Chain> chain_with_accesses() {
 AccessList rows(const ledger::Chain& chain, std::uint64_t from, std::uint64_t to) {
   return accesses_of(chain, {kLog}, TimeMs{test::kNowMs + from * kMinuteMs},
                      TimeMs{test::kNowMs + to * kMinuteMs});
+}
+
+TEST_CASE("a consent ends when it expires, also if it is revoked later", "[node]") {
+  contracts::ConsentState consent;
+  consent.terms.to = TimeMs{100};
+  CHECK(end_of(consent) == TimeMs{100});
+  consent.revoked_at = TimeMs{50};
+  CHECK(end_of(consent) == TimeMs{50});
+  consent.revoked_at = TimeMs{150};
+  CHECK(end_of(consent) == TimeMs{100});
 }
 
 TEST_CASE("access rows: a request is one row with what came of it", "[audit]") {

@@ -343,7 +343,9 @@ void print_approved(const json& answer) {
     fmt::print("record {}: {}\n", short_id(request.value("record", json())),
                outcome == "received" ? "received"
                : outcome == "granted"
-                   ? "allowed; " + text_at(answer, "reporter_name") + " has not sent it yet"
+                   ? "allowed; " +
+                         input::printable(request.value("custodian_name", "its custodian")) +
+                         " has not sent it yet"
                    : "refused: " + text_at(request, "code"));
   }
   fmt::print("next: baolian audit claim {} --recompute\n", short_id(answer["claim"]));

@@ -244,8 +244,12 @@ Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
                         shown(forms).forms.front()));
     ledger::Operation operation = contracts::make_operation(content, id);
     operation.cosignatures.push_back(AttestationClient::own(services_, operation));
-    TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
-    written = {std::move(outcome), content, /*repeated=*/false};
+    auto outcome = api::send(services_, std::move(operation));
+    if (!outcome) {
+      return api::log_refusal(services_, call.member, "consent remove-key", key.hex(),
+                              outcome.error());
+    }
+    written = {*std::move(outcome), content, /*repeated=*/false};
   }
   return api::write_fields(*written, watch.ms()).dump();
 }

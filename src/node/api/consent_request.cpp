@@ -1,6 +1,7 @@
 #include "node/api/consent_request.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "attestation/person_number.h"
@@ -153,14 +154,25 @@ Result<void> log_action(const Services& services, const contracts::MemberState& 
 
 Error log_refusal(const Services& services, const contracts::MemberState& member,
                   const std::string& action, const Hash& about, const Error& error) {
+  return log_refusal(services, member, action, about.hex(), error);
+}
+
+Error log_refusal(const Services& services, const contracts::MemberState& member,
+                  const std::string& action, const std::string& about, const Error& error) {
+  constexpr std::array kRefusals = {Errc::rejected,  Errc::not_authorized, Errc::bad_argument,
+                                    Errc::not_found, Errc::already_exists, Errc::request_conflict};
   const auto code = refusal_code(error);
   const bool is_refused =
-      code || error.code == Errc::rejected || error.code == Errc::not_authorized;
+      code || std::find(kRefusals.begin(), kRefusals.end(), error.code) != kRefusals.end();
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));
-  const auto kept =
-      log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
+  const auto kept = services.access.staff_log().add({services.clock(),
+                                                     member.member.id,
+                                                     action,
+                                                     about,
+                                                     std::string(StaffEntry::kRefused) + reason,
+                                                     {}});
   return kept ? error : kept.error();
 }
 

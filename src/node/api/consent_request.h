@@ -54,6 +54,8 @@ Result<void> log_action(const Services& services, const contracts::MemberState& 
 /// Adds to the staff log that the action before was refused, if that is certain. Returns the error.
 Error log_refusal(const Services& services, const contracts::MemberState& member,
                   const std::string& action, const Hash& about, const Error& error);
+Error log_refusal(const Services& services, const contracts::MemberState& member,
+                  const std::string& action, const std::string& about, const Error& error);
 
 /// The evidence for a request of a person about a consent or claim that exists.
 struct RequestEvidence {

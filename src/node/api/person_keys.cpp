@@ -56,6 +56,27 @@ Result<ledger::Operation> read_operation(const json& body, const RequestId& id) 
   return out;
 }
 
+/// The action and its object as the staff log got them when the operation was prepared.
+std::pair<std::string, std::string> staff_entry_of(const ledger::Operation& operation) {
+  using contracts::content_of;
+  if (const auto one = content_of<contracts::ConsentGive>(operation)) {
+    return {"consent give", one->terms.id.hex()};
+  }
+  if (const auto one = content_of<contracts::ConsentRevoke>(operation)) {
+    return {"consent revoke", one->consent.hex()};
+  }
+  if (const auto one = content_of<ConsentRegisterKey>(operation)) {
+    return {"consent register-key", one->key ? one->key->hex() : ""};
+  }
+  if (const auto one = content_of<contracts::ClaimsWithdraw>(operation)) {
+    return {"claim withdraw", one->claim.hex()};
+  }
+  if (const auto one = content_of<contracts::ClaimsRequestReview>(operation)) {
+    return {"claim request-review", one->claim.hex()};
+  }
+  return {"consent confirm", ""};
+}
+
 }  // namespace
 
 Result<std::string> Api::register_person_key(const ApiCall& call) {
@@ -81,8 +102,6 @@ Result<std::string> Api::register_person_key(const ApiCall& call) {
   ledger::Operation operation = contracts::make_operation(content, id);
   ShownForms asked = shown(forms);
   TRY(asked.forms.front().code, api::read_one_time_code(body));
-  TRY(api::log_action(services_, call.member, "consent register-key", content.key->hex(),
-                      asked.forms.front()));
   const bool is_own_counter =
       asked.forms.front().code.empty() && attestation_.attestor().may_attest_for(audience);
   if (is_own_counter && reference.empty()) {
@@ -90,10 +109,15 @@ Result<std::string> Api::register_person_key(const ApiCall& call) {
         "'form' is missing: the number of the paper, scan or recording on which the person asked "
         "for the key (--form)");
   }
-  TRY(const ledger::Cosignature cosignature,
-      is_own_counter ? attestation_.attestor().sign_own(operation, asked)
-                     : attestation_.ask(operation, asked));
-  operation.cosignatures.push_back(cosignature);
+  TRY(api::log_action(services_, call.member, "consent register-key", content.key->hex(),
+                      asked.forms.front()));
+  const auto cosignature = is_own_counter ? attestation_.attestor().sign_own(operation, asked)
+                                          : attestation_.ask(operation, asked);
+  if (!cosignature) {
+    return api::log_refusal(services_, call.member, "consent register-key", content.key->hex(),
+                            cosignature.error());
+  }
+  operation.cosignatures.push_back(*cosignature);
   return api::to_sign(call, services_, operation).dump();
 }
 
@@ -113,8 +137,10 @@ Result<std::string> Api::send_cosigned(const ApiCall& call) {
                 "this request id was used for another operation, which remains valid");
   }
   if (!repeated) {
-    TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
-    earlier = {std::move(outcome), ledger::Operation{}};
+    const auto [action, about] = staff_entry_of(operation);
+    auto outcome = api::send(services_, std::move(operation));
+    if (!outcome) return api::log_refusal(services_, call.member, action, about, outcome.error());
+    earlier = {*std::move(outcome), ledger::Operation{}};
   }
   const OperationOutcome& outcome = earlier->outcome;
   json out = api::write_fields(outcome, watch.ms());

@@ -367,11 +367,16 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   TRY(refuse_unrecorded(services_, call.member, content.record));
   const auto facts = record_facts(services_.state(), content.record);
   const bool is_own = facts && facts->record.custodian == services_.self;
-  const bool is_by_law = !is_own && content.purpose == contracts::Purpose::hlegal;
+  const bool is_by_law = content.purpose == contracts::Purpose::hlegal &&
+                         (!is_own || call.member.has(ledger::Role::lawful_access));
   std::string advice;
   if (const auto order = is_by_law ? order_for(services_, content.record) : std::nullopt) {
     content.basis = *order;
     content.trigger = contracts::Trigger::audit;
+    if (is_own) {  // the chain takes an order only for records of others
+      content.basis.kind = contracts::BasisKind::care;
+      content.purpose = contracts::Purpose::hoperat;
+    }
   } else if (is_own && is_paper_of_claim(services_.state(), content.record)) {
     const ClaimId claim = claim_of_record(services_, named, is_not_over).value_or(ClaimId{});
     content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};

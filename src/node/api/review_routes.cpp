@@ -105,11 +105,15 @@ Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall&
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(api::log_action(adjudicator.services(), call.member, "claim to-person",
                       contracts::id_cast<Hash>(id)));
-  TRY(const OperationOutcome outcome, adjudicator.pass_to_person(id, call.member));
+  const auto outcome = adjudicator.pass_to_person(id, call.member);
+  if (!outcome) {
+    return api::log_refusal(adjudicator.services(), call.member, "claim to-person", id.hex(),
+                            outcome.error());
+  }
   return json{{"claim", id.hex()},
               {"state", "in_review"},
-              {"height", outcome.height.value},
-              {"request_id", outcome.request_id.hex()}}
+              {"height", outcome->height.value},
+              {"request_id", outcome->request_id.hex()}}
       .dump();
 }
 

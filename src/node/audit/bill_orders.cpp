@@ -11,6 +11,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/claim_questions.h"
 #include "node/audit/escrow_exchange.h"
+#include "node/records/record_access.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -192,6 +193,9 @@ Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
       one["record"] = granted->record.record.hex();
       one["outcome"] = "granted";
       one["grant"] = grant->hex();
+      if (const auto facts = record_facts(services_.state(), granted->record)) {
+        one["custodian_name"] = institution_name(services_.state(), facts->record.custodian);
+      }
     } else if (const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt)) {
       one["record"] = denied->record.record.hex();
       one["outcome"] = "denied";

@@ -215,8 +215,8 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
       lists.push_back(audit::log_json(services_.chain, consents));
     }
     for (const auto& consent : consents_of(services_.state(), subject)) {
-      const bool is_revoked = consent.revoked_at.value != 0;
-      const TimeMs end = is_revoked ? consent.revoked_at : consent.terms.to;
+      const TimeMs end = end_of(consent);
+      const bool is_revoked = end == consent.revoked_at;
       if (end >= asked.window.to) continue;
       json one = ended_json(services_.state(), consent, end, found.accesses);
       one[is_revoked ? "revoked_ms" : "ended_ms"] = end.value;

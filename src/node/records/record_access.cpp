@@ -309,6 +309,11 @@ Result<void> RecordAccess::record_claim(const ClaimId& claim, const std::vector<
   return ok();
 }
 
+TimeMs end_of(const contracts::ConsentState& consent) {
+  const bool is_revoked = consent.revoked_at != TimeMs{};
+  return is_revoked ? std::min(consent.revoked_at, consent.terms.to) : consent.terms.to;
+}
+
 /// The first time after the end of the claim's consent; zero if it has not ended. A look after the
 /// end has its own entry.
 TimeMs RecordAccess::consent_end(const ClaimId& id, TimeMs now) const {
@@ -316,7 +321,7 @@ TimeMs RecordAccess::consent_end(const ClaimId& id, TimeMs now) const {
   const auto consent = claim ? contracts::find_consent(parts_.chain.state(), claim->consent)
                              : std::optional<contracts::ConsentState>();
   if (!consent) return {};
-  const TimeMs end = consent->revoked_at != TimeMs{} ? consent->revoked_at : consent->terms.to;
+  const TimeMs end = end_of(*consent);
   return end <= now ? end + 1 : TimeMs{};
 }
 

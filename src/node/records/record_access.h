@@ -26,6 +26,9 @@
 
 namespace baolian::node {
 
+/// When a consent expires or was revoked, whichever is first: an expired one can still be revoked.
+TimeMs end_of(const contracts::ConsentState& consent);
+
 /// Result of reading a record.
 struct RecordReading {
   OperationOutcome outcome;                 ///< the entry on the chain
