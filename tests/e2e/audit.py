@@ -327,6 +327,22 @@ def ask_about_claim(net, ask, claim):
         file.write_text(json.dumps(opened), encoding="utf-8")
 
 
+def read_own_paper_under_order(net, ask):
+    """The paper was handed in at the authority's own counter. It opens when a second person has approved."""
+    claim = claim_of(net, bundle(net, 77, PERSON, diagnosis=("K80.200", "gallstones")))
+    wait_state(net, claim, "in_review")
+    net.cli("insurer-a-reviewer", "claim", "ask-paper", claim, "--reason", "请提供手术说明")
+    wait_state(net, claim, "waiting_paper")
+    paper, order = net.root / "paper.txt", net.root / "second-order.json"
+    paper.write_text("手术说明", encoding="utf-8")
+    record = net.cli(OFFICER, "claim", "supplement", claim, "--paper", paper)["record"]
+    ask.ask(OFFICER, "request-bill", claim, "--order", "order 18", "--output", order)
+    net.cli(OFFICER, "record", "read", record, "--purpose", "HLEGAL", fine=(REFUSED,))
+    ask.ask("bureau-compliance", "approve", order)
+    read = net.cli(OFFICER, "record", "read", record, "--purpose", "HLEGAL")
+    network.check(read["outcome"] == "read", f"the officer opens it: {read}")
+
+
 def ask_while_cut_off(net, ask, record):
     """What others did since is not there, so "no access" would be wrong."""
     others = [name for name in network.NODES if name != "bureau"]
@@ -394,6 +410,7 @@ def test(make, _):
     ask_members(net, ask)
     ask_about_invoice(net, ask, paid_file, late_file)
     ask_about_claim(net, ask, paid)
+    read_own_paper_under_order(net, ask)
     net.equal_roots()
     ask_while_cut_off(net, ask, record)
     rewrite_history(net, ask, old)

@@ -39,8 +39,9 @@ void add_staff_command(CLI::App& group, Context& context) {
       "staff", "What your staff did in the name of persons, and asked about them");
   command->footer(
       "Consents, revocations, withdrawals, reviews, letters and one-time codes at this\n"
-      "institution's counters, with the employee and the evidence, also attempts that were\n"
-      "refused. Adjusters' decisions. Questions about persons by clinicians and adjusters.\n"
+      "institution's counters, with the employee and the evidence, also attempts that the\n"
+      "chain or the attestor refused. Adjusters' decisions, also to ask for a paper, as\n"
+      "\"claim review\". Questions about persons by clinicians and adjusters.\n"
       "Questions by auditing roles are on the chain:\n"
       "baolian audit log --kind reads_by_institution.\n\n"
       "Example:\n  baolian audit staff --from 2026-12-01 --to 2026-12-31");

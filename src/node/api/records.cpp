@@ -15,8 +15,8 @@
 #include "node/base/attested_consents.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/corrected_reports.h"
+#include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
-#include "node/store/audit_questions.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -151,21 +151,6 @@ contracts::Basis basis_of(const Services& services, const NamedRecord& named,
   }
   const auto consent = consent_for(services, named.record, purpose);
   return {contracts::BasisKind::consent, consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
-}
-
-/// The newest order of this institution for a claim that has this bill or paper.
-std::optional<contracts::Basis> order_for(const Services& services, const RecordRef& record) {
-  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
-  if (!orders) return std::nullopt;
-  const KeptOrder* newest = nullptr;
-  for (const auto& [key, order] : *orders) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(),
-                                                              contracts::keys::claim(order.claim));
-    const bool is_newer = newest == nullptr || order.prepared > newest->prepared;
-    if (is_newer && claim && contracts::names_record(*claim, record)) newest = &order;
-  }
-  if (newest == nullptr) return std::nullopt;
-  return contracts::Basis{contracts::BasisKind::legal, order_id(newest->salt, newest->reference)};
 }
 
 /// Why a consent does not open this record although the chain would allow it; empty if it does. The
@@ -370,7 +355,7 @@ Result<std::string> Api::read_record(const ApiCall& call) {
   const bool is_by_law = content.purpose == contracts::Purpose::hlegal &&
                          (!is_own || call.member.has(ledger::Role::lawful_access));
   std::string advice;
-  if (const auto order = is_by_law ? order_for(services_, content.record) : std::nullopt) {
+  if (const auto order = is_by_law ? find_order(services_, content.record) : std::nullopt) {
     content.basis = *order;
     content.trigger = contracts::Trigger::audit;
     if (is_own) {  // the chain takes an order only for records of others

@@ -6,6 +6,7 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
+#include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 
 namespace baolian::node {
@@ -21,13 +22,13 @@ Result<T> read_state(const Services& services, const Bytes& key, const char* wha
   return *std::move(value);
 }
 
-contracts::RecordsRead reading_under(const Services& services, const KeptOrder& order,
+contracts::RecordsRead reading_under(const Services& services, const contracts::Basis& order,
                                      const contracts::MemberState& member,
                                      const RecordRef& record) {
   contracts::RecordsRead content;
   content.record = record;
   content.purpose = contracts::Purpose::hlegal;
-  content.basis = {contracts::BasisKind::legal, order_id(order.salt, order.reference)};
+  content.basis = order;
   content.trigger = contracts::Trigger::audit;
   content.originator = {services.self, member.member.id, contracts::SignedBy::institution};
   content.vault = services.vault_member;
@@ -44,11 +45,12 @@ contracts::RecordsRead reading_under(const Services& services, const KeptOrder& 
 }
 
 /// Records the reading of each record, then opens it.
-Result<std::vector<crypto::Secret>> read_under(const Services& services, const KeptOrder& order,
+Result<std::vector<crypto::Secret>> read_under(const Services& services, const CaseFile& file,
                                                const contracts::MemberState& member,
                                                const std::vector<RecordRef>& records) {
   std::vector<crypto::Secret> out;
   for (const RecordRef& record : records) {
+    TRY(const contracts::Basis order, order_of(services, file.id, file.claim, record));
     TRY(RecordReading reading, services.access.read(reading_under(services, order, member, record),
                                                     crypto::random_id<RequestId>()));
     if (reading.denied) {
@@ -61,8 +63,8 @@ Result<std::vector<crypto::Secret>> read_under(const Services& services, const K
   return out;
 }
 
-Result<void> add_content(const Services& services, const KeptOrder& order,
-                         const contracts::MemberState& member, CaseFile& file) {
+Result<void> add_content(const Services& services, const contracts::MemberState& member,
+                         CaseFile& file) {
   std::vector<RecordRef> records = {file.claim.payload};
   std::vector<std::size_t> places;
   for (std::size_t i = 0; i < file.claim.supplements.size(); ++i) {
@@ -71,7 +73,7 @@ Result<void> add_content(const Services& services, const KeptOrder& order,
     records.push_back(file.claim.supplements[i]);
     places.push_back(i);
   }
-  TRY(const std::vector<crypto::Secret> plain, read_under(services, order, member, records));
+  TRY(const std::vector<crypto::Secret> plain, read_under(services, file, member, records));
   TRY(file.payload, contracts::decode_bill(plain.front().view()));
   file.supplements.resize(file.claim.supplements.size());
   file.facts_of_all.resize(file.claim.supplements.size());
@@ -113,15 +115,10 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
 
 Result<CaseFile> open_ordered_case(const Services& services, const PublicContents& contents,
                                    const contracts::MemberState& member, const ClaimId& id) {
-  TRY(const KeptOrder order, newest_order(services.store, id));
   CaseFile file;
   file.id = id;
   file.height = services.chain.height();
   TRY(file.claim, read_state<contracts::ClaimState>(services, keys::claim(id), "the claim"));
-  if (!services.records.contains(file.claim.payload)) {
-    return fail(Errc::not_found,
-                "the bill has not arrived here: let a second person approve the request");
-  }
   TRY(file.encounter, read_state<contracts::EncounterState>(
                           services, keys::encounter(file.claim.encounter), "the encounter"));
   TRY(const auto policy,
@@ -132,7 +129,7 @@ Result<CaseFile> open_ordered_case(const Services& services, const PublicContent
       read_state<contracts::ProductState>(
           services, keys::product(file.claim.product, file.claim.product_version), "the product"));
   TRY(file.product, contents.product(product.content));
-  TRY(add_content(services, order, member, file));
+  TRY(add_content(services, member, file));
   TRY(compare_with_chain(services, file));
   return file;
 }
