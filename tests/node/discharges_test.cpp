@@ -387,6 +387,27 @@ TEST_CASE("a replaced bill is not reported under another number", "[node][discha
   CHECK(hospital.result_of({.stay = "9"}) == "unfiled");
 }
 
+TEST_CASE("a bill whose days were corrected is not reported under another number",
+          "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  REQUIRE(hospital.result_of({.day = "2025-12-10", .amount = 90}) == "unfiled corrected");
+  CHECK(hospital.result_of({.stay = "9", .code = ""}) == "rejected encounter_already_reported");
+  CHECK(hospital.result_of({}) == "unfiled corrected");
+}
+
+TEST_CASE("a correction does not make a stay the copy of another", "[node][discharges]") {
+  const Bill copy{.stay = "9", .code = ""};
+  const Bill wrong = GENERATE(Bill{.stay = "9", .code = "", .amount = 2005},
+                              Bill{.stay = "9", .person = kWang, .code = ""});
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  REQUIRE(hospital.result_of(wrong) == "unfiled");
+  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported corrected");
+  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported");
+  CHECK(hospital.result_of({}) == "unfiled repeated");
+}
+
 TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {
   Hospital hospital;
   const Bill first{.admitted = "2025-12-12T08:00:00+08:00"};
@@ -431,11 +452,18 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
   Hospital hospital;
   REQUIRE(hospital.result_of({.invoice = "007001", .code = ""}) == "unfiled");
   const LocalStore& store = hospital.services().store;
-  store.erase(kBills, hospital.stays.take_turn({}, 1).front().list());
+  const UnfiledEncounter first = hospital.stays.take_turn({}, 1).front();
+  store.erase(kBills, first.list());
   CHECK(hospital.result_of({.stay = "9", .invoice = "7001", .code = ""}) ==
         "rejected encounter_already_reported");
   CHECK(hospital.result_of({.person = kWang, .invoice = "007001", .code = ""}) ==
         "rejected encounter_already_reported");
+  CHECK(hospital.claimants.find(first.encounter).value() == kLi);
+  // A correction that the chain cannot take, and then the same under another number.
+  for (const std::string& stay : {Bill().stay, std::string("9")}) {
+    CHECK(hospital.result_of({.stay = stay, .invoice = "7003", .amount = 95}) ==
+          "rejected encounter_already_reported");
+  }
   CHECK(hospital.result_of({.stay = "9", .invoice = "7002", .amount = 30}) == "unfiled");
 }
 

@@ -108,6 +108,15 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
   }
 }
 
+bool has_invoice_of_another(const Services& services, const std::vector<InvoiceTag>& invoices,
+                            const EncounterId& stay) {
+  return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
+    const auto invoice =
+        ledger::read_as<contracts::InvoiceState>(services.state(), contracts::keys::invoice(tag));
+    return invoice && invoice->encounter != stay;
+  });
+}
+
 /// The result for a bill that this node refuses because of another reported stay.
 DischargeOutcome refuse_reported(const std::string& number, std::string message) {
   DischargeOutcome out;
@@ -223,6 +232,7 @@ struct DischargeReporter::Prepared {
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
   Commitment corrected_list;            ///< the record list of that report
   Hash bill;                            ///< BillHashes::bill
+  bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
 };
 
 Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
@@ -293,7 +303,10 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   stores_.reported.keep(out.stay.list(), payload, hashes, place, arrived);
   stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
-  stores_.claimants.keep(out.stay.encounter, out.stay.person);
+  // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
+  if (!earlier || is_correction || !stores_.claimants.find(out.stay.encounter)) {
+    stores_.claimants.keep(out.stay.encounter, out.stay.person);
+  }
   return out;
 }
 
@@ -349,19 +362,31 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   return out;
 }
 
-/// Why this bill is one that was reported as another stay; empty if it is none. `is_known`: the
-/// chain has its stay or one of its invoices.
+/// Why this bill is one that was reported as another stay than `stay`; empty if it is none.
 std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
-                                            const BillHashes& hashes, bool is_known,
+                                            const BillHashes& hashes, const EncounterId& stay,
                                             const StaysOfFile& others) const {
-  if (is_known && !others.bills.contains(hashes.stripped)) return "";
-  if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, others)) {
+  if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, stay, others)) {
     return "the same bill was reported as stay " + *copy +
            ": person, times, items, amounts and invoices are equal. Only that stay counts";
   }
-  if (!is_old_copy(services_, stores_.stays, bill)) return "";
+  if (!is_old_copy(services_, stores_.stays, bill, stay)) return "";
   return "an earlier program of this node reported a stay of this person with the same period and "
          "amounts. If this is another stay, speak with the insurer";
+}
+
+/// Tells the chain that the earlier report was wrong, and sends no new one.
+Result<DischargeReporter::Prepared> DischargeReporter::take_back(
+    const EarlierReport& earlier, const contracts::ClaimPayload& bill, const Hash& hash) const {
+  Prepared out;
+  out.encounter_number = bill.encounter_number;
+  out.corrects = earlier.encounter;
+  out.corrected_list = earlier.state.record_list;
+  out.bill = hash;
+  const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
+  out.operations = {contracts::make_operation(amendment, crypto::random_id<RequestId>())};
+  TRY(keep_person(earlier, vault::normalize_person_id(bill.person.value)));
+  return out;
 }
 
 Result<DischargeReporter::Open> DischargeReporter::open_one(
@@ -391,30 +416,27 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
     out.outcome = first_result(*earlier, bill);
     return out;
   }
-  const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
-  // The chain refuses a known invoice by itself, and auditors find that there.
-  const bool is_known =
-      earlier || std::any_of(invoices.begin(), invoices.end(), [this](const InvoiceTag& tag) {
-        return services_.state().read(contracts::keys::invoice(tag)).has_value();
-      });
-  if (const auto why = copy_message(bill, hashes, is_known, others); !why.empty()) {
-    out.outcome = refuse_reported(number, why);
-    return out;
-  }
-  const bool is_late = earlier && earlier->bill && earlier->has_decision && services_.has_rules(2);
-  if (is_late) {
-    out.prepared.encounter_number = number;
-    out.prepared.corrects = earlier->encounter;
-    out.prepared.corrected_list = earlier->state.record_list;
-    out.prepared.bill = hashes.bill;
-    const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
-    out.prepared.operations = {
-        contracts::make_operation(amendment, crypto::random_id<RequestId>())};
-    TRY(keep_person(*earlier, vault::normalize_person_id(bill.person.value)));
+  const bool can_correct = earlier && earlier->bill && services_.has_rules(2);
+  if (can_correct && earlier->has_decision) {
+    TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
     stores_.reported.keep_version(place, bill, TimeMs{UINT64_MAX});
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);
     return out;
+  }
+  const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
+  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  // The chain refuses a known invoice by itself, and auditors find that there.
+  const bool is_known = has_invoice_of_another(services_, invoices, stay);
+  if (!is_known || others.bills.contains(hashes.stripped)) {
+    if (const auto why = copy_message(bill, hashes, stay, others); !why.empty()) {
+      out.outcome = refuse_reported(number, why);
+      if (!can_correct) return out;
+      TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
+      out.prepared.is_copy = true;
+      out.is_settled = false;
+      return out;
+    }
   }
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
@@ -422,7 +444,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   if (!services_.has_rules(2)) fhir::fit_version1(discharge.payload, named);
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
   out.is_settled = false;
-  out.is_new = !is_known;
+  out.is_new = !earlier && !is_known;
   return out;
 }
 
@@ -486,7 +508,8 @@ class DischargeReporter::Turn {
       : reporter_(reporter) {
     for (const fhir::Discharge& discharge : discharges) {
       tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
-      // The chain would take two spellings of one invoice.
+      // The chain would take a copy under another number, and two spellings of one invoice.
+      tags_.insert(hashes_of(discharge.payload).stripped);
       for (const contracts::Invoice& invoice : discharge.payload.invoices) {
         const auto tags = invoice_spellings(reporter.services_, invoice.code, invoice.number);
         if (!tags.empty()) tags_.insert(tags.back());
@@ -672,6 +695,10 @@ void DischargeReporter::settle(const Prepared& prepared,
     return;
   }
   result.is_corrected = amended.has_value();
+  if (prepared.is_copy) {
+    if (amended) result.message += "; the earlier report of this stay and its claims are void";
+    return;
+  }
   if (reported.receipt.status != ledger::ReceiptStatus::applied) {
     result.outcome = "rejected";
     result.code = std::string(contracts::code_name(reported.receipt.code));

@@ -97,7 +97,7 @@ class DischargeReporter {
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
-  using Tag = std::variant<EncounterTag, InvoiceTag>;
+  using Tag = std::variant<EncounterTag, InvoiceTag, Hash>;
   /// A file. If it was kept, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;
@@ -118,7 +118,9 @@ class DischargeReporter {
   Result<std::vector<Open>> prepare_all(std::vector<fhir::Discharge> discharges,
                                         const Source& source);
   std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
-                           bool is_known, const StaysOfFile& others) const;
+                           const EncounterId& stay, const StaysOfFile& others) const;
+  Result<Prepared> take_back(const EarlierReport& earlier, const contracts::ClaimPayload& bill,
+                             const Hash& hash) const;
   Result<Open> open_one(fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named,
                         const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,

@@ -71,8 +71,9 @@ bool has_same_amounts(const Services& services, const contracts::EncounterState&
 }
 
 bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
-                 const contracts::ClaimPayload& bill) {
-  const std::set<EncounterId> found = stays_since(services, stays, bill);
+                 const contracts::ClaimPayload& bill, const EncounterId& own) {
+  std::set<EncounterId> found = stays_since(services, stays, bill);
+  found.erase(own);
   return std::any_of(found.begin(), found.end(), [&](const EncounterId& id) {
     const auto report =
         ledger::read_as<contracts::EncounterState>(services.state(), keys::encounter(id));

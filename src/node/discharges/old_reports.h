@@ -14,8 +14,9 @@ namespace baolian::node {
 bool has_same_amounts(const Services& services, const contracts::EncounterState& report,
                       const contracts::ClaimPayload& bill);
 
-/// Whether an earlier release at this hospital reported a stay of this person with these amounts.
+/// Whether an earlier release at this hospital reported another stay than `own` with this person
+/// and these amounts.
 bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
-                 const contracts::ClaimPayload& bill);
+                 const contracts::ClaimPayload& bill, const EncounterId& own);
 
 }  // namespace baolian::node

@@ -123,6 +123,13 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
     const Salt replaced = name_of(services_, bill.encounter_number, place.earlier->bill->hex());
     changes.put(kStaysOfSigns, {replaced, stay}, Mark());
   }
+  if (place.earlier) {
+    // Both are versions of this stay, whichever the chain keeps.
+    const Hash earlier = facts_of_report(place.earlier->encounter, place.earlier->state).stripped;
+    for (const Hash& version : {earlier, hashes.stripped}) {
+      if (!version.is_zero()) changes.put(kStaysOfSigns, {copy_name(version), stay}, Mark());
+    }
+  }
   put_copy_name(bill, hashes.stripped, stay, changes);
   services_.store.commit(std::move(changes));
 }
@@ -130,7 +137,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
 void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                                   const EncounterTag& stay, Changes& changes) const {
   // The chain may refuse this report because of the valid one, which must stay known.
-  if (find_copy(bill, stripped, {})) return;
+  if (find_copy(bill, stripped, {}, {})) return;
   changes.put(kStaysOfBills, copy_name(stripped),
               KeptStay{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number});
 }
@@ -150,6 +157,7 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
                            facts.stripped});
   put_names(services_, bill, place.tag, changes);
   put_copy_name(bill, facts.stripped, place.tag, changes);
+  changes.put(kStaysOfSigns, {copy_name(facts.stripped), place.tag}, Mark());
   const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
   changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   services_.store.commit(std::move(changes));
@@ -169,7 +177,7 @@ void ReportedStays::keep_repeated(const EarlierReport& report, TimeMs arrived) c
 }
 
 std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayload& bill,
-                                                    const Hash& stripped,
+                                                    const Hash& stripped, const EncounterId& own,
                                                     const StaysOfFile& file) const {
   const auto in_file = file.bills.find(stripped);
   if (in_file != file.bills.end()) return in_file->second;
@@ -179,16 +187,17 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   // The other report may have been refused, or corrected since.
   const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
                                                                    keys::encounter(stay.encounter));
-  if (!reported) return std::nullopt;
-  // Another version of that stay is a copy too, as long as it is about this person and time.
+  if (!reported || stay.encounter == own) return std::nullopt;
   const StayFacts present = facts_of_report(stay.encounter, *reported);
-  bool is_same = present.stripped == stripped ||
-                 (present.bill && has_same_time(facts_of(services_, bill), present));
-  const auto versions =
-      services_.store.scan_of(kOtherVersions, reported->record_list, LocalStore::kAllRows);
-  if (versions && present.person == vault::normalize_person_id(bill.person.value)) {
-    for (const auto& one : *versions) is_same = is_same || one.value.stripped == stripped;
-  }
+  const StayFacts facts = facts_of(services_, bill);
+  const std::vector<EncounterTag> tags = stays_named(services_, copy_name(stripped));
+  const bool is_version = std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
+    return contracts::encounter_id(services_.self, tag) == stay.encounter;
+  });
+  // Another version of that stay is a copy too, as long as the stay is this person's.
+  const bool is_same = present.stripped == stripped ||
+                       (is_version && (present.person.empty() || present.person == facts.person)) ||
+                       (present.bill && has_same_time(facts, present));
   return is_same ? std::optional(stay.number) : std::nullopt;
 }
 

@@ -65,10 +65,10 @@ class ReportedStays {
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
   InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
                     bool is_id, const EncounterId& stay, const StaysOfFile& file) const;
-  /// The number under which the same bill was reported as another stay, if it was. `stripped`:
-  /// of its BillHashes.
+  /// The number under which the same bill was reported as another stay than `own`, if it was.
+  /// `stripped`: of its BillHashes.
   std::optional<std::string> find_copy(const contracts::ClaimPayload& bill, const Hash& stripped,
-                                       const StaysOfFile& file) const;
+                                       const EncounterId& own, const StaysOfFile& file) const;
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,

@@ -1,0 +1,106 @@
+"""Bills that the hospital corrects after the decision: no version of them is paid a second time, and their letters stay
+held at an insurer whose node missed the correction and caught up by a snapshot."""
+
+import concurrent.futures
+import json
+
+import join
+import network
+from network import bundles
+
+PERSON, OTHER = "999999198504040046", "999999198806150011"
+INSURER, ADJUSTER, REGISTRAR = "insurer-a", "insurer-a-adjuster", "hospital-a-registrar"
+SNAPSHOT_HEIGHTS = 8
+
+
+def report(net, number, invoice, amount=1000.0, person=PERSON, has_code=True):
+    bundle = bundles.stay(number, person, [("surgery", amount, "A")])
+    claim = bundles.resources(bundle, "Claim")[0]
+    claim["identifier"][1]["value"] = invoice
+    claim["identifier"] = claim["identifier"][0 if has_code else 1:]
+    path = net.root / f"stay-{number}.json"
+    path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    return net.cli(REGISTRAR, "discharge", path, fine=(0, 3))["discharges"][0]
+
+
+def paid_claim(net, number, invoice):
+    claim = report(net, number, invoice)["claims"][0]["claim"]
+    network.wait_for("it is paid", 30, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed")
+    return claim
+
+
+def check_refused(answer, code):
+    network.check((answer["outcome"], answer["code"]) == ("rejected", code), f"refused with {code}: {answer}")
+
+
+def cases(net):
+    return {one["claim"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]}
+
+
+def is_held(net, claim):
+    return next(one["held"] for one in net.cli(ADJUSTER, "letter", "list")["letters"] if one["claim"] == claim)
+
+
+def late_version_under_another_number(net):
+    paid_claim(net, 1, "3001")
+    check_refused(report(net, 1, "3002"), "payable_already_decided")
+    check_refused(report(net, 2, "3002"), "encounter_already_reported")
+    paid_claim(net, 3, "8001")
+    check_refused(report(net, 3, "8001", amount=1200.0), "payable_already_decided")
+    check_refused(report(net, 4, "8001", amount=1200.0, has_code=False), "encounter_already_reported")
+
+
+def late_version_with_another_invoice(net):
+    """It shares nothing but the number with the paid bill, and person and days with the refused version."""
+    paid_claim(net, 5, "5001")
+    check_refused(report(net, 5, "5001", person=OTHER), "payable_already_decided")
+    check_refused(report(net, 5, "5002", amount=900.0, person=OTHER), "payable_already_decided")
+
+
+def copies_at_the_same_moment(net):
+    """Neither the number of the stay nor the invoice's code shows the chain that they are one bill."""
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        for number in range(20, 30, 2):
+            calls = [pool.submit(report, net, number + i, f"70{number}", has_code=i == 0) for i in (0, 1)]
+            outcomes = sorted(call.result()["outcome"] for call in calls)
+            network.check(outcomes == ["filed", "rejected"], f"one of them counts: {outcomes}")
+
+
+def correction_inside_a_snapshot(net):
+    claim = paid_claim(net, 6, "6001")
+    network.check(not is_held(net, claim), "an ordinary letter is not held")
+    report(net, 6, "6001", amount=1100.0)
+    network.wait_for("the insurer has a case", 30, lambda: claim in cases(net))
+    network.check(is_held(net, claim), "the list shows that the letter is held")
+    net.cli(ADJUSTER, "claim", "close-case", claim, "--same-person", "--reason", "the hospital confirms it")
+    network.check(not is_held(net, claim), "the letter is free")
+
+    net.kill(INSURER)
+    check_refused(report(net, 6, "6001", person=OTHER), "payable_already_decided")
+    corrected_at = net.status("hospital-a")["certified_height"]
+    for number in range(100, 100 + 3 * SNAPSHOT_HEIGHTS):
+        report(net, number, str(number), person="999999197003030038")
+    net.start(INSURER, options=["--join"])
+    network.check(join.wait_joined(net, INSURER, 60)["base_height"] > corrected_at, "the correction lies below the snapshot")
+    join.reach_tip(net, INSURER)
+    network.wait_for("the case is open again", 30, lambda: claim in cases(net))
+    network.check(is_held(net, claim), "the letter is held again")
+
+
+def test(make, _):
+    net = make()
+    for name in network.NODES:
+        net.configure(name, snapshot_heights=SNAPSHOT_HEIGHTS, snapshot_gap_s=0)
+    net.start()
+    terms = bundles.product("full-indemnity")
+    terms["groups"][0]["tiers"][0]["ratio"] = "0.8"  # a letter is owed for what is not paid
+    net.enrol([PERSON, OTHER], product=net.publish(terms))
+    late_version_under_another_number(net)
+    late_version_with_another_invoice(net)
+    copies_at_the_same_moment(net)
+    correction_inside_a_snapshot(net)
+    net.equal_roots()
+    print("late versions of a bill are not paid, and their letters stay held after a snapshot")
+
+
+network.main(test)
