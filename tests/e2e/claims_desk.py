@@ -113,6 +113,15 @@ def large_payout(net):
     network.check(payable(net, claim) == [5880000], f"by the terms of the second liability: {payable(net, claim)}")
 
 
+def take_new_keys_early(net):
+    """The adjuster switches to new keys before the administrator has put them on the chain."""
+    keys = net.root / "adjuster.keys.json"
+    new_keys = [net.programs.cli, "--profile", net.profile(ADJUSTER), "member", "new-keys"]
+    net.run(*new_keys, "--request", keys)
+    network.check("member rotate-key" in net.run(*new_keys, "--finish").stderr, "a warning names the missing step")
+    net.cli("insurer-a-security", "member", "rotate-key", keys)
+
+
 def listed_policy(net, product):
     """The insurer keeps a policy from its program, and who enrolled the person does not decide."""
     enrolled = net.cli(ADJUSTER, "policy", "enrol", "--product", product, "--person", PERSONS[2], *network.bundles.cover(),
@@ -125,6 +134,9 @@ def listed_policy(net, product):
     wait(net, claim, "in_review")
     refused = net.cli(ADJUSTER, "claim", "review", claim, "--reason", "x", fine=(1, 2, 3))
     network.check("enrolled this person" in refused["message"], f"another adjuster decides: {refused}")
+    take_new_keys_early(net)
+    refused = net.cli(ADJUSTER, "claim", "review", claim, "--reason", "x", fine=(1, 2, 3))
+    network.check("enrolled this person" in refused["message"], f"also with new keys: {refused}")
     net.cli(ADJUSTER, "policy", "manual-review", policy, "--end")
     network.check(cases(net) == {claim: "decision"}, f"one case is open: {cases(net)}")
     net.cli(REVIEWER, "claim", "review", claim, "--reason", "已核对")

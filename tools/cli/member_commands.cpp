@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <filesystem>
 
 #include "cli/commands.h"
 #include "cli/member_keys.h"
@@ -230,16 +229,12 @@ void add_suspend(CLI::App& group, Context& context) {
   });
 }
 
-/// Says nothing if the node does not answer, or if the old key has ended.
+/// Says nothing if the node does not answer.
 void warn_if_not_rotated(const Context& context, const Profile& profile) {
-  std::error_code error;
-  if (!std::filesystem::exists(profile.keystore_file + ".next", error)) return;
-  const auto members = read_members(context);
-  const auto next = members ? make_next_keys(profile) : Result<MemberRequest>(members.error());
-  if (!next) return;
-  for (const json& row : members->value("members", json::array())) {
-    if (exact_text_at(row, "key") == next->member.signing_key.hex()) return;
-  }
+  auto client = context.connect();
+  if (!client) return;
+  const auto status = client->request_json("GET", "/v1/status");
+  if (status || status.error().code != Errc::not_authorized) return;
   fmt::print(stderr,
              "warning: the chain does not have the new keys yet, so the node refuses you until "
              "'member rotate-key' has run. The old keys are in {}.old\n",
@@ -262,9 +257,9 @@ void add_new_keys(CLI::App& group, Context& context) {
     const auto profile = context.profile();
     if (!profile) return context.failed(profile.error());
     if (*finish) {
-      warn_if_not_rotated(context, *profile);
       const auto taken = take_next_keystore(profile->keystore_file);
       if (!taken) return context.failed(taken.error());
+      warn_if_not_rotated(context, *profile);
       return show(context, Result<json>(json{{"keystore", profile->keystore_file}}),
                   [](const json&) { fmt::print("the new keys are in use\n"); });
     }
