@@ -335,6 +335,9 @@ def test(make, options):
     config = net.directory / "nodes" / "insurer-b" / "node.toml"
     ended = net.run(net.programs.node, "--config", config, fine=(1,))
     network.check("removed from the network by proposal" in ended.stderr, f"after a restart as well: {ended.stderr}")
+    last = net.run(net.programs.cli, "--profile", net.profile("hospital-a-security"), "gov", "propose", "--remove",
+                   net.institution("bureau"), fine=None)
+    network.check("is the last regulator" in last.stderr, f"a warning that no claim would be decided: {last.stderr}")
     net.equal_roots()
 
 

@@ -201,6 +201,27 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
   return out;
 }
 
+namespace {
+
+bool is_regulator(const json& institution) {
+  const json kinds = institution.value("kinds", json::array());
+  return std::find(kinds.begin(), kinds.end(), "regulator") != kinds.end();
+}
+
+bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView& view) {
+  const json rows = view.answer.value("institutions", json::array());
+  return std::any_of(rows.begin(), rows.end(), [&](const json& row) {
+    const auto is_removed = [&](const auto& one) {
+      return one.standing == contracts::Standing::removed &&
+             one.id.hex() == exact_text_at(row, "institution");
+    };
+    return is_regulator(row) && exact_text_at(row, "standing") != "removed" &&
+           std::none_of(changes.standings.begin(), changes.standings.end(), is_removed);
+  });
+}
+
+}  // namespace
+
 std::vector<std::string> side_effects(const contracts::GovernanceChanges& changes,
                                       const GovernanceView& view) {
   std::vector<std::string> out;
@@ -236,6 +257,11 @@ std::vector<std::string> side_effects(const contracts::GovernanceChanges& change
             text_at(row, "name")));
       }
       if (one.standing != contracts::Standing::removed) continue;
+      if (is_regulator(row) && !has_regulator_after(changes, view)) {
+        out.push_back(fmt::format(
+            "{} is the last regulator. No claim is decided until another one has joined",
+            text_at(row, "name")));
+      }
       const std::uint64_t claims = number_at(row, "open_claims");
       const std::uint64_t letters = number_at(row, "waiting_letters");
       const std::uint64_t policies = number_at(row, "policies_in_force");

@@ -57,8 +57,11 @@ bool may_see(const Services& services, const contracts::ClaimState& claim) {
 
 Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
   auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
-  if (!claim || (claim->insurer() != services.self && claim->reporter != services.self)) {
-    return fail(Errc::not_found, "no such claim here");
+  if (!claim || !may_see(services, *claim)) return fail(Errc::not_found, "no such claim here");
+  if (claim->insurer() != services.self && claim->reporter != services.self) {
+    return fail(Errc::not_found,
+                "only the claim's insurer and hospital have its decisions; a regulator opens them "
+                "with `baolian audit claim`");
   }
   return std::move(*claim);
 }

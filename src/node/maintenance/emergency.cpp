@@ -95,7 +95,7 @@ Result<void> check_plan_possible(const crypto::EpochRecord& epoch,
   }
   if (next) {
     return fail(Errc::bad_argument,
-                "another change of the validators is pending: it begins with block " +
+                "a change of validators, parameters or rules is pending: it begins with block " +
                     std::to_string(next->first_height.value) +
                     ". The chain accepts no emergency plan before that. Bring a lost machine or "
                     "its disk back. This node keeps its vote");
