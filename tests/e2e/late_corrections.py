@@ -13,14 +13,22 @@ INSURER, ADJUSTER, REGISTRAR = "insurer-a", "insurer-a-adjuster", "hospital-a-re
 SNAPSHOT_HEIGHTS = 8
 
 
-def report(net, number, invoice, amount=1000.0, person=PERSON, has_code=True):
+def stay(number, invoice, amount=1000.0, person=PERSON, has_code=True):
     bundle = bundles.stay(number, person, [("surgery", amount, "A")])
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = invoice
     claim["identifier"] = claim["identifier"][0 if has_code else 1:]
-    path = net.root / f"stay-{number}.json"
+    return bundle
+
+
+def report_file(net, name, bundle):
+    path = net.root / f"{name}.json"
     path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
-    return net.cli(REGISTRAR, "discharge", path, fine=(0, 3))["discharges"][0]
+    return net.cli(REGISTRAR, "discharge", path, fine=(0, 3))["discharges"]
+
+
+def report(net, number, invoice, **differences):
+    return report_file(net, number, stay(number, invoice, **differences))[0]
 
 
 def paid_claim(net, number, invoice):
@@ -55,6 +63,16 @@ def late_version_with_another_invoice(net):
     paid_claim(net, 5, "5001")
     check_refused(report(net, 5, "5001", person=OTHER), "payable_already_decided")
     check_refused(report(net, 5, "5002", amount=900.0, person=OTHER), "payable_already_decided")
+    check_refused(report(net, 7, "5001", person=OTHER, has_code=False), "encounter_already_reported")
+
+
+def copy_before_its_original_in_a_file(net):
+    paid_claim(net, 8, "8101")
+    copy, late = stay(9, "8102", amount=1100.0), stay(8, "8102", amount=1100.0)
+    late = json.loads(json.dumps(late).replace("urn:uuid:0000", "urn:uuid:0001").replace("published-case", "late"))
+    answers = report_file(net, "both", copy | {"entry": copy["entry"] + late["entry"]})
+    check_refused(answers[0], "encounter_already_reported")
+    check_refused(answers[1], "payable_already_decided")
 
 
 def copies_at_the_same_moment(net):
@@ -97,6 +115,7 @@ def test(make, _):
     net.enrol([PERSON, OTHER], product=net.publish(terms))
     late_version_under_another_number(net)
     late_version_with_another_invoice(net)
+    copy_before_its_original_in_a_file(net)
     copies_at_the_same_moment(net)
     correction_inside_a_snapshot(net)
     net.equal_roots()

@@ -408,6 +408,18 @@ TEST_CASE("a correction does not make a stay the copy of another", "[node][disch
   CHECK(hospital.result_of({}) == "unfiled repeated");
 }
 
+TEST_CASE("a copy is refused beside the correction that frees its invoice", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  std::vector<Bill> bills = {{.stay = "9"}, {.invoice = "2", .amount = 90}};
+  const std::size_t copy = GENERATE(0U, 1U);
+  std::swap(bills[0], bills[copy]);
+  const auto report = hospital.reporter.report(file_of(bills), fhir::BaseCostItem::leave_out);
+  REQUIRE(report.has_value());
+  CHECK(report->outcomes.at(copy).code == "encounter_already_reported");
+  CHECK(report->outcomes.at(1 - copy).is_corrected);
+}
+
 TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {
   Hospital hospital;
   const Bill first{.admitted = "2025-12-12T08:00:00+08:00"};

@@ -108,12 +108,19 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
   }
 }
 
+/// Whether the stay has a report that no bill can replace.
+bool is_final(const Services& services, const ReportedStays::Place& place) {
+  return place.earlier &&
+         (!place.earlier->bill || place.earlier->has_decision || !services.has_rules(2));
+}
+
+/// Stays that the file corrects do not count: they may give their invoices back.
 bool has_invoice_of_another(const Services& services, const std::vector<InvoiceTag>& invoices,
-                            const EncounterId& stay) {
+                            const EncounterId& stay, const StaysOfFile& file) {
   return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
     const auto invoice =
         ledger::read_as<contracts::InvoiceState>(services.state(), contracts::keys::invoice(tag));
-    return invoice && invoice->encounter != stay;
+    return invoice && invoice->encounter != stay && !file.corrected.contains(invoice->encounter);
   });
 }
 
@@ -417,9 +424,10 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
     return out;
   }
   const bool can_correct = earlier && earlier->bill && services_.has_rules(2);
+  if (is_final(services_, place))
+    stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
   if (can_correct && earlier->has_decision) {
     TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
-    stores_.reported.keep_version(place, bill, TimeMs{UINT64_MAX});
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);
     return out;
@@ -427,7 +435,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   // The chain refuses a known invoice by itself, and auditors find that there.
-  const bool is_known = has_invoice_of_another(services_, invoices, stay);
+  const bool is_known = has_invoice_of_another(services_, invoices, stay, others);
+  if (can_correct) others.corrected.insert(stay);
   if (!is_known || others.bills.contains(hashes.stripped)) {
     if (const auto why = copy_message(bill, hashes, stay, others); !why.empty()) {
       out.outcome = refuse_reported(number, why);
@@ -491,11 +500,19 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
 Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
     std::vector<fhir::Discharge> discharges, const Source& source) {
   const auto named = services_.has_rules(2) ? std::vector<contracts::CodeRange>{} : codes_named();
-  std::vector<Open> open;
+  // A bill may be the copy of a version that stands later in the file. So versions of final reports
+  // come first, then other corrections, then new stays.
+  std::set<std::pair<int, std::size_t>> order;
+  for (std::size_t i = 0; i < discharges.size(); ++i) {
+    const auto place = discharges.size() > 1
+                           ? stores_.reported.place_of(discharges[i].payload, {}, source.arrived)
+                           : ReportedStays::Place();
+    order.emplace(is_final(services_, place) ? 0 : place.earlier ? 1 : 2, i);
+  }
+  std::vector<Open> open(discharges.size());
   StaysOfFile others;
-  for (fhir::Discharge& discharge : discharges) {
-    TRY(Open next, open_one(std::move(discharge), named, source, others));
-    open.push_back(std::move(next));
+  for (const auto& [rank, i] : order) {
+    TRY(open[i], open_one(std::move(discharges[i]), named, source, others));
   }
   return open;
 }
@@ -509,7 +526,13 @@ class DischargeReporter::Turn {
     for (const fhir::Discharge& discharge : discharges) {
       tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
       // The chain would take a copy under another number, and two spellings of one invoice.
-      tags_.insert(hashes_of(discharge.payload).stripped);
+      const Hash stripped = hashes_of(discharge.payload).stripped;
+      tags_.insert(stripped);
+      // A correction of the original must not free its invoices for the copy.
+      if (const auto original =
+              reporter.stores_.reported.find_copy(discharge.payload, stripped, {}, {})) {
+        tags_.insert(stay_tag(reporter.services_, *original));
+      }
       for (const contracts::Invoice& invoice : discharge.payload.invoices) {
         const auto tags = invoice_spellings(reporter.services_, invoice.code, invoice.number);
         if (!tags.empty()) tags_.insert(tags.back());

@@ -72,6 +72,16 @@ std::optional<StayTimes> times_of(const Services& services, const Commitment& re
   return kept ? *kept : std::nullopt;
 }
 
+/// Whether the bill was to correct this report, and could not.
+bool was_refused(const Services& services, const contracts::EncounterState& report,
+                 const Hash& stripped) {
+  const auto rows =
+      services.store.scan_of(kOtherVersions, report.record_list, LocalStore::kAllRows);
+  return rows && std::any_of(rows->begin(), rows->end(), [&](const auto& row) {
+           return row.value.stripped == stripped && row.value.until == ReportedStays::kForEver;
+         });
+}
+
 std::vector<EarlierReport::Claim> claims_of(const Services& services,
                                             const EncounterId& encounter) {
   std::vector<EarlierReport::Claim> out;
@@ -122,13 +132,8 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   if (place.earlier && place.earlier->bill) {
     const Salt replaced = name_of(services_, bill.encounter_number, place.earlier->bill->hex());
     changes.put(kStaysOfSigns, {replaced, stay}, Mark());
-  }
-  if (place.earlier) {
-    // Both are versions of this stay, whichever the chain keeps.
-    const Hash earlier = facts_of_report(place.earlier->encounter, place.earlier->state).stripped;
-    for (const Hash& version : {earlier, hashes.stripped}) {
-      if (!version.is_zero()) changes.put(kStaysOfSigns, {copy_name(version), stay}, Mark());
-    }
+    const Hash stripped = facts_of_report(place.earlier->encounter, place.earlier->state).stripped;
+    if (!stripped.is_zero()) changes.put(kStaysOfSigns, {copy_name(stripped), stay}, Mark());
   }
   put_copy_name(bill, hashes.stripped, stay, changes);
   services_.store.commit(std::move(changes));
@@ -194,9 +199,10 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   const bool is_version = std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
     return contracts::encounter_id(services_.self, tag) == stay.encounter;
   });
-  // Another version of that stay is a copy too, as long as the stay is this person's.
+  // An outdated version is a copy as long as the stay is this person's.
   const bool is_same = present.stripped == stripped ||
-                       (is_version && (present.person.empty() || present.person == facts.person)) ||
+                       was_refused(services_, *reported, stripped) ||
+                       (is_version && facts.person == present.person) ||
                        (present.bill && has_same_time(facts, present));
   return is_same ? std::optional(stay.number) : std::nullopt;
 }

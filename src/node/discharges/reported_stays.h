@@ -40,6 +40,7 @@ struct EarlierReport {
 /// The stays and invoices of a file that are to be reported before the next one.
 struct StaysOfFile {
   std::set<EncounterTag> stays;
+  std::set<EncounterId> corrected;
   std::set<InvoiceTag> invoices;
   std::map<Hash, std::string> bills;  ///< number of the stay, by BillHashes::stripped
 };
@@ -73,6 +74,7 @@ class ReportedStays {
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
             const BillHashes& hashes, const Place& place, TimeMs arrived) const;
+  static constexpr TimeMs kForEver{UINT64_MAX};  ///< `until` of a version that was refused
   /// A version of the stay that does not replace the earlier report. place_of() finds the stay by
   /// it for files that arrived before `until`. Requires: place.earlier.
   void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
