@@ -111,9 +111,11 @@ void add_give(CLI::App& group, Context& context) {
 void print_form(const json& answer) {
   for (const json& list : answer.value("agreed_lists", json::array())) {
     const std::uint64_t agreed = number_at(list, "agreed_ms");
-    fmt::print("on a list of {}, which {} took in on {}\n",
-               agreed == 0 ? "an unknown day" : table_time(agreed), short_id(list["taken_by"]),
-               table_time(number_at(list, "taken_ms")));
+    fmt::print(
+        "on a list of {}, which {} took in while the block of {} was the newest;\n"
+        "`baolian audit staff` has the exact time\n",
+        agreed == 0 ? "an unknown day" : table_time(agreed), short_id(list["taken_by"]),
+        table_time(number_at(list, "taken_ms")));
   }
   if (answer.contains("agreed_lists")) return;
   fmt::print("consent     {}\nperson      {}\nform        {}\nsalt        {}\n",
