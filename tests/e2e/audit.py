@@ -10,6 +10,7 @@ import re
 import shutil
 import sys
 
+import insured_stays
 import network
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -327,20 +328,35 @@ def ask_about_claim(net, ask, claim):
         file.write_text(json.dumps(opened), encoding="utf-8")
 
 
-def read_own_paper_under_order(net, ask):
-    """The paper was handed in at the authority's own counter. It opens when a second person has approved."""
-    claim = claim_of(net, bundle(net, 77, PERSON, diagnosis=("K80.200", "gallstones")))
+def orders_for_a_shared_bill(net, ask):
+    """Two insurers have a claim of one stay. A paper of the authority's own counter opens only under the approved order of its claim."""
+    net.enrol([PERSON], "insurer-b", insured_stays.publish(net, "full-indemnity", "insurer-b"))
+    stay = net.cli("hospital-a-registrar", "discharge", bundle(net, 77, PERSON, diagnosis=("K80.200", "gallstones")))
+    claims = {one["insurer"]: one["claim"] for one in stay["discharges"][0]["claims"]}
+    claim, other = (claims[net.institution(name)] for name in ("insurer-a", "insurer-b"))
     wait_state(net, claim, "in_review")
     net.cli("insurer-a-reviewer", "claim", "ask-paper", claim, "--reason", "请提供手术说明")
     wait_state(net, claim, "waiting_paper")
-    paper, order = net.root / "paper.txt", net.root / "second-order.json"
+    paper = net.root / "paper.txt"
     paper.write_text("手术说明", encoding="utf-8")
-    record = net.cli(OFFICER, "claim", "supplement", claim, "--paper", paper)["record"]
-    ask.ask(OFFICER, "request-bill", claim, "--order", "order 18", "--output", order)
-    net.cli(OFFICER, "record", "read", record, "--purpose", "HLEGAL", fine=(REFUSED,))
+    read = ["record", "read", net.cli(OFFICER, "claim", "supplement", claim, "--paper", paper)["record"], "--purpose", "HLEGAL"]
+
+    def request(of, order):
+        ask.ask(OFFICER, "request-bill", of, "--order", order, "--output", net.root / order)
+        return net.root / order
+
+    request(claim, "never-approved")
+    net.cli(OFFICER, *read, fine=(REFUSED,))
+    order, renamed = request(other, "order-18"), net.root / "renamed"
+    renamed.write_text(order.read_text().replace(other, claim))
+    network.check("another claim" in ask.ask("bureau-compliance", "approve", renamed, fine=(1,))["message"], "the file names its claim")
     ask.ask("bureau-compliance", "approve", order)
-    read = net.cli(OFFICER, "record", "read", record, "--purpose", "HLEGAL")
-    network.check(read["outcome"] == "read", f"the officer opens it: {read}")
+    net.cli(OFFICER, *read, fine=(REFUSED,))
+    ask.ask(OFFICER, "claim", claim, "--recompute", fine=(1,))
+    approved = ask.ask("bureau-compliance", "approve", request(claim, "order-19"))["requests"]
+    network.check([one["outcome"] for one in approved] == ["received"], f"the bill is requested again: {approved}")
+    network.check(net.cli(OFFICER, *read)["outcome"] == "read", "the officer opens the paper")
+    ask.ask(OFFICER, "claim", claim, "--recompute")
 
 
 def ask_while_cut_off(net, ask, record):
@@ -410,7 +426,7 @@ def test(make, _):
     ask_members(net, ask)
     ask_about_invoice(net, ask, paid_file, late_file)
     ask_about_claim(net, ask, paid)
-    read_own_paper_under_order(net, ask)
+    orders_for_a_shared_bill(net, ask)
     net.equal_roots()
     ask_while_cut_off(net, ask, record)
     rewrite_history(net, ask, old)

@@ -75,8 +75,8 @@ TEST_CASE("local store: rows are found after a restart, in the order of their ke
   CHECK(store->get(kHeldPolicies, id_of<PolicyId>(1)).value()->reason == kNote.reason);
   CHECK_FALSE(store->get(kHeldPolicies, id_of<PolicyId>(2)).value().has_value());
   CHECK_FALSE(store->has(kHeldClaims, id_of<ClaimId>(1)));
-  CHECK(newest_order(*store, id_of<ClaimId>(2))->reference == "70000");
-  CHECK(newest_order(*store, id_of<ClaimId>(4)).error().code == Errc::not_found);
+  CHECK(store->scan_of(kBillOrders, id_of<ClaimId>(2), 9)->back().value.reference == "70000");
+  CHECK(store->scan_of(kBillOrders, id_of<ClaimId>(4), 9)->empty());
   const auto page = store->scan(kBillOrders, std::nullopt, 4).value();
   REQUIRE(page.size() == 4);
   CHECK(page[3].key == std::pair(id_of<ClaimId>(2), TimeMs{256}));
@@ -213,7 +213,7 @@ void check_imported(const LocalStore& store) {
   CHECK(store.has(kHeldClaims, id_of<ClaimId>(1)));
   CHECK(store.has(kClosedCases, id_of<ClaimId>(1)));
   CHECK(question_of(store, id_of<Commitment>(1))->question.question == "person");
-  CHECK(newest_order(store, id_of<ClaimId>(1))->prepared == TimeMs{0x1234});
+  CHECK(store.scan_of(kBillOrders, id_of<ClaimId>(1), 9)->at(0).value.prepared == TimeMs{0x1234});
   const CommitmentOpenings openings(store);
   CHECK(openings.find(id_of<Commitment>(2))->file.content == kept_decision().file.content);
   CHECK(openings.accumulator(id_of<Commitment>(3))->amount == 60'000);

@@ -11,6 +11,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/claim_questions.h"
 #include "node/audit/escrow_exchange.h"
+#include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -31,12 +32,16 @@ Result<void> require_orders(const Services& services) {
       "basis_reserved: this chain has version 1 of the rules, which know no request by law");
 }
 
-/// The bill and its supplementary records, without those that are already here.
-std::vector<contracts::RecordRef> wanted_records(const Services& services,
+/// The bill and its supplementary records, without those that are already here. A bill that came
+/// for another insurer's claim is requested again, so that the chain shows this claim's order.
+std::vector<contracts::RecordRef> wanted_records(const Services& services, const ClaimId& id,
                                                  const contracts::ClaimState& claim) {
   std::vector<contracts::RecordRef> out = {claim.payload};
   out.insert(out.end(), claim.supplements.begin(), claim.supplements.end());
-  std::erase_if(out, [&](const auto& record) { return services.records.contains(record); });
+  std::erase_if(out, [&](const contracts::RecordRef& record) {
+    return services.records.contains(record) &&
+           (record != claim.payload || order_of(services, id, claim, record).has_value());
+  });
   return out;
 }
 
@@ -73,12 +78,15 @@ Result<ledger::Operation> read_request(const json& one, const RequestId& id) {
 }
 
 /// The second person signs for the claim that is named to him.
-Result<void> check_record(const ledger::Operation& operation, const contracts::ClaimState& claim) {
+Result<void> check_record(const Services& services, const ledger::Operation& operation,
+                          const ClaimId& id, const contracts::ClaimState& claim) {
   TRY(const RecordsRequest request, decode<RecordsRequest>(operation.content));
   const RecordId& wanted = request.record.record;
   const bool is_paper = std::any_of(claim.supplements.begin(), claim.supplements.end(),
                                     [&](const auto& paper) { return paper.record == wanted; });
-  if (wanted == claim.payload.record || is_paper) return ok();
+  // Claims at several insurers share a bill.
+  const bool is_for_claim = claim_of_order(services, request.basis.id).value_or(id) == id;
+  if (is_for_claim && (wanted == claim.payload.record || is_paper)) return ok();
   return fail(Errc::bad_argument,
               "the request is for a record of another claim than the file names; nothing was sent");
 }
@@ -124,7 +132,7 @@ Result<std::string> ClaimQuestions::prepare_order(const ApiCall& call) {
   const auto claim =
       ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
-  const std::vector<contracts::RecordRef> records = wanted_records(services_, *claim);
+  const std::vector<contracts::RecordRef> records = wanted_records(services_, id, *claim);
   if (records.empty()) {
     return fail(Errc::already_exists,
                 "the bill is here already: `baolian audit claim --recompute`");
@@ -165,10 +173,11 @@ Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
     return api::bad_body("'requests' must be those that the first person signed");
   }
   json out = json::object();
+  ClaimId about;
   std::optional<contracts::ClaimState> claim;
   if (body.contains("claim")) {
     TRY(const std::string text, api::text(body, "claim"));
-    TRY(const ClaimId about, audit::find_claim_id(services_.state(), text));
+    TRY(about, audit::find_claim_id(services_.state(), text));
     claim =
         ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(about));
     if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
@@ -179,7 +188,7 @@ Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
   std::vector<ledger::Operation> operations;
   for (std::size_t i = 0; i < list->size(); ++i) {
     TRY(ledger::Operation operation, read_request((*list)[i], id_of_part(id, i)));
-    if (claim) TRY(check_record(operation, *claim));
+    if (claim) TRY(check_record(services_, operation, about, *claim));
     operations.push_back(std::move(operation));
   }
   json requests = json::array();

@@ -119,6 +119,11 @@ Result<CaseFile> open_ordered_case(const Services& services, const PublicContent
   file.id = id;
   file.height = services.chain.height();
   TRY(file.claim, read_state<contracts::ClaimState>(services, keys::claim(id), "the claim"));
+  TRY(order_of(services, id, file.claim, file.claim.payload));
+  if (!services.records.contains(file.claim.payload)) {
+    return fail(Errc::not_found,
+                "the bill has not arrived here; ask its hospital, or request it again");
+  }
   TRY(file.encounter, read_state<contracts::EncounterState>(
                           services, keys::encounter(file.claim.encounter), "the encounter"));
   TRY(const auto policy,

@@ -1,9 +1,10 @@
 #include "node/records/legal_orders.h"
 
+#include <set>
+
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
 #include "contracts/state_keys.h"
-#include "node/records/record_access.h"
 #include "node/store/audit_questions.h"
 #include "node/store/tables.h"
 
@@ -12,29 +13,32 @@ namespace baolian::node {
 Result<contracts::Basis> order_of(const Services& services, const ClaimId& id,
                                   const contracts::ClaimState& claim,
                                   const contracts::RecordRef& record) {
-  TRY(const KeptOrder newest, newest_order(services.store, id));
-  const auto facts = record_facts(services.state(), record);
-  const bool is_own = facts && facts->record.custodian == services.self;
-  const contracts::RecordRef& brought = is_own ? claim.payload : record;
-  if (!services.records.contains(brought)) {
+  TRY(const auto orders, services.store.scan_of(kBillOrders, id, LocalStore::kAllRows));
+  if (orders.empty()) {
     return fail(Errc::not_found,
-                "the bill has not arrived here: let a second person approve the request");
+                "no order for the bill of this claim is kept here; request the bill first");
   }
-  // This one stays if the node lacks the block of the request.
-  contracts::Basis out{contracts::BasisKind::legal, order_id(newest.salt, newest.reference)};
+  std::set<Hash> prepared;
+  for (const auto& [key, order] : orders) prepared.insert(order_id(order.salt, order.reference));
+  std::optional<contracts::Basis> out;
+  const auto take = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
+    if (request && request->basis.kind == contracts::BasisKind::legal &&
+        request->originator.institution == services.self && prepared.contains(request->basis.id)) {
+      out = request->basis;
+    }
+    return false;
+  };
   // A record's log has only the requests that were granted.
-  find_entry(services.chain,
-             {ledger::LogKind::reads_of_record, contracts::id_cast<Hash>(brought.record)},
-             contracts::RecordsRequest::kKind,
-             [&](const ledger::LogEntry&, const ledger::Operation& operation) {
-               const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
-               if (request && request->basis.kind == contracts::BasisKind::legal &&
-                   request->originator.institution == services.self) {
-                 out = request->basis;
-               }
-               return false;
-             });
-  return out;
+  for (const RecordId& requested : {record.record, claim.payload.record}) {
+    find_entry(services.chain,
+               {ledger::LogKind::reads_of_record, contracts::id_cast<Hash>(requested)},
+               contracts::RecordsRequest::kKind, take);
+    if (out) return *out;
+  }
+  return fail(Errc::not_found,
+              "this node sees no approved order for the claim: let a second person approve the "
+              "request, or request the bill again");
 }
 
 std::optional<contracts::Basis> find_order(const Services& services,
@@ -46,6 +50,15 @@ std::optional<contracts::Basis> find_order(const Services& services,
                                                               contracts::keys::claim(order.claim));
     if (!claim || !contracts::names_record(*claim, record)) continue;
     if (const auto basis = order_of(services, order.claim, *claim, record)) return *basis;
+  }
+  return std::nullopt;
+}
+
+std::optional<ClaimId> claim_of_order(const Services& services, const Hash& order) {
+  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
+  if (!orders) return std::nullopt;
+  for (const auto& [key, one] : *orders) {
+    if (order_id(one.salt, one.reference) == order) return one.claim;
   }
   return std::nullopt;
 }

@@ -20,11 +20,4 @@ Result<KeptQuestion> question_of(const LocalStore& store, const Commitment& comm
   return fail(Errc::not_found, "this node keeps no such question");
 }
 
-Result<KeptOrder> newest_order(const LocalStore& store, const ClaimId& claim) {
-  TRY(auto orders, store.scan_of(kBillOrders, claim, SIZE_MAX));
-  if (!orders.empty()) return std::move(orders.back().value);
-  return fail(Errc::not_found,
-              "no order for the bill of this claim is kept here; request the bill first");
-}
-
 }  // namespace baolian::node

@@ -69,7 +69,5 @@ Hash order_id(const Salt& salt, std::string_view reference);
 
 /// Returns: Errc::not_found for a question asked at another node; the errors of LocalStore::get().
 Result<KeptQuestion> question_of(const LocalStore& store, const Commitment& commitment);
-/// The newest order for the bill of a claim. Returns: as question_of().
-Result<KeptOrder> newest_order(const LocalStore& store, const ClaimId& claim);
 
 }  // namespace baolian::node
