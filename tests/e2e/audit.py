@@ -199,6 +199,18 @@ def ask_about_bill(net, ask, bill):
                   f"the accesses to the first bill are about this person: {at_hospital}")
 
 
+def ask_about_institution(net):
+    """The list lacks reads of copies, and says so."""
+    file = net.root / "at-hospital.json"
+    question = [net.programs.cli, "--profile", net.profile(AUDITOR), "audit", "log", "--kind", "reads_at_institution", "--id", "hospital-a"]
+    network.check("reads of copies" in net.run(*question).stdout, "the answer names the gap")
+    net.run(*question, "--prove", file)
+    shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
+    network.check("Complete: yes, with one exception" in shown, f"so does the evidence: {shown}")
+    if NODE:
+        net.run(NODE, ROOT / "tests" / "verifier" / "verify.mjs", file, net.genesis)
+
+
 def ask_without_right(net, ask, record):
     """Nobody follows a person through lists and operations who may not ask about persons."""
     lists = ask.ask(AUDITOR, "person", "--number", PERSON)["lists"]
@@ -314,6 +326,10 @@ def ask_about_claim(net, ask, claim):
     file = net.root / "court.json"
     ask.ask(OFFICER, "claim", claim, "--recompute", "--prove", file, "--show-amounts")
     network.check(net.cli(OFFICER, "audit", "checkpoint", file)["checkpoint"] == "same", "the court's file is part of the chain")
+    for encoding in ("utf-16", "gb18030"):
+        resaved = net.root / "resaved.json"
+        resaved.write_text(file.read_text(encoding="utf-8"), encoding=encoding)
+        net.verify(resaved)
     shortened = net.root / "shortened.json"
     shortened.write_text(json.dumps(json.loads(file.read_text(encoding="utf-8")) | {"decisions": []}), encoding="utf-8")
     shown = net.run(net.programs.cli, "verify", shortened, "--genesis", net.genesis, "--language", "en").stdout
@@ -418,6 +434,7 @@ def test(make, _):
 
     ask_about_person(net, ask, record)
     ask_about_bill(net, ask, bill)
+    ask_about_institution(net)
     ask_without_right(net, ask, record)
     ask_about_record(net, ask, record)
     ask_after_revocation(net, ask, consent)

@@ -52,6 +52,7 @@ function completeness(s, mayBeMistyped) {
   const lacksBills = s.evidence.texts >= 3 && ['reads_of_subject', 'denials_of_subject'].includes(s.question.log.kind);
   if (lacksBills) return mayBeMistyped ? 136 : 135;
   if (s.evidence.texts >= 3 && s.question.log.kind === 'reads_of_record' && !mayBeMistyped) return 137;
+  if (s.evidence.texts >= 3 && s.question.log.kind === 'reads_at_institution' && !mayBeMistyped) return 138;
   return mayBeMistyped ? 132 : 131;
 }
 

@@ -13,6 +13,10 @@ export const TEMPLATES_3 = new Map([
     en: 'Complete: yes, with one exception. Staff of the medical-insurance bureau or of the regulator who handed out a letter or read a decision about this record are in a list of that institution. Apart from that, no entry is missing, added, moved or changed.',
     zh: '是否完整：除以下一类外，是。医保经办机构或监管机构的工作人员送达与本病历有关的通知书、查阅有关理赔决定的，列入该机构自己的名单。除此之外，没有缺失、增加、移动或更改任何条目。',
   }],
+  [138, {
+    en: 'Complete: yes, with one exception. If another institution opens a copy that it has received, that access is in the list of that institution and in the list of the record. Apart from that, no entry is missing, added, moved or changed.',
+    zh: '是否完整：除以下一类外，是。其他机构调阅其已收到的副本的，列入该机构和该病历各自的列表。除此之外，没有缺失、增加、移动或更改任何条目。',
+  }],
 ]);
 
 export const NAMES_3 = new Map([

@@ -77,7 +77,9 @@ void print_overdue(const json& answer) {
     fmt::print("{}{} missed {}\n", table.text(),
                counted(answer["deadlines"].size(), "deadline", "deadlines"), period_text(answer));
   }
-  fmt::print("not listed: deadlines that were met late, but within about half a minute\n");
+  fmt::print(
+      "not listed: deadlines that were met late, but within about half a minute; and those\n"
+      "that passed since the chain last looked, which it does twice a minute while it runs\n");
   for (const json& flag : answer["flags"]) {
     fmt::print("flag {}: {} {}, about {}\n", text_at(flag, "flag"), text_at(flag, "raised_on_name"),
                table_time(number_at(flag, "raised_ms")), short_id(flag.value("about", json())));

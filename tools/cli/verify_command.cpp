@@ -374,7 +374,8 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   TRY(make_room_for_page(options));
   TRY(const ledger::Genesis genesis, load_genesis(options.genesis));
   TRY(const std::string file, read_text_file(options.file, kEvidenceFileMax));
-  TRY(const std::optional<OpenedClaim> claim, read_opened_claim(file));
+  const auto in_utf8 = node::json_file_text(file);
+  TRY(const std::optional<OpenedClaim> claim, read_opened_claim(in_utf8 ? *in_utf8 : file));
   const ledger::Language language = language_of(options.language);
   Checked checked = check(claim ? claim->evidence : file, genesis);
   const Opened opened = open_decisions(claim, checked.verification);

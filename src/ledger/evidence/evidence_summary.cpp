@@ -75,8 +75,9 @@ class Summary {
     const bool lacks_bills =
         kind == LogKind::reads_of_subject || kind == LogKind::denials_of_subject;
     if (lacks_bills && evidence_.texts >= 3) return may_be_mistyped ? 136 : 135;
-    if (kind == LogKind::reads_of_record && evidence_.texts >= 3 && !may_be_mistyped) return 137;
-    return may_be_mistyped ? 132 : 131;
+    if (may_be_mistyped) return 132;
+    if (kind == LogKind::reads_of_record && evidence_.texts >= 3) return 137;
+    return kind == LogKind::reads_at_institution && evidence_.texts >= 3 ? 138 : 131;
   }
 
   /// Returns: whether the log's id is known to be in use: that of alarms, of a known institution,

@@ -35,6 +35,12 @@ constexpr std::array kTemplates3 = {
                  "是否完整：除以下一类外，是。医保经办机构或监管机构的工作人员送达与本病历有关的通"
                  "知书、查阅有关理赔决定的，列入该机构自己的名单。除此之外，没有缺失、增加、移动或"
                  "更改任何条目。"},
+    TextTemplate{138, "words: log reads_at_institution, but for 132",
+                 "Complete: yes, with one exception. If another institution opens a copy that it "
+                 "has received, that access is in the list of that institution and in the list of "
+                 "the record. Apart from that, no entry is missing, added, moved or changed.",
+                 "是否完整：除以下一类外，是。其他机构调阅其已收到的副本的，列入该机构和该病历各自"
+                 "的列表。除此之外，没有缺失、增加、移动或更改任何条目。"},
 };
 
 constexpr std::array kNames3 = {
