@@ -3,6 +3,7 @@ held at an insurer whose node missed the correction and caught up by a snapshot.
 
 import concurrent.futures
 import json
+import time
 
 import join
 import network
@@ -75,6 +76,15 @@ def copy_before_its_original_in_a_file(net):
     check_refused(answers[1], "payable_already_decided")
 
 
+def decided_while_the_correction_is_on_its_way(net):
+    """Whichever comes first, the corrected bill is the stay's only other version."""
+    for number in range(40, 52, 2):
+        report(net, number, f"90{number}")
+        time.sleep((number - 40) / 200)
+        report(net, number, f"90{number}", person=OTHER)
+        check_refused(report(net, number + 1, f"90{number}", person=OTHER, has_code=False), "encounter_already_reported")
+
+
 def copies_at_the_same_moment(net):
     """Neither the number of the stay nor the invoice's code shows the chain that they are one bill."""
     with concurrent.futures.ThreadPoolExecutor() as pool:
@@ -116,6 +126,7 @@ def test(make, _):
     late_version_under_another_number(net)
     late_version_with_another_invoice(net)
     copy_before_its_original_in_a_file(net)
+    decided_while_the_correction_is_on_its_way(net)
     copies_at_the_same_moment(net)
     correction_inside_a_snapshot(net)
     net.equal_roots()

@@ -375,6 +375,8 @@ TEST_CASE("the person is corrected although the invoice lost or got its code",
   const std::string code = Bill().code;
   REQUIRE(hospital.result_of({.code = had_code ? code : ""}) == "unfiled");
   CHECK(hospital.result_of({.person = kWang, .code = had_code ? "" : code}) == "unfiled corrected");
+  CHECK(hospital.result_of({.stay = "9", .code = had_code ? code : ""}) ==
+        "rejected encounter_already_reported");
 }
 
 TEST_CASE("a replaced bill is not reported under another number", "[node][discharges]") {

@@ -261,8 +261,8 @@ Result<ApiClient> ApiClient::connect(const Profile& profile, std::uint32_t timeo
 }
 
 Result<std::string> ApiClient::request_text(const std::string& method, const std::string& target,
-                                            std::string body, const std::string& content_type) {
-  net::HttpHeaders headers;
+                                            std::string body, const std::string& content_type,
+                                            net::HttpHeaders headers) {
   headers.emplace_back("Authorization", node::sign_api_request(method, target, body, wall_clock(),
                                                                chain_, *signer_, server_));
   if (!body.empty()) headers.emplace_back("Content-Type", content_type);

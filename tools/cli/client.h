@@ -64,7 +64,8 @@ class ApiClient {
   /// The answer's bytes, for evidence files.
   Result<std::string> request_text(const std::string& method, const std::string& target,
                                    std::string body = {},
-                                   const std::string& content_type = "application/json");
+                                   const std::string& content_type = "application/json",
+                                   net::HttpHeaders headers = {});
 
  private:
   ApiClient(net::HttpsClient http, std::unique_ptr<crypto::Signer> signer, ChainId chain,

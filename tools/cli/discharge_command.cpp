@@ -94,14 +94,30 @@ void dry_run(Context& context, const DischargeOptions& options) {
   if (!all.skipped.empty()) context.exit = Exit::failed;
 }
 
+/// For the answer's way from the node.
+constexpr std::uint32_t kAnswerMs = 10'000;
+
+/// A node that has time reports a large file slowly enough for others to go first.
+std::uint32_t time_for_size_ms(const std::vector<Source>& sources) {
+  constexpr std::size_t kBytesPerMs = 20;
+  constexpr std::size_t kMaxMs = 300'000;
+  std::size_t bytes = 0;
+  for (const Source& source : sources) bytes = std::max(bytes, source.text.size());
+  return static_cast<std::uint32_t>(std::min(bytes / kBytesPerMs, kMaxMs));
+}
+
 Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(const std::vector<Source> sources, read_files(options));
+  if (context.timeout_ms == ApiClient::kTimeoutMs) context.timeout_ms += time_for_size_ms(sources);
   TRY(ApiClient client, context.connect());
+  const std::uint32_t wait_ms = context.timeout_ms - std::min(context.timeout_ms, kAnswerMs);
+  const net::HttpHeaders prefer = {{"Prefer", fmt::format("wait={}", wait_ms / 1000)}};
   const std::string target =
       options.base_cost_item ? "/v1/discharges?base_cost_item=1" : "/v1/discharges";
   json out;
   for (const Source& source : sources) {
-    const auto answer = client.request_text("POST", target, source.text, "application/fhir+json");
+    const auto answer =
+        client.request_text("POST", target, source.text, "application/fhir+json", prefer);
     if (!answer) {
       Error error = in_file(answer.error(), source, sources);
       if (!out.is_null()) error.context += "; the files before it were reported";

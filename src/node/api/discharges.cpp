@@ -1,4 +1,6 @@
 
+#include <charconv>
+
 #include "node/api/api.h"
 #include "node/api/api_json.h"
 
@@ -6,13 +8,28 @@ namespace baolian::node {
 
 using api::json;
 
+namespace {
+
+/// From the header `Prefer: wait=SECONDS` of RFC 7240, by which unknown preferences are ignored.
+std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
+  constexpr std::string_view kName = "wait=";
+  const std::string_view text = net::find_header(request.headers, "prefer").value_or("");
+  std::uint32_t seconds = 0;
+  if (const std::size_t at = text.find(kName); at != std::string_view::npos) {
+    std::from_chars(text.data() + at + kName.size(), text.data() + text.size(), seconds);
+  }
+  return seconds * std::uint64_t{1000};
+}
+
+}  // namespace
+
 Result<std::string> Api::report_discharges(const ApiCall& call) {
   TRY(api::require_role(call.member, {ledger::Role::clinician, ledger::Role::data_officer}));
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   TRY(const DischargeReport report,
       discharges_.report(call.http.body,
                          adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-                         monitor_.expect_blocks()));
+                         monitor_.expect_blocks(), preferred_wait_ms(call.http)));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();

@@ -34,9 +34,10 @@ constexpr auto kTurnMax = std::chrono::seconds(10);
 constexpr std::uint64_t kUnsentEveryMs = 5'000;
 constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// Of one file. Operations of other institutions wait for the block that has them.
-constexpr std::size_t kReportsInFlight = 4;
-/// On a slow network more are in flight, so that a file ends before its client stops waiting.
-constexpr std::uint64_t kReportEveryMs = 55;
+constexpr std::size_t kReportsInFlight = 2;
+/// On a slow network more are in flight, so that all are sent this long before the client needs
+/// the answer.
+constexpr std::uint64_t kLastReportMs = 10'000;
 
 /// Whether the network may have taken nothing: no block came in time.
 bool is_unanswered(const Error& error) {
@@ -238,6 +239,7 @@ struct DischargeReporter::Prepared {
   std::string encounter_number;
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
   Commitment corrected_list;            ///< the record list of that report
+  std::string corrected_person;         ///< of that report, if the index names the new one already
   Hash bill;                            ///< BillHashes::bill
   bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
 };
@@ -302,6 +304,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     out.corrects = earlier->encounter;
     out.corrected_list = earlier->state.record_list;
     out.bill = hashes.bill;
+    if (const auto person = stores_.claimants.find(earlier->encounter))
+      out.corrected_person = *person;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
     out.operations.insert(out.operations.begin(),
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
@@ -424,8 +428,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
     return out;
   }
   const bool can_correct = earlier && earlier->bill && services_.has_rules(2);
-  if (is_final(services_, place))
-    stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
+  // A decision may come before the correction. If the chain takes it, this row has no effect.
+  if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
   if (can_correct && earlier->has_decision) {
     TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
@@ -585,9 +589,11 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
 
 Result<DischargeReport> DischargeReporter::report(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
-                                                  const Result<void>& network) {
+                                                  const Result<void>& network,
+                                                  std::uint64_t wait_ms) {
   const TimeMs arrived = services_.clock();
-  auto out = report_file({file, base_cost_item, arrived, false, network});
+  auto out =
+      report_file({file, base_cost_item, arrived, false, network, std::max(wait_ms, kWaitMs)});
   if (out || !is_unanswered(out.error())) return out;
   if (!stores_.unsent.keep(file, base_cost_item, arrived)) return out;
   send_unsent_later();
@@ -669,7 +675,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   std::size_t sent = 0;
   for (std::size_t i = 0; i < open.size(); ++i) {
     const std::size_t due =
-        std::max<std::size_t>(i + kReportsInFlight, (watch.ms() - sealed_ms) / kReportEveryMs);
+        std::max<std::size_t>(i + kReportsInFlight, open.size() * (watch.ms() - sealed_ms) /
+                                                        (source.wait_ms - kLastReportMs));
     for (; network && sent < std::min(open.size(), due); ++sent) {
       if (!open[sent].is_settled) send(open[sent]);
     }
@@ -713,6 +720,9 @@ void DischargeReporter::settle(const Prepared& prepared,
           : std::nullopt;
   if (amended && !amended->taken_back) {
     refuse_late(result);
+    if (!prepared.corrected_person.empty()) {
+      stores_.claimants.keep(*prepared.corrects, prepared.corrected_person);
+    }
     stores_.reported.keep_late_bill(prepared.corrected_list, prepared.bill);
     stores_.stays.forget(prepared.stay);
     return;

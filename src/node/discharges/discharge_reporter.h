@@ -73,12 +73,15 @@ class DischargeReporter {
   /// A stay that was reported before is corrected if its content differs and none of its claims is
   /// decided. The same content returns the first result. If the network does not answer in time,
   /// the file is kept and reported again until it is accepted. If `network` says that it does not
-  /// answer now, the call does not wait for it.
+  /// answer now, the call does not wait for it. `wait_ms`: when the client needs the answer; the
+  /// later that is, the less a large file delays others.
   /// Returns: the error of the first stay if no stay is valid; the errors of
   /// fhir::read_discharges; Errc::not_authorized if this node has no keys for tags; Errc::busy if
   /// another call takes too long; Errc::not_certified if the file was kept.
   Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                 const Result<void>& network = ok());
+                                 const Result<void>& network = ok(),
+                                 std::uint64_t wait_ms = kWaitMs);
+  static constexpr std::uint64_t kWaitMs = 65'000;
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -105,6 +108,7 @@ class DischargeReporter {
     TimeMs arrived;
     bool was_kept = false;
     Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
+    std::uint64_t wait_ms = kWaitMs;
   };
 
   Result<DischargeReport> report_file(const Source& source);

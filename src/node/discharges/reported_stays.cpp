@@ -199,10 +199,12 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   const bool is_version = std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
     return contracts::encounter_id(services_.self, tag) == stay.encounter;
   });
-  // An outdated version is a copy as long as the stay is this person's.
-  const bool is_same = present.stripped == stripped ||
+  // A stay that got another person and another bill leaves its first bill to the first person.
+  const bool is_outdated =
+      is_version && (facts.person == present.person ||
+                     hashes_for(bill, present.person).stripped == present.stripped);
+  const bool is_same = present.stripped == stripped || is_outdated ||
                        was_refused(services_, *reported, stripped) ||
-                       (is_version && facts.person == present.person) ||
                        (present.bill && has_same_time(facts, present));
   return is_same ? std::optional(stay.number) : std::nullopt;
 }

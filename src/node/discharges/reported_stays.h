@@ -74,7 +74,7 @@ class ReportedStays {
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
             const BillHashes& hashes, const Place& place, TimeMs arrived) const;
-  static constexpr TimeMs kForEver{UINT64_MAX};  ///< `until` of a version that was refused
+  static constexpr TimeMs kForEver{UINT64_MAX};  ///< `until` of a version that may be refused
   /// A version of the stay that does not replace the earlier report. place_of() finds the stay by
   /// it for files that arrived before `until`. Requires: place.earlier.
   void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
