@@ -484,11 +484,12 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {
   Hospital hospital;
   const Bill other{.person = kWang, .invoice = "2", .amount = 80};
-  const std::string file = file_of({{.amount = 4000}, other, {.amount = 9000}, other});
+  const std::string file =
+      file_of({{.amount = 4000}, other, {.amount = 9000}, other, {.stay = "9", .amount = 9000}});
   for (const bool is_again : {false, true}) {
     const auto report = hospital.reporter.report(file, fhir::BaseCostItem::leave_out);
     REQUIRE(report.has_value());
-    CHECK(report->skipped.size() == 2);
+    CHECK(report->skipped.size() == 3);
     REQUIRE(report->outcomes.size() == 2);
     CHECK(report->outcomes.front().outcome == "unfiled");
     CHECK(report->outcomes.front().is_repeated == is_again);

@@ -239,7 +239,7 @@ struct DischargeReporter::Prepared {
   std::string encounter_number;
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
   Commitment corrected_list;            ///< the record list of that report
-  std::string corrected_person;         ///< of that report, if the index names the new one already
+  RecordId corrected_bill;              ///< and its bill
   Hash bill;                            ///< BillHashes::bill
   bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
 };
@@ -304,8 +304,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     out.corrects = earlier->encounter;
     out.corrected_list = earlier->state.record_list;
     out.bill = hashes.bill;
-    if (const auto person = stores_.claimants.find(earlier->encounter))
-      out.corrected_person = *person;
+    out.corrected_bill = earlier->state.payload.record;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
     out.operations.insert(out.operations.begin(),
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
@@ -332,7 +331,8 @@ std::optional<contracts::SubjectId> DischargeReporter::person_of(const Encounter
 /// claim is decided: the earlier bill keeps its list of accesses on the chain.
 Result<void> DischargeReporter::keep_person(const EarlierReport& earlier,
                                             const std::string& person) const {
-  if (const auto before = stores_.claimants.find(earlier.encounter)) {
+  const auto before = stores_.claimants.find(earlier.encounter);
+  if (before && !stores_.claimants.find(earlier.state.payload.record)) {
     stores_.claimants.keep(earlier.state.payload.record, *before);
   }
   return stores_.claimants.keep_corrected(earlier.encounter, stores_.reported.records_of(earlier),
@@ -393,6 +393,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
   out.encounter_number = bill.encounter_number;
   out.corrects = earlier.encounter;
   out.corrected_list = earlier.state.record_list;
+  out.corrected_bill = earlier.state.payload.record;
   out.bill = hash;
   const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
   out.operations = {contracts::make_operation(amendment, crypto::random_id<RequestId>())};
@@ -720,8 +721,9 @@ void DischargeReporter::settle(const Prepared& prepared,
           : std::nullopt;
   if (amended && !amended->taken_back) {
     refuse_late(result);
-    if (!prepared.corrected_person.empty()) {
-      stores_.claimants.keep(*prepared.corrects, prepared.corrected_person);
+    // prepare() has given the stay to the person of the correction.
+    if (const auto person = stores_.claimants.find(prepared.corrected_bill)) {
+      stores_.claimants.keep(*prepared.corrects, *person);
     }
     stores_.reported.keep_late_bill(prepared.corrected_list, prepared.bill);
     stores_.stays.forget(prepared.stay);

@@ -113,6 +113,11 @@ std::set<std::size_t> find_versions(const Services& services,
       }
     }
   }
+  std::set<Hash> versions;
+  for (const std::size_t position : out) versions.insert(hashes_of(*bills[position]).stripped);
+  for (std::size_t i = 0; i < bills.size() && !versions.empty(); ++i) {
+    if (versions.contains(hashes_of(*bills[i]).stripped)) out.insert(i);
+  }
   return out;
 }
 

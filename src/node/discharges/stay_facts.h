@@ -43,7 +43,8 @@ enum class Likeness : std::uint8_t {
 Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
                   const StayFacts& other);
 
-/// The positions of the bills whose stay is among `bills` in another version too.
+/// The positions of the bills whose stay is among `bills` in another version too, and of their
+/// copies under other numbers.
 std::set<std::size_t> find_versions(const Services& services,
                                     const std::vector<const contracts::ClaimPayload*>& bills);
 
