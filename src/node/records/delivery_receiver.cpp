@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
@@ -19,6 +20,9 @@ namespace {
 
 constexpr std::uint64_t kMissingAfterMs = 3'600'000;
 constexpr std::uint64_t kWarnAgainMs = 3'600'000;
+/// Of one sender. Further early parts are dropped, and sent again after half a second.
+constexpr std::size_t kEarlyPartsMax = 16;
+constexpr std::size_t kEarlyBytesMax = 64 * 1024;
 
 }  // namespace
 
@@ -89,6 +93,14 @@ bool DeliveryReceiver::is_expected(const GrantId& grant, const InstitutionId& fr
   return missing && missing->grant == grant && missing->keeper == from;
 }
 
+/// The custodian sends as soon as it has the block of its release, which may not be here yet.
+bool DeliveryReceiver::is_early(const GrantId& grant, const InstitutionId& from) const {
+  const auto state =
+      ledger::read_as<contracts::GrantState>(services_.state(), contracts::keys::grant(grant));
+  return state && state->reader == services_.self && state->custodian == from &&
+         state->phase == contracts::GrantPhase::granted;
+}
+
 /// A record for which there is no room is dropped. Its custodian sends it again.
 bool DeliveryReceiver::has_room(const InstitutionId& from) {
   const auto disk = disk_space(vault_directory_);
@@ -108,6 +120,12 @@ void DeliveryReceiver::on_delivery_part(const InstitutionId& from, BytesView mes
   auto part = decode<DeliveryPart>(message);
   if (!part) return;
   const GrantId grant = part->grant;
+  if (is_early(grant, from)) {
+    std::vector<Bytes>& parts = early_[from];
+    if (parts.size() < kEarlyPartsMax && message.size() <= kEarlyBytesMax)
+      parts.push_back(to_bytes(message));
+    return;
+  }
   if (accepted_.contains(grant)) return confirm(grant);
   std::optional<Bytes> whole;
   {
@@ -121,6 +139,10 @@ void DeliveryReceiver::on_delivery_part(const InstitutionId& from, BytesView mes
 }
 
 void DeliveryReceiver::work() {
+  // Those that are still early come back into the list, until their grant ends.
+  for (const auto& [from, parts] : std::exchange(early_, {})) {
+    for (const Bytes& part : parts) on_delivery_part(from, part);
+  }
   const std::lock_guard lock(mutex_);
   incoming_.work(steady_ms());
 }

@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "contracts/events.h"
 #include "contracts/operations.h"
@@ -33,7 +34,7 @@ class DeliveryReceiver {
   /// Collects a part of a delivery from a node of `from`. Stores and confirms a complete delivery.
   /// Agents' thread.
   void on_delivery_part(const InstitutionId& from, BytesView message);
-  /// Asks again for parts that did not arrive. Agents' thread.
+  /// Takes early parts, and asks again for parts that did not arrive. Agents' thread.
   void work();
 
   /// Blocks until the chain has the receipt of a delivery. Returns false if its content did not
@@ -50,6 +51,7 @@ class DeliveryReceiver {
   void request_payload(const ClaimId& id);
   void report_missing(const ClaimId& id, const contracts::ClaimState& claim);
   bool is_expected(const GrantId& grant, const InstitutionId& from) const;
+  bool is_early(const GrantId& grant, const InstitutionId& from) const;
   bool lacks_new_key() const;
   bool has_room(const InstitutionId& from);
   void accept(const InstitutionId& from, const GrantId& grant, const Bytes& delivery);
@@ -60,6 +62,7 @@ class DeliveryReceiver {
   const std::string vault_directory_;
   // Agents' thread.
   StorageShares shares_;
+  std::map<InstitutionId, std::vector<Bytes>> early_;  ///< parts that came before their release
   std::uint64_t warned_at_ms_ = 0;
   /// Checked deliveries whose confirmation is not on the chain yet.
   std::map<GrantId, contracts::RecordsReceive> accepted_;
