@@ -204,9 +204,10 @@ def ask_about_institution(net):
     file = net.root / "at-hospital.json"
     question = [net.programs.cli, "--profile", net.profile(AUDITOR), "audit", "log", "--kind", "reads_at_institution", "--id", "hospital-a"]
     network.check("reads of copies" in net.run(*question).stdout, "the answer names the gap")
+    network.check({"what": "reads_of_copies"} in net.cli(AUDITOR, *question[3:])["left_out"], "also for programs")
     net.run(*question, "--prove", file)
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
-    network.check("Complete: yes, with one exception" in shown, f"so does the evidence: {shown}")
+    network.check("Complete: yes, with two exceptions" in shown, f"so does the evidence: {shown}")
     if NODE:
         net.run(NODE, ROOT / "tests" / "verifier" / "verify.mjs", file, net.genesis)
 

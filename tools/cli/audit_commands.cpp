@@ -40,8 +40,8 @@ void print_log(const json& answer) {
              text_at(answer, "kind"), answer["entries"].size(), number_at(answer, "count"));
   if (text_at(answer, "kind") == "reads_at_institution") {
     fmt::print(
-        "NOT INCLUDED: other institutions' reads of copies that they have received.\n"
-        "`baolian audit record` has them for a record.\n");
+        "NOT INCLUDED: other institutions' reads of copies that they have received, and an\n"
+        "authority's staff who read decisions or letters. Ask `baolian audit record`.\n");
   }
   if (!answer["next"].is_null()) {
     fmt::print("these are the first; ask for the rest with --from\n");

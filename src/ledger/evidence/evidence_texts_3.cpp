@@ -36,11 +36,14 @@ constexpr std::array kTemplates3 = {
                  "知书、查阅有关理赔决定的，列入该机构自己的名单。除此之外，没有缺失、增加、移动或"
                  "更改任何条目。"},
     TextTemplate{138, "words: log reads_at_institution, but for 132",
-                 "Complete: yes, with one exception. If another institution opens a copy that it "
+                 "Complete: yes, with two exceptions. If another institution opens a copy that it "
                  "has received, that access is in the list of that institution and in the list of "
-                 "the record. Apart from that, no entry is missing, added, moved or changed.",
-                 "是否完整：除以下一类外，是。其他机构调阅其已收到的副本的，列入该机构和该病历各自"
-                 "的列表。除此之外，没有缺失、增加、移动或更改任何条目。"},
+                 "the record. Staff of the medical-insurance bureau or of the regulator who handed "
+                 "out a letter or read a decision are in a list of that institution. Apart from "
+                 "that, no entry is missing, added, moved or changed.",
+                 "是否完整：除以下两类外，是。其他机构调阅其已收到的副本的，列入该机构和该病历各自"
+                 "的列表；医保经办机构或监管机构的工作人员送达通知书、查阅理赔决定的，列入该机构自"
+                 "己的名单。除此之外，没有缺失、增加、移动或更改任何条目。"},
 };
 
 constexpr std::array kNames3 = {
@@ -49,6 +52,9 @@ constexpr std::array kNames3 = {
     NameText{"log=payouts_of_insurer", "settled decisions of an insurer",
              "一家保险公司已结算的理赔决定"},
     NameText{"operation=claims.pay", "decision settled", "理赔决定已结算"},
+    NameText{"operation=claims.amend_discharge",
+             "correction reported; after a decision it changes nothing",
+             "上报更正（已作出理赔决定的，更正不生效）"},
     NameText{"claim_outcome=payable", "decided; the amount is sealed", "已作决定，金额已密封"},
 };
 

@@ -112,11 +112,16 @@ std::string log_page_json(const ledger::Chain& chain, const LogPageQuery& query)
   if (query.log.kind == ledger::LogKind::claims_of_insurer) add_claims(chain, found, entries);
   json next = nullptr;
   if (found.size() == query.limit && query.limit > 0) next = found.back().index + 1;
+  json left_out = json::array();
+  if (query.log.kind == ledger::LogKind::reads_at_institution) {
+    left_out = {{{"what", "reads_of_copies"}}, {{"what", "letters_and_decisions"}}};
+  }
   return json{{"kind", std::string(enum_name(query.log.kind))},
               {"id", query.log.id.hex()},
               {"count", chain.log_frontier(query.log).count},
               {"first_index_here", chain.first_log_index(query.log)},
               {"entries", entries},
+              {"left_out", left_out},
               {"next", next}}
       .dump();
 }
