@@ -80,7 +80,7 @@ def decided_while_the_correction_is_on_its_way(net):
     """Whichever comes first, the corrected bill is the stay's only other version."""
     for number in range(40, 52, 2):
         report(net, number, f"90{number}")
-        time.sleep((number - 40) / 200)
+        time.sleep((number - 40) / 200)  # 0 to 50 ms, so that some correction meets the decision
         report(net, number, f"90{number}", person=OTHER)
         check_refused(report(net, number + 1, f"90{number}", person=OTHER, has_code=False), "encounter_already_reported")
 
