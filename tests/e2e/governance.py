@@ -120,6 +120,10 @@ def kill_one(net, node):
     network.wait_for("all validators vote", 90, lambda: all(
         net.status(one)["validators_voting"] == 4 for one in SECURITY), every=0.5)
     net.kill(node)
+    # The node may have been the leader. During a long change of leader the others refuse writes.
+    others = [one for one in SECURITY if one != node]
+    network.wait_for("the others have a leader", 60, lambda: any(net.status(one)["is_primary"] for one in others) and all(
+        net.status(one)["ready"] and net.status(one)["has_leader"] for one in others))
 
 
 def lose_store(net, node):

@@ -240,7 +240,7 @@ struct DischargeReporter::Prepared {
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
   Commitment corrected_list;            ///< the record list of that report
   RecordId corrected_bill;              ///< and its bill
-  Hash bill;                            ///< BillHashes::bill
+  BillHashes hashes;
   bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
 };
 
@@ -253,6 +253,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.encounter_number = payload.encounter_number;
+  out.hashes = hashes;
   for (const auto& problem : payload.problems)
     out.problems.push_back(contracts::problem_text(problem));
 
@@ -303,14 +304,13 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (is_correction) {
     out.corrects = earlier->encounter;
     out.corrected_list = earlier->state.record_list;
-    out.bill = hashes.bill;
     out.corrected_bill = earlier->state.payload.record;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
     out.operations.insert(out.operations.begin(),
                           contracts::make_operation(amendment, crypto::random_id<RequestId>()));
   }
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
-  stores_.reported.keep(out.stay.list(), payload, hashes, place, arrived);
+  stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, arrived);
   stores_.stays.keep(out.stay);
   if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
@@ -379,7 +379,8 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
                                             const StaysOfFile& others) const {
   if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, stay, others)) {
     return "the same bill was reported as stay " + *copy +
-           ": person, times, items, amounts and invoices are equal. Only that stay counts";
+           ": person, times, items, amounts and invoices are equal. It counts under that number "
+           "only";
   }
   if (!is_old_copy(services_, stores_.stays, bill, stay)) return "";
   return "an earlier program of this node reported a stay of this person with the same period and "
@@ -394,7 +395,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
   out.corrects = earlier.encounter;
   out.corrected_list = earlier.state.record_list;
   out.corrected_bill = earlier.state.payload.record;
-  out.bill = hash;
+  out.hashes.bill = hash;
   const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
   out.operations = {contracts::make_operation(amendment, crypto::random_id<RequestId>())};
   TRY(keep_person(earlier, vault::normalize_person_id(bill.person.value)));
@@ -725,7 +726,7 @@ void DischargeReporter::settle(const Prepared& prepared,
     if (const auto person = stores_.claimants.find(prepared.corrected_bill)) {
       stores_.claimants.keep(*prepared.corrects, *person);
     }
-    stores_.reported.keep_late_bill(prepared.corrected_list, prepared.bill);
+    stores_.reported.keep_late_bill(prepared.corrected_list, prepared.hashes.bill);
     stores_.stays.forget(prepared.stay);
     return;
   }
@@ -742,6 +743,7 @@ void DischargeReporter::settle(const Prepared& prepared,
           "the earlier report and its claims are void, and this one was not taken; correct the "
           "cause and send the stay again";
     }
+    stores_.reported.forget_refused(prepared.hashes.stripped, prepared.stay.encounter);
     stores_.stays.forget(prepared.stay);
     return;
   }

@@ -122,21 +122,35 @@ Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
 }
 
 void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
-                         const BillHashes& hashes, const Place& place, TimeMs arrived) const {
+                         const BillHashes& hashes, const Place& place,
+                         const std::vector<InvoiceTag>& invoices, TimeMs arrived) const {
   const EncounterTag& stay = place.tag;
   Changes changes;
   changes.put(kArrivals, record_list, arrived);
   changes.put(kBills, record_list, hashes);
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
   put_names(services_, bill, stay, changes);
-  if (place.earlier && place.earlier->bill) {
-    const Salt replaced = name_of(services_, bill.encounter_number, place.earlier->bill->hex());
-    changes.put(kStaysOfSigns, {replaced, stay}, Mark());
-    const Hash stripped = facts_of_report(place.earlier->encounter, place.earlier->state).stripped;
-    if (!stripped.is_zero()) changes.put(kStaysOfSigns, {copy_name(stripped), stay}, Mark());
+  for (std::size_t i = 0; i < invoices.size(); ++i) {
+    const contracts::Invoice& invoice = bill.invoices[i];
+    const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);
+    if (!spellings.empty()) changes.put(kSentInvoices, spellings.back(), invoices[i]);
   }
   put_copy_name(bill, hashes.stripped, stay, changes);
   services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay) const {
+  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
+  if (!kept || !*kept || (*kept)->encounter != stay) return;
+  if (report_of(stay) || is_version(stripped, stay)) return;
+  services_.store.put(kStaysOfBills, copy_name(stripped), KeptStay());
+}
+
+bool ReportedStays::is_version(const Hash& stripped, const EncounterId& stay) const {
+  const std::vector<EncounterTag> tags = stays_named(services_, copy_name(stripped));
+  return std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
+    return contracts::encounter_id(services_.self, tag) == stay;
+  });
 }
 
 void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
@@ -162,9 +176,14 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
                            facts.stripped});
   put_names(services_, bill, place.tag, changes);
   put_copy_name(bill, facts.stripped, place.tag, changes);
-  changes.put(kStaysOfSigns, {copy_name(facts.stripped), place.tag}, Mark());
-  const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
-  changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
+  // Either of the two may remain valid, or neither.
+  for (const StayFacts& one :
+       {facts, facts_of_report(place.earlier->encounter, place.earlier->state)}) {
+    if (!one.bill) continue;
+    changes.put(kStaysOfSigns, {copy_name(one.stripped), place.tag}, Mark());
+    const Salt replaced = name_of(services_, bill.encounter_number, one.bill->hex());
+    changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
+  }
   services_.store.commit(std::move(changes));
 }
 
@@ -189,20 +208,20 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
   if (!kept || !*kept) return std::nullopt;
   const KeptStay& stay = **kept;
-  // The other report may have been refused, or corrected since.
+  if (stay.encounter.is_zero() || stay.encounter == own) return std::nullopt;
   const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
                                                                    keys::encounter(stay.encounter));
-  if (!reported || stay.encounter == own) return std::nullopt;
+  if (!reported) {
+    // The stay is void, or its report may still execute. The bill comes again under its number.
+    const bool is_own = normalized(stay.number) == normalized(bill.encounter_number);
+    return is_own ? std::nullopt : std::optional(stay.number);
+  }
   const StayFacts present = facts_of_report(stay.encounter, *reported);
   const StayFacts facts = facts_of(services_, bill);
-  const std::vector<EncounterTag> tags = stays_named(services_, copy_name(stripped));
-  const bool is_version = std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
-    return contracts::encounter_id(services_.self, tag) == stay.encounter;
-  });
   // A stay that got another person and another bill leaves its first bill to the first person.
-  const bool is_outdated =
-      is_version && (facts.person == present.person ||
-                     hashes_for(bill, present.person).stripped == present.stripped);
+  const bool is_outdated = is_version(stripped, stay.encounter) &&
+                           (facts.person == present.person ||
+                            hashes_for(bill, present.person).stripped == present.stripped);
   const bool is_same = present.stripped == stripped || is_outdated ||
                        was_refused(services_, *reported, stripped) ||
                        (present.bill && has_same_time(facts, present));
@@ -341,10 +360,11 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   const auto reported = reported_invoice(services_, code, invoice.number);
   const InvoiceTag tag = reported.value_or(invoice_tag(services_, code, invoice.number));
   if (!is_local) {
-    for (const InvoiceTag& spelling : invoice_spellings(services_, code, invoice.number)) {
-      if (!reported && file.invoices.contains(spelling)) return spelling;
-    }
-    return tag;
+    const auto spellings = invoice_spellings(services_, code, invoice.number);
+    if (reported || spellings.empty()) return tag;
+    // A report with another spelling may be on its way: of this file, or from before a restart.
+    const auto sent = services_.store.get(kSentInvoices, spellings.back());
+    return sent && *sent ? **sent : tag;
   }
   const InvoiceTag further = further_invoice_tag(services_, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;

@@ -73,10 +73,13 @@ class ReportedStays {
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
-            const BillHashes& hashes, const Place& place, TimeMs arrived) const;
+            const BillHashes& hashes, const Place& place, const std::vector<InvoiceTag>& invoices,
+            TimeMs arrived) const;
+  /// The chain refused the report of this bill. If it was a new stay, the bill is free for another.
+  void forget_refused(const Hash& stripped, const EncounterId& stay) const;
   static constexpr TimeMs kForEver{UINT64_MAX};  ///< `until` of a version that may be refused
-  /// A version of the stay that does not replace the earlier report. place_of() finds the stay by
-  /// it for files that arrived before `until`. Requires: place.earlier.
+  /// Another version of the stay than the earlier report. place_of() finds the stay by it for files
+  /// that arrived before `until`. Requires: place.earlier.
   void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
   /// Whether this is the last bill that came too late, of which the insurers were told.
   bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
@@ -97,6 +100,7 @@ class ReportedStays {
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                      const EncounterTag& stay, Changes& changes) const;
+  bool is_version(const Hash& stripped, const EncounterId& stay) const;
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
                        const contracts::ClaimPayload& bill, const StayFacts& facts,
                        TimeMs arrived) const;

@@ -47,7 +47,7 @@ inline constexpr Table<Hash, std::string> kPersons{1, "persons"};
 inline constexpr Table<RecordId, std::string> kLaterPersons{2, "later_persons"};
 inline constexpr Table<EncounterId, std::string> kReplacedRecords{3, "replaced_records"};
 /// Reported bills, by the commitment to the record list; and the stay as which a bill was reported
-/// last, by a hash under a key of this node.
+/// last, by a hash under a key of this node. The stay is empty if the chain refused the report.
 inline constexpr Table<Commitment, BillHashes> kBills{4, "bills"};
 inline constexpr Table<Salt, KeptStay> kStaysOfBills{5, "stays_of_bills"};
 /// When the last file arrived that had a reported bill, by the commitment to the record list.
@@ -61,6 +61,8 @@ inline constexpr Table<std::pair<Commitment, Hash>, OtherVersion> kOtherVersions
                                                                                  "other_versions"};
 /// Stays by hashes of their number and of what a correction may share with them.
 inline constexpr Table<std::pair<Salt, EncounterTag>, Mark> kStaysOfSigns{41, "stays_of_signs"};
+/// The tag with which an invoice was sent, by that of its spelling with the most zeros.
+inline constexpr Table<InvoiceTag, InvoiceTag> kSentInvoices{43, "sent_invoices"};
 /// What the insurer's staff decides instead of its program.
 inline constexpr Table<PolicyId, StaffNote> kHeldPolicies{6, "held_policies"};
 inline constexpr Table<ClaimId, Mark> kHeldClaims{7, "held_claims"};  ///< of earlier programs
@@ -157,6 +159,7 @@ inline constexpr std::array kTables = {
     info_of(kLateBills, "reported", false),
     info_of(kOtherVersions, "reported", true),
     info_of(kStaysOfSigns, "reported", true),
+    info_of(kSentInvoices, "reported", true),
     info_of(kHeldPolicies, "staff-reviews", false),
     info_of(kHeldClaims, "staff-reviews", false),
     info_of(kHeldStays, "staff-reviews", false),

@@ -1,0 +1,102 @@
+"""A bill is paid once, also if its copy comes while the stay is not on the chain: because the stay is void, or because
+its report is on its way."""
+
+import json
+import signal
+import subprocess
+
+import network
+from network import bundles
+
+PERSON, OTHER = "999999198504040046", "999999198806150011"
+INSURER, HOSPITAL, REGISTRAR = "insurer-a", "hospital-a", "hospital-a-registrar"
+COPY, TAKEN = "encounter_already_reported", "invoice_already_reported"
+
+
+def bill(net, number, invoice, amount, person=PERSON, has_code=True):
+    bundle = bundles.stay(number, person, [("surgery", amount, "A")])
+    claim = bundles.resources(bundle, "Claim")[0]
+    claim["identifier"][1]["value"] = invoice
+    claim["identifier"] = claim["identifier"][0 if has_code else 1:]
+    path = net.root / f"{number}.json"
+    path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    return path
+
+
+def expect(net, result, *stay, **differences):
+    answer = net.cli(REGISTRAR, "discharge", bill(net, *stay, **differences), fine=(0, 3))["discharges"][0]
+    network.check(result in (answer["outcome"], answer["code"]), f"{stay} {differences}: {result}, not {answer}")
+
+
+def void_stays(net):
+    """The insurer's node is down, so no decision prevents a correction."""
+    net.kill(INSURER)
+    expect(net, "filed", 1, "100", 50.0, person=OTHER)
+    expect(net, "filed", 2, "200", 5000.0)
+    expect(net, "filed", 2, "201", 500.0)
+    expect(net, TAKEN, 2, "100", 500.0)
+    expect(net, COPY, 3, "200", 5000.0)
+    expect(net, COPY, 3, "201", 500.0)
+    expect(net, "filed", 2, "201", 500.0)
+
+    expect(net, "filed", 5, "500", 700.0, has_code=False)
+    expect(net, COPY, 5, "201", 500.0, has_code=False)
+    expect(net, "filed", 5, "500", 700.0, person=OTHER, has_code=False)
+    expect(net, COPY, 7, "500", 700.0, has_code=False)
+
+    # A correction under a wrong number is refused, and is then free for its own stay.
+    expect(net, TAKEN, 9, "100", 60.0, person=OTHER)
+    expect(net, "filed", 1, "100", 60.0, person=OTHER)
+    net.start(INSURER)
+
+
+def send_without_answer(net, *stay):
+    """Returns the running command when the node has sent the report or kept the file."""
+    outbox = net.data(HOSPITAL) / "outbox.log"
+    before = outbox.stat().st_size
+    call = subprocess.Popen([net.programs.cli, "--profile", net.profile(REGISTRAR), "discharge", bill(net, *stay)],
+                            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    network.wait_for("the report is on its way", 30, lambda: outbox.stat().st_size > before or call.poll() is not None)
+    return call
+
+
+def restart_before_the_block(net):
+    """The node sends the report again after its restart, and no call waits for it."""
+    net.equal_roots()
+    paused = [net.processes[name] for name in ("hospital-b", "insurer-b")]
+    try:
+        for process in paused:
+            process.send_signal(signal.SIGSTOP)
+        original = send_without_answer(net, 11, "1100", 1000.0)
+        original.kill()
+        original.wait()
+        net.kill(HOSPITAL)
+        net.start(HOSPITAL)
+        expect(net, COPY, 12, "1100", 1000.0, has_code=False)
+        other_spelling = send_without_answer(net, 13, "01100", 900.0)
+    finally:
+        for process in paused:
+            process.send_signal(signal.SIGCONT)
+    other_spelling.wait(120)
+
+    def outcomes():
+        answers = [net.cli(REGISTRAR, "discharge", net.root / f"{number}.json", fine=None) for number in (11, 13)]
+        return all("discharges" in one for one in answers) and sorted(one["discharges"][0]["outcome"] for one in answers)
+
+    found = network.wait_for("the network answers again", 90, outcomes)
+    network.check(found == ["filed", "rejected"], f"the invoice counts once: {found}")
+
+
+def test(make, _):
+    net = make()
+    net.start()
+    net.enrol([PERSON, OTHER], product=net.publish(bundles.product("full-indemnity")))
+    restart_before_the_block(net)
+    network.wait_for("all validators vote", 60, lambda: all(
+        net.status(name)["validators_voting"] == 4 and net.status(name)["ready"] for name in network.NODES[:4]))
+    void_stays(net)
+    net.equal_roots()
+    print("copies of void bills and of bills on their way are refused")
+
+
+network.main(test)
