@@ -60,8 +60,6 @@ class PeerMesh::State {
         verifier_(verifier),
         callbacks_(std::move(callbacks)),
         jitter_(config_.jitter_seed) {
-    std::sort(config_.peers.begin(), config_.peers.end(),
-              [](const PeerConfig& a, const PeerConfig& b) { return a.index < b.index; });
     for (const PeerConfig& one : config_.peers) peers_.emplace_back().config = one;
   }
 
@@ -124,7 +122,9 @@ class PeerMesh::State {
   const MeshCallbacks callbacks_;
   Prng jitter_;
   std::uint16_t bound_port_ = 0;
-  std::deque<Peer> peers_;  // ascending by index; grows on the mesh thread, under mutex_
+  // Grows on the mesh thread, under mutex_. Not by index: a node that catches up learns of peers
+  // in any order.
+  std::deque<Peer> peers_;
   std::set<std::shared_ptr<Session>> sessions_;
   bool is_stopping_ = false;
   std::mutex life_mutex_;  // serialises start() and stop()
@@ -282,10 +282,9 @@ void PeerMesh::State::stop() {
 
 /// Requires: the caller is on the mesh thread or holds mutex_.
 PeerMesh::State::Peer* PeerMesh::State::find(PeerIndex index) {
-  const auto at = std::lower_bound(
-      peers_.begin(), peers_.end(), index,
-      [](const Peer& peer, PeerIndex wanted) { return peer.config.index < wanted; });
-  return at != peers_.end() && at->config.index == index ? &*at : nullptr;
+  const auto at = std::find_if(peers_.begin(), peers_.end(),
+                               [index](const Peer& peer) { return peer.config.index == index; });
+  return at != peers_.end() ? &*at : nullptr;
 }
 
 PeerMesh::State::Peer* PeerMesh::State::find_pin(const Hash& pin) {
@@ -508,6 +507,7 @@ std::vector<PeerIndex> PeerMesh::State::connected() const {
   for (const Peer& peer : peers_) {
     if (peer.link != nullptr) out.push_back(peer.config.index);
   }
+  std::sort(out.begin(), out.end());
   return out;
 }
 
@@ -529,6 +529,7 @@ std::vector<PeerStatus> PeerMesh::State::statuses() const {
       status.waiting_bytes[i] = peer.link->queue().waiting_bytes(static_cast<MessageClass>(i + 1));
     }
   }
+  std::sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.index < b.index; });
   return out;
 }
 

@@ -86,6 +86,32 @@ TEST_CASE("mesh: three nodes connect once a pair and exchange frames of every cl
   }
 }
 
+TEST_CASE("mesh: peers stay reachable when one with a lower index is added", "[net][mesh]") {
+  const Keys own(1), late(2), other(3);
+  MeshNode node(own, {}, {});
+  MeshNode peer(other, {{&own}}, {});
+  const auto config_of = [](net::PeerIndex index, const Keys& keys) {
+    net::PeerConfig out;
+    out.index = index;
+    out.tls_pin = keys.pin;
+    out.consensus_key = keys.signer->public_key();
+    return out;
+  };
+  net::PeerConfig known = config_of(5, other);
+  known.host = "127.0.0.1";
+  known.port = peer.mesh().bound_port();
+  peer.mesh().set_address(0, "127.0.0.1", node.mesh().bound_port());
+  node.mesh().start();
+  node.mesh().set_peers(net::PeerKind::validator, {known});
+  node.mesh().set_peers(net::PeerKind::validator, {config_of(2, late), known});
+  peer.mesh().start();
+  REQUIRE(node.wait_connected(5));
+  CHECK(node.mesh().peers().size() == 2);
+  CHECK(node.mesh().peers().front().index == 2);
+  CHECK(node.mesh().send(5, MessageClass::sync, frame_of("hello")) == net::SendOutcome::queued);
+  CHECK(peer.wait([](const Seen& seen) { return seen.frames.size() == 1; }));
+}
+
 TEST_CASE("mesh: frames of a class arrive in order and whole, up to 4 MiB", "[net][mesh]") {
   net::QueueCaps caps;
   caps.bytes.fill(64u << 20);
