@@ -194,9 +194,8 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
     out.push_back("who may attest consents: " + joined_kinds(changes.attestor_kinds));
   }
   if (changes.protocol_version != 0) {
-    out.push_back(
-        fmt::format("the rules of protocol version {} apply; programs that lack them stop",
-                    changes.protocol_version));
+    out.push_back(fmt::format("the rules of protocol version {} apply; every node must have them",
+                              changes.protocol_version));
   }
   return out;
 }

@@ -72,6 +72,11 @@ Result<void> check_parameters(const GovernanceChanges& changes, crypto::EpochRec
 }  // namespace
 
 Result<void> check_proposal(const GovernanceChanges& changes, const crypto::EpochRecord& present) {
+  if (changes.protocol_version > crypto::kProtocolVersionMax) {
+    return fail(Errc::bad_argument, "this program lacks the rules of protocol version " +
+                                        std::to_string(changes.protocol_version) +
+                                        "; update all nodes and programs first");
+  }
   TRY(check_addresses(changes));
   TRY(check_nodes_named_once(changes));
   TRY(check_institutions_named_once(changes));

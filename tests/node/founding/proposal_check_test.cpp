@@ -44,6 +44,13 @@ TEST_CASE("a proposal names each node once", "[governance]") {
   CHECK_FALSE(check(replaced).has_value());
 }
 
+TEST_CASE("a proposal asks for no rules that this program lacks", "[governance]") {
+  GovernanceChanges changes;
+  changes.protocol_version = crypto::kProtocolVersionMax + 1;
+  REQUIRE_FALSE(check(changes).has_value());
+  CHECK_THAT(check(changes).error().context, Catch::Contains("lacks the rules"));
+}
+
 TEST_CASE("a proposal names each institution once", "[governance]") {
   GovernanceChanges changes;
   const InstitutionId& insurer = founders().files[kHospitalB].card.institution.id;
