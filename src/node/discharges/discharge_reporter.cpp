@@ -115,16 +115,6 @@ bool is_final(const Services& services, const ReportedStays::Place& place) {
          (!place.earlier->bill || place.earlier->has_decision || !services.has_rules(2));
 }
 
-/// Stays that the file corrects do not count: they may give their invoices back.
-bool has_invoice_of_another(const Services& services, const std::vector<InvoiceTag>& invoices,
-                            const EncounterId& stay, const StaysOfFile& file) {
-  return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services.state(), contracts::keys::invoice(tag));
-    return invoice && invoice->encounter != stay && !file.corrected.contains(invoice->encounter);
-  });
-}
-
 /// The result for a bill that this node refuses because of another reported stay.
 DischargeOutcome refuse_reported(const std::string& number, std::string message) {
   DischargeOutcome out;
@@ -312,7 +302,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, arrived);
   stores_.stays.keep(out.stay);
-  if (out.corrects) TRY(keep_person(*earlier, out.stay.person));
+  if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
   if (!earlier || is_correction || !stores_.claimants.find(out.stay.encounter)) {
     stores_.claimants.keep(out.stay.encounter, out.stay.person);
@@ -327,10 +317,11 @@ std::optional<contracts::SubjectId> DischargeReporter::person_of(const Encounter
   return care ? std::optional(*care) : std::nullopt;
 }
 
-/// Keeps whose stay a corrected report is about, also if the chain refuses the correction because a
+/// Keeps the corrected report and its person, also if the chain refuses the correction because a
 /// claim is decided: the earlier bill keeps its list of accesses on the chain.
-Result<void> DischargeReporter::keep_person(const EarlierReport& earlier,
-                                            const std::string& person) const {
+Result<void> DischargeReporter::keep_earlier(const EarlierReport& earlier,
+                                             const std::string& person) const {
+  stores_.reported.keep_corrected(earlier);
   const auto before = stores_.claimants.find(earlier.encounter);
   if (before && !stores_.claimants.find(earlier.state.payload.record)) {
     stores_.claimants.keep(earlier.state.payload.record, *before);
@@ -398,7 +389,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
   out.hashes.bill = hash;
   const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
   out.operations = {contracts::make_operation(amendment, crypto::random_id<RequestId>())};
-  TRY(keep_person(earlier, vault::normalize_person_id(bill.person.value)));
+  TRY(keep_earlier(earlier, vault::normalize_person_id(bill.person.value)));
   return out;
 }
 
@@ -441,7 +432,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   // The chain refuses a known invoice by itself, and auditors find that there.
-  const bool is_known = has_invoice_of_another(services_, invoices, stay, others);
+  const bool is_known = stores_.reported.has_invoice_of_another(invoices, stay, others);
   if (can_correct) others.corrected.insert(stay);
   if (!is_known || others.bills.contains(hashes.stripped)) {
     if (const auto why = copy_message(bill, hashes, stay, others); !why.empty()) {

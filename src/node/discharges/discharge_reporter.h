@@ -133,7 +133,7 @@ class DischargeReporter {
   std::vector<InvoiceTag> invoice_tags(const fhir::Discharge& discharge, const EncounterTag& stay,
                                        const StaysOfFile& others) const;
   void send(Open& open);
-  Result<void> keep_person(const EarlierReport& earlier, const std::string& person) const;
+  Result<void> keep_earlier(const EarlierReport& earlier, const std::string& person) const;
   DischargeOutcome first_result(const EarlierReport& earlier,
                                 const contracts::ClaimPayload& payload) const;
   void settle(const Prepared& prepared, const std::vector<OperationOutcome>& outcomes,

@@ -5,6 +5,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/state_keys.h"
+#include "node/base/attested_consents.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
@@ -20,28 +21,37 @@ TimeMs earliest_report(const contracts::ClaimPayload& bill) {
   return TimeMs{bill.discharged.value - std::min(bill.discharged.value, kDayMs)};
 }
 
-/// The stays of the person that wait for a claim, and those whose bill an insurer has requested
-/// since this discharge.
+/// The stays of the person that wait for a claim or a decision, and those whose bill an insurer has
+/// requested since this discharge.
 std::set<EncounterId> stays_since(const Services& services, const UnfiledEncounters& stays,
                                   const contracts::ClaimPayload& bill) {
   std::set<EncounterId> out;
-  const auto add_claim = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+  const auto add_claim = [&](const ClaimId& id) {
+    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    if (claim) out.insert(claim->encounter);
+  };
+  const auto add_filed = [&](const ledger::KeyValue& row) {
+    add_claim(ClaimId::from(BytesView(row.key).last(ClaimId::kSize)));
+    return false;
+  };
+  const auto add_request = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
     const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
     if (!request || request->basis.kind != contracts::BasisKind::claim) return false;
-    const auto claim = ledger::read_as<contracts::ClaimState>(
-        services.state(), keys::claim(contracts::id_cast<ClaimId>(request->basis.id)));
-    if (claim) out.insert(claim->encounter);
+    add_claim(contracts::id_cast<ClaimId>(request->basis.id));
     return false;
   };
   for (const InstitutionId& audience : services.subjects.audiences()) {
     const auto subject = services.subjects.subject(audience, bill.person.value);
     if (!subject) continue;
     for (const UnfiledEncounter& stay : stays.of_subject(*subject)) out.insert(stay.encounter);
+    for (const auto& consent : services.consents.of(*subject)) {
+      ledger::find_row(services.state(), keys::consent_claims(consent.terms.id), add_filed);
+    }
   }
   if (const auto care = services.subjects.subject(InstitutionId{}, bill.person.value)) {
     find_entry(services.chain,
                {ledger::LogKind::reads_of_subject, contracts::subject_log_id(*care)},
-               contracts::RecordsRequest::kKind, add_claim, earliest_report(bill));
+               contracts::RecordsRequest::kKind, add_request, earliest_report(bill));
   }
   return out;
 }

@@ -72,6 +72,54 @@ std::optional<StayTimes> times_of(const Services& services, const Commitment& re
   return kept ? *kept : std::nullopt;
 }
 
+OtherVersion row_of(const StayFacts& facts, TimeMs until) {
+  return {{},
+          until,
+          facts.person,
+          facts.admitted_day,
+          facts.discharged_day,
+          facts.times.value_or(StayTimes()),
+          {facts.invoices.begin(), facts.invoices.end()},
+          facts.stripped};
+}
+
+StayFacts facts_of_row(const OtherVersion& row) {
+  const bool has_times = row.times.discharged != TimeMs{};
+  return {row.person,
+          row.admitted_day,
+          row.discharged_day,
+          has_times ? std::optional(row.times) : std::nullopt,
+          {row.invoices.begin(), row.invoices.end()},
+          std::nullopt,
+          row.stripped};
+}
+
+/// The report of a stay that its last correction was to replace. Of a void stay, its last report.
+std::optional<StayFacts> last_corrected(const Services& services, const EncounterId& stay) {
+  const auto row = services.store.get(kCorrectedReports, stay);
+  return row && *row ? std::optional(facts_of_row(**row)) : std::nullopt;
+}
+
+/// Whether an outdated version comes again. If a correction gave the stay to another person, the
+/// first one may really have had such a stay.
+Likeness likeness_by_name(const Services& services, const EncounterTag& tag,
+                          const contracts::ClaimPayload& bill, const StayFacts& facts,
+                          const StayFacts& present) {
+  const Salt replaced = name_of(services, bill.encounter_number, facts.bill->hex());
+  return facts.person == present.person && services.store.has(kStaysOfSigns, {replaced, tag})
+             ? Likeness::invoice_person_and_time
+             : Likeness::none;
+}
+
+/// A void stay keeps its tag for its next bill. Another stay would inherit its versions.
+Likeness likeness_to_void(const Services& services, const EncounterTag& tag,
+                          const contracts::ClaimPayload& bill, const StayFacts& facts) {
+  const auto last = last_corrected(services, contracts::encounter_id(services.self, tag));
+  if (!last) return Likeness::none;
+  return std::max(likeness(bill, facts, *last),
+                  likeness_by_name(services, tag, bill, facts, *last));
+}
+
 /// Whether the bill was to correct this report, and could not.
 bool was_refused(const Services& services, const contracts::EncounterState& report,
                  const Hash& stripped) {
@@ -165,26 +213,26 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
                                  TimeMs until) const {
   const StayFacts facts = facts_of(services_, bill);
   Changes changes;
-  changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill},
-              OtherVersion{{},
-                           until,
-                           facts.person,
-                           facts.admitted_day,
-                           facts.discharged_day,
-                           *facts.times,
-                           coded_invoices(services_, bill),
-                           facts.stripped});
+  StayFacts kept = facts;
+  const std::vector<InvoiceTag> invoices = coded_invoices(services_, bill);
+  kept.invoices = {invoices.begin(), invoices.end()};
+  const StayFacts present = facts_of_report(place.earlier->encounter, place.earlier->state);
+  changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill}, row_of(kept, until));
   put_names(services_, bill, place.tag, changes);
   put_copy_name(bill, facts.stripped, place.tag, changes);
   // Either of the two may remain valid, or neither.
-  for (const StayFacts& one :
-       {facts, facts_of_report(place.earlier->encounter, place.earlier->state)}) {
+  for (const StayFacts& one : {facts, present}) {
     if (!one.bill) continue;
     changes.put(kStaysOfSigns, {copy_name(one.stripped), place.tag}, Mark());
     const Salt replaced = name_of(services_, bill.encounter_number, one.bill->hex());
     changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   }
   services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::keep_corrected(const EarlierReport& report) const {
+  services_.store.put(kCorrectedReports, report.encounter,
+                      row_of(facts_of_report(report.encounter, report.state), kForEver));
 }
 
 bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) const {
@@ -211,21 +259,42 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   if (stay.encounter.is_zero() || stay.encounter == own) return std::nullopt;
   const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
                                                                    keys::encounter(stay.encounter));
-  if (!reported) {
-    // The stay is void, or its report may still execute. The bill comes again under its number.
+  const auto present = reported ? facts_of_report(stay.encounter, *reported)
+                                : last_corrected(services_, stay.encounter);
+  const bool was_version = is_version(stripped, stay.encounter);
+  if (!reported && !(present && was_version)) {
+    // The report may still execute. The bill comes again under its number.
     const bool is_own = normalized(stay.number) == normalized(bill.encounter_number);
     return is_own ? std::nullopt : std::optional(stay.number);
   }
-  const StayFacts present = facts_of_report(stay.encounter, *reported);
   const StayFacts facts = facts_of(services_, bill);
   // A stay that got another person and another bill leaves its first bill to the first person.
-  const bool is_outdated = is_version(stripped, stay.encounter) &&
-                           (facts.person == present.person ||
-                            hashes_for(bill, present.person).stripped == present.stripped);
-  const bool is_same = present.stripped == stripped || is_outdated ||
-                       was_refused(services_, *reported, stripped) ||
-                       (present.bill && has_same_time(facts, present));
+  const bool is_outdated =
+      was_version && (facts.person == present->person ||
+                      hashes_for(bill, present->person).stripped == present->stripped);
+  const bool is_same = present->stripped == stripped || is_outdated ||
+                       (reported && was_refused(services_, *reported, stripped)) ||
+                       (present->bill && has_same_time(facts, *present));
   return is_same ? std::optional(stay.number) : std::nullopt;
+}
+
+bool ReportedStays::has_invoice_of_another(const std::vector<InvoiceTag>& invoices,
+                                           const EncounterId& own, const StaysOfFile& file) const {
+  return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
+    const auto invoice =
+        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
+    return invoice && invoice->encounter != own && !file.corrected.contains(invoice->encounter) &&
+           !may_be_replaced(invoice->encounter);
+  });
+}
+
+/// Whether a correction may be on its way, also from before a restart.
+bool ReportedStays::may_be_replaced(const EncounterId& stay) const {
+  const auto report = report_of(stay);
+  if (!report) return true;  // void since the caller read its invoice
+  const auto corrected = last_corrected(services_, stay);
+  return !report->has_decision && corrected &&
+         corrected->stripped == facts_of_report(stay, report->state).stripped;
 }
 
 std::optional<EarlierReport> ReportedStays::report_of(const EncounterTag& tag) const {
@@ -294,24 +363,14 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
       has_same_amounts(services_, report.state, bill)) {
     out = std::max(out, Likeness::one_sign);
   }
-  // An outdated version again. If a correction gave the stay to another person, the first one may
-  // really have had such a stay.
-  const Salt replaced = name_of(services_, bill.encounter_number, facts.bill->hex());
-  if (facts.person == present.person && services_.store.has(kStaysOfSigns, {replaced, tag})) {
-    out = std::max(out, Likeness::invoice_person_and_time);
-  }
+  out = std::max(out, likeness_by_name(services_, tag, bill, facts, present));
   const auto versions =
       services_.store.scan_of(kOtherVersions, report.state.record_list, LocalStore::kAllRows);
   if (!versions) return out;
   for (const auto& [key, one] : *versions) {
     if (arrived >= one.until) continue;
-    const StayFacts other{one.person,
-                          one.admitted_day,
-                          one.discharged_day,
-                          one.times,
-                          {one.invoices.begin(), one.invoices.end()},
-                          key.second,
-                          one.stripped};
+    StayFacts other = facts_of_row(one);
+    other.bill = key.second;
     out = std::max(out, likeness(bill, facts, other));
   }
   return out;
@@ -325,6 +384,7 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   // This tag needs no row, so it is found also after the local store was lost.
   std::set<EncounterTag> tags = {
       further_stay_tag(services_, number, facts.person, facts.admitted_day)};
+  tags.insert(stay_tag(services_, number));
   if (first) tags.insert(*first);
   for (const Salt& name : names_of(services_, bill)) {
     for (const EncounterTag& tag : stays_named(services_, name)) tags.insert(tag);
@@ -332,20 +392,24 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   Place out;
   Likeness best = Likeness::none;
   for (const EncounterTag& tag : tags) {
-    auto earlier = file.stays.contains(tag) ? std::nullopt : report_of(tag);
-    if (!earlier) continue;
-    const Likeness like = likeness_to(tag, *earlier, bill, facts, arrived);
+    if (file.stays.contains(tag)) continue;
+    auto earlier = report_of(tag);
+    const Likeness like = earlier ? likeness_to(tag, *earlier, bill, facts, arrived)
+                                  : likeness_to_void(services_, tag, bill, facts);
     if (like > best) {
       best = like;
       out = {tag, std::move(earlier)};
-    } else if (like == best && out.earlier) {
+    } else if (like == best && best != Likeness::none) {
       out.is_ambiguous = true;
     }
   }
-  if (out.earlier) return out;
+  if (best != Likeness::none) return out;
+  const auto is_taken = [&](const EncounterTag& tag) {
+    return file.stays.contains(tag) || is_stay_reported(services_, tag) ||
+           last_corrected(services_, contracts::encounter_id(services_.self, tag));
+  };
   out.tag = first.value_or(stay_tag(services_, number));
-  for (std::size_t attempt = 0;
-       file.stays.contains(out.tag) || is_stay_reported(services_, out.tag); ++attempt) {
+  for (std::size_t attempt = 0; is_taken(out.tag); ++attempt) {
     out.tag = further_stay_tag(services_, number, facts.person, facts.admitted_day, attempt);
   }
   return out;

@@ -58,8 +58,8 @@ class ReportedStays {
     std::optional<EarlierReport> earlier;  ///< of the same stay
     bool is_ambiguous = false;             ///< the bill is as like another reported stay
   };
-  /// The reported stay with this number that the bill is most like. If it is like none, the stay
-  /// gets a tag of its own.
+  /// The valid or void stay with this number that the bill is most like. If it is like none, the
+  /// stay gets a tag of its own.
   Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file,
                  TimeMs arrived) const;
   /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
@@ -70,6 +70,9 @@ class ReportedStays {
   /// `stripped`: of its BillHashes.
   std::optional<std::string> find_copy(const contracts::ClaimPayload& bill, const Hash& stripped,
                                        const EncounterId& own, const StaysOfFile& file) const;
+  /// Stays that are being corrected do not count: they may give their invoices back.
+  bool has_invoice_of_another(const std::vector<InvoiceTag>& invoices, const EncounterId& own,
+                              const StaysOfFile& file) const;
 
   /// Keeps what the functions above need. Durable when this returns.
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
@@ -81,6 +84,8 @@ class ReportedStays {
   /// Another version of the stay than the earlier report. place_of() finds the stay by it for files
   /// that arrived before `until`. Requires: place.earlier.
   void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
+  /// Before a correction of this report is sent.
+  void keep_corrected(const EarlierReport& report) const;
   /// Whether this is the last bill that came too late, of which the insurers were told.
   bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
   void keep_late_bill(const Commitment& record_list, const Hash& bill) const;
@@ -100,6 +105,7 @@ class ReportedStays {
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                      const EncounterTag& stay, Changes& changes) const;
+  bool may_be_replaced(const EncounterId& stay) const;
   bool is_version(const Hash& stripped, const EncounterId& stay) const;
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
                        const contracts::ClaimPayload& bill, const StayFacts& facts,

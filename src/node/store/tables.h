@@ -59,6 +59,8 @@ inline constexpr Table<Commitment, Hash> kLateBills{40, "late_bills"};
 /// By the same and the hash of the bill: versions of the stay that are not on the chain.
 inline constexpr Table<std::pair<Commitment, Hash>, OtherVersion> kOtherVersions{42,
                                                                                  "other_versions"};
+/// The report of a stay when its last correction came. The chain forgets a void report.
+inline constexpr Table<EncounterId, OtherVersion> kCorrectedReports{44, "corrected_reports"};
 /// Stays by hashes of their number and of what a correction may share with them.
 inline constexpr Table<std::pair<Salt, EncounterTag>, Mark> kStaysOfSigns{41, "stays_of_signs"};
 /// The tag with which an invoice was sent, by that of its spelling with the most zeros.
@@ -159,6 +161,7 @@ inline constexpr std::array kTables = {
     info_of(kLateBills, "reported", false),
     info_of(kOtherVersions, "reported", true),
     info_of(kStaysOfSigns, "reported", true),
+    info_of(kCorrectedReports, "reported", true),
     info_of(kSentInvoices, "reported", true),
     info_of(kHeldPolicies, "staff-reviews", false),
     info_of(kHeldClaims, "staff-reviews", false),
