@@ -2,9 +2,12 @@
 two that are left go on. No acknowledged operation is lost, and a lost validator returns by vote."""
 
 import json
+import os
 import shutil
+import unittest.mock
 
 import network
+import shifted_clock
 from paid_claims import Claims
 
 LOST = ("hospital-b", "insurer-b")
@@ -46,6 +49,21 @@ def make_block(net, plan):
         if "needed" in made or "plan_invalid" in json.dumps(made):
             return made, block, node
     raise network.Failed(f"no survivor has the base: {made}")
+
+
+def refuse_other_blocks(net, plan, node, other):
+    """A second block of the plan could split the chain, and one from the future would set its time for good."""
+    config, second = config_of(net, node), net.root / "second.block"
+    again = emergency(net, "block", plan, "--config", config, "-o", second, fine=None)
+    network.check("another emergency block" in json.dumps(again), f"a key signs one block: {again}")
+    signed = config.with_name("node.keystore.block.plan")
+    kept = signed.rename(net.root / "kept.plan")
+    with unittest.mock.patch.dict(os.environ):
+        shifted_clock.install(net.programs, net.root).move(86400)
+        emergency(net, "block", plan, "--config", config, "-o", second)
+    kept.replace(signed)
+    ahead = emergency(net, "sign", second, "--config", config_of(net, other), fine=None)
+    network.check("minutes ahead" in json.dumps(ahead), f"nobody signs a block of tomorrow: {ahead}")
 
 
 def return_by_vote(net, node):
@@ -92,6 +110,7 @@ def test(make, _options):
     early = emergency(net, "install", block, "--config", config_of(net, node), fine=(1,))
     network.check("bad_certificate" in json.dumps(early), f"signatures are missing: {early}")
     other = next(name for name in LEFT if name != node)
+    refuse_other_blocks(net, plan, node, other)
     emergency(net, "sign", block, "--config", config_of(net, other))
     backup = net.directory / "nodes" / LOST[0]
     emergency(net, "sign", block, "--keystore", backup / "node.keystore", "--passphrase-file", backup / "passphrase")

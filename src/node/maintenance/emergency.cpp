@@ -25,6 +25,7 @@ namespace {
 using ledger::Chain;
 
 constexpr std::uint64_t kTransactionLifeMs = 5ULL * 60'000;
+constexpr std::uint64_t kAheadMaxMs = 2ULL * 60'000;
 
 Result<std::shared_ptr<crypto::Signer>> key_of(const std::string& keystore_file,
                                                const crypto::Secret& passphrase,
@@ -79,6 +80,37 @@ Result<ledger::Transaction> courier_transaction(const Config& config, const cryp
   return ledger::sign_transaction(std::move(body), signer);
 }
 
+/// Stores what a key signs in an epoch. Returns: Errc::already_exists if that was something else.
+Result<void> sign_once(const std::string& path, Epoch epoch, const Hash& hash,
+                       const std::string& what) {
+  const std::string wanted = std::to_string(epoch.value) + " " + hash.hex() + "\n";
+  const auto known = files::read_file(path);
+  if (!known && known.error().code != Errc::not_found) return known.error();
+  if (known) {
+    const std::string text(as_text(*known));
+    if (text == wanted) return ok();
+    if (text.starts_with(std::to_string(epoch.value) + " ")) {
+      return fail(Errc::already_exists, "this key has signed another emergency " + what +
+                                            " of this epoch (" + path +
+                                            "): with a second one the chain could split");
+    }
+  }
+  return files::replace_file(path, to_bytes(wanted));
+}
+
+/// Block time never goes back, and no validator checks this block as it does a proposal.
+Result<void> check_block_time(const EmergencyBlock& block) {
+  TRY(const ledger::Header header, decode<ledger::Header>(block.blocks.back().header));
+  const TimeMs now = wall_clock();
+  if (header.timestamp <= now + kAheadMaxMs) return ok();
+  return fail(Errc::bad_block,
+              "the block's time is " +
+                  std::to_string((header.timestamp.value - now.value) / 60'000) +
+                  " minutes ahead of this machine's clock, and the chain's time cannot go back. "
+                  "Correct the wrong clock; if it is that of the block's maker, a new block is "
+                  "needed");
+}
+
 }  // namespace
 
 Result<void> check_plan_possible(const crypto::EpochRecord& epoch,
@@ -128,21 +160,8 @@ Result<SignedReport> report_survivor(const Config& config, const crypto::Secret&
 }
 
 Result<void> bind_to_plan(const std::string& keystore_file, const contracts::EmergencyPlan& plan) {
-  const std::string path = keystore_file + ".plan";
-  const std::string wanted =
-      std::to_string(plan.epoch.value) + " " + contracts::emergency_plan_hash(plan).hex() + "\n";
-  const auto known = files::read_file(path);
-  if (!known && known.error().code != Errc::not_found) return known.error();
-  if (known) {
-    const std::string text(as_text(*known));
-    if (text == wanted) return ok();
-    if (text.starts_with(std::to_string(plan.epoch.value) + " ")) {
-      return fail(Errc::already_exists,
-                  "this key has signed another emergency plan of this epoch (" + path +
-                      "): with a second one the chain could split");
-    }
-  }
-  return files::replace_file(path, to_bytes(wanted));
+  return sign_once(keystore_file + ".plan", plan.epoch, contracts::emergency_plan_hash(plan),
+                   "plan");
 }
 
 Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::Secret& passphrase,
@@ -166,8 +185,11 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const std::string& keys
   TRY(const auto signer, key_of(keystore_file, passphrase, key_name::kConsensus));
   EmergencyBlock signed_block = block;
   TRY(sign_emergency_block(signed_block, *signer));
-  // Stored before anybody sees the signature.
+  TRY(check_block_time(block));
+  // Stored before anybody sees the signature. Each block of one plan has another time and hash.
   TRY(bind_to_plan(keystore_file, block.plan));
+  TRY(sign_once(keystore_file + ".block.plan", block.epoch.epoch,
+                block.certificate.vote.header_hash, "block"));
   block = std::move(signed_block);
   return ok();
 }
