@@ -205,6 +205,29 @@ def refuse_harmful_proposals(net):
         network.check(refused["code"] == "bad_argument", f"{options}: {refused}")
 
 
+def replace_validator_once(net):
+    """The chain would make both new keys validators. A renewal whose key was lost takes the first one back."""
+    config = net.directory / "nodes" / "hospital-b" / "node.toml"
+    lost = config.with_name("node.keystore.next")
+
+    def nodes(duty):
+        return [one for one in net.cli("hospital-a-security", "gov", "nodes")["nodes"] if one["duty"] == duty]
+
+    first = net.cli("hospital-b-security", "gov", "renew-node", "--config", config)["node"]
+    vote(net, open_proposal(net, "hospital-b"), ("hospital-a", "insurer-a"))
+    old = network.wait_for("the chain has the key", 30, lambda: nodes("syncs"))[0]["replaces"]
+    lost.unlink()
+    file = net.root / "second-key.json"
+    net.run(net.programs.cli, "gov", "renew-node", "--config", config, "--file", file)
+    refused = net.cli("hospital-a-security", "gov", "propose", "--reason", "a test", "--file", file, "--replace", old, fine=(2,))
+    network.check(f"--remove-node {first[2:14]}" in refused["message"], f"one place, one successor: {refused}")
+    second = net.cli("hospital-b-security", "gov", "renew-node", "--config", config)["node"]
+    vote(net, open_proposal(net, "hospital-b"), ("hospital-a", "insurer-a"))
+    network.wait_for("the second key is the only successor", 30, lambda: [one["node"] for one in nodes("syncs")] == [second])
+    propose(net, "hospital-a", ("hospital-b", "insurer-a"), "--remove-node", second)
+    lost.unlink()
+
+
 def shorten_transactions(net):
     """People and nodes sign for no longer than the chain permits, so another vote can change that back."""
     def present():
@@ -296,6 +319,7 @@ def test(make, options):
     insured_stays.insure(net, insured_too, insured_stays.publish(net, "tyynb-demo-2026", "insurer-b"), "insurer-b")
     change_members(net)
     refuse_harmful_proposals(net)
+    replace_validator_once(net)
     shorten_transactions(net)
     rename(net)
     renew_programs(net, "hospital-b")

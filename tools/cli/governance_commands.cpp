@@ -133,11 +133,57 @@ void print_parameters(const json& answer) {
   fmt::print("{}", table.text());
 }
 
+/// The chain makes each successor a validator, also if another one has taken the place.
+Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
+                                 const GovernanceView& view) {
+  for (const auto& one : changes.nodes_added) {
+    if (!one.replaces) continue;
+    for (const PublicKey& successor : view.successors(*one.replaces)) {
+      if (std::ranges::find(changes.nodes_removed, successor) != changes.nodes_removed.end())
+        continue;
+      return fail(
+          Errc::bad_argument,
+          fmt::format("node {0} takes this validator's place already, and both new nodes "
+                      "would vote. If its key is lost, the proposal needs --remove-node {0}",
+                      successor.hex().substr(2, 12)));
+    }
+  }
+  return ok();
+}
+
+/// Proposals may do harm together. Any two that pass have the vote of one honest institution, so it
+/// suffices that each institution compares those that it votes for.
+Result<void> check_with_own_votes(const Context& context,
+                                  const contracts::GovernanceChanges& changes,
+                                  const GovernanceView& view) {
+  TRY(const Profile profile, context.profile());
+  const std::string own = view.institution_name(profile.institution);
+  crypto::EpochRecord epoch = view.epoch();
+  for (const json& row : view.answer.value("proposals", json::array())) {
+    const std::string outcome = exact_text_at(row, "outcome");
+    const bool has_own_vote = std::ranges::any_of(row.at("approvals"), [&](const json& name) {
+      return input::printable(name.get<std::string>()) == own;
+    });
+    if (outcome != "approved" && !(outcome == "open" && has_own_vote)) continue;
+    TRY(const contracts::GovernanceChanges other, changes_of(row));
+    if (other == changes) continue;
+    if (const auto both = node::check_together(changes, other, epoch); !both) {
+      return fail(Errc::bad_argument,
+                  fmt::format("together with proposal {}: {}. Wait until that one is applied, "
+                              "withdrawn or rejected",
+                              short_id(row["proposal"]), both.error().context));
+    }
+  }
+  return ok();
+}
+
 /// Refuses harmful changes, warns of side effects, and asks for a second confirmation if the
 /// validators that are connected now could not go on.
-Result<void> check_changes(const contracts::GovernanceChanges& changes, const GovernanceView& view,
-                           bool is_confirmed) {
+Result<void> check_changes(const Context& context, const contracts::GovernanceChanges& changes,
+                           const GovernanceView& view, bool is_confirmed) {
   TRY(node::check_proposal(changes, view.epoch()));
+  TRY(check_one_successor(changes, view));
+  TRY(check_with_own_votes(context, changes, view));
   for (const std::string& line : side_effects(changes, view)) {
     fmt::print(stderr, "warning: {}\n", line);
   }
@@ -159,7 +205,7 @@ void propose(Context& context, const ProposalOptions& options, bool is_confirmed
   if (!view) return context.failed(view.error());
   const auto content = read_proposal(options, *view);
   if (!content) return context.failed(content.error());
-  const auto strong = check_changes(content->changes, *view, is_confirmed);
+  const auto strong = check_changes(context, content->changes, *view, is_confirmed);
   if (!strong) return context.failed(strong.error());
   show(context, send_signed(context, *content), [&](const json& answer) {
     print_changes(content->changes, *view);
@@ -177,7 +223,7 @@ void vote(Context& context, const std::string& text, Vote how, bool is_confirmed
   if (how == Vote::approve) {
     const auto changes = changes_of(*view->proposal(*id));
     if (!changes) return context.failed(changes.error());
-    const auto strong = check_changes(*changes, *view, is_confirmed);
+    const auto strong = check_changes(context, *changes, *view, is_confirmed);
     if (!strong) return context.failed(strong.error());
   }
   const auto answer =

@@ -157,9 +157,19 @@ const json* GovernanceView::proposal(const ProposalId& id) const {
 crypto::EpochRecord GovernanceView::epoch() const {
   crypto::EpochRecord out;
   out.protocol_version = static_cast<std::uint16_t>(number_at(answer, "protocol_version"));
-  for (const json& row : answer.value("parameters", json::array())) {
+  const char* const name = answer.contains("next_parameters") ? "next_parameters" : "parameters";
+  for (const json& row : answer.value(name, json::array())) {
     out.parameters.push_back(
         {static_cast<std::uint16_t>(number_at(row, "id")), number_at(row, "value")});
+  }
+  return out;
+}
+
+std::vector<PublicKey> GovernanceView::successors(const PublicKey& node) const {
+  std::vector<PublicKey> out;
+  for (const json& row : answer.value("nodes", json::array())) {
+    const auto key = PublicKey::from_hex_text(exact_text_at(row, "node"));
+    if (key && row.value("replaces", "") == node.hex()) out.push_back(*key);
   }
   return out;
 }
@@ -175,6 +185,11 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
                                 node.address,
                                 node.votes ? "will vote once it has all blocks" : "observes"));
     }
+  }
+  for (const auto& one : changes.key_checks) {
+    const auto is_new = [&](const auto& added) { return added.id == one.audience; };
+    if (std::any_of(changes.added.begin(), changes.added.end(), is_new)) continue;
+    out.push_back(view.institution_name(one.audience) + " gets a pseudonym key, as insurers have");
   }
   for (const auto& one : changes.changed) {
     out.push_back(fmt::format("{} is now called {} ({}, region {})", view.institution_name(one.id),
@@ -300,7 +315,9 @@ bool has_voter_after(const GovernanceChanges& changes, const GovernanceView& vie
 Strength strength_of(const contracts::GovernanceChanges& changes, const GovernanceView& view) {
   std::set<std::string> present;
   std::set<std::string> connected;
+  std::set<std::string> observers;
   for (const json& row : view.answer.value("nodes", json::array())) {
+    if (exact_text_at(row, "duty") == "observes") observers.insert(exact_text_at(row, "node"));
     if (exact_text_at(row, "duty") != "votes") continue;
     present.insert(exact_text_at(row, "node"));
     if (row.value("connected", false)) connected.insert(exact_text_at(row, "node"));
@@ -318,6 +335,9 @@ Strength strength_of(const contracts::GovernanceChanges& changes, const Governan
   }
   // A new validator begins to vote when it has all blocks, so it is connected then.
   std::size_t joining = 0;
+  for (const auto& one : changes.nodes_changed) {
+    joining += one.votes && observers.contains(one.node.hex()) ? 1U : 0U;
+  }
   for (const auto& one : changes.nodes_added) {
     joining += one.node.votes ? 1U : 0U;
     if (one.replaces) next.erase(one.replaces->hex());

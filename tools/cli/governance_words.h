@@ -25,8 +25,11 @@ struct GovernanceView {
   /// Finds a proposal by its id or the beginning of it.
   Result<ProposalId> find_proposal(const std::string& text) const;
   const nlohmann::json* proposal(const ProposalId& id) const;
-  /// Protocol version and parameters of the present epoch; nothing else is filled in.
+  /// The protocol version, and the parameters to which the next change applies: those of a pending
+  /// epoch, if there is one. Nothing else is filled in.
   crypto::EpochRecord epoch() const;
+  /// Nodes that take this validator's place once they have all blocks.
+  std::vector<PublicKey> successors(const PublicKey& node) const;
 };
 
 /// One sentence for each change.

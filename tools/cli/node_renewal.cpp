@@ -280,6 +280,7 @@ Result<json> propose_node(const Context& context, const NodeKeystore& node,
   contracts::MembershipPropose content;
   content.reason = options.reason;
   content.changes.nodes_added = {addition};
+  content.changes.nodes_removed = view.successors(*addition.replaces);  // their keys were lost
   TRY(json answer, send_signed(context, content));
   answer["node"] = addition.node.consensus_key.hex();
   answer["step"] = "proposed";

@@ -68,6 +68,7 @@ json nodes_json(const Services& services, const std::set<InstitutionId>& connect
          {"institution_name", institution_name(services.state(), one.institution)},
          {"address", one.node.address},
          {"duty", std::string(enum_name(one.duty))},
+         {"replaces", one.replaces ? one.replaces->hex() : ""},
          {"connected", is_own || connected.contains(one.institution)},
          {"protocol_version_max", services.readiness.has_answered(one.institution) ? 2 : 1}});
   }
@@ -182,7 +183,10 @@ Result<std::string> overview(const Services& services, const Connected& connecte
               {"voters", json::array()},
               {"approvals_needed", 0}};
   const auto next = services.chain.epoch(epoch.epoch.next());
-  if (next) out["next_epoch_height"] = next->first_height.value;
+  if (next) {
+    out["next_epoch_height"] = next->first_height.value;
+    out["next_parameters"] = parameters_json(*next);
+  }
   const std::vector<InstitutionId> voters = voters_of(services, epoch);
   std::size_t needed = 0;
   while (needed < voters.size() && !contracts::is_enough(epoch, needed, voters.size())) ++needed;

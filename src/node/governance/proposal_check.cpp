@@ -83,4 +83,20 @@ Result<void> check_proposal(const GovernanceChanges& changes, const crypto::Epoc
   return check_parameters(changes, present);
 }
 
+Result<void> check_together(const GovernanceChanges& changes, const GovernanceChanges& other,
+                            crypto::EpochRecord& epoch) {
+  for (const auto& one : changes.nodes_added) {
+    const auto has_same_place = [&](const auto& added) { return added.replaces == one.replaces; };
+    if (!one.replaces || std::ranges::none_of(other.nodes_added, has_same_place)) continue;
+    return fail(Errc::bad_argument,
+                "two nodes would vote in place of node " + one.replaces->hex().substr(2, 12));
+  }
+  if (changes.parameters.empty() || !check_parameters(other, epoch)) return ok();
+  crypto::EpochRecord own_first = epoch;
+  if (contracts::set_parameters(own_first, changes.parameters))
+    TRY(check_parameters(other, own_first));
+  static_cast<void>(contracts::set_parameters(epoch, other.parameters));  // checked above
+  return check_parameters(changes, epoch);
+}
+
 }  // namespace baolian::node

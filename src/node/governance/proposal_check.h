@@ -13,4 +13,9 @@ namespace baolian::node {
 Result<void> check_proposal(const contracts::GovernanceChanges& changes,
                             const crypto::EpochRecord& present);
 
+/// Checks the changes for the case that `other` is applied too, before or after them. Sets the
+/// parameters of `other` in `epoch`, for the comparison with a further proposal.
+Result<void> check_together(const contracts::GovernanceChanges& changes,
+                            const contracts::GovernanceChanges& other, crypto::EpochRecord& epoch);
+
 }  // namespace baolian::node

@@ -51,6 +51,31 @@ TEST_CASE("a proposal asks for no rules that this program lacks", "[governance]"
   CHECK_THAT(check(changes).error().context, Catch::Contains("lacks the rules"));
 }
 
+TEST_CASE("two proposals must do no harm together", "[governance]") {
+  const auto fit = [](const GovernanceChanges& a, const GovernanceChanges& b) {
+    crypto::EpochRecord epoch = build_genesis(founders().cards(), {}).value().epoch;
+    REQUIRE(check(a).has_value());
+    return check_together(a, b, epoch).has_value();
+  };
+  GovernanceChanges first, second;
+  first.nodes_added = {replacement_of(node_of(kHospitalA), 1)};
+  second.nodes_added = {replacement_of(node_of(kHospitalA), 2)};
+  CHECK_FALSE(fit(first, second));
+  second.nodes_added = {replacement_of(node_of(kHospitalB), 2)};
+  CHECK(fit(first, second));
+
+  constexpr std::uint16_t kWeightOfPropose = 1010;
+  constexpr auto kWeightMax =
+      static_cast<std::uint16_t>(contracts::ParameterId::transaction_weight_max);
+  GovernanceChanges limit, weight;
+  limit.parameters = {{kWeightMax, 7000}};
+  weight.parameters = {{kWeightOfPropose, 8000}};
+  CHECK_FALSE(fit(limit, weight));
+  CHECK_FALSE(fit(weight, limit));
+  limit.parameters = {{kWeightMax, 9000}};
+  CHECK(fit(limit, weight));
+}
+
 TEST_CASE("a proposal names each institution once", "[governance]") {
   GovernanceChanges changes;
   const InstitutionId& insurer = founders().files[kHospitalB].card.institution.id;
