@@ -146,13 +146,15 @@ def check_directory(bench):
 
 def check_loads(bench):
     """Ordinary loads, each with figures that fit together."""
+    steps = set()
     for options in RUNS:
         answer = measured(bench, *options)
         check(answer["p99_ms"] <= answer["max_ms"], f"{options}: order: {answer}")
         check("executor" in [thread["thread"] for thread in answer["threads"]], f"{options}: threads: {answer}")
-        check({"decode", "verify", "order", "log", "execute", "state", "roots", "index", "network"}
-              <= {row["step"] for row in answer["pipeline"] if row["cpu_us_per_op"] > 0}, f"{options}: steps: {answer}")
+        steps |= {row["step"] for row in answer["pipeline"] if row["cpu_us_per_op"] > 0}
         check(all(node["fsyncs_per_s"] > 0 for node in answer["nodes"]), f"{options}: durable: {answer}")
+    # The kernel counts a thread's time in ticks, so a step can have none in one short run.
+    check({"decode", "verify", "order", "log", "execute", "state", "roots", "index", "network"} <= steps, f"steps: {steps}")
 
 
 def check_curve(bench):
