@@ -1,6 +1,7 @@
 #include "replica/emergency.h"
 
 #include <algorithm>
+#include <set>
 
 #include "consensus/batch.h"
 #include "contracts/codes.h"
@@ -88,6 +89,65 @@ Result<void> execute_plan(ledger::Chain& chain, const contracts::EmergencyPlan& 
   const auto code = static_cast<contracts::Code>(receipt.code);
   return fail(Errc::rejected,
               "the chain refuses the plan: " + std::string(contracts::code_name(code)));
+}
+
+/// Whether the parts of the file fit together. Its maker may be dishonest.
+Result<void> check_parts(const EmergencyBlock& block) {
+  if (block.blocks.empty()) return fail(Errc::bad_block, "the file has no block");
+  TRY(const ledger::Header header, decode<ledger::Header>(block.blocks.back().header));
+  const Epoch epoch = header.epoch;
+  const bool fits =
+      header.chain_id == block.chain_id && header.parent_hash == block.plan.parent_hash &&
+      header.height == block.plan.height && block.plan.epoch == epoch &&
+      block.epoch.epoch == epoch && block.certificate.epoch == epoch &&
+      header.validators_hash == crypto::validators_hash(block.epoch) &&
+      block.certificate.vote == crypto::ExecVote{header.height, ledger::header_hash(header)};
+  const auto& ended = block.ended;
+  const bool follows =
+      !ended ||
+      (header.height == block.epoch.first_height && ended->epoch.epoch.value + 1 == epoch.value &&
+       ended->certificate.epoch == ended->epoch.epoch &&
+       ended->certificate.vote ==
+           crypto::ExecVote{Height{header.height.value - 1}, header.parent_hash});
+  if (fits && follows) return ok();
+  return fail(Errc::bad_block, "the block is not that of its plan: it was changed");
+}
+
+Result<void> check_network(const ledger::Chain& chain, const EmergencyBlock& block) {
+  if (block.chain_id != chain.chain_id()) {
+    return fail(Errc::wrong_chain, "the block belongs to another network");
+  }
+  if (chain.epoch(block.epoch.epoch) != block.epoch) {
+    return fail(Errc::wrong_epoch, "this node is not in the epoch that the block ends");
+  }
+  if (block.ended && chain.epoch(block.ended->epoch.epoch) != block.ended->epoch) {
+    return fail(Errc::wrong_epoch, "this node does not know the epoch before");
+  }
+  return check_parts(block);
+}
+
+Result<void> execute_blocks(const ledger::Chain& chain, Executor& executor,
+                            const EmergencyBlock& block) {
+  for (const consensus::SyncBlock& one : block.blocks) {
+    TRY(const ledger::Header header, decode<ledger::Header>(one.header));
+    const bool is_new = header.height == chain.height().next();
+    if (is_new) TRY(executor.execute(request_of(one, header)));
+    const auto own = chain.header(header.height);
+    if (own && encode(*own) == one.header) continue;
+    const std::string height = std::to_string(header.height.value);
+    return fail(Errc::bad_block,
+                !own ? "this node lacks the blocks before block " + height
+                : is_new
+                    ? "block " + height + " of the file has another result here: it was changed"
+                    : "this node has another block " + height +
+                          " than the file. Keep its data, and compare with the other survivors");
+  }
+  const auto next = chain.epoch(block.epoch.epoch.next());
+  if (chain.height() != block.plan.height || !next || next->validators != block.plan.validators ||
+      next->first_height != block.plan.height.next()) {
+    return fail(Errc::bad_block, "the chain does not end with a block that carries out the plan");
+  }
+  return ok();
 }
 
 }  // namespace
@@ -193,13 +253,7 @@ Result<EmergencyBlock> make_emergency_block(ledger::Chain& chain, const PlanFile
 }
 
 Result<void> sign_emergency_block(EmergencyBlock& block, const crypto::Signer& signer) {
-  if (block.blocks.empty()) return fail(Errc::bad_block, "the file has no block");
-  TRY(const ledger::Header header, decode<ledger::Header>(block.blocks.back().header));
-  const crypto::ExecVote& vote = block.certificate.vote;
-  if (header.parent_hash != block.plan.parent_hash || header.height != block.plan.height ||
-      vote != crypto::ExecVote{header.height, ledger::header_hash(header)}) {
-    return fail(Errc::bad_block, "the block is not that of its plan: it was changed");
-  }
+  TRY(check_parts(block));
   const bool ends = sign_certificate(block.certificate, block.epoch, block.chain_id, signer);
   const bool begins = block.ended && sign_certificate(block.ended->certificate, block.ended->epoch,
                                                       block.chain_id, signer);
@@ -209,37 +263,37 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const crypto::Signer& s
   return ok();
 }
 
-Result<void> install_emergency_block(ledger::Chain& chain, const EmergencyBlock& block,
-                                     const crypto::Verifier& verifier) {
-  if (block.chain_id != chain.chain_id()) {
-    return fail(Errc::wrong_chain, "the block belongs to another network");
-  }
-  const auto epoch = chain.epoch(block.epoch.epoch);
-  if (!epoch || *epoch != block.epoch) {
-    return fail(Errc::wrong_epoch, "this node is not in the epoch that the block ends");
-  }
-  TRY(crypto::check_certificate(block.certificate, chain.chain_id(), *epoch, verifier));
-  if (block.ended) {
-    const auto before = chain.epoch(block.ended->epoch.epoch);
-    if (!before) return fail(Errc::wrong_epoch, "this node does not know the epoch before");
-    TRY(crypto::check_certificate(block.ended->certificate, chain.chain_id(), *before, verifier));
-  }
-  Executor executor(chain, verifier);
-  for (const consensus::SyncBlock& one : block.blocks) {
-    TRY(const ledger::Header header, decode<ledger::Header>(one.header));
-    if (header.height > chain.height()) TRY(executor.execute(request_of(one, header)));
-    const auto own = chain.header(header.height);
-    if (!own || encode(*own) != one.header) {
-      return fail(Errc::bad_block, "this node has another block " +
-                                       std::to_string(header.height.value) +
-                                       ": give it a new data directory and let it join");
+std::size_t count_signatures(const EmergencyBlock& block, const crypto::Verifier& verifier) {
+  const Hash vote = crypto::sha256(encode(block.certificate.vote));
+  const auto& keys = block.epoch.validators;
+  std::set<std::size_t> signers;
+  for (const crypto::IndexedSignature& one : block.certificate.signatures) {
+    if (one.validator < keys.size() &&
+        verifier.verify_object(keys[one.validator], crypto::ObjectType::exec, block.chain_id,
+                               block.epoch.epoch, vote, one.signature)) {
+      signers.insert(one.validator);
     }
   }
-  const crypto::ExecVote& vote = block.certificate.vote;
-  if (vote.height != chain.height() ||
-      ledger::header_hash(*chain.header(chain.height())) != vote.header_hash) {
-    return fail(Errc::bad_block, "the certificate is not that of the plan's block");
+  return signers.size();
+}
+
+Result<void> execute_emergency_block(ledger::Chain& chain, const EmergencyBlock& block,
+                                     const crypto::Verifier& verifier) {
+  TRY(check_network(chain, block));
+  Executor executor(chain, verifier);
+  return execute_blocks(chain, executor, block);
+}
+
+Result<void> install_emergency_block(ledger::Chain& chain, const EmergencyBlock& block,
+                                     const crypto::Verifier& verifier) {
+  TRY(check_network(chain, block));
+  TRY(crypto::check_certificate(block.certificate, chain.chain_id(), block.epoch, verifier));
+  if (block.ended) {
+    TRY(crypto::check_certificate(block.ended->certificate, chain.chain_id(), block.ended->epoch,
+                                  verifier));
   }
+  Executor executor(chain, verifier);
+  TRY(execute_blocks(chain, executor, block));
   if (block.ended) executor.put_certificate(block.ended->certificate);
   executor.put_certificate(block.certificate);
   executor.flush();

@@ -128,6 +128,12 @@ Result<EmergencyBlock> make_emergency_block(ledger::Chain& chain, const PlanFile
 /// Adds a validator's signature. Returns: Errc::bad_argument if the key is no validator's;
 /// Errc::bad_block if the block is not that of its plan.
 Result<void> sign_emergency_block(EmergencyBlock& block, const crypto::Signer& signer);
+/// The validators whose signature of the block is valid.
+std::size_t count_signatures(const EmergencyBlock& block, const crypto::Verifier& verifier);
+/// Checks the blocks by executing them. The chain must not be flushed afterwards. Returns: as
+/// install_emergency_block(), but it needs no signatures.
+Result<void> execute_emergency_block(ledger::Chain& chain, const EmergencyBlock& block,
+                                     const crypto::Verifier& verifier);
 /// Adds the blocks to a survivor's chain and makes them durable. Doing it again changes nothing.
 /// Returns: Errc::bad_certificate if signatures are missing; Errc::wrong_chain, wrong_epoch;
 /// Errc::bad_block if the chain has other blocks.

@@ -1,6 +1,7 @@
 """Two of four validators lose their disks, which is one too many: the chain stops. With a plan signed by three institutions the
 two that are left go on. No acknowledged operation is lost, and a lost validator returns by vote."""
 
+import hashlib
 import json
 import os
 import shutil
@@ -66,6 +67,28 @@ def refuse_other_blocks(net, plan, node, other):
     network.check("minutes ahead" in json.dumps(ahead), f"nobody signs a block of tomorrow: {ahead}")
 
 
+def refuse_changed_blocks(net, block, other):
+    """The maker is dishonest. A signer that refuses can still sign the right block."""
+    right, changed = block.read_bytes(), net.root / "changed.block"
+    certificate = right[-119:-1]  # with the maker's signature; the last byte says that no epoch has ended
+    header_hash = certificate[16:48]
+    start = next(at for at in range(len(right) - 4, 0, -1) if hashlib.sha256(
+        b"header" + right[at:at + int.from_bytes(right[at - 4:at], "little")]).digest() == header_hash)
+    header = right[start:start + int.from_bytes(right[start - 4:start], "little")]
+    forged = header[:153] + bytes(32) + header[185:]  # state_root
+    changed.write_bytes(right.replace(header, forged).replace(header_hash, hashlib.sha256(b"header" + forged).digest()))
+    refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
+    network.check("has another result here" in json.dumps(refused), f"a survivor executes the block: {refused}")
+
+    changed.write_bytes(right[:34] + (7).to_bytes(8, "little") + right[42:])  # the number of the epoch
+    refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
+    network.check("it was changed" in json.dumps(refused), f"the epoch is that of the header: {refused}")
+
+    backup = net.directory / "nodes" / LOST[0]
+    refused = emergency(net, "sign", block, "--keystore", backup / "node.keystore", "--passphrase-file", backup / "passphrase", fine=None)
+    network.check("survivors must sign first" in json.dumps(refused), f"a key without a chain cannot check it: {refused}")
+
+
 def return_by_vote(net, node):
     config = config_of(net, node)
     net.start(node)
@@ -86,7 +109,41 @@ def return_by_vote(net, node):
     network.wait_for("three validators vote", 90, lambda: net.status("bureau")["validators"] == 3)
 
 
+def chain_time_ahead_during_a_renewal(net):
+    """All clocks were a day ahead once. A survivor has installed a new key that does not vote yet."""
+    with unittest.mock.patch.dict(os.environ):
+        shifted_clock.install(net.programs, net.root).move(86400)
+        net.start()
+        config = config_of(net, LEFT[0])
+        renew = (f"{LEFT[0]}-security", "gov", "renew-node", "--config", config)
+        net.cli(*renew)
+        proposal = net.cli(f"{LEFT[0]}-security", "gov", "list")["proposals"][0]["proposal"]
+        for name in LOST:
+            net.cli(f"{name}-security", "gov", "approve", proposal)
+        network.wait_for("the node has its new key", 60, lambda: net.cli(*renew, fine=None).get("step") == "installed")
+        net.equal_roots()
+        net.stop()
+    refused = emergency(net, "report", "--config", config, "-o", net.root / "none.report", fine=(2,))
+    network.check("needs its old one" in refused["message"], f"it names the way: {refused}")
+    keystore = config.with_name("node.keystore")
+    keystore.rename(f"{keystore}.next")
+    shutil.copy(f"{keystore}.old", keystore)
+    plan = make_plan(net)
+    emergency(net, "approve", plan, profile="insurer-b-security")
+    _, block, node = make_block(net, plan)
+    emergency(net, "sign", block, "--config", config_of(net, next(name for name in LEFT if name != node)))
+    backup = net.directory / "nodes" / LOST[0]
+    emergency(net, "sign", block, "--keystore", backup / "node.keystore", "--passphrase-file", backup / "passphrase")
+    for name in LEFT:
+        emergency(net, "install", block, "--config", config_of(net, name))
+    net.start(*LEFT)
+    network.wait_for("the survivors write again", 60, lambda: "product" in net.cli(
+        "insurer-a-adjuster", "product", "register", *network.bundles.cover(), fine=None), every=1)
+    net.stop()
+
+
 def test(make, _options):
+    chain_time_ahead_during_a_renewal(make())
     net = make()
     net.start()
     claims = Claims(net)
@@ -111,6 +168,7 @@ def test(make, _options):
     network.check("bad_certificate" in json.dumps(early), f"signatures are missing: {early}")
     other = next(name for name in LEFT if name != node)
     refuse_other_blocks(net, plan, node, other)
+    refuse_changed_blocks(net, block, other)
     emergency(net, "sign", block, "--config", config_of(net, other))
     backup = net.directory / "nodes" / LOST[0]
     emergency(net, "sign", block, "--keystore", backup / "node.keystore", "--passphrase-file", backup / "passphrase")

@@ -99,6 +99,8 @@ TEST_CASE("emergency: a key signs one plan an epoch", "[emergency]") {
   CHECK(second.error().code == Errc::already_exists);
   plan.epoch = Epoch{1};
   CHECK(bind_to_plan(keystore, plan).has_value());
+  plan.epoch = Epoch{0};
+  CHECK_FALSE(bind_to_plan(keystore, plan).has_value());
 }
 
 }  // namespace

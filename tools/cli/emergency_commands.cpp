@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cstdio>
 
 #include "cli/commands.h"
 #include "cli/member_keys.h"
@@ -103,6 +104,7 @@ Result<json> approve(const Context& context, const Arguments& arguments) {
 json describe(const node::EmergencyBlock& block, const std::string& file) {
   return {{"file", file},
           {"height", block.certificate.vote.height.value},
+          {"header_hash", block.certificate.vote.header_hash.hex()},
           {"signatures", block.certificate.signatures.size()},
           {"needed", block.signatures_needed()}};
 }
@@ -111,6 +113,10 @@ Result<json> make_block(const Arguments& arguments) {
   TRY(const node::Config config, node::load_config(arguments.config));
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
   TRY(const node::PlanFile found, read_form<node::PlanFile>(arguments.files.front()));
+  // The key signs one block only, so that one must not get lost.
+  const std::string probe = arguments.output + ".probe";
+  TRY(files::replace_file(probe, {}));
+  std::remove(probe.c_str());
   TRY(const node::EmergencyBlock block, node::make_emergency_block(config, passphrase, found));
   TRY(files::replace_file(arguments.output, encode(block)));
   return describe(block, arguments.output);
@@ -128,7 +134,7 @@ Result<json> sign(const Arguments& arguments) {
     return fail(Errc::bad_argument, "name the validator's keystore: --config or --keystore");
   }
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
-  TRY(node::sign_emergency_block(block, config.keystore_file, passphrase));
+  TRY(node::sign_emergency_block(block, config, passphrase));
   TRY(files::replace_file(file, encode(block)));
   return describe(block, file);
 }
@@ -150,9 +156,9 @@ void print_plan(const json& answer) {
 }
 
 void print_block(const json& answer) {
-  fmt::print("{}: block {}, {} of {} signatures\n", text_at(answer, "file"),
-             number_at(answer, "height"), number_at(answer, "signatures"),
-             number_at(answer, "needed"));
+  fmt::print("{}: block {} with hash {:.32}, {} of {} signatures\n", text_at(answer, "file"),
+             number_at(answer, "height"), text_at(answer, "header_hash"),
+             number_at(answer, "signatures"), number_at(answer, "needed"));
 }
 
 using Shared = std::shared_ptr<Arguments>;

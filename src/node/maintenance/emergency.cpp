@@ -83,32 +83,53 @@ Result<ledger::Transaction> courier_transaction(const Config& config, const cryp
 /// Stores what a key signs in an epoch. Returns: Errc::already_exists if that was something else.
 Result<void> sign_once(const std::string& path, Epoch epoch, const Hash& hash,
                        const std::string& what) {
-  const std::string wanted = std::to_string(epoch.value) + " " + hash.hex() + "\n";
+  const std::string of_epoch = "\n" + std::to_string(epoch.value) + " ";
   const auto known = files::read_file(path);
   if (!known && known.error().code != Errc::not_found) return known.error();
-  if (known) {
-    const std::string text(as_text(*known));
-    if (text == wanted) return ok();
-    if (text.starts_with(std::to_string(epoch.value) + " ")) {
-      return fail(Errc::already_exists, "this key has signed another emergency " + what +
-                                            " of this epoch (" + path +
-                                            "): with a second one the chain could split");
-    }
+  const std::string lines = known ? std::string(as_text(*known)) : "";
+  if (("\n" + lines).find(of_epoch + hash.hex()) != std::string::npos) return ok();
+  if (("\n" + lines).find(of_epoch) != std::string::npos) {
+    return fail(Errc::already_exists, "this key has signed another emergency " + what +
+                                          " of this epoch (" + path +
+                                          "): with a second one the chain could split");
   }
-  return files::replace_file(path, to_bytes(wanted));
+  return files::replace_file(path, to_bytes(lines + of_epoch.substr(1) + hash.hex() + "\n"));
 }
 
-/// Block time never goes back, and no validator checks this block as it does a proposal.
+/// Block time never goes back, and no validator checks this block as it does a proposal. If the
+/// chain's time is ahead already, the file has the parent's header.
 Result<void> check_block_time(const EmergencyBlock& block) {
   TRY(const ledger::Header header, decode<ledger::Header>(block.blocks.back().header));
   const TimeMs now = wall_clock();
   if (header.timestamp <= now + kAheadMaxMs) return ok();
+  if (block.blocks.size() > 1) {
+    TRY(const auto parent, decode<ledger::Header>(block.blocks[block.blocks.size() - 2].header));
+    const bool is_parent = ledger::header_hash(parent) == header.parent_hash;
+    if (is_parent && header.timestamp <= parent.timestamp + kAheadMaxMs) return ok();
+  }
   return fail(Errc::bad_block,
               "the block's time is " +
                   std::to_string((header.timestamp.value - now.value) / 60'000) +
                   " minutes ahead of this machine's clock, and the chain's time cannot go back. "
                   "Correct the wrong clock; if it is that of the block's maker, a new block is "
                   "needed");
+}
+
+/// A survivor executes the block. A key without a chain relies on the survivors, of whom one is
+/// honest.
+Result<void> check_block_content(const EmergencyBlock& block, const Config& config,
+                                 const PublicKey& key) {
+  const auto& survivors = block.plan.validators;
+  if (!config.data_directory.empty() && std::ranges::find(survivors, key) != survivors.end()) {
+    const AsOwner as_owner(config.data_directory);
+    TRY(const auto chain, open_chain(config));
+    return execute_emergency_block(*chain, block, crypto::ed25519_verifier());
+  }
+  const std::size_t needed = contracts::survivors_min(block.epoch);
+  if (count_signatures(block, crypto::ed25519_verifier()) >= needed) return ok();
+  return fail(Errc::bad_argument,
+              std::to_string(needed) +
+                  " survivors must sign first, with --config: only they can check the block");
 }
 
 }  // namespace
@@ -140,6 +161,16 @@ Result<SignedReport> report_survivor(const Config& config, const crypto::Secret&
   const AsOwner as_owner(config.data_directory);
   TRY(const auto replica, execute_log(config, signer));
   if (!replica->is_validator()) {
+    const auto node = ledger::read_as<contracts::NodeState>(
+        replica->chain().state(), contracts::keys::node(signer->public_key()));
+    if (node && node->replaces) {
+      const std::string& file = config.keystore_file;
+      return fail(Errc::bad_argument,
+                  "this node's new key does not vote yet, so the plan needs its old one. Rename " +
+                      file + " to " + file + ".next, copy " + file + ".old to " + file +
+                      ", and repeat this command. After the plan, 'baolian gov renew-node' "
+                      "installs the new key again");
+    }
     return fail(Errc::bad_argument, "this node is no validator: it needs no report");
   }
   if (replica->silent_because() == kLostVotes) {
@@ -171,25 +202,35 @@ Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::
   {
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
-    const TimeMs now = std::max(wall_clock(), chain->header(chain->height())->timestamp);
+    const ledger::Header parent = *chain->header(chain->height());
+    const TimeMs now = std::max(wall_clock(), parent.timestamp);
     TRY(const ledger::Transaction transaction,
         courier_transaction(config, *courier, *chain, plan, now));
     TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::ed25519_verifier()));
+    if (out.blocks.size() == 1 && now == parent.timestamp) {
+      consensus::SyncBlock known;  // every survivor has it
+      known.header = encode(parent);
+      out.blocks.insert(out.blocks.begin(), std::move(known));
+    }
   }
-  TRY(sign_emergency_block(out, config.keystore_file, passphrase));
+  TRY(sign_emergency_block(out, config, passphrase));
   return out;
 }
 
-Result<void> sign_emergency_block(EmergencyBlock& block, const std::string& keystore_file,
+Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
                                   const crypto::Secret& passphrase) {
-  TRY(const auto signer, key_of(keystore_file, passphrase, key_name::kConsensus));
+  TRY(const auto signer, key_of(config.keystore_file, passphrase, key_name::kConsensus));
   EmergencyBlock signed_block = block;
   TRY(sign_emergency_block(signed_block, *signer));
   TRY(check_block_time(block));
+  TRY(check_block_content(block, config, signer->public_key()));
   // Stored before anybody sees the signature. Each block of one plan has another time and hash.
-  TRY(bind_to_plan(keystore_file, block.plan));
-  TRY(sign_once(keystore_file + ".block.plan", block.epoch.epoch,
-                block.certificate.vote.header_hash, "block"));
+  TRY(bind_to_plan(config.keystore_file, block.plan));
+  const std::string signed_blocks = config.keystore_file + ".block.plan";
+  if (block.ended) {
+    TRY(sign_once(signed_blocks, block.ended->epoch.epoch, block.plan.parent_hash, "block"));
+  }
+  TRY(sign_once(signed_blocks, block.epoch.epoch, block.certificate.vote.header_hash, "block"));
   block = std::move(signed_block);
   return ok();
 }

@@ -34,9 +34,10 @@ Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::
                                             const PlanFile& plan);
 
 /// Adds the signature of a validator's consensus key, also from a backup of a lost machine's
-/// keystore. Returns: Errc::bad_argument if the key is no validator's; Errc::already_exists as
+/// keystore; `config` then needs no data directory. Returns: Errc::bad_argument if the key is no
+/// validator's, or the survivors have not signed; Errc::bad_block; Errc::already_exists as
 /// bind_to_plan().
-Result<void> sign_emergency_block(EmergencyBlock& block, const std::string& keystore_file,
+Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
                                   const crypto::Secret& passphrase);
 
 /// Adds the blocks to a stopped survivor's chain. Doing it again changes nothing. Returns:
