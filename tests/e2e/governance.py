@@ -205,6 +205,28 @@ def refuse_harmful_proposals(net):
         network.check(refused["code"] == "bad_argument", f"{options}: {refused}")
 
 
+def refuse_harm_of_two(net):
+    """Each of the two would leave voters."""
+    def suspend(*names):
+        return ["gov", "propose", "--reason", "a test", *(part for name in names for part in ("--suspend", net.institution(name)))]
+
+    net.cli("hospital-a-security", *suspend("hospital-a", "hospital-b"))
+    refused = net.cli("hospital-a-security", *suspend("insurer-a", "insurer-b"), fine=(2,))
+    network.check("no institution could vote" in refused["message"], f"together they leave none: {refused}")
+    net.cli("hospital-a-security", "gov", "withdraw", open_proposal(net, "hospital-a"))
+
+
+def flood_of_proposals(net):
+    """The others' answer stays small, and has their own proposals."""
+    before = net.cli("hospital-a-security", "gov", "list")["proposals"]
+    for number in range(55):
+        net.cli("bureau-security", "gov", "propose", "--reason", "flood", "--parameter", f"insurer_pay_ms={86400000 + number}")
+    after = net.cli("hospital-a-security", "gov", "list")
+    of_bureau = [one for one in before if one["by"] == net.institution("bureau")]
+    network.check(after["proposals_left_out"] == 5 + len(of_bureau) and len(after["proposals"]) == len(before) - len(of_bureau) + 50,
+                  f"50 of one institution: {len(before)}, {len(after['proposals'])}, {after['proposals_left_out']}")
+
+
 def replace_validator_once(net):
     """The chain would make both new keys validators. A renewal whose key was lost takes the first one back."""
     config = net.directory / "nodes" / "hospital-b" / "node.toml"
@@ -319,6 +341,7 @@ def test(make, options):
     insured_stays.insure(net, insured_too, insured_stays.publish(net, "tyynb-demo-2026", "insurer-b"), "insurer-b")
     change_members(net)
     refuse_harmful_proposals(net)
+    refuse_harm_of_two(net)
     replace_validator_once(net)
     shorten_transactions(net)
     rename(net)
@@ -366,6 +389,7 @@ def test(make, options):
     last = net.run(net.programs.cli, "--profile", net.profile("hospital-a-security"), "gov", "propose", "--remove",
                    net.institution("bureau"), fine=None)
     network.check("is the last regulator" in last.stderr, f"a warning that no claim would be decided: {last.stderr}")
+    flood_of_proposals(net)
     net.equal_roots()
 
 

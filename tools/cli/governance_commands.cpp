@@ -10,6 +10,7 @@
 #include "cli/proposal_options.h"
 #include "cli/signed_operation.h"
 #include "cli/version_switch.h"
+#include "contracts/membership/membership.h"
 #include "input/table.h"
 #include "ledger/json.h"
 #include "node/governance/proposal_check.h"
@@ -54,6 +55,9 @@ void print_proposals(const GovernanceView& view) {
                    table_time(number_at(one, "expires_ms")), text_at(one, "reason")});
   }
   fmt::print("{}", table.text());
+  if (const std::uint64_t more = number_at(view.answer, "proposals_left_out")) {
+    fmt::print("{} older proposals are not shown\n", more);
+  }
 }
 
 Result<contracts::GovernanceChanges> changes_of(const json& proposal) {
@@ -138,6 +142,14 @@ Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
                                  const GovernanceView& view) {
   for (const auto& one : changes.nodes_added) {
     if (!one.replaces) continue;
+    for (const json& row : view.answer.value("nodes", json::array())) {
+      const std::string validator = row.value("replaces", "");
+      if (exact_text_at(row, "node") != one.replaces->hex() || validator.empty()) continue;
+      return fail(Errc::bad_argument,
+                  fmt::format("node {0} does not vote yet, so validator {1} would stay. The "
+                              "proposal needs --replace {1} --remove-node {0}",
+                              one.replaces->hex().substr(2, 12), validator.substr(2, 12)));
+    }
     for (const PublicKey& successor : view.successors(*one.replaces)) {
       if (std::ranges::find(changes.nodes_removed, successor) != changes.nodes_removed.end())
         continue;
@@ -151,6 +163,17 @@ Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
   return ok();
 }
 
+/// Adds the changes by which an institution can lose its vote.
+void add_losses(contracts::GovernanceChanges& all, const contracts::GovernanceChanges& other) {
+  for (const auto& one : other.standings) {
+    if (!contracts::may_act(one.standing)) all.standings.push_back(one);
+  }
+  for (const auto& one : other.nodes_changed) {
+    if (!one.votes) all.nodes_changed.push_back(one);
+  }
+  for (const PublicKey& one : other.nodes_removed) all.nodes_removed.push_back(one);
+}
+
 /// Proposals may do harm together. Any two that pass have the vote of one honest institution, so it
 /// suffices that each institution compares those that it votes for.
 Result<void> check_with_own_votes(const Context& context,
@@ -159,6 +182,7 @@ Result<void> check_with_own_votes(const Context& context,
   TRY(const Profile profile, context.profile());
   const std::string own = view.institution_name(profile.institution);
   crypto::EpochRecord epoch = view.epoch();
+  contracts::GovernanceChanges all = changes;
   for (const json& row : view.answer.value("proposals", json::array())) {
     const std::string outcome = exact_text_at(row, "outcome");
     const bool has_own_vote = std::ranges::any_of(row.at("approvals"), [&](const json& name) {
@@ -167,7 +191,11 @@ Result<void> check_with_own_votes(const Context& context,
     if (outcome != "approved" && !(outcome == "open" && has_own_vote)) continue;
     TRY(const contracts::GovernanceChanges other, changes_of(row));
     if (other == changes) continue;
-    if (const auto both = node::check_together(changes, other, epoch); !both) {
+    add_losses(all, other);
+    const Result<void> both = has_voter_after(all, view) || !has_voter_after(changes, view)
+                                  ? node::check_together(changes, other, epoch)
+                                  : fail(Errc::bad_argument, "no institution could vote any more");
+    if (!both) {
       return fail(Errc::bad_argument,
                   fmt::format("together with proposal {}: {}. Wait until that one is applied, "
                               "withdrawn or rejected",

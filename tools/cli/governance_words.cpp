@@ -305,9 +305,14 @@ bool has_voter_after(const GovernanceChanges& changes, const GovernanceView& vie
       silent.insert(one.id.hex());
     }
   }
+  std::set<std::string> ending;
+  for (const auto& one : changes.nodes_removed) ending.insert(one.hex());
+  for (const auto& one : changes.nodes_changed) {
+    if (!one.votes) ending.insert(one.node.hex());
+  }
   const json nodes = view.answer.value("nodes", json::array());
   return std::any_of(nodes.begin(), nodes.end(), [&](const json& row) {
-    return exact_text_at(row, "duty") == "votes" &&
+    return exact_text_at(row, "duty") == "votes" && !ending.contains(exact_text_at(row, "node")) &&
            !silent.contains(exact_text_at(row, "institution"));
   });
 }

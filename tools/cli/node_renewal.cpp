@@ -277,6 +277,18 @@ Result<json> propose_node(const Context& context, const NodeKeystore& node,
       next_node(node, exact_text_at(*row, "address"),
                 options.is_validator || exact_text_at(*row, "duty") != "observes"));
   addition.replaces = node_key(node.keystore);
+  for (const json& one : view.answer.at("proposals")) {
+    const auto changes = ledger::from_json_form<contracts::GovernanceChanges>(one.at("changes"));
+    if (exact_text_at(one, "outcome") != "open" || !changes || changes->nodes_added.size() != 1 ||
+        changes->nodes_added.front().replaces != addition.replaces ||
+        exact_text_at(one, "by") != addition.institution.hex()) {
+      continue;
+    }
+    return fail(Errc::already_exists,
+                fmt::format("proposal {0} has another new key of this node. If that key is lost, "
+                            "run 'baolian gov withdraw {0}' first",
+                            short_id(one["proposal"])));
+  }
   contracts::MembershipPropose content;
   content.reason = options.reason;
   content.changes.nodes_added = {addition};

@@ -1,5 +1,8 @@
 #include "node/governance/governance_routes.h"
 
+#include <algorithm>
+#include <map>
+
 #include "contracts/calendar.h"
 #include "contracts/claims/state.h"
 #include "contracts/membership/governance.h"
@@ -167,6 +170,39 @@ std::vector<InstitutionId> voters_of(const Services& services, const crypto::Epo
   return {out.begin(), out.end()};
 }
 
+/// The newest proposals of each institution, so that one cannot hide those of others or make the
+/// answer too large. Also those that can still pass with this institution's vote.
+void add_proposals(const Services& services, json& out) {
+  constexpr std::size_t kOfInstitutionMax = 50;
+  std::map<InstitutionId, std::set<std::pair<TimeMs, ProposalId>>> newest;
+  std::set<ProposalId> shown;
+  std::size_t count = 0;
+  ledger::find_row(services.state(), keys::proposals(), [&](const ledger::KeyValue& row) {
+    const auto proposal = decode<ProposalState>(row.value);
+    ASSERT(proposal.has_value());
+    ++count;
+    const auto id = keys::last_id<ProposalId>(row.key);
+    auto& own = newest[proposal->by];
+    own.emplace(proposal->proposed_at, id);
+    if (own.size() > kOfInstitutionMax) own.erase(own.begin());
+    const bool has_vote =
+        std::ranges::find(proposal->approvals, services.self) != proposal->approvals.end();
+    const bool is_open = proposal->outcome == contracts::ProposalOutcome::open &&
+                         expired_because(services, *proposal).empty();
+    if ((is_open && has_vote) || proposal->outcome == contracts::ProposalOutcome::approved)
+      shown.insert(id);
+    return false;
+  });
+  for (const auto& [institution, proposals] : newest) {
+    for (const auto& [time, id] : proposals) shown.insert(id);
+  }
+  for (const ProposalId& id : shown) {
+    const auto proposal = ledger::read_as<ProposalState>(services.state(), keys::proposal(id));
+    if (proposal) out["proposals"].push_back(proposal_json(services, id, *proposal));
+  }
+  out["proposals_left_out"] = count - shown.size();
+}
+
 /// Enough for a person to understand a vote: who may vote, what is proposed, who is connected.
 Result<std::string> overview(const Services& services, const Connected& connected) {
   const ledger::Members members = services.members();
@@ -192,13 +228,7 @@ Result<std::string> overview(const Services& services, const Connected& connecte
   while (needed < voters.size() && !contracts::is_enough(epoch, needed, voters.size())) ++needed;
   out["voters"] = named(services, voters);
   out["approvals_needed"] = needed;
-  ledger::find_row(services.state(), keys::proposals(), [&](const ledger::KeyValue& row) {
-    const auto proposal = decode<ProposalState>(row.value);
-    ASSERT(proposal.has_value());
-    out["proposals"].push_back(
-        proposal_json(services, keys::last_id<ProposalId>(row.key), *proposal));
-    return false;
-  });
+  add_proposals(services, out);
   return out.dump();
 }
 
