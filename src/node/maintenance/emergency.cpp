@@ -96,17 +96,13 @@ Result<void> sign_once(const std::string& path, Epoch epoch, const Hash& hash,
   return files::replace_file(path, to_bytes(lines + of_epoch.substr(1) + hash.hex() + "\n"));
 }
 
-/// Block time never goes back, and no validator checks this block as it does a proposal. If the
-/// chain's time is ahead already, the file has the parent's header.
-Result<void> check_block_time(const EmergencyBlock& block) {
+/// Block time never goes back, and no validator checks these blocks as it does a proposal. The
+/// chain's time may be ahead already; only this node's own blocks prove that.
+Result<void> check_block_time(const EmergencyBlock& block, const Chain& chain) {
   TRY(const ledger::Header header, decode<ledger::Header>(block.blocks.back().header));
   const TimeMs now = wall_clock();
-  if (header.timestamp <= now + kAheadMaxMs) return ok();
-  if (block.blocks.size() > 1) {
-    TRY(const auto parent, decode<ledger::Header>(block.blocks[block.blocks.size() - 2].header));
-    const bool is_parent = ledger::header_hash(parent) == header.parent_hash;
-    if (is_parent && header.timestamp <= parent.timestamp + kAheadMaxMs) return ok();
-  }
+  const TimeMs newest = chain.header(chain.height())->timestamp;
+  if (header.timestamp <= std::max(now, newest) + kAheadMaxMs) return ok();
   return fail(Errc::bad_block,
               "the block's time is " +
                   std::to_string((header.timestamp.value - now.value) / 60'000) +
@@ -123,6 +119,7 @@ Result<void> check_block_content(const EmergencyBlock& block, const Config& conf
   if (!config.data_directory.empty() && std::ranges::find(survivors, key) != survivors.end()) {
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
+    TRY(check_block_time(block, *chain));
     return execute_emergency_block(*chain, block, crypto::ed25519_verifier());
   }
   const std::size_t needed = contracts::survivors_min(block.epoch);
@@ -202,16 +199,10 @@ Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::
   {
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
-    const ledger::Header parent = *chain->header(chain->height());
-    const TimeMs now = std::max(wall_clock(), parent.timestamp);
+    const TimeMs now = std::max(wall_clock(), chain->header(chain->height())->timestamp);
     TRY(const ledger::Transaction transaction,
         courier_transaction(config, *courier, *chain, plan, now));
     TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::ed25519_verifier()));
-    if (out.blocks.size() == 1 && now == parent.timestamp) {
-      consensus::SyncBlock known;  // every survivor has it
-      known.header = encode(parent);
-      out.blocks.insert(out.blocks.begin(), std::move(known));
-    }
   }
   TRY(sign_emergency_block(out, config, passphrase));
   return out;
@@ -222,7 +213,6 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
   TRY(const auto signer, key_of(config.keystore_file, passphrase, key_name::kConsensus));
   EmergencyBlock signed_block = block;
   TRY(sign_emergency_block(signed_block, *signer));
-  TRY(check_block_time(block));
   TRY(check_block_content(block, config, signer->public_key()));
   // Stored before anybody sees the signature. Each block of one plan has another time and hash.
   TRY(bind_to_plan(config.keystore_file, block.plan));
