@@ -167,6 +167,12 @@ TEST_CASE("access rows: more accesses than one answer has are read to the end", 
   }
   CHECK_FALSE(from);
   CHECK(found == 7);
+  for (const std::size_t limit : {std::size_t{1}, kLimit}) {
+    found = 0;
+    each_access(
+        *chain, kLog, [&](const AccessRow&) { ++found; }, limit);
+    CHECK(found == 7);
+  }
 }
 
 TEST_CASE("access rows: a program that reads for a person is not the reader", "[audit]") {

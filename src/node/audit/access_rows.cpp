@@ -236,6 +236,17 @@ AccessList accesses_of(const ledger::Chain& chain, const std::vector<ledger::Log
   return out;
 }
 
+void each_access(const ledger::Chain& chain, const ledger::LogId& log,
+                 const std::function<void(const AccessRow&)>& visit, std::size_t limit) {
+  for (TimeMs from;;) {
+    const AccessList page = accesses_of(chain, {log}, from, TimeMs{UINT64_MAX}, limit);
+    for (const AccessRow& row : page.rows) visit(row);
+    if (!page.more_from) return;
+    if (*page.more_from == from) limit *= 2;  // one moment has more entries than a page
+    from = *page.more_from;
+  }
+}
+
 json access_json(const ledger::StateReader& state, const AccessRow& row) {
   const auto member = member_by_id(state, row.originator.institution, row.originator.member);
   const bool is_known = !row.originator.member.is_zero();

@@ -5,6 +5,7 @@
 /// AccessList::unreadable counts entries whose blocks this node no longer has.
 #pragma once
 
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -62,6 +63,10 @@ inline constexpr std::size_t kAccessEntriesMax = 20'000;
 /// of the window, so that its row is complete. `limit`: as kAccessEntriesMax.
 AccessList accesses_of(const ledger::Chain& chain, const std::vector<ledger::LogId>& logs,
                        TimeMs from, TimeMs to, std::size_t limit = kAccessEntriesMax);
+/// All accesses in a log, however many there are.
+void each_access(const ledger::Chain& chain, const ledger::LogId& log,
+                 const std::function<void(const AccessRow&)>& visit,
+                 std::size_t limit = kAccessEntriesMax);
 
 /// The row as JSON for the API: names beside ids, the member's roles, and whether it is a person or
 /// a program.

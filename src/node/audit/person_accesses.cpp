@@ -28,14 +28,15 @@ bool PersonAccesses::was_accessed(const RecordId& record) const {
 
 /// The records of all refused accesses. The list of a record has only the others.
 std::set<RecordId> PersonAccesses::refused_records() const {
-  std::vector<LogId> logs;
-  for (const InstitutionId& id : audit::all_institutions(services_.state())) {
-    logs.push_back({LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
-  }
   std::set<RecordId> out;
-  for (const AccessRow& row :
-       accesses_of(services_.chain, logs, TimeMs{0}, TimeMs{UINT64_MAX}).rows) {
-    out.insert(row.record.record);
+  const auto add = [&](const AccessRow& row) {
+    // A member can ask for any number of ids that name nothing.
+    const RecordId& id = row.record.record;
+    if (services_.state().read(contracts::keys::record(id))) out.insert(id);
+  };
+  for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+    each_access(services_.chain, {LogKind::denials_by_institution, contracts::id_cast<Hash>(id)},
+                add);
   }
   return out;
 }
