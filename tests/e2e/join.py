@@ -19,9 +19,9 @@ KILLS = 6
 MEASURE = False
 
 
-def has_snapshot(net, name):
+def has_snapshot(net, name, above=0):
     kept = net.data(name) / "snapshots"
-    return kept.exists() and any(path.name != "making" for path in kept.iterdir())
+    return kept.exists() and any(part.name.isdigit() and int(part.name) > above for part in kept.iterdir())
 
 
 def lose(net, name, *parts):

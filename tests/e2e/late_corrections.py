@@ -2,6 +2,7 @@
 held at an insurer whose node missed the correction and caught up by a snapshot."""
 
 import concurrent.futures
+import itertools
 import json
 import time
 
@@ -106,8 +107,15 @@ def correction_inside_a_snapshot(net):
     net.kill(INSURER)
     check_refused(report(net, 6, "6001", person=OTHER), "payable_already_decided")
     corrected_at = net.status("hospital-a")["certified_height"]
-    for number in range(100, 100 + 3 * SNAPSHOT_HEIGHTS):
+    numbers = itertools.count(100)
+
+    def others_have_newer_snapshot():
+        """A busy node skips snapshots, so more blocks may be needed."""
+        number = next(numbers)
         report(net, number, str(number), person="999999197003030038")
+        return all(join.has_snapshot(net, name, above=corrected_at) for name in net.processes)
+
+    network.wait_for("the others have a snapshot after the correction", 240, others_have_newer_snapshot)
     net.start(INSURER, options=["--join"])
     network.check(join.wait_joined(net, INSURER, 60)["base_height"] > corrected_at, "the correction lies below the snapshot")
     join.reach_tip(net, INSURER)
