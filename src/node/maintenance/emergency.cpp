@@ -162,11 +162,13 @@ Result<SignedReport> report_survivor(const Config& config, const crypto::Secret&
         replica->chain().state(), contracts::keys::node(signer->public_key()));
     if (node && node->replaces) {
       const std::string& file = config.keystore_file;
-      return fail(Errc::bad_argument,
-                  "this node's new key does not vote yet, so the plan needs its old one. Rename " +
-                      file + " to " + file + ".next, copy " + file + ".old to " + file +
-                      ", and repeat this command. After the plan, 'baolian gov renew-node' "
-                      "installs the new key again");
+      // The new key's report that it has all blocks must expire: it would end the old key's vote.
+      return fail(
+          Errc::bad_argument,
+          "this node's new key does not vote yet, so the plan needs its old one. Rename " + file +
+              " to " + file + ".next, copy " + file + ".old to " + file +
+              ", and repeat this command. Leave the node stopped for at least two minutes. When "
+              "lost validators are back, 'baolian gov renew-node' installs the new key again");
     }
     return fail(Errc::bad_argument, "this node is no validator: it needs no report");
   }
