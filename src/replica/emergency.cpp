@@ -126,12 +126,36 @@ Result<void> check_network(const ledger::Chain& chain, const EmergencyBlock& blo
   return check_parts(block);
 }
 
+/// What consensus checks before it executes a block. The plan's block has the plan alone.
+Result<void> check_content(const EmergencyBlock& file, const ExecuteRequest& block,
+                           const crypto::Verifier& verifier) {
+  const bool is_plan = block.height == file.plan.height;
+  const Error changed =
+      fail(Errc::bad_block, "block " + std::to_string(block.height.value) +
+                                " of the file has a wrong batch or transaction: it was changed");
+  if (block.batch == nullptr) return is_plan ? Result<void>(changed) : ok();
+  const auto batch = decode<consensus::Batch>(*block.batch);
+  const bool fits = batch && batch->epoch == file.epoch.epoch && batch->height == block.height &&
+                    (is_plan ? batch->proposer == consensus::kObserver && block.bodies.size() == 1
+                             : batch->proposer < file.epoch.validators.size());
+  if (!fits) return changed;
+  for (const SharedBytes& body : block.bodies) {
+    const auto checked = check_body(body, file.chain_id, file.epoch, verifier);
+    if (!checked || (is_plan && checked->operation_count() != 1)) return changed;
+  }
+  return ok();
+}
+
 Result<void> execute_blocks(const ledger::Chain& chain, Executor& executor,
-                            const EmergencyBlock& block) {
+                            const EmergencyBlock& block, const crypto::Verifier& verifier) {
   for (const consensus::SyncBlock& one : block.blocks) {
     TRY(const ledger::Header header, decode<ledger::Header>(one.header));
     const bool is_new = header.height == chain.height().next();
-    if (is_new) TRY(executor.execute(request_of(one, header)));
+    if (is_new) {
+      const ExecuteRequest request = request_of(one, header);
+      TRY(check_content(block, request, verifier));
+      TRY(executor.execute(request));
+    }
     const auto own = chain.header(header.height);
     if (own && encode(*own) == one.header) continue;
     const std::string height = std::to_string(header.height.value);
@@ -281,7 +305,7 @@ Result<void> execute_emergency_block(ledger::Chain& chain, const EmergencyBlock&
                                      const crypto::Verifier& verifier) {
   TRY(check_network(chain, block));
   Executor executor(chain, verifier);
-  return execute_blocks(chain, executor, block);
+  return execute_blocks(chain, executor, block, verifier);
 }
 
 Result<void> install_emergency_block(ledger::Chain& chain, const EmergencyBlock& block,
@@ -293,7 +317,7 @@ Result<void> install_emergency_block(ledger::Chain& chain, const EmergencyBlock&
                                   verifier));
   }
   Executor executor(chain, verifier);
-  TRY(execute_blocks(chain, executor, block));
+  TRY(execute_blocks(chain, executor, block, verifier));
   if (block.ended) executor.put_certificate(block.ended->certificate);
   executor.put_certificate(block.certificate);
   executor.flush();

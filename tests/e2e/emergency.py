@@ -80,6 +80,11 @@ def refuse_changed_blocks(net, block, other):
     refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
     network.check("has another result here" in json.dumps(refused), f"a survivor executes the block: {refused}")
 
+    # The file ends with the transaction's signature, the certificate and one byte.
+    changed.write_bytes(right[:-183] + bytes(64) + right[-119:])
+    refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
+    network.check("wrong batch or transaction" in json.dumps(refused), f"signatures are checked: {refused}")
+
     changed.write_bytes(right[:34] + (7).to_bytes(8, "little") + right[42:])  # the number of the epoch
     refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
     network.check("it was changed" in json.dumps(refused), f"the epoch is that of the header: {refused}")
