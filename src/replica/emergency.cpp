@@ -6,8 +6,10 @@
 #include "consensus/batch.h"
 #include "contracts/codes.h"
 #include "contracts/membership/governance.h"
+#include "contracts/parameters.h"
 #include "core/seeded_bug.h"
 #include "replica/executor.h"
+#include "replica/transaction_pool.h"
 
 namespace baolian::node {
 namespace {
@@ -139,11 +141,21 @@ Result<void> check_content(const EmergencyBlock& file, const ExecuteRequest& blo
                     (is_plan ? batch->proposer == consensus::kObserver && block.bodies.size() == 1
                              : batch->proposer < file.epoch.validators.size());
   if (!fits) return changed;
+  std::size_t bytes = 0;
+  std::size_t operations = 0;
+  std::uint64_t weight = 0;
   for (const SharedBytes& body : block.bodies) {
     const auto checked = check_body(body, file.chain_id, file.epoch, verifier);
     if (!checked || (is_plan && checked->operation_count() != 1)) return changed;
+    bytes += body->size();
+    operations += checked->operation_count();
+    weight += checked->weight();
   }
-  return ok();
+  const TransactionPool::BatchLimits limits;
+  const bool is_too_large =
+      bytes > limits.bytes_max || operations > limits.operations_max ||
+      weight > contracts::parameter(file.epoch, contracts::ParameterId::block_weight_max);
+  return is_too_large ? Result<void>(changed) : ok();
 }
 
 Result<void> execute_blocks(const ledger::Chain& chain, Executor& executor,

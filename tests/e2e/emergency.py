@@ -64,7 +64,7 @@ def refuse_other_blocks(net, plan, node, other):
         emergency(net, "block", plan, "--config", config, "-o", second)
     kept.replace(signed)
     ahead = emergency(net, "sign", second, "--config", config_of(net, other), fine=None)
-    network.check("minutes ahead" in json.dumps(ahead), f"nobody signs a block of tomorrow: {ahead}")
+    network.check("s ahead of this machine" in json.dumps(ahead), f"nobody signs a block of tomorrow: {ahead}")
 
 
 def refuse_changed_blocks(net, block, other):

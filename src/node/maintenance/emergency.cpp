@@ -104,9 +104,8 @@ Result<void> check_block_time(const EmergencyBlock& block, const Chain& chain) {
   const TimeMs newest = chain.header(chain.height())->timestamp;
   if (header.timestamp <= std::max(now, newest) + kAheadMaxMs) return ok();
   return fail(Errc::bad_block,
-              "the block's time is " +
-                  std::to_string((header.timestamp.value - now.value) / 60'000) +
-                  " minutes ahead of this machine's clock, and the chain's time cannot go back. "
+              "the block's time is " + std::to_string((header.timestamp.value - now.value) / 1000) +
+                  " s ahead of this machine's clock, and the chain's time cannot go back. "
                   "Correct the wrong clock; if it is that of the block's maker, a new block is "
                   "needed");
 }
@@ -127,6 +126,25 @@ Result<void> check_block_content(const EmergencyBlock& block, const Config& conf
   return fail(Errc::bad_argument,
               std::to_string(needed) +
                   " survivors must sign first, with --config: only they can check the block");
+}
+
+/// The node would send its new key's report again after the plan, and so end the vote of the old
+/// key with which it runs.
+Result<void> check_no_new_key_reports(const Config& config, const Chain& chain) {
+  TRY(const auto outbox, Outbox::open(config.data_directory + "/outbox.log"));
+  const TimeMs now = wall_clock();
+  for (const OutboxRecord& open : outbox->take_unresolved()) {
+    if (open.expires_at < now || chain.find_transaction(open.tx_id)) continue;
+    TRY(const auto transaction, decode<ledger::Transaction>(open.transaction));
+    for (const ledger::Operation& operation : transaction.body.operations) {
+      if (!contracts::content_of<contracts::MembershipNodeSynced>(operation)) continue;
+      return fail(Errc::busy,
+                  "this node has reported that its new key can vote, and that report must expire "
+                  "first. Repeat this command in " +
+                      std::to_string((open.expires_at.value - now.value) / 1000 + 1) + " s");
+    }
+  }
+  return ok();
 }
 
 }  // namespace
@@ -162,12 +180,11 @@ Result<SignedReport> report_survivor(const Config& config, const crypto::Secret&
         replica->chain().state(), contracts::keys::node(signer->public_key()));
     if (node && node->replaces) {
       const std::string& file = config.keystore_file;
-      // The new key's report that it has all blocks must expire: it would end the old key's vote.
       return fail(
           Errc::bad_argument,
           "this node's new key does not vote yet, so the plan needs its old one. Rename " + file +
               " to " + file + ".next, copy " + file + ".old to " + file +
-              ", and repeat this command. Leave the node stopped for at least two minutes. When "
+              ", and repeat this command. When "
               "lost validators are back, 'baolian gov renew-node' installs the new key again");
     }
     return fail(Errc::bad_argument, "this node is no validator: it needs no report");
@@ -230,6 +247,7 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
 Result<Height> install_emergency_block(const Config& config, const EmergencyBlock& block) {
   const AsOwner as_owner(config.data_directory);
   TRY(const auto chain, open_chain(config));
+  TRY(check_no_new_key_reports(config, *chain));
   TRY(install_emergency_block(*chain, block, crypto::ed25519_verifier()));
   return chain->height();
 }
