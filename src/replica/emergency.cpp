@@ -14,6 +14,9 @@
 namespace baolian::node {
 namespace {
 
+constexpr const char* kChanged =
+    ". Somebody changed the file; do not use it, and let a survivor repeat 'emergency block'";
+
 Hash report_hash(const SurvivorReport& report) {
   return crypto::hash_in_domain("survivor report", {encode(report)});
 }
@@ -112,7 +115,7 @@ Result<void> check_parts(const EmergencyBlock& block) {
        ended->certificate.vote ==
            crypto::ExecVote{Height{header.height.value - 1}, header.parent_hash});
   if (fits && follows) return ok();
-  return fail(Errc::bad_block, "the block is not that of its plan: it was changed");
+  return fail(Errc::bad_block, std::string("the block does not fit its plan") + kChanged);
 }
 
 Result<void> check_network(const ledger::Chain& chain, const EmergencyBlock& block) {
@@ -134,7 +137,7 @@ Result<void> check_content(const EmergencyBlock& file, const ExecuteRequest& blo
   const bool is_plan = block.height == file.plan.height;
   const Error changed =
       fail(Errc::bad_block, "block " + std::to_string(block.height.value) +
-                                " of the file has a wrong batch or transaction: it was changed");
+                                " of the file has a wrong batch or transaction" + kChanged);
   if (block.batch == nullptr) return is_plan ? Result<void>(changed) : ok();
   const auto batch = decode<consensus::Batch>(*block.batch);
   const bool fits = batch && batch->epoch == file.epoch.epoch && batch->height == block.height &&
@@ -174,7 +177,7 @@ Result<void> execute_blocks(const ledger::Chain& chain, Executor& executor,
     return fail(Errc::bad_block,
                 !own ? "this node lacks the blocks before block " + height
                 : is_new
-                    ? "block " + height + " of the file has another result here: it was changed"
+                    ? "block " + height + " of the file has another result here" + kChanged
                     : "this node has another block " + height +
                           " than the file. Keep its data, and compare with the other survivors");
   }

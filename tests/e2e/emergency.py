@@ -87,7 +87,7 @@ def refuse_changed_blocks(net, block, other):
 
     changed.write_bytes(right[:34] + (7).to_bytes(8, "little") + right[42:])  # the number of the epoch
     refused = emergency(net, "sign", changed, "--config", config_of(net, other), fine=None)
-    network.check("it was changed" in json.dumps(refused), f"the epoch is that of the header: {refused}")
+    network.check("does not fit its plan" in json.dumps(refused), f"the epoch is that of the header: {refused}")
 
     backup = net.directory / "nodes" / LOST[0]
     refused = emergency(net, "sign", block, "--keystore", backup / "node.keystore", "--passphrase-file", backup / "passphrase", fine=None)

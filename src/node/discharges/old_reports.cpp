@@ -31,7 +31,7 @@ std::set<EncounterId> stays_since(const Services& services, const UnfiledEncount
     if (claim) out.insert(claim->encounter);
   };
   const auto add_filed = [&](const ledger::KeyValue& row) {
-    add_claim(ClaimId::from(BytesView(row.key).last(ClaimId::kSize)));
+    add_claim(keys::last_id<ClaimId>(row.key));
     return false;
   };
   const auto add_request = [&](const ledger::LogEntry&, const ledger::Operation& operation) {

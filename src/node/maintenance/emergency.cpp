@@ -91,7 +91,8 @@ Result<void> sign_once(const std::string& path, Epoch epoch, const Hash& hash,
   if (("\n" + lines).find(of_epoch) != std::string::npos) {
     return fail(Errc::already_exists, "this key has signed another emergency " + what +
                                           " of this epoch (" + path +
-                                          "): with a second one the chain could split");
+                                          "): with a second one the chain could split. Go on with "
+                                          "the first one; if it is lost, see docs/operations.md");
   }
   return files::replace_file(path, to_bytes(lines + of_epoch.substr(1) + hash.hex() + "\n"));
 }
