@@ -65,6 +65,22 @@ def name_wrong_fields(net, record):
     network.check("opened" in spelled["message"], f"the command line passes the names on: {spelled}")
 
 
+def list_members_in_pages(net):
+    """An institution can enrol any number of members, so an answer has a limit for each one."""
+    target = "/v1/audit/members?"
+    whole = send(net, COMPLIANCE, "GET", target + "from_ms=0", "")[1]["institutions"]
+    first = send(net, COMPLIANCE, "GET", target + "limit=2", "")[1]["institutions"]
+    for expected, page in zip(whole, first, strict=True):
+        network.check(expected["next"] is None and len(page["members"]) == 2, f"each institution has a page: {page}")
+        members = page["members"]
+        while page["next"]:
+            further = f"{target}limit=2&institution={page['institution']}&after={page['next']}"
+            (page,) = send(net, COMPLIANCE, "GET", further, "")[1]["institutions"]
+            members += page["members"]
+        network.check(members == expected["members"], f"the pages give each member once: {members}")
+    refuse(net, COMPLIANCE, "GET", f"{target}after={first[0]['next']}", "", 400, "'institution'")
+
+
 def answer_strangers(net):
     """What a program sees that does not sign."""
     config = (net.directory / "nodes" / "hospital-a" / "node.toml").read_text(encoding="utf-8")
@@ -221,6 +237,7 @@ def test(make, options):
     status, put = net.post(DOCTOR, "/v1/records", document)
     network.check(status == 200, f"a record: {put}")
     name_wrong_fields(net, put["record"])
+    list_members_in_pages(net)
     answer_strangers(net)
     bind_request_ids(net)
     bind_signed_requests(net)

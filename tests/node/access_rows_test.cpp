@@ -4,10 +4,13 @@
 #include <nlohmann/json.hpp>
 
 #include "contracts/events.h"
+#include "contracts/membership/governance_state.h"
 #include "contracts/operations.h"
+#include "contracts/state_keys.h"
 #include "node/audit/member_history.h"
 #include "node/records/record_access.h"
 #include "node/store/audit_questions.h"
+#include "node/test_store.h"
 #include "node/verify_fixture.h"
 #include "support/catch.h"
 
@@ -29,10 +32,12 @@ const ledger::LogId kLog{ledger::LogKind::reads_of_record, id_of<Hash>(1)};
 /// operation of the same transaction.
 template <typename Content, typename Event>
 void add(ledger::Chain& chain, std::uint64_t minute, const Content& content, const Event& event,
-         const std::optional<ledger::Operation>& before = std::nullopt) {
+         const std::optional<ledger::Operation>& before = std::nullopt,
+         const ledger::StateOverlay::Writes& writes = {}) {
   const auto& signer = *test::verify_world().senders[1].signer;
   ledger::ExecutedBlock block;
   block.height = chain.height().next();
+  block.writes = writes;
   block.timestamp = TimeMs{test::kNowMs + minute * kMinuteMs};
   ledger::TransactionBody body;
   body.chain_id = chain.chain_id();
@@ -205,34 +210,43 @@ TEST_CASE("access rows: an operation in two logs is one row", "[audit]") {
 TEST_CASE("member history: a member belongs to the chain since its enrolment", "[audit]") {
   const auto chain = test::make_chain(test::verify_world());
   const std::pair member{id_of<InstitutionId>(2), id_of<MemberId>(3)};
-  MemberHistory history(*chain);
-  CHECK(history.since().members.empty());
+  const test::TemporaryDirectory data;
+  const auto store = test::open_store(data.path.string());
+  MemberHistory history(*chain, *store);
+  const auto enrolled_at = [&] {
+    history.update();
+    return history.enrolled(member.first, member.second).value();
+  };
+  CHECK_FALSE(enrolled_at().has_value());
   contracts::MemberChanged enrolled;
   enrolled.institution = member.first;
   enrolled.member = member.second;
   add(*chain, 10, contracts::MembershipEnrolMember{}, enrolled);
   const TimeMs since{test::kNowMs + 10 * kMinuteMs};
-  CHECK(history.since().members.at(member) == since);
+  CHECK(enrolled_at() == since);
   enrolled.change = contracts::MemberChangeKind::suspended;
   add(*chain, 20, contracts::MembershipSuspendMember{}, enrolled);
-  CHECK(history.since().members.at(member) == since);
+  CHECK(enrolled_at() == since);
 }
 
 TEST_CASE("member history: an institution joins when its proposal is carried out", "[audit]") {
   const auto chain = test::make_chain(test::verify_world());
-  contracts::MembershipPropose proposal;
+  contracts::ProposalState proposal;
   proposal.changes.added = {test::verify_world().genesis.institutions.front()};
   proposal.changes.added.front().id = id_of<InstitutionId>(9);
   contracts::Proposed proposed;
   proposed.proposal = id_of<ProposalId>(5);
-  add(*chain, 10, proposal, proposed);
-  MemberHistory history(*chain);
-  CHECK(history.since().institutions.empty());
+  ledger::StateOverlay::Writes writes;
+  writes[contracts::keys::proposal(proposed.proposal)] = encode(proposal);
+  add(*chain, 10, contracts::MembershipPropose{}, proposed, std::nullopt, writes);
+  const test::TemporaryDirectory data;
+  const auto store = test::open_store(data.path.string());
+  MemberHistory history(*chain, *store);
+  CHECK(history.update().empty());
   contracts::ProposalClosed closed;
   closed.proposal = proposed.proposal;
   add(*chain, 20, contracts::MembershipApprove{}, closed);
-  CHECK(history.since().institutions.at(id_of<InstitutionId>(9)) ==
-        TimeMs{test::kNowMs + 20 * kMinuteMs});
+  CHECK(history.update().at(id_of<InstitutionId>(9)) == TimeMs{test::kNowMs + 20 * kMinuteMs});
 }
 
 }  // namespace

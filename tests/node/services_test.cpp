@@ -9,10 +9,10 @@ namespace baolian::node {
 using ledger::test::numbered;
 namespace keys = contracts::keys;
 
-TEST_CASE("consents of a person: those without effect hide no other one", "[services]") {
+TEST_CASE("consents of a person: one institution's flood hides no other one", "[services]") {
   test::HospitalNode node;
   const contracts::SubjectId person{node.insurer(), numbered<Pseudonym>(1)};
-  const auto write = [&](std::uint64_t number, TimeMs attested_at) {
+  const auto write = [&](std::uint64_t number, TimeMs attested_at, std::uint64_t attestor) {
     contracts::ConsentState consent;
     consent.terms.id = numbered<ConsentId>(number);
     consent.terms.subject = person;
@@ -20,16 +20,19 @@ TEST_CASE("consents of a person: those without effect hide no other one", "[serv
     consent.terms.classes = {contracts::RecordClass::bill};
     consent.given_at = TimeMs{number};
     consent.attested_at = attested_at;
+    consent.attested_by = numbered<InstitutionId>(attestor);
     node.write(keys::consent(consent.terms.id), consent);
     node.write(keys::subject_consent(person, consent.terms.id), std::uint8_t{0});
   };
-  for (std::uint64_t number = 1; number <= 1003; ++number) write(number, {});
-  write(2000, TimeMs{2000});
-  std::size_t left_out = 0;
+  for (std::uint64_t number = 1; number <= 1003; ++number) write(number, {}, 0);
+  for (std::uint64_t number = 2001; number <= 3002; ++number) write(number, TimeMs{number}, 1);
+  write(4000, TimeMs{4000}, 2);
+  ConsentsLeftOut left_out;
   const auto found = consents_of(node.services().state(), person, &left_out);
-  CHECK(found.size() == 1001);
-  CHECK(left_out == 3);
-  CHECK(found.back().terms.id == numbered<ConsentId>(2000));
+  CHECK(found.size() == 2001);
+  CHECK(left_out.unattested == 3);
+  CHECK(left_out.attested == 2);
+  CHECK(found.back().terms.id == numbered<ConsentId>(4000));
 }
 
 TEST_CASE("others seal to an institution's node, whatever programs it enrols", "[services]") {

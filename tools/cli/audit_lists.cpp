@@ -251,7 +251,19 @@ Result<json> ask_members(Context& context, const std::string& on) {
     period.to_ms = std::max(period.to_ms, period.from_ms + 1);
   }
   TRY(ApiClient client, context.connect());
-  return client.request_json("GET", "/v1/audit/members?" + period_target(period, 0));
+  const std::string target = "/v1/audit/members?" + period_target(period, 0);
+  TRY(json answer, client.request_json("GET", target));
+  for (json& one : answer["institutions"]) {
+    while (one["next"].is_string() && one["members"].size() < ApiClient::kRowsMax) {
+      TRY(json page, client.request_json(
+                         "GET", fmt::format("{}&institution={}&after={}", target,
+                                            text_at(one, "institution"), text_at(one, "next"))));
+      json& rest = page["institutions"][0];
+      for (json& member : rest["members"]) one["members"].push_back(std::move(member));
+      one["next"] = std::move(rest["next"]);
+    }
+  }
+  return answer;
 }
 
 std::string joined(const json& texts) {
@@ -276,6 +288,10 @@ void print_members(const json& answer) {
                      table_time(to)});
     }
     fmt::print("{}\n", institution["members"].empty() ? "  no valid member\n" : table.text());
+    if (institution["next"].is_string()) {
+      fmt::print(
+          "INCOMPLETE: this institution has further members; the API gives them in pages\n\n");
+    }
   }
   fmt::print("{} institutions, {}\n", answer["institutions"].size(), period_text(answer));
 }

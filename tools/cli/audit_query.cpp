@@ -250,6 +250,12 @@ void print_gaps(const json& answer) {
         "node\n",
         unreadable);
   }
+  if (const auto consents = number_at(answer, "consents_left_out"); consents > 0) {
+    fmt::print(
+        "INCOMPLETE: {} further consents are not shown, because an institution brought too many "
+        "for this person; tell the medical-insurance bureau\n",
+        consents);
+  }
   if (const auto more = number_at(answer, "more_from_ms"); more > 0) {
     fmt::print("INCOMPLETE: the list goes on; ask again with --from \"{}\"\n", iso_time(more));
   }

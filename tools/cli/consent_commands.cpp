@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/audit_query.h"
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "cli/person_file.h"
@@ -69,6 +70,7 @@ void print_consents(const json& answer) {
     fmt::print("{} further consents are not confirmed and have no effect; they are not shown\n",
                left_out);
   }
+  print_gaps(answer);
 }
 
 void add_give(CLI::App& group, Context& context) {

@@ -192,13 +192,10 @@ Result<std::string> Api::query_consents(const ApiCall& call) {
   TRY(const Height recorded, services_.access.record_question(call.member, "consent list", person));
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
   json consents = json::array();
-  std::size_t left_out = 0;
+  ConsentsLeftOut left_out;
   for (const auto& audience : services_.subjects.audiences()) {
     TRY(const contracts::SubjectId subject, services_.subjects.subject(audience, person));
-    std::size_t others = 0;
-    const auto found = consents_of(services_.state(), subject, &others);
-    left_out += others;
-    for (const auto& consent : found) {
+    for (const auto& consent : consents_of(services_.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
       if (!wanted.empty() && terms.grantee != grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
@@ -215,7 +212,8 @@ Result<std::string> Api::query_consents(const ApiCall& call) {
     }
   }
   json out = {{"consents", consents}};
-  if (left_out > 0) out["not_confirmed_left_out"] = left_out;
+  if (left_out.unattested > 0) out["not_confirmed_left_out"] = left_out.unattested;
+  if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }

@@ -24,6 +24,7 @@ using ledger::LogKind;
 using ledger::Role;
 
 constexpr std::size_t kPayoutPageMax = 1000;
+constexpr std::uint64_t kMemberPageMax = 10'000;
 
 /// Reads the institution from the query parameter `name`. It must be on the chain.
 Result<InstitutionId> read_institution(const Services& services, const net::HttpRequest& request,
@@ -123,28 +124,62 @@ json member_json(const ledger::Member& member) {
   return out;
 }
 
-/// Members of all institutions that were valid at any time in the window.
-std::map<InstitutionId, json> valid_members(const ledger::StateReader& state,
-                                            const MemberHistory::Since& since,
-                                            const audit::Window& window) {
-  std::map<InstitutionId, json> out;
+/// Which members an answer has: those of `only`, or of all, whose signing key follows `after`.
+struct MemberPage {
+  std::optional<InstitutionId> only;
+  std::optional<PublicKey> after;
+  std::uint64_t limit = kMemberPageMax;  ///< for each institution
+};
+
+Result<MemberPage> read_member_page(const Services& services, const net::HttpRequest& request) {
+  MemberPage out;
+  if (request.query.contains("institution")) {
+    TRY(out.only, read_institution(services, request, "institution"));
+  }
+  if (const auto after = request.query.find("after"); after != request.query.end()) {
+    if (!out.only) return api::bad_body("'after' needs the 'institution' whose 'next' it is");
+    TRY(out.after, api::id_from<PublicKey>(after->second, "after"));
+  }
+  TRY(const std::uint64_t limit, api::query_number(request, "limit", kMemberPageMax));
+  out.limit = std::clamp<std::uint64_t>(limit, 1, kMemberPageMax);
+  return out;
+}
+
+struct ValidMembers {
+  json rows = json::array();
+  PublicKey last;
+  bool has_more = false;
+};
+
+/// Members that were valid at any time in the window. `joined`: MemberHistory::update().
+Result<std::map<InstitutionId, ValidMembers>> valid_members(
+    const ledger::StateReader& state, const MemberHistory& history,
+    const std::map<InstitutionId, TimeMs>& joined, const audit::Window& window,
+    const MemberPage& page) {
+  std::map<InstitutionId, ValidMembers> out;
+  const auto add = [&](contracts::MemberState found) -> Result<void> {
+    ledger::Member& member = found.member;
+    ValidMembers& list = out[found.institution];
+    const bool is_skipped = (page.only && found.institution != *page.only) ||
+                            (page.after && member.signing_key <= *page.after);
+    if (is_skipped || list.has_more) return ok();
+    TRY(const auto enrolled, history.enrolled(found.institution, member.id));
+    const auto came = joined.find(found.institution);
+    const TimeMs since = enrolled.value_or(came == joined.end() ? TimeMs{} : came->second);
+    member.valid_from = std::max(member.valid_from, since);
+    if (member.valid_from >= window.to || window.from >= member.valid_to) return ok();
+    list.has_more = list.rows.size() == page.limit;
+    if (list.has_more) return ok();
+    list.rows.push_back(member_json(member));
+    list.last = member.signing_key;
+    return ok();
+  };
+  Result<void> added = ok();
   ledger::find_row(state, to_bytes("member/"), [&](const ledger::KeyValue& row) {
-    auto found = decode<contracts::MemberState>(row.value);
-    if (!found) return false;
-    ledger::Member& member = found->member;
-    const auto enrolled = since.members.find({found->institution, member.id});
-    const auto joined = since.institutions.find(found->institution);
-    if (enrolled != since.members.end()) {
-      member.valid_from = std::max(member.valid_from, enrolled->second);
-    } else if (joined != since.institutions.end()) {
-      member.valid_from = std::max(member.valid_from, joined->second);
-    }
-    if (member.valid_from < window.to && window.from < member.valid_to) {
-      json& list = out.try_emplace(found->institution, json::array()).first->second;
-      list.push_back(member_json(member));
-    }
-    return false;
+    if (auto found = decode<contracts::MemberState>(row.value)) added = add(*std::move(found));
+    return !added;
   });
+  TRY(std::move(added));
   return out;
 }
 
@@ -312,19 +347,20 @@ Result<std::string> ListQuestions::members(const ApiCall& call) {
   if (window.to <= services_.genesis.created) {
     return api::bad_body("the chain did not exist then: it began later");
   }
-  const MemberHistory::Since since = history_.since();
-  std::map<InstitutionId, json> members = valid_members(services_.state(), since, window);
+  TRY(const MemberPage page, read_member_page(services_, call.http));
+  const std::map<InstitutionId, TimeMs> since = history_.update();
+  TRY(auto members, valid_members(services_.state(), history_, since, window, page));
   json institutions = json::array();
   for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+    if (page.only && id != *page.only) continue;
     const auto institution = ledger::read_as<contracts::InstitutionState>(
         services_.state(), contracts::keys::institution(id));
-    const auto joined = since.institutions.find(id);
-    const bool came_later = joined != since.institutions.end() && joined->second >= window.to;
+    const auto joined = since.find(id);
+    const bool came_later = joined != since.end() && joined->second >= window.to;
     const auto removed = removed_at(services_.state(), id);
     if (!institution || came_later || (removed && *removed <= window.from)) continue;
-    const auto found = members.find(id);
-    json list = found == members.end() ? json::array() : std::move(found->second);
-    for (json& one : list) {
+    ValidMembers& list = members[id];
+    for (json& one : list.rows) {
       if (removed && one["valid_to_ms"] > removed->value) one["valid_to_ms"] = removed->value;
     }
     institutions.push_back(
@@ -333,7 +369,8 @@ Result<std::string> ListQuestions::members(const ApiCall& call) {
          {"kinds", api::enum_list(institution->kinds)},
          {"region", institution->region},
          {"standing", std::string(enum_name(contracts::standing_of(services_.state(), id)))},
-         {"members", std::move(list)}});
+         {"members", std::move(list.rows)},
+         {"next", list.has_more ? json(list.last.hex()) : json(nullptr)}});
   }
   json out = {{"institutions", std::move(institutions)},
               {"created_ms", services_.genesis.created.value}};

@@ -16,7 +16,7 @@ class ListQuestions {
  public:
   /// Both must outlive this object.
   ListQuestions(const Services& services, ListRights& rights)
-      : services_(services), rights_(rights), history_(services.chain) {}
+      : services_(services), rights_(rights), history_(services.chain, services.store) {}
 
   std::vector<ApiRoute> routes();
 

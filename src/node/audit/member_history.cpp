@@ -4,8 +4,10 @@
 #include <set>
 
 #include "contracts/events.h"
-#include "contracts/operations.h"
+#include "contracts/membership/governance_state.h"
+#include "contracts/state_keys.h"
 #include "node/audit/operation_search.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -15,7 +17,6 @@ using contracts::EventKind;
 bool changes_members(const ledger::OperationRow& row) {
   return std::any_of(row.events.begin(), row.events.end(), [](const ledger::EventMark& event) {
     return event.kind == static_cast<std::uint16_t>(EventKind::member_changed) ||
-           event.kind == static_cast<std::uint16_t>(EventKind::proposed) ||
            event.kind == static_cast<std::uint16_t>(EventKind::proposal_closed);
   });
 }
@@ -25,39 +26,47 @@ bool changes_members(const ledger::OperationRow& row) {
 void MemberHistory::read_block(Height height) {
   const auto header = chain_.header(height);
   if (!header) return;
+  Changes members;
   for (const ledger::OperationLeaf& leaf : chain_.leaves(height)) {
     const auto receipt = decode<ledger::Receipt>(leaf.receipt);
-    const auto operation = decode<ledger::Operation>(leaf.operation);
-    if (!receipt || !operation) continue;
-    if (const auto made = contracts::find_event<contracts::Proposed>(*receipt)) {
-      const auto content = contracts::content_of<contracts::MembershipPropose>(*operation);
-      if (!content) continue;
-      for (const auto& added : content->changes.added)
-        proposed_[made->proposal].push_back(added.id);
-    }
+    if (!receipt) continue;
     const auto closed = contracts::find_event<contracts::ProposalClosed>(*receipt);
     if (closed && closed->outcome == contracts::ProposalOutcome::applied) {
-      for (const InstitutionId& id : proposed_[closed->proposal]) {
-        since_.institutions.emplace(id, header->timestamp);
+      const auto proposal = ledger::read_as<contracts::ProposalState>(
+          chain_.state(), contracts::keys::proposal(closed->proposal));
+      if (!proposal) continue;
+      for (const auto& added : proposal->changes.added) {
+        joined_.emplace(added.id, header->timestamp);
       }
     }
     const auto changed = contracts::find_event<contracts::MemberChanged>(*receipt);
     if (changed && changed->change == contracts::MemberChangeKind::enrolled) {
-      since_.members.emplace(std::pair(changed->institution, changed->member), header->timestamp);
+      members.put(kMembersSince, {changed->institution, changed->member}, header->timestamp);
     }
   }
+  members.only_new(store_.rows());
+  if (members.size() > 0) store_.commit_later(std::move(members));
 }
 
-MemberHistory::Since MemberHistory::since() {
+std::map<InstitutionId, TimeMs> MemberHistory::update() {
+  constexpr std::uint64_t kHeightsAtOnce = 256;
   const std::lock_guard lock(mutex_);
   const Height newest = chain_.height();
-  std::set<Height> heights;
-  for (const auto& place : find_operations(chain_, read_to_.next(), newest, changes_members)) {
-    heights.insert(place.height);
+  while (read_to_ < newest) {
+    const Height last{std::min(newest.value, read_to_.value + kHeightsAtOnce)};
+    std::set<Height> heights;
+    for (const auto& place : find_operations(chain_, read_to_.next(), last, changes_members)) {
+      heights.insert(place.height);
+    }
+    for (const Height height : heights) read_block(height);
+    read_to_ = last;
   }
-  for (const Height height : heights) read_block(height);
-  read_to_ = newest;
-  return since_;
+  return joined_;
+}
+
+Result<std::optional<TimeMs>> MemberHistory::enrolled(const InstitutionId& institution,
+                                                      const MemberId& member) const {
+  return store_.get(kMembersSince, {institution, member});
 }
 
 }  // namespace baolian::node

@@ -4,33 +4,37 @@
 
 #include <map>
 #include <mutex>
+#include <optional>
 
 #include "contracts/types.h"
 #include "ledger/chain/chain.h"
+#include "node/store/local_store.h"
 
 namespace baolian::node {
 
 /// Threads: safe for concurrent use.
 class MemberHistory {
  public:
-  /// `chain` outlives this object.
-  explicit MemberHistory(const ledger::Chain& chain) : chain_(chain) {}
+  /// Both outlive this object. The times of members are in the store, because an institution can
+  /// enrol any number of them.
+  MemberHistory(const ledger::Chain& chain, const LocalStore& store)
+      : chain_(chain), store_(store) {}
 
-  struct Since {
-    std::map<InstitutionId, TimeMs> institutions;
-    std::map<std::pair<InstitutionId, MemberId>, TimeMs> members;
-  };
-  /// Times of all registrations after the genesis. The first call reads the index of all blocks,
-  /// later calls that of new ones.
-  Since since();
+  /// Returns when the institutions joined that the genesis does not have. The first call reads the
+  /// index of all blocks, later calls that of new ones.
+  std::map<InstitutionId, TimeMs> update();
+  /// As of the last update(); nullopt for a member who came with the institution. Returns: the
+  /// errors of LocalStore::get().
+  Result<std::optional<TimeMs>> enrolled(const InstitutionId& institution,
+                                         const MemberId& member) const;
 
  private:
   void read_block(Height height);
 
   const ledger::Chain& chain_;
+  const LocalStore& store_;
   std::mutex mutex_;  // guards the members below
-  Since since_;
-  std::map<ProposalId, std::vector<InstitutionId>> proposed_;
+  std::map<InstitutionId, TimeMs> joined_;
   Height read_to_;
 };
 

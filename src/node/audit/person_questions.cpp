@@ -1,6 +1,7 @@
 #include "node/audit/person_questions.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "contracts/operations.h"
@@ -209,22 +210,33 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
   json expired = json::array();
   add_lists(asked.answer, found.lists);
   json& lists = asked.answer["lists"];
+  ConsentsLeftOut left_out;
+  std::map<InstitutionId, std::size_t> rows;  // by voucher: each consent repeats the accesses
   for (const SubjectId& subject : asked.subjects) {
     const LogId consents = log_of(LogKind::consents_of_subject, subject);
     if (services_.chain.log_frontier(consents).count > 0) {
       lists.push_back(audit::log_json(services_.chain, consents));
     }
-    for (const auto& consent : consents_of(services_.state(), subject)) {
+    for (const auto& consent : consents_of(services_.state(), subject, &left_out)) {
       const TimeMs end = end_of(consent);
       const bool is_revoked = end == consent.revoked_at;
       if (end >= asked.window.to) continue;
+      std::size_t& listed = rows[voucher_of(consent)];
+      if (listed >= kAccessEntriesMax) {
+        ++left_out.attested;
+        continue;
+      }
       json one = ended_json(services_.state(), consent, end, found.accesses);
+      listed += one["accesses"].size();
       one[is_revoked ? "revoked_ms" : "ended_ms"] = end.value;
       (is_revoked ? revocations : expired).push_back(std::move(one));
     }
   }
   asked.answer["revocations"] = std::move(revocations);
   asked.answer["expired"] = std::move(expired);
+  if (const std::size_t count = left_out.attested + left_out.unattested; count > 0) {
+    asked.answer["consents_left_out"] = count;
+  }
   asked.answer["not_in_evidence"] = found.unproved;
   asked.answer["left_out"] = left_out_json(services_, found, asked.window);
   add_gaps(asked.answer, found.accesses);

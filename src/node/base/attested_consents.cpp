@@ -34,9 +34,10 @@ void AttestedConsents::read_all(const contracts::SubjectId& subject, Known& know
   for (const auto& consent : consents_of(chain_.state(), subject)) {
     if (consent.attested_at != TimeMs{}) known.consents.insert(consent.terms.id);
   }
+  known.consents_max = known.consents.size() + kConsentsOfVoucherMax;
 }
 
-/// Returns false if this node does not have an entry's block.
+/// Returns false if this node does not have an entry's block, or if there are too many new ones.
 bool AttestedConsents::read_new(const ledger::LogId& log, std::uint64_t count, Known& known) const {
   constexpr std::size_t kPage = 1000;
   while (known.entries < count) {
@@ -49,6 +50,7 @@ bool AttestedConsents::read_new(const ledger::LogId& log, std::uint64_t count, K
       const auto id = operation ? consent_in(*operation, one.entry.line) : std::nullopt;
       const auto consent = id ? contracts::find_consent(chain_.state(), *id) : std::nullopt;
       if (consent && consent->attested_at != TimeMs{}) known.consents.insert(*id);
+      if (known.consents.size() > known.consents_max) return false;
       known.entries = one.index + 1;
     }
   }
@@ -58,14 +60,19 @@ bool AttestedConsents::read_new(const ledger::LogId& log, std::uint64_t count, K
 std::vector<contracts::ConsentState> AttestedConsents::of(const contracts::SubjectId& subject) {
   const ledger::LogId log{ledger::LogKind::consents_of_subject, contracts::subject_log_id(subject)};
   std::unique_lock lock(mutex_);
-  if (persons_.size() >= kPersonsMax) persons_.clear();
+  if (persons_.size() + consents_ >= kRowsMax) {
+    persons_.clear();
+    consents_ = 0;
+  }
   const auto [person, is_new] = persons_.try_emplace(subject);
   Known& known = person->second;
+  consents_ -= known.consents.size();
   const std::uint64_t count = chain_.log_frontier(log).count;  // before the state, which is newer
   if (is_new || !read_new(log, count, known)) {
     read_all(subject, known);
     known.entries = count;
   }
+  consents_ += known.consents.size();
   const std::set<ConsentId> ids = known.consents;
   lock.unlock();  // one person's thousands must not hold up the others
   std::vector<contracts::ConsentState> out;

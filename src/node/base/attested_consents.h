@@ -29,16 +29,18 @@ class AttestedConsents {
   struct Known {
     std::uint64_t entries = 0;  ///< of the log that were read
     std::set<ConsentId> consents;
+    std::size_t consents_max = 0;  ///< above it, read_all() applies the limit of each attestor
   };
   void read_all(const contracts::SubjectId& subject, Known& known) const;
   bool read_new(const ledger::LogId& log, std::uint64_t count, Known& known) const;
 
-  /// About 100 MB.
-  static constexpr std::size_t kPersonsMax = 500'000;
+  /// Persons and their consents; about 100 MB.
+  static constexpr std::size_t kRowsMax = 1'000'000;
 
   const ledger::Chain& chain_;
   std::mutex mutex_;
   std::map<contracts::SubjectId, Known> persons_;
+  std::size_t consents_ = 0;  ///< of all persons_
 };
 
 }  // namespace baolian::node

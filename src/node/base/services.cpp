@@ -151,17 +151,25 @@ std::optional<GrantView> grant_view(const ledger::StateReader& state, const Gran
   return out;
 }
 
+InstitutionId voucher_of(const ConsentState& consent) {
+  if (consent.attested_at == TimeMs{}) return {};
+  return consent.attested_by.is_zero() ? consent.submitted_by : consent.attested_by;
+}
+
 std::vector<ConsentState> consents_of(const ledger::StateReader& state,
-                                      const contracts::SubjectId& subject, std::size_t* left_out) {
-  constexpr std::size_t kUnattestedMax = 1000;
+                                      const contracts::SubjectId& subject,
+                                      ConsentsLeftOut* left_out) {
   std::vector<ConsentState> out;
-  std::size_t unattested = 0;
+  std::map<InstitutionId, std::size_t> counts;
   const auto collect = [&](const Bytes& prefix) {
     ledger::find_row(state, prefix, [&](const ledger::KeyValue& row) {
       auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
       if (!consent) return false;
-      if (consent->attested_at.value != 0 || ++unattested <= kUnattestedMax) {
+      const InstitutionId voucher = voucher_of(*consent);
+      if (++counts[voucher] <= kConsentsOfVoucherMax) {
         out.push_back(std::move(*consent));
+      } else if (left_out != nullptr) {
+        ++(voucher.is_zero() ? left_out->unattested : left_out->attested);
       }
       return false;
     });
@@ -172,7 +180,6 @@ std::vector<ConsentState> consents_of(const ledger::StateReader& state,
   std::stable_sort(out.begin(), out.end(), [](const ConsentState& a, const ConsentState& b) {
     return a.given_at < b.given_at;
   });
-  if (left_out != nullptr) *left_out = unattested - std::min(unattested, kUnattestedMax);
   return out;
 }
 

@@ -119,12 +119,19 @@ struct GrantView {
 /// nullopt if the state has no such grant; ended grants are removed from it.
 std::optional<GrantView> grant_view(const ledger::StateReader& state, const GrantId& id);
 
-/// Consents of a subject in the order in which they were given. Any institution can bring consents
-/// that nobody attests and that have no effect: only 1,000 of those are in the list. `left_out`
-/// gets the number of the others.
+/// The institution that answers for a consent's effect; zeros for a consent without effect.
+InstitutionId voucher_of(const contracts::ConsentState& consent);
+inline constexpr std::size_t kConsentsOfVoucherMax = 1000;
+struct ConsentsLeftOut {
+  std::size_t unattested = 0;
+  std::size_t attested = 0;
+};
+/// Consents of a subject in the order in which they were given. An institution can bring any number
+/// of them, so the list has at most kConsentsOfVoucherMax for each voucher_of(). The others are
+/// added to `left_out`.
 std::vector<contracts::ConsentState> consents_of(const ledger::StateReader& state,
                                                  const contracts::SubjectId& subject,
-                                                 std::size_t* left_out = nullptr);
+                                                 ConsentsLeftOut* left_out = nullptr);
 /// Whether the hospital corrected this stay after an insurer had decided. The chain flags only the
 /// claims that exist then, but a later one has the same wrong bill.
 bool is_corrected_too_late(const ledger::StateReader& state, const EncounterId& encounter);

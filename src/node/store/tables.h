@@ -134,6 +134,10 @@ constexpr TimeMs day_of_lapse(TimeMs lapses_at) {
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
 inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
 
+/// When a member was enrolled. The node computes these rows from its blocks.
+inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,
+                                                                                 "members_since"};
+
 struct TableInfo {
   std::uint8_t number;
   std::string_view name;
@@ -194,6 +198,7 @@ inline constexpr std::array kTables = {
     info_of(kStays, "pending", false),
     info_of(kStaysOfPersons, "pending", false),
     info_of(kFiledStays, "pending-filed", false),
+    info_of(kMembersSince, "", false),
 };
 
 }  // namespace baolian::node
