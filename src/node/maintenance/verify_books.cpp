@@ -118,6 +118,9 @@ void check_local(const std::string& data, const crypto::Secret* key, OpenedBooks
   const std::string path = data + "/local";
   if (!is_directory(path)) return;  // of an earlier program
   auto store = ledger::RowStore::open(path, ledger::RowStore::Access::read);
+  for (int attempt = 1; !store && attempt < kOpenAttempts; ++attempt) {
+    store = ledger::RowStore::open(path, ledger::RowStore::Access::read);
+  }
   if (!store) return found(report, "local/", store.error().context);
   opened.local = *std::move(store);
   Bytes from;

@@ -15,7 +15,8 @@
 namespace baolian::node {
 namespace {
 
-void verify_store_files(const ledger::OpenedForAudit& opened, ledger::AuditReport& report) {
+void verify_store_files(const ledger::OpenedForAudit& opened, bool node_runs,
+                        ledger::AuditReport& report) {
   const auto files = opened.store->files();
   report.begin("files of the store", files.size());
   for (const std::string& damage : opened.damages) {
@@ -23,7 +24,11 @@ void verify_store_files(const ledger::OpenedForAudit& opened, ledger::AuditRepor
                  damage + "; rows may be missing because of it");
   }
   for (const auto& file : files) {
-    if (auto checked = opened.store->check_file(file); !checked) {
+    const auto checked = opened.store->check_file(file);
+    // It was there when the store was opened, so the node has merged it into another file.
+    const bool is_merged =
+        node_runs && opened.damages.empty() && !std::filesystem::exists(file.path);
+    if (!checked && !is_merged) {
       const std::string name = std::filesystem::path(file.path).filename().string();
       report.found(ledger::Damage::store_file, std::nullopt, "store/" + name,
                    checked.error().context);
@@ -40,8 +45,10 @@ Result<ledger::OpenedForAudit> open_written_store(const std::string& data, bool 
   constexpr auto kTryEvery = std::chrono::milliseconds(500);
   const Height newest = newest_in_log(data + "/log");
   const std::uint64_t until_ms = steady_ms() + (node_runs ? kWaitMs : 0);
+  int doubts_left = node_runs ? kOpenAttempts - 1 : 0;
   for (;;) {
     auto opened = ledger::open_rocksdb_for_audit(data + "/store");
+    if ((!opened || !opened->damages.empty()) && doubts_left-- > 0) continue;
     if (!opened || newest.value == 0 || ledger::header_in(*opened->store, newest)) return opened;
     if (steady_ms() >= until_ms) {
       report.remark("the newest blocks, up to " + std::to_string(newest.value) +
@@ -88,7 +95,7 @@ VerifyNodeAnswer verify_node(const VerifyNodeOptions& options, ledger::AuditRepo
 
   auto opened = open_written_store(data, answer.node_runs, report);
   if (opened) {
-    verify_store_files(*opened, report);
+    verify_store_files(*opened, answer.node_runs, report);
     answer.chain = ledger::audit_chain(*opened->store, config, report);
     if (options.checkpoint) {
       answer.checkpoint = ledger::compare_checkpoint(*opened->store, config, *answer.chain,

@@ -11,6 +11,9 @@
 
 namespace baolian::node {
 
+/// A running node can remove a file of a database while the check opens it. Damage lasts.
+inline constexpr int kOpenAttempts = 4;
+
 /// True if a process has the log in this directory open.
 bool log_is_in_use(const std::string& directory);
 
