@@ -75,6 +75,29 @@ TEST_CASE("staff log: it says when entries were lost", "[staff-log]") {
   CHECK(gaps(*log, 0, 1) == 1);
 }
 
+TEST_CASE("staff log: lost files come back after the node began a new list", "[staff-log]") {
+  namespace fs = std::filesystem;
+  const LogFolder desk;
+  const std::string folder = desk.directory.path() + "/staff-log";
+  REQUIRE(desk.open()->add(entry_at(100)).has_value());
+  fs::rename(folder, folder + ".backup");
+  REQUIRE(desk.open()->begin(MemberId{}, TimeMs{700}, /*has_run=*/true).has_value());
+  REQUIRE(desk.open()->add(entry_at(800)).has_value());
+  fs::copy(folder + ".backup", folder,
+           fs::copy_options::recursive | fs::copy_options::skip_existing);
+  const auto log = desk.open();
+  std::vector<TimeMs> times;
+  std::uint64_t begin = 0;
+  do {
+    const StaffLog::Page page = log->read(begin, TimeMs{0}, TimeMs{UINT64_MAX}, 1).value();
+    for (const StaffEntry& entry : page.entries) times.push_back(entry.at);
+    begin = page.next;
+  } while (begin != 0);
+  CHECK(times == std::vector{TimeMs{100}, TimeMs{700}, TimeMs{800}});
+  CHECK(log->gaps(TimeMs{0}, TimeMs{100}).value().empty());
+  CHECK(log->gaps(TimeMs{0}, TimeMs{101}).value().size() == 1);
+}
+
 TEST_CASE("staff log: a period", "[staff-log]") {
   const LogFolder desk;
   const auto log = desk.open();

@@ -49,6 +49,8 @@ Result<void> StaffLog::begin(const MemberId& program, TimeMs now, bool has_run) 
   const std::string marker = directory_ + "/" + std::string(kRestoredFrom);
   const auto restored = files::read_file(marker);
   if (restored || (is_new_ && has_run)) {
+    // Numbers above all earlier ones, so that a restore can still add the lost files.
+    if (is_new_) newest_.first = now.value * kEntriesOfFile;
     const TimeMs since = restored ? time_in(as_text(*restored)) : TimeMs{0};
     TRY(add({now, program, std::string(kLost), std::to_string(since.value), {}, {}}));
   } else if (is_new_) {
@@ -60,12 +62,16 @@ Result<void> StaffLog::begin(const MemberId& program, TimeMs now, bool has_run) 
 Result<std::vector<StaffLog::Gap>> StaffLog::gaps(TimeMs from, TimeMs to) const {
   std::vector<Gap> out;
   std::uint64_t next = 0;
+  TimeMs before;  // of the entry before, which a restore may have brought back
   do {
-    TRY(const Page page, read(next, from, TimeMs{UINT64_MAX}, kPage));
+    TRY(const Page page, read(next, TimeMs{}, TimeMs{UINT64_MAX}, kPage));
     for (const StaffEntry& entry : page.entries) {
-      if (entry.action != kLost) continue;
-      const TimeMs since = time_in(entry.about);
-      if (since < to) out.push_back({since, entry.at});
+      if (entry.action == kLost && from <= entry.at) {
+        const TimeMs stated = time_in(entry.about);
+        const TimeMs since = stated == TimeMs{} ? before : stated;
+        if (since < to) out.push_back({since, entry.at});
+      }
+      before = entry.at;
     }
     next = page.next;
   } while (next != 0);
@@ -82,6 +88,18 @@ Result<void> StaffLog::add(StaffEntry entry) {
   return ok();
 }
 
+Result<StaffLog::Part> StaffLog::part_from(std::uint64_t first) const {
+  auto part = files_.get_object<Part>(name_of(first));
+  if (part) return part;
+  TRY(const std::vector<std::string> names, files_.names());
+  const auto next = std::lower_bound(names.begin(), names.end(), name_of(first));
+  if (next == names.end() || *next == name_of(first)) return part;
+  TRY(Part later, files_.get_object<Part>(*next));
+  const bool follows_loss = !later.entries.empty() && later.entries.front().action == kLost;
+  if (follows_loss) return later;
+  return part;
+}
+
 Result<StaffLog::Page> StaffLog::read(std::uint64_t begin, TimeMs from, TimeMs to,
                                       std::size_t limit) const {
   Page out;
@@ -91,9 +109,10 @@ Result<StaffLog::Page> StaffLog::read(std::uint64_t begin, TimeMs from, TimeMs t
     end = newest_.first + newest_.entries.size();
   }
   while (begin < end) {
-    const std::uint64_t first = begin - begin % kEntriesOfFile;
-    TRY(const Part part, files_.get_object<Part>(name_of(first)));
-    for (; begin < first + part.entries.size() && begin < end; ++begin) {
+    TRY(const Part part, part_from(begin - begin % kEntriesOfFile));
+    const std::uint64_t first = part.first;
+    for (begin = std::max(begin, first); begin < first + part.entries.size() && begin < end;
+         ++begin) {
       const StaffEntry& entry = part.entries[begin - first];
       if (entry.at < from || to <= entry.at) continue;
       if (out.entries.size() == limit) {

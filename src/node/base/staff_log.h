@@ -86,6 +86,8 @@ class StaffLog {
   };
   StaffLog(vault::SealedDirectory files, std::string directory)
       : files_(std::move(files)), directory_(std::move(directory)) {}
+  /// The file that begins with this number, or the next one if it begins with the note of a loss.
+  Result<Part> part_from(std::uint64_t first) const;
 
   const vault::SealedDirectory files_;
   const std::string directory_;
