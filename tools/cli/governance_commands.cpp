@@ -151,6 +151,8 @@ Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
                               one.replaces->hex().substr(2, 12), validator.substr(2, 12)));
     }
     for (const PublicKey& successor : view.successors(*one.replaces)) {
+      // A late vote finds the proposal's own node here; the chain then says that it is closed.
+      if (successor == one.node.consensus_key) continue;
       if (std::ranges::find(changes.nodes_removed, successor) != changes.nodes_removed.end())
         continue;
       return fail(
