@@ -109,14 +109,14 @@ Result<std::string> encounter_number(const BundleEntry& encounter) {
   for (const JsonNode& identifier : identifiers) {
     TRY(const bool is_valid, is_in_use(identifier, place));
     if (!is_valid) continue;
-    TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
+    TRY(std::string value, code_member(identifier, "value", kIdentifierBytesMax, place));
     if (normalized(value).empty()) continue;
     TRY(const NumberOf numbered, what_is_numbered(identifier, place));
     if (numbered == NumberOf::stay) return value;
     if (numbered == NumberOf::unknown && out.empty()) out = std::move(value);
   }
   if (!out.empty()) return out;
-  TRY(std::string id, text_member(*encounter.resource, "id", kIdentifierBytesMax, place));
+  TRY(std::string id, code_member(*encounter.resource, "id", kIdentifierBytesMax, place));
   if (!id.empty()) return id;
   return fail(Errc::fhir_invalid, place + ": neither an identifier nor an id names the stay");
 }

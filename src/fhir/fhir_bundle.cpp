@@ -266,9 +266,9 @@ Result<std::vector<Coding>> codings_of(const JsonNode* concept_node, std::string
   TRY(const auto codings, shared_list(*concept_node, "coding", place));
   for (const JsonNode& node : codings) {
     Coding coding;
-    TRY(coding.code, text_member(node, "code", kIdentifierBytesMax, place));
+    TRY(coding.code, code_member(node, "code", kIdentifierBytesMax, place));
     if (normalized(coding.code).empty()) continue;
-    TRY(coding.system, text_member(node, "system", kSystemBytesMax, place));
+    TRY(coding.system, code_member(node, "system", kSystemBytesMax, place));
     TRY(coding.version, text_member(node, "version", kIdentifierBytesMax, place));
     TRY(coding.display, text_member(node, "display", kNameBytesMax, place));
     out.push_back(std::move(coding));

@@ -90,14 +90,14 @@ Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice) {
   for (const JsonNode& identifier : identifiers) {
     TRY(const bool is_valid, is_in_use(identifier, place));
     if (!is_valid) continue;
-    TRY(const std::string system, text_member(identifier, "system", kSystemBytesMax, place));
-    TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
+    TRY(const std::string system, code_member(identifier, "system", kSystemBytesMax, place));
+    TRY(std::string value, code_member(identifier, "value", kIdentifierBytesMax, place));
     if (system == kInvoiceCodeSystem && invoice.code.empty()) invoice.code = std::move(value);
     if (system == kInvoiceNumberSystem && invoice.number.empty()) invoice.number = std::move(value);
   }
   if (!invoice.number.empty()) return true;
   invoice.code.clear();
-  TRY(invoice.number, text_member(*claim.resource, "id", kIdentifierBytesMax, place));
+  TRY(invoice.number, code_member(*claim.resource, "id", kIdentifierBytesMax, place));
   if (!invoice.number.empty()) return false;
   return fail(Errc::fhir_invalid,
               place + ": neither an invoice number nor an id; give the Claim an identifier");
@@ -125,7 +125,7 @@ Result<std::uint64_t> read_stated(StayContext& stay, const JsonNode& node, std::
 Result<void> check_parts(const JsonNode& payment, std::string_view place) {
   TRY(const auto parts, list_member(payment, "extension", place));
   for (const JsonNode& part : parts) {
-    TRY(const std::string url, text_member(part, "url", kSystemBytesMax, place));
+    TRY(const std::string url, code_member(part, "url", kSystemBytesMax, place));
     if (std::find(kPaymentParts.begin(), kPaymentParts.end(), url) == kPaymentParts.end()) {
       return fail(
           Errc::fhir_invalid,
@@ -207,7 +207,7 @@ Result<void> read_item_extensions(StayContext& stay, const JsonNode& node, std::
                                   Item& item, ItemFaults& faults) {
   TRY(const JsonNode* catalogue, extension(node, kCatalogueExtension, place));
   if (catalogue != nullptr) {
-    TRY(const std::string code, text_member(*catalogue, "valueCode", kIdentifierBytesMax, place));
+    TRY(const std::string code, code_member(*catalogue, "valueCode", kIdentifierBytesMax, place));
     const auto known = enum_from_name<CatalogueClass>(code);
     if (!known) ++faults.catalogue_class_unreadable;
     item.catalogue_class = known.value_or(CatalogueClass::unknown);

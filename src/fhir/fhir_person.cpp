@@ -102,7 +102,7 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
   for (const JsonNode& identifier : identifiers) {
     TRY(const bool is_valid, is_in_use(identifier, place, day));
     if (!is_valid) continue;
-    TRY(std::string system, text_member(identifier, "system", kSystemBytesMax, place));
+    TRY(std::string system, code_member(identifier, "system", kSystemBytesMax, place));
     const std::string* known = system_of_chain(system, systems);
     if (known == nullptr) continue;
     TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));

@@ -202,6 +202,14 @@ Result<std::string> text_member(const JsonNode& object, std::string_view key, st
   return node->text;
 }
 
+Result<std::string> code_member(const JsonNode& object, std::string_view key, std::size_t size_max,
+                                std::string_view place) {
+  TRY(std::string code, text_member(object, key, size_max, place));
+  const auto visible = check_visible(code, key);
+  if (visible) return code;
+  return fail(Errc::fhir_invalid, std::string(place) + ": " + visible.error().context);
+}
+
 Result<std::string> number_member(const JsonNode& object, std::string_view key,
                                   std::string_view place) {
   const JsonNode* node = object.find(key);

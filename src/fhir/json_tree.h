@@ -56,6 +56,10 @@ Result<std::span<const JsonNode>> list_member(const JsonNode& object, std::strin
 /// bytes.
 Result<std::string> text_member(const JsonNode& object, std::string_view key, std::size_t size_max,
                                 std::string_view place);
+/// The same for a number, code or system. Returns also: Errc::fhir_invalid for an invisible
+/// character.
+Result<std::string> code_member(const JsonNode& object, std::string_view key, std::size_t size_max,
+                                std::string_view place);
 
 /// The number with this key, as written; empty if absent.
 Result<std::string> number_member(const JsonNode& object, std::string_view key,

@@ -69,6 +69,12 @@ Result<std::string> StrictObject::text(std::string_view key) {
   return found->text;
 }
 
+Result<std::string> StrictObject::code(std::string_view key) {
+  TRY(std::string out, text(key));
+  TRY(check_visible(out, place(key)));
+  return out;
+}
+
 Result<std::uint64_t> StrictObject::whole(std::string_view key, std::uint64_t max) {
   TRY(const JsonNode* found, member(key, JsonNode::Kind::number, "a whole number"));
   std::uint64_t out = 0;

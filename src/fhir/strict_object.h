@@ -31,6 +31,8 @@ class StrictObject {
   bool has(std::string_view key) const { return node_->find(key) != nullptr; }
 
   Result<std::string> text(std::string_view key);
+  /// A text that is compared with codes of bills: see check_visible().
+  Result<std::string> code(std::string_view key);
   Result<std::uint64_t> whole(std::string_view key, std::uint64_t max);
   /// An amount such as "6000.00", in minor units. It must be a text, because JSON readers may
   /// change the digits of numbers.

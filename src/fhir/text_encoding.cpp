@@ -1,5 +1,6 @@
 #include "fhir/text_encoding.h"
 
+#include <fmt/format.h>
 #include <iconv.h>
 
 #include <algorithm>
@@ -7,6 +8,7 @@
 #include <utility>
 
 #include "core/bytes.h"
+#include "core/normalized_text.h"
 
 namespace baolian::fhir {
 namespace {
@@ -150,6 +152,27 @@ std::string_view meant(std::string_view character) {
   return character == "'" ? "\"" : "";
 }
 
+/// Unicode's control characters, its spaces, and its property Default_Ignorable_Code_Point.
+constexpr std::array<std::pair<char32_t, char32_t>, 19> kInvisible{{{0x00, 0x1F},
+                                                                    {0x7F, 0x9F},
+                                                                    {0xAD, 0xAD},
+                                                                    {0x034F, 0x034F},
+                                                                    {0x061C, 0x061C},
+                                                                    {0x115F, 0x1160},
+                                                                    {0x1680, 0x1680},
+                                                                    {0x17B4, 0x17B5},
+                                                                    {0x180B, 0x180F},
+                                                                    {0x2000, 0x200F},
+                                                                    {0x2028, 0x202E},
+                                                                    {0x205F, 0x206F},
+                                                                    {0x3164, 0x3164},
+                                                                    {0xFE00, 0xFE0F},
+                                                                    {0xFFA0, 0xFFA0},
+                                                                    {0xFFF0, 0xFFFB},
+                                                                    {0x1BCA0, 0x1BCA3},
+                                                                    {0x1D173, 0x1D17A},
+                                                                    {0xE0000, 0xE0FFF}}};
+
 }  // namespace
 
 Result<std::string> to_utf8(std::string_view bytes) {
@@ -208,6 +231,45 @@ std::string json_error_text(std::string_view text, std::size_t taken) {
     out += "; write " + std::string(sign);
   }
   return out;
+}
+
+char32_t take_character(std::string_view& text) {
+  const auto lead = static_cast<unsigned char>(text.front());
+  const std::size_t size = lead < 0x80   ? 1
+                           : lead < 0xC2 ? 0
+                           : lead < 0xE0 ? 2
+                           : lead < 0xF0 ? 3
+                                         : 4;
+  if (size == 0 || size > text.size() || lead > 0xF4) {
+    text.remove_prefix(1);
+    return kInvalidCharacter;
+  }
+  char32_t out = size == 1 ? lead : lead & (0x7FU >> size);
+  for (std::size_t i = 1; i < size; ++i) {
+    const auto byte = static_cast<unsigned char>(text[i]);
+    if ((byte & 0xC0U) != 0x80) {
+      text.remove_prefix(1);
+      return kInvalidCharacter;
+    }
+    out = out << 6 | (byte & 0x3FU);
+  }
+  text.remove_prefix(size);
+  return out;
+}
+
+Result<void> check_visible(std::string_view code, std::string_view what) {
+  const std::string compared = normalized(code);
+  for (std::string_view rest = compared; !rest.empty();) {
+    const char32_t c = take_character(rest);
+    const auto has_it = [c](const auto& range) { return c >= range.first && c <= range.second; };
+    if (std::none_of(kInvisible.begin(), kInvisible.end(), has_it)) continue;
+    return fail(
+        Errc::bad_argument,
+        fmt::format("{} has the invisible character U+{:04X}, perhaps from copying; type it "
+                    "anew without that character",
+                    what, static_cast<std::uint32_t>(c)));
+  }
+  return ok();
 }
 
 }  // namespace baolian::fhir

@@ -23,4 +23,14 @@ std::string place_in_text(std::string_view text, std::size_t offset);
 /// personal data. `taken`: number of bytes that the parser has read, including the wrong one.
 std::string json_error_text(std::string_view text, std::size_t taken);
 
+inline constexpr char32_t kInvalidCharacter = 0xFFFFFFFF;
+/// Removes one character from the front. An invalid byte gives kInvalidCharacter and is removed
+/// alone. Requires: text that is not empty.
+char32_t take_character(std::string_view& text);
+
+/// Refuses a number or code with a character that nobody sees and that normalized() keeps: it would
+/// look like another one and differ from it. normalized() cannot ignore more, because reported
+/// numbers and the engines of old decisions depend on it. Returns: Errc::bad_argument.
+Result<void> check_visible(std::string_view code, std::string_view what);
+
 }  // namespace baolian::fhir

@@ -17,7 +17,7 @@ using Json = nlohmann::ordered_json;
 
 Result<SystemVersion> read_system(fhir::StrictObject object) {
   SystemVersion out;
-  TRY(out.system, object.text("system"));
+  TRY(out.system, object.code("system"));
   TRY(out.version, object.text("version"));
   TRY(object.finish());
   return out;
@@ -25,12 +25,12 @@ Result<SystemVersion> read_system(fhir::StrictObject object) {
 
 Result<MapEntry> read_entry(fhir::StrictObject& object) {
   MapEntry out;
-  TRY(out.source, object.text("source"));
+  TRY(out.source, object.code("source"));
   TRY(out.relation, object.choice<contracts::Relation>("relation"));
   TRY(std::vector<fhir::StrictObject> targets, object.objects("targets"));
   for (fhir::StrictObject& one : targets) {
     MapTarget target;
-    TRY(target.code, one.text("code"));
+    TRY(target.code, one.code("code"));
     TRY(target.name, one.text("name"));
     TRY(one.finish());
     out.targets.push_back(std::move(target));

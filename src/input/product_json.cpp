@@ -35,9 +35,9 @@ Result<std::vector<CodeRange>> read_ranges(fhir::StrictObject& object, std::stri
   std::vector<CodeRange> out;
   for (fhir::StrictObject& one : list) {
     CodeRange range;
-    TRY(range.system, one.text("system"));
-    TRY(range.first, one.text("first"));
-    TRY(range.last, one.text("last"));
+    TRY(range.system, one.code("system"));
+    TRY(range.first, one.code("first"));
+    TRY(range.last, one.code("last"));
     TRY(one.finish());
     out.push_back(std::move(range));
   }

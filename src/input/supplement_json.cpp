@@ -34,12 +34,12 @@ Result<Item> read_line(fhir::StrictObject& object, unsigned minor_digits) {
   TRY(const std::uint64_t invoice, object.whole("invoice", UINT16_MAX));
   out.invoice = static_cast<std::uint16_t>(invoice);
   TRY(out.name, object.text("name"));
-  TRY(out.code, object.text("code"));
+  TRY(out.code, object.code("code"));
   TRY(const std::uint64_t amount, object.amount("amount", minor_digits));
   out.amount = amount;
   TRY(out.catalogue_class, object.choice<CatalogueClass>("class"));
   if (object.has("system")) {
-    TRY(out.system, object.text("system"));
+    TRY(out.system, object.code("system"));
   }
   if (object.has("day")) {
     TRY(const std::uint32_t day, object.date("day"));

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/assert.h"
+#include "fhir/text_encoding.h"
 
 namespace baolian::input {
 namespace {
@@ -52,39 +53,12 @@ bool is_in(const std::array<Range, N>& ranges, char32_t c) {
                      [c](const Range& r) { return c >= r.first && c <= r.last; });
 }
 
-constexpr char32_t kInvalid = 0xFFFFFFFF;
-
-// Removes one character from the front. An invalid byte gives kInvalid and is removed alone.
-char32_t take_character(std::string_view& text) {
-  const auto lead = static_cast<unsigned char>(text.front());
-  const std::size_t size = lead < 0x80   ? 1
-                           : lead < 0xC2 ? 0
-                           : lead < 0xE0 ? 2
-                           : lead < 0xF0 ? 3
-                                         : 4;
-  if (size == 0 || size > text.size() || lead > 0xF4) {
-    text.remove_prefix(1);
-    return kInvalid;
-  }
-  char32_t out = size == 1 ? lead : lead & (0x7FU >> size);
-  for (std::size_t i = 1; i < size; ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if ((byte & 0xC0U) != 0x80) {
-      text.remove_prefix(1);
-      return kInvalid;
-    }
-    out = out << 6 | (byte & 0x3FU);
-  }
-  text.remove_prefix(size);
-  return out;
-}
-
 }  // namespace
 
 std::size_t text_width(std::string_view utf8) {
   std::size_t width = 0;
   while (!utf8.empty()) {
-    const char32_t c = take_character(utf8);
+    const char32_t c = fhir::take_character(utf8);
     if (is_in(kCombining, c)) continue;
     width += is_in(kWide, c) ? 2U : 1U;
   }
@@ -95,8 +69,8 @@ std::string printable(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const std::string_view before = text;
-    const char32_t c = take_character(text);
-    if (c == kInvalid || is_in(kUnprintable, c)) {
+    const char32_t c = fhir::take_character(text);
+    if (c == fhir::kInvalidCharacter || is_in(kUnprintable, c)) {
       out += '?';
     } else {
       out += before.substr(0, before.size() - text.size());

@@ -197,7 +197,7 @@ def accept_old_programs(net, data, record):
 def keep_terminals_clean(net):
     """The number of a stay comes from the hospital's system. On a terminal it stays on its line; a file gets every byte."""
     stay = bundles.as_of_today(bundles.stay(8, PATIENT, [("surgery", 900.0, "A")]))
-    bundles.resources(stay, "Encounter")[0]["identifier"][0]["value"] = "=1\x1b[31mred\nclaim 0000 paid"
+    bundles.resources(stay, "Encounter")[0]["identifier"][0]["value"] = "=1\rred\nclaim 0000 paid"
     file = net.root / "escape.json"
     file.write_text(json.dumps(stay), encoding="utf-8")
     leader, follower = pty.openpty()
@@ -215,7 +215,7 @@ def keep_terminals_clean(net):
         shown += piece
     os.close(leader)
     process.wait(timeout=60)
-    network.check(b"red" in shown and b"\x1b" not in shown, f"an escape reached the terminal: {shown}")
+    network.check(b"red" in shown and b"\rred" not in shown, f"a control character reached the terminal: {shown}")
     network.check(not any(line.startswith(b"claim 0000") for line in shown.splitlines()), f"a line of its own: {shown}")
 
     content = bytes(range(256)) * 40

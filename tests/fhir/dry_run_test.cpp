@@ -37,17 +37,18 @@ TEST_CASE("dry run: without a total the sum is null, without an invoice it is 0"
 TEST_CASE("dry run: for people it shows money, items and problems", "[gateway][dryrun]") {
   auto text = with(small_bundle(), R"("value":70.50)", R"("value":70)");
   text = with(text, R"("text":"one")", R"("text":"血细胞分析")");
-  text = with(text, "CANARY-STAY-1", "ZY\\u001b[31m1");
+  text = with(text, "CANARY-STAY-1", "ZY1");
+  text = with(text, R"("text":"two")", R"("text":"t\u001b[")");
   const auto discharges = read_discharges(text, {});
   REQUIRE(discharges.has_value());
   const std::string shown = dry_run_text(*discharges, 480);
   CHECK(shown ==
         "1 discharge (dry run: nothing was sent)\n"
         "\n"
-        "ZY?[31m1  2026-03-02 07:30:00+08:00 to 2026-03-03 09:00:00+08:00  100.50 CNY\n"
+        "ZY1  2026-03-02 07:30:00+08:00 to 2026-03-03 09:00:00+08:00  100.50 CNY\n"
         "  code  name        class    amount  self-pay\n"
         "  i1    血细胞分析  unknown   30.00         -\n"
-        "  i2    two         unknown   70.00         -\n"
+        "  i2    t?[         unknown   70.00         -\n"
         "  ! items_total_mismatch 50: the items sum to 0.50 CNY less than the total\n");
 }
 

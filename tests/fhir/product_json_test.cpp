@@ -213,6 +213,11 @@ TEST_CASE("code map json: the example has every relation and the codes of every 
   const auto back = read_code_map_json(write_code_map_json(map));
   REQUIRE(back.has_value());
   CHECK(*back == map);
+  contracts::CodeMap copied = map;
+  copied.entries.back().source += "\xC2\xAD";
+  const auto invisible = read_code_map_json(write_code_map_json(copied));
+  REQUIRE_FALSE(invisible.has_value());
+  CHECK(invisible.error().context.find("U+00AD") != std::string::npos);
   for (const auto relation : {contracts::Relation::exact, contracts::Relation::approximate,
                               contracts::Relation::ambiguous, contracts::Relation::none}) {
     CHECK(std::any_of(map.entries.begin(), map.entries.end(),

@@ -9,6 +9,7 @@
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
 #include "contracts/parameters.h"
+#include "fhir/text_encoding.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/base/refusal.h"
 #include "node/discharges/reported_stays.h"
@@ -33,6 +34,7 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services, cons
   if (!body.contains("encounter")) return std::optional<EncounterId>{};
   TRY(const std::string number, text(body, "encounter"));
   if (number.empty()) return bad_body("'encounter' is the number of a stay");
+  TRY(fhir::check_visible(number, "'encounter'"));
   if (!services.subjects.can_tag()) {
     return fail(Errc::not_authorized,
                 "a consent for one stay is taken down by the hospital of the stay");
