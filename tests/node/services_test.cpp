@@ -1,6 +1,7 @@
 #include "node/base/services.h"
 
 #include "contracts/consent/state.h"
+#include "node/base/attested_consents.h"
 #include "node/hospital_node.h"
 #include "support/catch.h"
 
@@ -18,7 +19,7 @@ TEST_CASE("consents of a person: one institution's flood hides no other one", "[
     consent.terms.subject = person;
     consent.terms.purposes = {contracts::Purpose::hpaymt};
     consent.terms.classes = {contracts::RecordClass::bill};
-    consent.given_at = TimeMs{number};
+    consent.given_at = std::max(TimeMs{number}, attested_at);
     consent.attested_at = attested_at;
     consent.attested_by = numbered<InstitutionId>(attestor);
     node.write(keys::consent(consent.terms.id), consent);
@@ -33,6 +34,12 @@ TEST_CASE("consents of a person: one institution's flood hides no other one", "[
   CHECK(left_out.unattested == 3);
   CHECK(left_out.attested == 2);
   CHECK(found.back().terms.id == numbered<ConsentId>(4000));
+  // A low id does not displace an earlier consent, and decisions see each one.
+  write(0, TimeMs{5000}, 1);
+  CHECK(consents_of(node.services().state(), person) == found);
+  std::size_t used = 0;
+  node.services().consents.for_each(person, [&](const auto&) { ++used; });
+  CHECK(used == 1004);
 }
 
 TEST_CASE("others seal to an institution's node, whatever programs it enrols", "[services]") {

@@ -20,7 +20,8 @@ namespace {
 const char* consent_state(const contracts::ConsentState& consent, TimeMs now) {
   if (consent.revoked_at.value != 0) return "revoked";
   if (consent.terms.to <= now) return "expired";
-  return is_effective(consent, now) ? "effective" : "not_confirmed";
+  if (consent.attested_at == TimeMs{}) return "not_confirmed";
+  return now < consent.terms.from ? "not_yet_valid" : "effective";
 }
 
 /// Adds the cosignature of this institution's attestor, or of another institution's if `ask` is
@@ -190,7 +191,9 @@ Result<std::string> Api::query_consents(const ApiCall& call) {
     TRY(grantee, api::id_from<InstitutionId>(wanted, "'grantee'"));
   }
   TRY(const Height recorded, services_.access.record_question(call.member, "consent list", person));
-  const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
+  // An idle chain makes no blocks.
+  const TimeMs now =
+      std::max(services_.clock(), services_.chain.header(services_.chain.height())->timestamp);
   json consents = json::array();
   ConsentsLeftOut left_out;
   for (const auto& audience : services_.subjects.audiences()) {

@@ -114,7 +114,7 @@ std::optional<ConsentId> unattested_consent(const Services& services,
 }
 
 /// A consent to this institution from the record's person. Prefers one in effect; otherwise the
-/// last one, so that a denial names it.
+/// last one for this use, then the last of all, so that a denial names it.
 std::optional<ConsentId> consent_for(const Services& services, const RecordRef& record,
                                      contracts::Purpose purpose) {
   const auto facts = record_facts(services.state(), record);
@@ -128,15 +128,19 @@ std::optional<ConsentId> consent_for(const Services& services, const RecordRef& 
   const auto has = [](const auto& list, auto one) {
     return std::binary_search(list.begin(), list.end(), one);
   };
+  std::optional<ConsentId> effective;
+  std::optional<ConsentId> fitting;
   std::optional<ConsentId> any;
-  for (const auto& consent : services.consents.of(*facts->record.subject)) {
+  services.consents.for_each(*facts->record.subject, [&](const contracts::ConsentState& consent) {
     const contracts::ConsentTerms& terms = consent.terms;
-    if (terms.grantee != services.self || terms.encounter) continue;
+    if (terms.grantee != services.self || terms.encounter) return;
     const bool for_this = has(terms.purposes, purpose) && has(terms.classes, use.record_class) &&
                           use.level <= terms.level_ceiling && !contracts::is_excepted(terms, use);
-    if (for_this && is_effective(consent, now)) return consent.terms.id;
-    any = consent.terms.id;
-  }
+    if (for_this && !effective && is_effective(consent, now)) effective = terms.id;
+    if (for_this) fitting = terms.id;
+    any = terms.id;
+  });
+  if (fitting) return effective ? effective : fitting;
   return any ? any : unattested_consent(services, *facts->record.subject);
 }
 

@@ -211,7 +211,7 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
   add_lists(asked.answer, found.lists);
   json& lists = asked.answer["lists"];
   ConsentsLeftOut left_out;
-  std::map<InstitutionId, std::size_t> rows;  // by voucher: each consent repeats the accesses
+  std::map<ConsentSource, std::size_t> rows;  // each consent repeats the accesses
   for (const SubjectId& subject : asked.subjects) {
     const LogId consents = log_of(LogKind::consents_of_subject, subject);
     if (services_.chain.log_frontier(consents).count > 0) {
@@ -221,7 +221,7 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
       const TimeMs end = end_of(consent);
       const bool is_revoked = end == consent.revoked_at;
       if (end >= asked.window.to) continue;
-      std::size_t& listed = rows[voucher_of(consent)];
+      std::size_t& listed = rows[source_of(consent)];
       if (listed >= kAccessEntriesMax) {
         ++left_out.attested;
         continue;

@@ -1,7 +1,7 @@
 #include "node/base/attested_consents.h"
 
-#include <algorithm>
 #include <optional>
+#include <vector>
 
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
@@ -31,13 +31,12 @@ std::optional<ConsentId> consent_in(const ledger::Operation& operation, std::siz
 
 void AttestedConsents::read_all(const contracts::SubjectId& subject, Known& known) const {
   known.consents.clear();
-  for (const auto& consent : consents_of(chain_.state(), subject)) {
-    if (consent.attested_at != TimeMs{}) known.consents.insert(consent.terms.id);
-  }
-  known.consents_max = known.consents.size() + kConsentsOfVoucherMax;
+  for_each_consent(chain_.state(), subject, [&](const contracts::ConsentState& consent) {
+    if (consent.attested_at != TimeMs{}) known.consents.emplace(consent.given_at, consent.terms.id);
+  });
 }
 
-/// Returns false if this node does not have an entry's block, or if there are too many new ones.
+/// Returns false if this node does not have an entry's block.
 bool AttestedConsents::read_new(const ledger::LogId& log, std::uint64_t count, Known& known) const {
   constexpr std::size_t kPage = 1000;
   while (known.entries < count) {
@@ -49,15 +48,17 @@ bool AttestedConsents::read_new(const ledger::LogId& log, std::uint64_t count, K
       const auto operation = decode<ledger::Operation>((*leaves)[one.entry.operation].operation);
       const auto id = operation ? consent_in(*operation, one.entry.line) : std::nullopt;
       const auto consent = id ? contracts::find_consent(chain_.state(), *id) : std::nullopt;
-      if (consent && consent->attested_at != TimeMs{}) known.consents.insert(*id);
-      if (known.consents.size() > known.consents_max) return false;
+      if (consent && consent->attested_at != TimeMs{}) {
+        known.consents.emplace(consent->given_at, *id);
+      }
       known.entries = one.index + 1;
     }
   }
   return true;
 }
 
-std::vector<contracts::ConsentState> AttestedConsents::of(const contracts::SubjectId& subject) {
+void AttestedConsents::for_each(const contracts::SubjectId& subject,
+                                const std::function<void(const contracts::ConsentState&)>& visit) {
   const ledger::LogId log{ledger::LogKind::consents_of_subject, contracts::subject_log_id(subject)};
   std::unique_lock lock(mutex_);
   if (persons_.size() + consents_ >= kRowsMax) {
@@ -73,17 +74,11 @@ std::vector<contracts::ConsentState> AttestedConsents::of(const contracts::Subje
     known.entries = count;
   }
   consents_ += known.consents.size();
-  const std::set<ConsentId> ids = known.consents;
+  const std::vector<std::pair<TimeMs, ConsentId>> ids(known.consents.begin(), known.consents.end());
   lock.unlock();  // one person's thousands must not hold up the others
-  std::vector<contracts::ConsentState> out;
-  for (const ConsentId& id : ids) {
-    if (auto consent = contracts::find_consent(chain_.state(), id)) {
-      out.push_back(*std::move(consent));
-    }
+  for (const auto& [given_at, id] : ids) {
+    if (const auto consent = contracts::find_consent(chain_.state(), id)) visit(*consent);
   }
-  std::stable_sort(out.begin(), out.end(),
-                   [](const auto& a, const auto& b) { return a.given_at < b.given_at; });
-  return out;
 }
 
 }  // namespace baolian::node

@@ -1,6 +1,7 @@
 #include "node/base/services.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "contracts/codes.h"
@@ -151,35 +152,35 @@ std::optional<GrantView> grant_view(const ledger::StateReader& state, const Gran
   return out;
 }
 
-InstitutionId voucher_of(const ConsentState& consent) {
-  if (consent.attested_at == TimeMs{}) return {};
-  return consent.attested_by.is_zero() ? consent.submitted_by : consent.attested_by;
+void for_each_consent(const ledger::StateReader& state, const contracts::SubjectId& subject,
+                      const std::function<void(ConsentState)>& visit) {
+  // A policy has the id of the consent that was given with it.
+  for (const Bytes& prefix : {keys::subject_consents(subject), keys::subject_policies(subject)}) {
+    ledger::find_row(state, prefix, [&](const ledger::KeyValue& row) {
+      auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
+      if (consent) visit(*std::move(consent));
+      return false;
+    });
+  }
 }
 
 std::vector<ConsentState> consents_of(const ledger::StateReader& state,
                                       const contracts::SubjectId& subject,
                                       ConsentsLeftOut* left_out) {
-  std::vector<ConsentState> out;
-  std::map<InstitutionId, std::size_t> counts;
-  const auto collect = [&](const Bytes& prefix) {
-    ledger::find_row(state, prefix, [&](const ledger::KeyValue& row) {
-      auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
-      if (!consent) return false;
-      const InstitutionId voucher = voucher_of(*consent);
-      if (++counts[voucher] <= kConsentsOfVoucherMax) {
-        out.push_back(std::move(*consent));
-      } else if (left_out != nullptr) {
-        ++(voucher.is_zero() ? left_out->unattested : left_out->attested);
-      }
-      return false;
-    });
-  };
-  collect(keys::subject_consents(subject));
-  // A policy has the id of the consent that was given with it.
-  collect(keys::subject_policies(subject));
-  std::stable_sort(out.begin(), out.end(), [](const ConsentState& a, const ConsentState& b) {
-    return a.given_at < b.given_at;
+  constexpr std::size_t kOfSourceMax = 1000;
+  using InOrder = std::multimap<TimeMs, ConsentState>;
+  std::map<ConsentSource, InOrder> by_source;
+  for_each_consent(state, subject, [&](ConsentState consent) {
+    InOrder& first = by_source[source_of(consent)];
+    first.emplace(consent.given_at, std::move(consent));
+    if (first.size() <= kOfSourceMax) return;
+    const bool is_attested = first.extract(std::prev(first.end())).mapped().attested_at != TimeMs{};
+    if (left_out != nullptr) ++(is_attested ? left_out->attested : left_out->unattested);
   });
+  InOrder all;
+  for (auto& [source, first] : by_source) all.merge(first);
+  std::vector<ConsentState> out;
+  for (auto& [given_at, consent] : all) out.push_back(std::move(consent));
   return out;
 }
 

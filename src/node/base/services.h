@@ -119,16 +119,20 @@ struct GrantView {
 /// nullopt if the state has no such grant; ended grants are removed from it.
 std::optional<GrantView> grant_view(const ledger::StateReader& state, const GrantId& id);
 
-/// The institution that answers for a consent's effect; zeros for a consent without effect.
-InstitutionId voucher_of(const contracts::ConsentState& consent);
-inline constexpr std::size_t kConsentsOfVoucherMax = 1000;
+/// Each consent of a subject, also those of its policies, in no particular order.
+void for_each_consent(const ledger::StateReader& state, const contracts::SubjectId& subject,
+                      const std::function<void(contracts::ConsentState)>& visit);
+/// Who can bring any number of consents: the institution that submitted them, with their attestor.
+using ConsentSource = std::pair<InstitutionId, InstitutionId>;
+inline ConsentSource source_of(const contracts::ConsentState& consent) {
+  return {consent.submitted_by, consent.attested_by};
+}
 struct ConsentsLeftOut {
   std::size_t unattested = 0;
   std::size_t attested = 0;
 };
-/// Consents of a subject in the order in which they were given. An institution can bring any number
-/// of them, so the list has at most kConsentsOfVoucherMax for each voucher_of(). The others are
-/// added to `left_out`.
+/// Consents of a subject for a list, in the order in which they were given: the first 1,000 of
+/// each source. The others are added to `left_out`. Decisions need all: attested_consents.h.
 std::vector<contracts::ConsentState> consents_of(const ledger::StateReader& state,
                                                  const contracts::SubjectId& subject,
                                                  ConsentsLeftOut* left_out = nullptr);

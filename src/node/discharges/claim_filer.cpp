@@ -145,7 +145,7 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
   use.purpose = contracts::Purpose::hpaymt;
   std::optional<Consent> best;
   int rank_of_best = -1;
-  for (const auto& consent : services_.consents.of(subject)) {
+  services_.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
     const auto& terms = consent.terms;
     const bool is_of_stay = terms.encounter == stay.encounter;
     const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
@@ -156,7 +156,7 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
                         std::binary_search(terms.classes.begin(), terms.classes.end(),
                                            contracts::RecordClass::bill) &&
                         terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
-    if (!covers || (terms.encounter && !is_of_stay)) continue;
+    if (!covers || (terms.encounter && !is_of_stay)) return;
     const auto attestor = ledger::read_as<contracts::InstitutionState>(
         services_.state(), keys::institution(consent.attested_by));
     const bool is_known_here =
@@ -164,10 +164,10 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
         (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
     const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) +
                      (terms.automatic != contracts::AutomaticReading::refused ? 1 : 0);
-    if (rank <= rank_of_best) continue;
+    if (rank <= rank_of_best) return;
     best = Consent{terms.id, is_of_stay};
     rank_of_best = rank;
-  }
+  });
   return best;
 }
 

@@ -44,9 +44,9 @@ std::set<EncounterId> stays_since(const Services& services, const UnfiledEncount
     const auto subject = services.subjects.subject(audience, bill.person.value);
     if (!subject) continue;
     for (const UnfiledEncounter& stay : stays.of_subject(*subject)) out.insert(stay.encounter);
-    for (const auto& consent : services.consents.of(*subject)) {
+    services.consents.for_each(*subject, [&](const contracts::ConsentState& consent) {
       ledger::find_row(services.state(), keys::consent_claims(consent.terms.id), add_filed);
-    }
+    });
   }
   if (const auto care = services.subjects.subject(InstitutionId{}, bill.person.value)) {
     find_entry(services.chain,
