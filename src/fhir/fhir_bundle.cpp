@@ -4,6 +4,7 @@
 
 #include "core/normalized_text.h"
 #include "fhir/money.h"
+#include "fhir/text_encoding.h"
 
 namespace baolian::fhir {
 namespace {
@@ -65,7 +66,7 @@ Result<void> check_complete(const JsonNode& bundle, std::span<const JsonNode> en
     const JsonNode* issues = resource->find("issue");
     if (issues == nullptr) continue;
     for (const JsonNode& issue : issues->items) {
-      if (text_view(issue, "code") == "incomplete") return incomplete();
+      if (same_normalized(text_view(issue, "code"), "incomplete")) return incomplete();
     }
   }
   return ok();
@@ -240,7 +241,7 @@ Result<void> refuse_modifiers(const JsonNode& node, std::string_view place) {
 
 Result<bool> is_in_use(const JsonNode& identifier, std::string_view place, std::string_view day) {
   TRY(const std::string use, text_member(identifier, "use", 64, place));
-  if (use == "old" || use == "temp") return false;
+  if (same_normalized(use, "old") || same_normalized(use, "temp")) return false;
   TRY(const JsonNode* period, object_member(identifier, "period", place));
   if (period == nullptr || day.empty()) return true;
   TRY(const std::string end, text_member(*period, "end", 64, place));
@@ -312,7 +313,9 @@ Result<const JsonNode*> extension(const JsonNode& node, std::string_view url,
   const JsonNode* found = nullptr;
   for (const JsonNode& candidate : extensions) {
     const JsonNode* name = candidate.find("url");
-    if (name == nullptr || name->kind != JsonNode::Kind::text || name->text != url) continue;
+    if (name == nullptr || name->kind != JsonNode::Kind::text) continue;
+    TRY(check_visible(name->text, std::string(place) + ": the url of an extension"));
+    if (!same_normalized(name->text, url)) continue;
     if (found != nullptr) {
       return fail(Errc::fhir_invalid, std::string(place) + ": one of our extensions appears twice");
     }

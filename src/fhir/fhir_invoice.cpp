@@ -92,8 +92,10 @@ Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice) {
     if (!is_valid) continue;
     TRY(const std::string system, code_member(identifier, "system", kSystemBytesMax, place));
     TRY(std::string value, code_member(identifier, "value", kIdentifierBytesMax, place));
-    if (system == kInvoiceCodeSystem && invoice.code.empty()) invoice.code = std::move(value);
-    if (system == kInvoiceNumberSystem && invoice.number.empty()) invoice.number = std::move(value);
+    if (same_normalized(system, kInvoiceCodeSystem) && invoice.code.empty()) invoice.code = value;
+    if (same_normalized(system, kInvoiceNumberSystem) && invoice.number.empty()) {
+      invoice.number = std::move(value);
+    }
   }
   if (!invoice.number.empty()) return true;
   invoice.code.clear();

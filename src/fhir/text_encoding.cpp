@@ -152,26 +152,13 @@ std::string_view meant(std::string_view character) {
   return character == "'" ? "\"" : "";
 }
 
-/// Unicode's control characters, its spaces, and its property Default_Ignorable_Code_Point.
-constexpr std::array<std::pair<char32_t, char32_t>, 19> kInvisible{{{0x00, 0x1F},
-                                                                    {0x7F, 0x9F},
-                                                                    {0xAD, 0xAD},
-                                                                    {0x034F, 0x034F},
-                                                                    {0x061C, 0x061C},
-                                                                    {0x115F, 0x1160},
-                                                                    {0x1680, 0x1680},
-                                                                    {0x17B4, 0x17B5},
-                                                                    {0x180B, 0x180F},
-                                                                    {0x2000, 0x200F},
-                                                                    {0x2028, 0x202E},
-                                                                    {0x205F, 0x206F},
-                                                                    {0x3164, 0x3164},
-                                                                    {0xFE00, 0xFE0F},
-                                                                    {0xFFA0, 0xFFA0},
-                                                                    {0xFFF0, 0xFFFB},
-                                                                    {0x1BCA0, 0x1BCA3},
-                                                                    {0x1D173, 0x1D17A},
-                                                                    {0xE0000, 0xE0FFF}}};
+/// Unicode's control characters, blanks, and its property Default_Ignorable_Code_Point.
+constexpr std::array<std::pair<char32_t, char32_t>, 20> kInvisible{
+    {{0x00, 0x1F},     {0x7F, 0x9F},       {0xAD, 0xAD},       {0x034F, 0x034F},
+     {0x061C, 0x061C}, {0x115F, 0x1160},   {0x1680, 0x1680},   {0x17B4, 0x17B5},
+     {0x180B, 0x180F}, {0x2000, 0x200F},   {0x2028, 0x202E},   {0x205F, 0x206F},
+     {0x2800, 0x2800}, {0x3164, 0x3164},   {0xFE00, 0xFE0F},   {0xFFA0, 0xFFA0},
+     {0xFFF0, 0xFFFC}, {0x1BCA0, 0x1BCA3}, {0x1D173, 0x1D17A}, {0xE0000, 0xE0FFF}}};
 
 }  // namespace
 

@@ -215,13 +215,24 @@ TEST_CASE("fhir input: lists that many references share are short", "[gateway][f
 TEST_CASE("fhir input: a number or code with an invisible character is refused",
           "[gateway][fhir][input]") {
   for (const std::string text : {"CANARY-STAY-1", "K35.8", R"("Claim","id":"b)", R"("code":"i2)"}) {
-    for (const std::string code : {"202C", "200E", "00AD", "2060", "2002", "FE0F", "0000"}) {
+    for (const std::string code :
+         {"202C", "200E", "00AD", "2060", "2002", "FE0F", "2800", "0000"}) {
       const Error error = refused(with(small_bundle(), text, text + "\\u" + code));
       CHECK(error.context.find("invisible character U+" + code) != std::string::npos);
     }
     // Comparisons ignore this one.
     CHECK(read_discharges(with(small_bundle(), text, text + "\\u200B"), {}).has_value());
   }
+}
+
+TEST_CASE("fhir input: a padded system still names the invoice", "[gateway][fhir][input]") {
+  const auto read =
+      read_discharges(with(small_bundle(), R"("id":"b",)",
+                           R"("id":"b","identifier":[{"value":"77","system":)"
+                           R"("https://baolian.example/fhir/NamingSystem/invoice-number "}],)"),
+                      {});
+  REQUIRE(read.has_value());
+  CHECK(read->discharges.at(0).payload.invoices.at(0).number == "77");
 }
 
 TEST_CASE("fhir input: ambiguous bundles are refused", "[gateway][fhir][input]") {
