@@ -4,8 +4,13 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <memory>
+#include <mutex>
 #include <nlohmann/json.hpp>
+
+#include "core/clock.h"
+#include "node/base/log_limit.h"
 
 namespace baolian::node {
 namespace {
@@ -38,6 +43,36 @@ class OneLine final : public spdlog::custom_flag_formatter {
   }
 };
 
+/// Standard error with a LogLimit. The operator asks for all lines with the level debug.
+class LimitedSink final : public spdlog::sinks::sink {
+ public:
+  void log(const spdlog::details::log_msg& message) override {
+    if (message.level == spdlog::level::critical || spdlog::should_log(spdlog::level::debug)) {
+      return out_.log(message);
+    }
+    const std::string_view line(message.payload.data(), message.payload.size());
+    const std::lock_guard lock(mutex_);
+    const LogLimit::Lines lines = limit_.take(line, steady_ms());
+    for (const std::string& count : lines.left_out) {
+      out_.log({message.logger_name, spdlog::level::warn, count});
+    }
+    if (!lines.passes) return;
+    spdlog::details::log_msg cut = message;
+    cut.payload = {line.data(), std::min(line.size(), LogLimit::kLineBytesMax)};
+    out_.log(cut);
+  }
+  void flush() override { out_.flush(); }
+  void set_pattern(const std::string& pattern) override { out_.set_pattern(pattern); }
+  void set_formatter(std::unique_ptr<spdlog::formatter> formatter) override {
+    out_.set_formatter(std::move(formatter));
+  }
+
+ private:
+  spdlog::sinks::stderr_sink_mt out_;
+  std::mutex mutex_;  // guards limit_
+  LogLimit limit_;
+};
+
 constexpr const char* kPeoplePattern = "%Y-%m-%dT%H:%M:%S.%eZ %n %l %~";
 
 std::string json_pattern(const std::string& name) {
@@ -58,8 +93,7 @@ void set_up_log(const Config& config) {
   auto formatter = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
   formatter->add_flag<EscapedText>('*').add_flag<OneLine>('~');
   formatter->set_pattern(config.log_json != 0 ? json_pattern(config.name) : kPeoplePattern);
-  auto logger = std::make_shared<spdlog::logger>(config.name,
-                                                 std::make_shared<spdlog::sinks::stderr_sink_mt>());
+  auto logger = std::make_shared<spdlog::logger>(config.name, std::make_shared<LimitedSink>());
   logger->set_formatter(std::move(formatter));
   logger->set_level(spdlog::level::from_str(config.log_level));
   logger->flush_on(spdlog::level::info);

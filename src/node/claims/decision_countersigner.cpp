@@ -62,7 +62,8 @@ std::optional<Height> DecisionCountersigner::on_countersign_request(const Instit
     reply.cosignature = *cosignature;
   } else {
     reply.reason = reason_text(cosignature.error());
-    spdlog::info("countersignature refused: {}", reply.reason);
+    spdlog::info("countersignature refused: {} (asked by {})", reply.reason,
+                 institution_name(services_.state(), from));
   }
   services_.send(from, encode(reply));
   return std::nullopt;
