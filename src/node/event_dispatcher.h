@@ -15,6 +15,7 @@
 #include <string>
 #include <thread>
 
+#include "core/fair_queue.h"
 #include "node/attestation/attestation_client.h"
 #include "node/audit/escrow_exchange.h"
 #include "node/base/services.h"
@@ -26,7 +27,6 @@
 #include "node/correspondence/letter_counter.h"
 #include "node/discharges/claim_filer.h"
 #include "node/governance/governance_agent.h"
-#include "node/mesh/institution_queue.h"
 #include "node/mesh/institution_requests.h"
 #include "node/records/bill_deposits.h"
 #include "node/records/delivery_receiver.h"
@@ -105,13 +105,13 @@ class EventDispatcher {
   std::mutex mutex_;
   std::condition_variable wake_;
   Height certified_;
-  InstitutionQueue<Bytes> messages_;
+  FairQueue<InstitutionId, Bytes> messages_;
   bool stopping_ = false;
   // Only for the thread. Events about access to records come first: others wait for them. All other
   // events wait in `events_`, by the hospital whose claim they are about.
   Position records_;
   Position claims_;
-  InstitutionQueue<Occurred, 256> events_;
+  FairQueue<InstitutionId, Occurred, 256> events_;
   std::thread thread_;
   InstitutionRequests requests_;
   std::atomic<bool> delivers_notices_{false};

@@ -15,6 +15,7 @@
 #include "contracts/membership/network.h"
 #include "contracts/parameters.h"
 #include "core/clock.h"
+#include "core/fair_queue.h"
 #include "core/file.h"
 #include "core/thread_name.h"
 #include "crypto/random.h"
@@ -130,9 +131,8 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   // The core thread's inbox.
   std::mutex inbox_mutex;
   std::condition_variable inbox_wake;
-  std::condition_variable inbox_space;
-  std::deque<std::function<void()>> inbox;
-  std::size_t inbox_bytes = 0;
+  std::deque<std::function<void()>> inbox;  // work of this node
+  FairQueue<ReplicaId, std::function<void()>, 256, 64> messages;
   bool closing = false;
   std::thread core;
   std::unique_ptr<SnapshotManager> snapshots;
@@ -359,7 +359,6 @@ void Replica::stop() {
     state.closing = true;
   }
   state.inbox_wake.notify_all();
-  state.inbox_space.notify_all();
   if (state.core.joinable()) state.core.join();
   if (state.verifying) state.verifying->close();
   if (state.executing) state.executing->close();
@@ -389,6 +388,8 @@ bool Replica::State::post(std::function<void()> job) {
 }
 
 void Replica::State::run_core() {
+  // What arrives meanwhile, from this node or another peer, waits for so many messages at most.
+  constexpr std::size_t kMessagesAtOnce = 32;
   const std::uint64_t tick_ms = std::max<std::uint64_t>(1, config.tick_ms);
   Tick last_tick = now();
   driver->on_tick(last_tick, wall_clock());
@@ -404,12 +405,13 @@ void Replica::State::run_core() {
     {
       std::unique_lock hold(inbox_mutex);
       inbox_wake.wait_for(hold, std::chrono::milliseconds(tick_ms),
-                          [this] { return closing || !inbox.empty(); });
+                          [this] { return closing || !inbox.empty() || !messages.empty(); });
       if (inbox.empty() && closing) break;
       jobs.swap(inbox);
-      inbox_bytes = 0;
+      for (std::size_t i = 0; i < kMessagesAtOnce && !messages.empty(); ++i) {
+        jobs.push_back(std::move(messages.take()->second));
+      }
     }
-    inbox_space.notify_all();
     for (std::function<void()>& job : jobs) {
       tick_if_due();
       job();
@@ -557,13 +559,10 @@ void Replica::State::run_listeners(Height next) {
 void Replica::receive(ReplicaId from, MessageClass message_class, SharedBytes bytes) {
   State& state = *state_;
   {
-    std::unique_lock hold(state.inbox_mutex);
-    state.inbox_space.wait(hold, [&state] {
-      return state.closing || state.inbox_bytes < state.config.inbox_bytes_max;
-    });
+    const std::lock_guard hold(state.inbox_mutex);
     if (state.closing) return;
-    state.inbox_bytes += bytes->size();
-    state.inbox.push_back([&state, from, message_class, bytes = std::move(bytes)] {
+    const std::size_t size = bytes->size();
+    state.messages.push(from, size, [&state, from, message_class, bytes = std::move(bytes)] {
       state.driver->on_message(from, message_class, bytes);
     });
   }

@@ -64,8 +64,7 @@ class Replica {
     std::size_t log_segment_bytes = 16 * 1024 * 1024;
     std::shared_ptr<const ledger::Archive> archive;  ///< for pruned blocks; may be null
     std::uint64_t tick_ms = 10;
-    std::size_t inbox_bytes_max = 64 * 1024 * 1024;  ///< of queued messages; see receive()
-    ReplicaDriver::Config driver;                    ///< `engine` is filled in from the genesis
+    ReplicaDriver::Config driver;  ///< `engine` is filled in from the genesis
     /// The node stopped voting (DIVERGED, HALT, ROLLED BACK) or could not install a snapshot: alert
     /// the operator. Runs on the core, executor or snapshot thread.
     std::function<void(const std::string& reason)> on_alarm;
@@ -109,7 +108,8 @@ class Replica {
   /// may still call receive(), which then does nothing.
   void stop();
 
-  /// Queues a frame from a peer. Blocks while inbox_bytes_max or more wait for the core thread.
+  /// Queues a frame from a peer. The core thread serves the peers in turn. The frame is dropped if
+  /// 64 MiB of this peer wait; the protocol repeats what gets lost.
   void receive(ReplicaId from, MessageClass message_class, SharedBytes bytes);
   /// A connected peer says that it has reached this epoch.
   void on_peer_epoch(ReplicaId peer, Epoch epoch);

@@ -15,7 +15,7 @@ InstitutionId asker(std::uint8_t n) {
 }
 
 TEST_CASE("institutions are served in turn, each up to its share", "[requests]") {
-  InstitutionQueue<int> queue;
+  FairQueue<InstitutionId, int> queue;
   constexpr std::size_t kMiB = 1024 * 1024;
   int taken = 0;
   while (queue.push(asker(1), kMiB, taken)) ++taken;

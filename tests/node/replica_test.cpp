@@ -218,6 +218,34 @@ TEST_CASE("replica: three of a Raft genesis elect, order and certify by a majori
   }
 }
 
+/// Keeps whose empty messages the replica has refused, in their order.
+struct BanTransport final : Transport {
+  std::mutex mutex;
+  std::vector<ReplicaId> banned;
+
+  void send(ReplicaId, MessageClass, SharedBytes) override {}
+  void send_to_validators(MessageClass, SharedBytes) override {}
+  void ban(ReplicaId peer, std::string) override {
+    const std::lock_guard hold(mutex);
+    banned.push_back(peer);
+  }
+};
+
+TEST_CASE("replica: a peer's flood does not delay the messages of others", "[replica]") {
+  const sim::World of = make_world_of(4, ConsensusKind::pbft);
+  TemporaryDirectory directory;
+  BanTransport transport;
+  const auto replica = Replica::open(config_in(directory, of, 0)).value();
+  const auto empty = std::make_shared<const Bytes>();
+  for (int i = 0; i < 100'000; ++i) replica->receive(1, MessageClass::sync, empty);
+  replica->receive(2, MessageClass::sync, empty);
+  replica->start(transport);
+  REQUIRE(replica->submit(transaction(1, of)).has_value());
+  replica->stop();
+  REQUIRE(transport.banned.size() >= 2);
+  CHECK(transport.banned[1] == 2);
+}
+
 /// Keeps the votes that a validator broadcasts.
 struct VoteTransport final : Transport {
   std::mutex mutex;

@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "core/bytes.h"
+#include "core/fair_queue.h"
 #include "core/ids.h"
-#include "node/mesh/institution_queue.h"
 
 namespace baolian::node {
 
-/// Bounds:   InstitutionQueue. One institution occupies at most half of the threads.
+/// Bounds:   FairQueue. One institution occupies at most half of the threads.
 /// Threads:  safe for concurrent use.
 class InstitutionRequests {
  public:
@@ -55,7 +55,7 @@ class InstitutionRequests {
   std::size_t thread_count_ = 0;  // written by start() only
   std::mutex mutex_;              // guards the members below
   std::condition_variable wake_;
-  InstitutionQueue<Request> requests_;
+  FairQueue<InstitutionId, Request> requests_;
   std::map<InstitutionId, std::size_t> busy_;  ///< threads that answer an institution
   Height certified_;
   bool stopping_ = false;

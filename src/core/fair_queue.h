@@ -1,26 +1,26 @@
-/// Things of several institutions that wait to be handled. Each institution has a share of its own,
+/// Things of several senders that wait to be handled. Each sender has a share of its own,
 /// limited in bytes, and is served in turn. So nobody waits for the bulk of another one.
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <deque>
 #include <map>
 #include <optional>
 #include <utility>
 
-#include "core/ids.h"
+namespace baolian {
 
-namespace baolian::node {
-
-/// Bounds: kShareBytes for each institution; small items count as kItemBytesMin. Threads: one, or
+/// Bounds: kShareBytes for each sender; small items count as kItemBytesMin. Threads: one, or
 /// guarded by the owner.
-template <typename Item, std::size_t kItemBytesMin = 1024>
-class InstitutionQueue {
+template <typename Sender, typename Item, std::size_t kItemBytesMin = 1024,
+          std::size_t kShareMiB = 16>
+class FairQueue {
  public:
-  static constexpr std::size_t kShareBytes = 16 * 1024 * 1024;
+  static constexpr std::size_t kShareBytes = kShareMiB * 1024 * 1024;
 
   /// Returns false if the share is full. The item is dropped then, and its sender tries again.
-  bool push(const InstitutionId& from, std::size_t bytes, Item item) {
+  bool push(const Sender& from, std::size_t bytes, Item item) {
     const std::size_t charge = std::max(bytes, kItemBytesMin);
     if (charge > kShareBytes) return false;
     Share& share = shares_[from];
@@ -30,10 +30,10 @@ class InstitutionQueue {
     return true;
   }
 
-  /// Takes the first item for which `is_ready(from, item)` is true, beginning with the institution
+  /// Takes the first item for which `is_ready(from, item)` is true, beginning with the sender
   /// after the one that was served last.
   template <typename IsReady>
-  std::optional<std::pair<InstitutionId, Item>> take(const IsReady& is_ready) {
+  std::optional<std::pair<Sender, Item>> take(const IsReady& is_ready) {
     auto at = shares_.upper_bound(served_);
     for (std::size_t left = shares_.size(); left > 0; --left, ++at) {
       if (at == shares_.end()) at = shares_.begin();
@@ -51,11 +51,11 @@ class InstitutionQueue {
     }
     return std::nullopt;
   }
-  std::optional<std::pair<InstitutionId, Item>> take() {
-    return take([](const InstitutionId&, const Item&) { return true; });
+  std::optional<std::pair<Sender, Item>> take() {
+    return take([](const Sender&, const Item&) { return true; });
   }
   bool empty() const { return shares_.empty(); }
-  /// Visits the first item of each institution.
+  /// Visits the first item of each sender.
   template <typename Visit>
   void for_each_first(const Visit& visit) const {
     for (const auto& [from, share] : shares_) visit(share.items.front().second);
@@ -66,8 +66,8 @@ class InstitutionQueue {
     std::size_t bytes = 0;
     std::deque<std::pair<std::size_t, Item>> items;  ///< with their charge
   };
-  std::map<InstitutionId, Share> shares_;  ///< none is empty
-  InstitutionId served_;
+  std::map<Sender, Share> shares_;  ///< none is empty
+  Sender served_{};
 };
 
-}  // namespace baolian::node
+}  // namespace baolian
