@@ -240,7 +240,7 @@ Result<void> refuse_modifiers(const JsonNode& node, std::string_view place) {
 }
 
 Result<bool> is_in_use(const JsonNode& identifier, std::string_view place, std::string_view day) {
-  TRY(const std::string use, text_member(identifier, "use", 64, place));
+  TRY(const std::string use, code_member(identifier, "use", 64, place));
   if (same_normalized(use, "old") || same_normalized(use, "temp")) return false;
   TRY(const JsonNode* period, object_member(identifier, "period", place));
   if (period == nullptr || day.empty()) return true;

@@ -58,6 +58,26 @@ std::string text_in(const JsonNode& node, std::string_view key) {
   return member == nullptr ? std::string() : normalized(member->text);
 }
 
+/// The letters and digits of a number or of a reference's last part, without leading zeros.
+std::string plain_number(const JsonNode* node, std::string_view key) {
+  std::string out = node == nullptr ? std::string() : text_in(*node, key);
+  if (key == "reference") out.erase(0, out.find_last_of("/:") + 1);  // npos + 1 is 0
+  std::erase_if(out, [](char c) { return (c < '0' || c > '9') && (c < 'A' || c > 'Z'); });
+  return out.erase(0, out.find_first_not_of('0'));
+}
+
+/// Whether a reference that leads nowhere has a number of this bill in another spelling.
+bool resembles(const JsonNode& reference, const BundleEntry& bill) {
+  std::set<std::string> numbers{plain_number(bill.resource, "id")};
+  if (const JsonNode* identifiers = bill.resource->find("identifier")) {
+    for (const JsonNode& one : identifiers->items) numbers.insert(plain_number(&one, "value"));
+  }
+  numbers.erase("");
+  return numbers.contains(plain_number(reference.find("identifier"), "value")) ||
+         numbers.contains(plain_number(&reference, "reference")) ||
+         numbers.contains(plain_number(&reference, "display"));
+}
+
 class ReplacedBills {
  public:
   ReplacedBills(const Bundle& bundle, std::vector<Stay>& stays) : bundle_(bundle), stays_(stays) {}
@@ -142,18 +162,31 @@ class ReplacedBills {
     return found == last ? nullptr : found->second;
   }
 
+  /// Otherwise a mistake in the relation would get both bills paid.
+  void check_names_no_other(Stay& stay, const BundleEntry& bill, const JsonNode* reference) const {
+    if (reference == nullptr || bundle_.resolve(bill, reference) != nullptr) return;
+    for (const BundleEntry* other : stay.claims) {
+      if (other == &bill || !resembles(*reference, *other)) continue;
+      refuse(stay, Errc::fhir_invalid,
+             bill.place() + ": related seems to name " + other->place() +
+                 ", but in another spelling; copy system and value of its identifier, or send only "
+                 "the valid bill");
+    }
+  }
+
   void look_at_related(Stay& stay, const BundleEntry& bill) {
     const JsonNode* related = bill.resource->find("related");
     if (related == nullptr) return;
     for (const JsonNode& one : related->items) {
       const BundleEntry* target = target_of(bill, one);
-      if (target == nullptr) continue;
       const JsonNode* relationship = one.find("relationship");
       const auto is = [&](std::string_view code) {
         const auto found = has_code(relationship, code, bill.place());
         return found && *found;
       };
-      if (is("prior") || is("replaces")) {
+      if (target == nullptr) {
+        if (!is("associated")) check_names_no_other(stay, bill, one.find("claim"));
+      } else if (is("prior") || is("replaces")) {
         add(target, "another bill replaces it");
       } else if (!is("associated")) {
         refuse(stay, Errc::fhir_invalid,

@@ -136,6 +136,14 @@ TEST_CASE("real bills: a bill does not count beside the one that replaces it", "
   numbered =
       with(numbered, R"("id":"b")", R"("id":"b","identifier":[{"system":"S","value":"17"}])");
   CHECK(numbers(read(numbered)) == Numbers{"n"});
+  for (const char* nearly :
+       {R"("identifier":{"value":"17"})", R"("identifier":{"system":"s","value":"0017"})",
+        R"("identifier":{"system":"s","value":"17\u202C"})", R"("reference":"Claim/17")",
+        R"("display":"17")"}) {
+    INFO(nearly);
+    const std::string text = with(numbered, R"("identifier":{"system":"s","value":"17"})", nearly);
+    CHECK(refusal(text).context.find("seems to name entry 3") != std::string::npos);
+  }
 }
 
 TEST_CASE("real bills: a credit note cancels its bill", "[gateway][bills]") {
