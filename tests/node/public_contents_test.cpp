@@ -38,6 +38,29 @@ TEST_CASE("code maps: decisions wait only for institutions that send them", "[co
   CHECK(check_maps(node.services(), *contents, long_ago).has_value());
 }
 
+TEST_CASE("code maps: any coding of a diagnosis selects one, in any spelling", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  contracts::CodeMap codes;
+  codes.source.system = "urn:clinical";
+  codes.target.system = "urn:insurance";
+  codes.name = {"对照", "map"};
+  codes.provenance = "made for this test";
+  const contracts::CatalogState state{
+      {}, node.self(), contents->put(encode(codes)).value(), node.clock()};
+  node.write(keys::catalog(numbered<CatalogId>(1), 1), state);
+  const auto has_map = [&](const std::string& first, const std::string& second) {
+    CaseFile file;
+    file.payload.diagnoses.emplace_back().system = first;
+    file.payload.additions.diagnosis_codes = {{0, second, "Z37"}};
+    choose_map(node.services(), *contents, file);
+    return file.map_hash == state.content;
+  };
+  CHECK(has_map("URN:clinical ", "urn:other"));
+  CHECK(has_map("urn:local", "urn:clinical"));
+  CHECK_FALSE(has_map("urn:local", "urn:other"));
+}
+
 TEST_CASE("contents: a damaged file is fetched again from anybody", "[contents]") {
   test::HospitalNode node;
   const auto contents = PublicContents::open(node.path("contents")).value();

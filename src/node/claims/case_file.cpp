@@ -4,6 +4,7 @@
 #include <set>
 
 #include "contracts/calendar.h"
+#include "core/normalized_text.h"
 #include "node/records/claim_records.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -205,12 +206,14 @@ Result<void> check_maps(const Services& services, const PublicContents& contents
 }
 
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file) {
-  const auto& diagnoses = file.payload.diagnoses;
+  std::set<std::string> systems;  // as the engine compares them
+  for (const auto& one : file.payload.diagnoses) systems.insert(normalized(one.system));
+  for (const auto& one : file.payload.additions.diagnosis_codes) {
+    systems.insert(normalized(one.system));
+  }
   for (const auto& one : published_maps(services)) {
     const auto system = contents.source_system(one.content);
-    const bool fits =
-        system && std::any_of(diagnoses.begin(), diagnoses.end(),
-                              [&](const auto& diagnosis) { return diagnosis.system == *system; });
+    const bool fits = system && systems.contains(normalized(*system));
     auto map = fits ? contents.code_map(one.content)
                     : Result<contracts::CodeMap>(fail(Errc::not_found, "of another code system"));
     if (!map) continue;
