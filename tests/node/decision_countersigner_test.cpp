@@ -25,7 +25,8 @@ struct Countersigning {
   const ClaimId id = numbered<ClaimId>(4);
   const InvoiceTag invoice = numbered<InvoiceTag>(5);
   GroupElement balance;
-  std::uint64_t amount = 1;  ///< of the next payout
+  std::uint64_t amount = 1;                ///< of the next payout
+  std::optional<crypto::Scalar> blinding;  ///< of the same; none: a new one
   std::uint8_t asked = 0;
   std::optional<CountersignReply> reply;
 
@@ -59,6 +60,7 @@ struct Countersigning {
     BalanceOpening payout;
     payout.amount = amount;
     payout.blinding.bytes[0] = asked;
+    if (blinding) payout.blinding = *blinding;
     body.payouts = {payout};
     contracts::ClaimsDecide decision;
     decision.claim = id;
@@ -105,6 +107,14 @@ TEST_CASE("countersigning: only the decision for which the claim waits", "[count
   hospital.node.write(keys::claim(hospital.id), hospital.claim);
   CHECK(hospital.ask(2));
   CHECK(hospital.decisions() == before + 1);
+}
+
+TEST_CASE("countersigning: no payout leaves a balance that cannot be opened", "[countersign]") {
+  Countersigning hospital;
+  hospital.blinding = hospital.node.services().openings.sum(hospital.balance)->blinding;
+  CHECK_FALSE(hospital.ask(2));
+  hospital.blinding.reset();
+  CHECK(hospital.ask(2));
 }
 
 TEST_CASE("countersigning: a refusal tells nothing about a balance", "[countersign]") {

@@ -114,8 +114,11 @@ Result<void> DecisionCountersigner::check_line(const contracts::PayoutLine& line
   if (payout.amount > before->amount) {
     return fail(Errc::bad_amount, "a payout is above what remains of its invoice");
   }
-  after.push_back(
-      {before->amount - payout.amount, crypto::subtract(before->blinding, payout.blinding)});
+  const crypto::Scalar blinding = crypto::subtract(before->blinding, payout.blinding);
+  // No other insurer would accept the opening of such a balance, so none could decide its claim.
+  if (blinding.is_zero())
+    return fail(Errc::bad_commitment, "a payout has the blinding factor of its balance");
+  after.push_back({before->amount - payout.amount, blinding});
   return ok();
 }
 
