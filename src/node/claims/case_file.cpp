@@ -1,6 +1,7 @@
 #include "node/claims/case_file.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "contracts/calendar.h"
@@ -206,20 +207,25 @@ Result<void> check_maps(const Services& services, const PublicContents& contents
 }
 
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file) {
-  std::set<std::string> systems;  // as the engine compares them
-  for (const auto& one : file.payload.diagnoses) systems.insert(normalized(one.system));
-  for (const auto& one : file.payload.additions.diagnosis_codes) {
-    systems.insert(normalized(one.system));
+  // A map for a further coding must not displace the one for the bill's main system.
+  std::array<std::set<std::string>, 2> first_and_further;
+  for (const auto& one : file.payload.diagnoses) {
+    first_and_further[0].insert(normalized(one.system));
   }
-  for (const auto& one : published_maps(services)) {
-    const auto system = contents.source_system(one.content);
-    const bool fits = system && systems.contains(normalized(*system));
-    auto map = fits ? contents.code_map(one.content)
-                    : Result<contracts::CodeMap>(fail(Errc::not_found, "of another code system"));
-    if (!map) continue;
-    file.map_hash = one.content;
-    file.map = *std::move(map);
-    return;
+  for (const auto& one : file.payload.additions.diagnosis_codes) {
+    first_and_further[1].insert(normalized(one.system));
+  }
+  const auto maps = published_maps(services);
+  for (const std::set<std::string>& systems : first_and_further) {
+    for (const auto& one : maps) {
+      const auto system = contents.source_system(one.content);
+      if (!system || !systems.contains(normalized(*system))) continue;
+      auto map = contents.code_map(one.content);
+      if (!map) continue;
+      file.map_hash = one.content;
+      file.map = *std::move(map);
+      return;
+    }
   }
 }
 
