@@ -114,7 +114,7 @@ Result<void> add_price(const JsonNode& line, const JsonNode* charge, std::string
 Result<void> check_charge(const BundleEntry& charge) {
   const std::string place = charge.place();
   TRY(refuse_modifiers(*charge.resource, place));
-  TRY(std::string status, text_member(*charge.resource, "status", 64, place));
+  TRY(std::string status, code_member(*charge.resource, "status", 64, place));
   status = normalized(status);
   if (status != "ENTERED-IN-ERROR" && status != "ABORTED" && status != "NOT-BILLABLE") return ok();
   return fail(Errc::fhir_invalid, place +

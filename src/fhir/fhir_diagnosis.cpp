@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "core/normalized_text.h"
 #include "fhir/money.h"
 
 namespace baolian::fhir {
@@ -67,7 +68,7 @@ class DiagnosisList {
     }
     auto& known = payload_.diagnoses;
     std::size_t index = 0;
-    while (index < known.size() && !is_known(known[index], codings)) ++index;
+    while (index < known.size() && !is_known(index, codings)) ++index;
     if (index == known.size()) {
       if (known.size() >= kDiagnosesMax) {
         return fail(Errc::limit_exceeded,
@@ -92,7 +93,20 @@ class DiagnosisList {
   const std::set<const BundleEntry*>& conditions() const { return conditions_; }
 
  private:
-  static bool is_known(const Diagnosis& known, std::span<const Coding> codings) {
+  /// Two diagnoses can share a coding, such as that of their group. Another code of a system that
+  /// both have tells them apart.
+  bool is_known(std::size_t index, std::span<const Coding> codings) const {
+    const Diagnosis& known = payload_.diagnoses[index];
+    const auto differs_in = [&](const std::string& system, const std::string& code) {
+      const auto of_system = [&](const Coding& one) { return same_normalized(one.system, system); };
+      return std::ranges::any_of(codings, of_system) &&
+             std::ranges::none_of(codings, [&](const Coding& one) {
+               return of_system(one) && same_normalized(one.code, code);
+             });
+    };
+    for (const auto& further : payload_.additions.diagnosis_codes) {
+      if (further.index == index && differs_in(further.system, further.code)) return false;
+    }
     return std::any_of(codings.begin(), codings.end(), [&](const Coding& coding) {
       return known.system == coding.system && known.code == coding.code &&
              known.version == coding.version;
@@ -126,9 +140,6 @@ Result<std::uint32_t> rank_of(const JsonNode& node, const std::string& place) {
 // In R5 the Reference is inside a CodeableReference, and references and uses are lists.
 const JsonNode* reference_in(const JsonNode* node) {
   if (node == nullptr) return nullptr;
-  if (node->kind == JsonNode::Kind::list) {
-    return node->items.empty() ? nullptr : reference_in(&node->items.front());
-  }
   const JsonNode* inner = node->find("reference");
   return inner != nullptr && inner->kind == JsonNode::Kind::object ? inner : node;
 }
@@ -150,15 +161,26 @@ Result<void> add_encounter_diagnoses(const BundleEntry& encounter, DiagnosisList
   TRY(const auto nodes, list_member(*encounter.resource, "diagnosis", place));
   for (const JsonNode& node : nodes) {
     TRY(const std::uint32_t rank, rank_of(node, place));
-    const JsonNode* condition = reference_in(node.find("condition"));
     const JsonNode* use = first_of(node.find("use"));
     TRY(DiagnosisRole role, role_of(use, kEncounterUses, DiagnosisRole::unknown, place));
     if (role == DiagnosisRole::discharge && rank == 1) role = DiagnosisRole::principal;
-    ranked.push_back({rank, condition, role});
+    const JsonNode* named = node.find("condition");
+    if (named == nullptr || named->kind != JsonNode::Kind::list || named->items.empty()) {
+      ranked.push_back({rank, named, role});
+      continue;
+    }
+    for (const JsonNode& one : named->items) ranked.push_back({rank, &one, role});
   }
   std::stable_sort(ranked.begin(), ranked.end(),
                    [](const Ranked& a, const Ranked& b) { return a.rank < b.rank; });
-  for (const Ranked& r : ranked) TRY(list.add_reference(encounter, r.condition, r.role));
+  for (const Ranked& r : ranked) {
+    const JsonNode* code = r.condition == nullptr ? nullptr : r.condition->find("concept");  // R5
+    TRY(const std::vector<Coding> codings, codings_of(code, place));
+    if (!codings.empty()) TRY(list.add(codings, r.role, place));
+    if (codings.empty() || r.condition->find("reference") != nullptr) {
+      TRY(list.add_reference(encounter, reference_in(r.condition), r.role));
+    }
+  }
   return ok();
 }
 

@@ -44,6 +44,30 @@ const std::string* system_of_chain(const std::string& system,
   return found == systems.end() ? nullptr : &*found;
 }
 
+/// Whether a reference that leads to no entry has another id than this Patient, or another number
+/// of one of its systems.
+bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
+  const auto text = [](const JsonNode* node, std::string_view key) {
+    const JsonNode* member = node == nullptr ? nullptr : node->find(key);
+    return member == nullptr ? std::string() : normalized(member->text);
+  };
+  const std::string target = text(&reference, "reference") + "/";
+  if (!patient.id.empty() && target.find("PATIENT/") != std::string::npos &&
+      target.find("PATIENT/" + normalized(patient.id) + "/") == std::string::npos) {
+    return true;
+  }
+  const JsonNode* number = reference.find("identifier");
+  const JsonNode* own = patient.resource->find("identifier");
+  if (text(number, "value").empty() || own == nullptr) return false;
+  bool has_system = false;
+  for (const JsonNode& one : own->items) {
+    if (text(&one, "system") != text(number, "system")) continue;
+    if (text(&one, "value") == text(number, "value")) return false;
+    has_system = true;
+  }
+  return has_system;
+}
+
 }  // namespace
 
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {
@@ -87,7 +111,8 @@ Result<void> check_patient(const Bundle& bundle, const BundleEntry& claim,
     return entry.type == "Patient" && !same_patient(bundle, &entry, &patient);
   };
   const bool is_about_other =
-      named != nullptr || std::any_of(bundle.entries().begin(), bundle.entries().end(), is_other) ||
+      named != nullptr || (reference != nullptr && contradicts(*reference, patient)) ||
+      std::any_of(bundle.entries().begin(), bundle.entries().end(), is_other) ||
       std::any_of(bundle.contained().begin(), bundle.contained().end(), is_other);
   if (!is_about_other) return ok();
   return fail(Errc::fhir_invalid, claim.place() + ": its patient is not the person of the stay");

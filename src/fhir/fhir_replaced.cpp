@@ -3,9 +3,11 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "core/normalized_text.h"
+#include "fhir/fhir_person.h"
 #include "fhir/fhir_stays.h"
 #include "fhir/money.h"
 
@@ -58,44 +60,94 @@ std::string text_in(const JsonNode& node, std::string_view key) {
   return member == nullptr ? std::string() : normalized(member->text);
 }
 
-/// The letters and digits of a number or of a reference's last part, without leading zeros.
-std::string plain_number(const JsonNode* node, std::string_view key) {
-  std::string out = node == nullptr ? std::string() : text_in(*node, key);
-  if (key == "reference") out.erase(0, out.find_last_of("/:") + 1);  // npos + 1 is 0
-  std::erase_if(out, [](char c) { return (c < '0' || c > '9') && (c < 'A' || c > 'Z'); });
-  return out.erase(0, out.find_first_not_of('0'));
-}
-
-/// Whether a reference that leads nowhere has a number of this bill in another spelling.
-bool resembles(const JsonNode& reference, const BundleEntry& bill) {
-  std::set<std::string> numbers{plain_number(bill.resource, "id")};
-  if (const JsonNode* identifiers = bill.resource->find("identifier")) {
-    for (const JsonNode& one : identifiers->items) numbers.insert(plain_number(&one, "value"));
+/// The runs of letters and of digits, these without leading zeros, each between spaces: "No.0017"
+/// gives " NO 17 ". Empty if there is none.
+std::string words_of(std::string_view text) {
+  std::string out;
+  char before = ' ';  // 'A' after a letter, '1' within a number
+  for (const char c : normalized(text)) {
+    const char kind = c >= 'A' && c <= 'Z' ? 'A' : c >= '0' && c <= '9' ? '1' : ' ';
+    if (kind != before && !out.ends_with(' ')) out += ' ';
+    if (c == '0' && before != '1') continue;
+    if (kind != ' ') out += c;
+    before = kind;
   }
-  numbers.erase("");
-  return numbers.contains(plain_number(reference.find("identifier"), "value")) ||
-         numbers.contains(plain_number(&reference, "reference")) ||
-         numbers.contains(plain_number(&reference, "display"));
+  if (!out.ends_with(' ')) out += ' ';
+  return out == " " ? "" : out;
 }
 
+/// Whether any text of a relation has these words, whatever form the relation has.
+bool mentions(const JsonNode& node, const std::string& words) {
+  if (node.kind == JsonNode::Kind::text || node.kind == JsonNode::Kind::number) {
+    return !words.empty() && words_of(node.text).find(words) != std::string::npos;
+  }
+  for (std::size_t i = 0; i < node.items.size(); ++i) {
+    const bool is_vocabulary =
+        i < node.keys.size() && (node.keys[i] == "system" || node.keys[i] == "relationship");
+    if (!is_vocabulary && mentions(node.items[i], words)) return true;
+  }
+  return false;
+}
+
+/// Whether a relation has the id or a number of this bill, in any spelling.
+bool resembles(const JsonNode& relation, const BundleEntry& bill) {
+  if (mentions(relation, words_of(bill.id)) || mentions(relation, words_of(bill.full_url))) {
+    return true;
+  }
+  const JsonNode* identifiers = bill.resource->find("identifier");
+  return identifiers != nullptr && std::ranges::any_of(identifiers->items, [&](const auto& one) {
+           return mentions(relation, words_of(text_in(one, "value")));
+         });
+}
+
+/// A single relation is sometimes written without its list.
+std::span<const JsonNode> relations_of(const BundleEntry& bill) {
+  const JsonNode* related = bill.resource->find("related");
+  if (related == nullptr) return {};
+  if (related->kind == JsonNode::Kind::list) return related->items;
+  return {related, 1};
+}
+
+bool have_same(const BundleEntry& a, const BundleEntry& b, std::string_view key) {
+  const JsonNode* of_a = a.resource->find(key);
+  const JsonNode* of_b = b.resource->find(key);
+  return of_a == nullptr || of_b == nullptr ? of_a == of_b : same_content(*of_a, *of_b);
+}
+
+/// Beyond this, a stay is refused: each of its relations is compared with each of its bills.
+constexpr std::size_t kBillsMax = 256;
+
+/// A relation that is not understood refuses its stay. Otherwise both bills would be paid.
 class ReplacedBills {
  public:
   ReplacedBills(const Bundle& bundle, std::vector<Stay>& stays) : bundle_(bundle), stays_(stays) {}
 
-  std::vector<ReplacedBill> remove() {
-    for (Stay& stay : stays_) cancel_credited(stay);
-    remove_found();
-    for (const Stay& stay : stays_) {
-      for (const BundleEntry* bill : stay.claims) add_numbers(*bill);
+  std::vector<ReplacedBill> remove(const std::vector<const BundleEntry*>& without_stay) {
+    for (Stay& stay : stays_) {
+      if (stay.claims.size() > kBillsMax) {
+        refuse(stay, Errc::limit_exceeded,
+               stay.encounter->place() + ": a stay has at most 64 invoices");
+        continue;
+      }
+      for (const BundleEntry* bill : stay.claims) add_numbers(stay, *bill);
     }
     for (Stay& stay : stays_) {
+      if (stay.claims.size() <= kBillsMax) cancel_credited(stay);
+    }
+    remove_found();
+    for (Stay& stay : stays_) {
+      if (stay.claims.size() > kBillsMax) continue;
       for (const BundleEntry* bill : stay.claims) look_at_related(stay, *bill);
     }
+    for (const BundleEntry* bill : without_stay) refuse_related_stays(*bill);
+    refuse_circles();
     remove_found();
     return std::move(out_);
   }
 
  private:
+  using Bills = std::vector<const BundleEntry*>;
+
   static void refuse(Stay& stay, Errc code, std::string what) {
     if (!stay.refused) stay.refused = fail(code, std::move(what));
   }
@@ -108,6 +160,7 @@ class ReplacedBills {
     for (Stay& stay : stays_) {
       std::erase_if(stay.claims, [&](const BundleEntry* bill) { return found_.contains(bill); });
     }
+    for (const BundleEntry* bill : found_) stay_of_.erase(bill);
   }
 
   void cancel_credited(Stay& stay) {
@@ -115,15 +168,15 @@ class ReplacedBills {
                      [](const BundleEntry* bill) { return is_credit_note(*bill); })) {
       return;
     }
-    std::multimap<std::vector<std::string>, const BundleEntry*> charged;
+    std::map<std::vector<std::string>, Bills> charged;
     for (const BundleEntry* bill : stay.claims) {
-      if (!is_credit_note(*bill)) charged.emplace(charges_of_bill(*bill, false), bill);
+      if (!is_credit_note(*bill)) charged[charges_of_bill(*bill, false)].push_back(bill);
     }
     for (const BundleEntry* note : stay.claims) {
       if (!is_credit_note(*note)) continue;
       const auto credited = charges_of_bill(*note, true);
-      const auto bill = credited.empty() ? charged.end() : charged.find(credited);
-      if (bill == charged.end()) {
+      Bills& bills = charged[credited];
+      if (credited.empty() || bills.empty()) {
         refuse(stay, Errc::bad_amount,
                note->place() +
                    ": the total is negative, and the stay has no bill with the same lines "
@@ -131,84 +184,173 @@ class ReplacedBills {
                    "returns as negative lines");
         continue;
       }
-      add(bill->second, "a credit note cancels it");
+      const BundleEntry* bill = credited_one(stay, *note, bills);
+      add(bill, "a credit note cancels it");
       add(note, "it is a credit note for another bill");
-      charged.erase(bill);
+      std::erase(bills, bill);
     }
   }
 
-  void add_numbers(const BundleEntry& bill) {
-    bills_.insert(&bill);
+  /// Which of the bills with the note's lines it cancels: a new issue may differ only in who paid.
+  const BundleEntry* credited_one(Stay& stay, const BundleEntry& note, const Bills& bills) const {
+    Bills naming = bills;
+    naming.insert(naming.begin(), &note);
+    for (const BundleEntry* one : naming) {
+      for (const JsonNode& relation : relations_of(*one)) {
+        if (one != &note && !is_replacing(*one, relation)) continue;
+        const Bills named = targets_of(*one, relation);
+        if (named.size() == 1 && std::ranges::count(bills, named[0]) > 0) return named[0];
+      }
+    }
+    const auto is_alike = [&](const BundleEntry* other) {
+      return have_same(*bills[0], *other, "extension") && have_same(*bills[0], *other, "item");
+    };
+    if (!std::ranges::all_of(bills, is_alike)) {
+      refuse(stay, Errc::fhir_invalid,
+             note.place() +
+                 ": this credit note fits several bills; name the cancelled one in "
+                 "related, or send only the valid bill");
+    }
+    return bills[0];
+  }
+
+  void add_numbers(Stay& stay, const BundleEntry& bill) {
+    stay_of_.emplace(&bill, &stay);
     const JsonNode* identifiers = bill.resource->find("identifier");
     if (identifiers == nullptr) return;
     for (const JsonNode& one : identifiers->items) {
-      by_number_.emplace(std::pair(text_in(one, "system"), text_in(one, "value")), &bill);
+      by_number_[{text_in(one, "system"), text_in(one, "value")}].insert(&bill);
     }
   }
 
-  /// The bill of the file to which the relation leads, by reference or by number; null if none
-  /// does.
-  const BundleEntry* target_of(const BundleEntry& bill, const JsonNode& related) const {
-    const JsonNode* reference = related.find("claim");
-    if (reference == nullptr) return nullptr;
-    const BundleEntry* target = bundle_.resolve(bill, reference);
-    if (target != nullptr) return bills_.contains(target) && target != &bill ? target : nullptr;
-    const JsonNode* number = reference->find("identifier");
-    if (number == nullptr || text_in(*number, "value").empty()) return nullptr;
-    const auto [first, last] =
-        by_number_.equal_range(std::pair(text_in(*number, "system"), text_in(*number, "value")));
-    const auto found =
-        std::find_if(first, last, [&](const auto& one) { return one.second != &bill; });
-    return found == last ? nullptr : found->second;
+  /// The other bills of the file to which the relation leads, by reference or by number. A number
+  /// counts in the bill's own stay first: invoices with different codes can share it.
+  Bills targets_of(const BundleEntry& bill, const JsonNode& relation) const {
+    const auto is_other = [&](const BundleEntry* one) {
+      return one != &bill && stay_of_.contains(one);
+    };
+    const JsonNode* reference = relation.find("claim");
+    if (const BundleEntry* target = bundle_.resolve(bill, reference)) {
+      return is_other(target) ? Bills{target} : Bills{};
+    }
+    const JsonNode* number = reference == nullptr ? nullptr : reference->find("identifier");
+    if (number == nullptr || text_in(*number, "value").empty()) return {};
+    const auto found = by_number_.find({text_in(*number, "system"), text_in(*number, "value")});
+    if (found == by_number_.end()) return {};
+    const auto own = stay_of_.find(&bill);
+    Bills of_file;
+    Bills of_stay;
+    for (const BundleEntry* one : found->second) {
+      if (!is_other(one)) continue;
+      of_file.push_back(one);
+      if (own != stay_of_.end() && stay_of_.at(one) == own->second) of_stay.push_back(one);
+    }
+    return of_stay.empty() ? of_file : of_stay;
   }
 
-  /// Otherwise a mistake in the relation would get both bills paid.
-  void check_names_no_other(Stay& stay, const BundleEntry& bill, const JsonNode* reference) const {
-    if (reference == nullptr || bundle_.resolve(bill, reference) != nullptr) return;
+  static bool is(const BundleEntry& bill, const JsonNode& relation, std::string_view code) {
+    const auto found = has_code(relation.find("relationship"), code, bill.place());
+    return found && *found;
+  }
+  static bool is_replacing(const BundleEntry& bill, const JsonNode& relation) {
+    return is(bill, relation, "prior") || is(bill, relation, "replaces");
+  }
+
+  bool is_same_person(const Stay& a, const Stay& b) const {
+    const auto person = [&](const Stay& stay) {
+      return bundle_.resolve(*stay.encounter, stay.encounter->resource->find("subject"));
+    };
+    return &a == &b || same_patient(bundle_, person(a), person(b));
+  }
+
+  /// For a relation of `from` that leads to no bill that counts. It follows the relations of a
+  /// Claim that does not count, which may have replaced one that does.
+  void check_names_no_other(Stay& stay, const BundleEntry& bill, const BundleEntry& from,
+                            const JsonNode& relation, std::set<const BundleEntry*>& seen) const {
+    const BundleEntry* target = bundle_.resolve(from, relation.find("claim"));
+    if (target != nullptr && target != &from && !stay_of_.contains(target)) {
+      if (seen.size() > kBillsMax || !seen.insert(target).second) return;
+      for (const JsonNode& next : relations_of(*target)) {
+        if (!is(*target, next, "associated")) check_names_no_other(stay, bill, *target, next, seen);
+      }
+      return;
+    }
     for (const BundleEntry* other : stay.claims) {
-      if (other == &bill || !resembles(*reference, *other)) continue;
+      if (other == &bill || !resembles(relation, *other)) continue;
       refuse(stay, Errc::fhir_invalid,
              bill.place() + ": related seems to name " + other->place() +
-                 ", but in another spelling; copy system and value of its identifier, or send only "
-                 "the valid bill");
+                 ", but not directly or in another form; refer to that entry in related.claim, or "
+                 "send only the valid bill");
     }
   }
 
   void look_at_related(Stay& stay, const BundleEntry& bill) {
-    const JsonNode* related = bill.resource->find("related");
-    if (related == nullptr) return;
-    for (const JsonNode& one : related->items) {
-      const BundleEntry* target = target_of(bill, one);
-      const JsonNode* relationship = one.find("relationship");
-      const auto is = [&](std::string_view code) {
-        const auto found = has_code(relationship, code, bill.place());
-        return found && *found;
-      };
-      if (target == nullptr) {
-        if (!is("associated")) check_names_no_other(stay, bill, one.find("claim"));
-      } else if (is("prior") || is("replaces")) {
-        add(target, "another bill replaces it");
-      } else if (!is("associated")) {
+    for (const JsonNode& one : relations_of(bill)) {
+      if (!is_replacing(bill, one) && is(bill, one, "associated")) continue;
+      const Bills targets = targets_of(bill, one);
+      if (targets.empty()) {
+        std::set<const BundleEntry*> seen;
+        check_names_no_other(stay, bill, bill, one, seen);
+        continue;
+      }
+      const bool is_by_number = bundle_.resolve(bill, one.find("claim")) == nullptr;
+      const bool is_clear =
+          targets.size() == 1 && (!is_by_number || is_same_person(stay, *stay_of_.at(targets[0])));
+      if (!is_replacing(bill, one)) {
         refuse(stay, Errc::fhir_invalid,
                bill.place() +
                    ": related names another bill of the file, but not whether this one "
                    "replaces it; use the relationship prior, replaces or associated");
+      } else if (is_clear) {
+        add(targets[0], "another bill replaces it");
+        replaced_by_.emplace(targets[0], &bill);
+      } else {
+        refuse(stay, Errc::fhir_invalid,
+               bill.place() +
+                   ": the number in related is that of several bills, or of another "
+                   "person's; refer to the entry itself, or send only the valid bill");
       }
+    }
+  }
+
+  void refuse_related_stays(const BundleEntry& bill) {
+    for (const JsonNode& one : relations_of(bill)) {
+      if (is(bill, one, "associated")) continue;
+      for (const BundleEntry* target : targets_of(bill, one)) {
+        refuse(*stay_of_.at(target), Errc::fhir_invalid,
+               bill.place() +
+                   ": it is related to a bill of the stay, but no item.encounter of it "
+                   "leads to the stay; add that reference");
+      }
+    }
+  }
+
+  void refuse_circles() {
+    for (const auto& [bill, first] : replaced_by_) {
+      const BundleEntry* next = first;
+      for (std::size_t i = 0; i < kBillsMax && next != bill && replaced_by_.contains(next); ++i) {
+        next = replaced_by_.at(next);
+      }
+      if (next != bill) continue;
+      refuse(*stay_of_.at(bill), Errc::fhir_invalid,
+             bill->place() + ": bills replace each other in a circle; send only the valid one");
     }
   }
 
   const Bundle& bundle_;
   std::vector<Stay>& stays_;
   std::vector<ReplacedBill> out_;
-  std::set<const BundleEntry*> found_;  ///< the bills in out_
-  std::set<const BundleEntry*> bills_;  ///< all that are left
-  std::multimap<std::pair<std::string, std::string>, const BundleEntry*> by_number_;
+  std::set<const BundleEntry*> found_;           ///< the bills in out_
+  std::map<const BundleEntry*, Stay*> stay_of_;  ///< of all that are left
+  std::map<const BundleEntry*, const BundleEntry*> replaced_by_;
+  std::map<std::pair<std::string, std::string>, std::set<const BundleEntry*>> by_number_;
 };
 
 }  // namespace
 
-std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays) {
-  return ReplacedBills(bundle, stays).remove();
+std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
+                                          const std::vector<const BundleEntry*>& without_stay) {
+  return ReplacedBills(bundle, stays).remove(without_stay);
 }
 
 }  // namespace baolian::fhir

@@ -100,9 +100,10 @@ class StayFinder {
     for (const BundleEntry& entry : bundle_.entries()) {
       if (entry.type == "Invoice") add_invoice(entry);
     }
-    for (const ReplacedBill& one : remove_replaced(bundle_, found_.stays)) {
+    for (const ReplacedBill& one : remove_replaced(bundle_, found_.stays, without_stay_)) {
       no_bills_[one.reason].push_back(one.bill->place());
     }
+    for (Stay& stay : found_.stays) check_charged_once(stay);
     // A contained Encounter may only describe where something else took place.
     std::erase_if(found_.stays, [](const Stay& stay) {
       return stay.encounter->is_contained && stay.claims.empty();
@@ -198,13 +199,12 @@ class StayFinder {
     stay_of_.emplace(&move, stay->second);
   }
 
-  /// All stays that the resource refers to by `encounter` or `item[].encounter`. Malformed
+  /// All entries that the resource refers to by `encounter` or `item[].encounter`. Malformed
   /// references are ignored, because the resource can be of any type.
-  std::set<std::size_t> stays_named(const BundleEntry& entry) const {
-    std::set<std::size_t> out;
+  std::set<const BundleEntry*> encounters_named(const BundleEntry& entry) const {
+    std::set<const BundleEntry*> out;
     const auto add_one = [&](const JsonNode* reference) {
-      const auto stay = stay_of_.find(bundle_.resolve(entry, reference));
-      if (stay != stay_of_.end()) out.insert(stay->second);
+      if (const BundleEntry* encounter = bundle_.resolve(entry, reference)) out.insert(encounter);
     };
     const auto add = [&](const JsonNode& owner) {
       const JsonNode* encounter = owner.find("encounter");
@@ -220,9 +220,19 @@ class StayFinder {
   }
 
   void add_named(const BundleEntry& entry) {
-    const std::set<std::size_t> named = stays_named(entry);
-    if (named.empty()) return;
+    const std::set<const BundleEntry*> encounters = encounters_named(entry);
+    std::set<std::size_t> named;
+    for (const BundleEntry* encounter : encounters) {
+      if (const auto stay = stay_of_.find(encounter); stay != stay_of_.end()) {
+        named.insert(stay->second);
+      }
+    }
     const Result<std::string> no_bill = why_no_bill(entry);
+    if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
+      without_stay_.push_back(&entry);
+      no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
+    }
+    if (named.empty()) return;
     for (const std::size_t index : named) {
       Stay& stay = found_.stays[index];
       stay.named_by.insert(&entry);
@@ -316,8 +326,22 @@ class StayFinder {
     found_.converted_entries.push_back(entry);
     found_.converted_entries.back().resource = &found_.converted.back();
     stay.claims.push_back(&found_.converted_entries.back());
+    invoice_of_.emplace(stay.claims.back(), &entry);
     stay.named_by.insert(&entry);
     for (const BundleEntry* charge : charges_of(bundle_, entry)) stay.named_by.insert(charge);
+  }
+
+  /// Only Invoices that count: a credit note and a new issue name the charges of the old one.
+  void check_charged_once(Stay& stay) {
+    for (const BundleEntry* bill : stay.claims) {
+      const auto invoice = invoice_of_.find(bill);
+      if (invoice == invoice_of_.end()) continue;
+      for (const BundleEntry* charge : charges_of(bundle_, *invoice->second)) {
+        if (charged_.insert(charge).second) continue;
+        refuse(stay, fail(Errc::fhir_invalid,
+                          bill->place() + ": an earlier Invoice charges the same ChargeItem"));
+      }
+    }
   }
 
   static void refuse(Stay& stay, Error error) {
@@ -327,6 +351,9 @@ class StayFinder {
   const Bundle& bundle_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
+  std::vector<const BundleEntry*> without_stay_;                 ///< bills
+  std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
+  std::set<const BundleEntry*> charged_;
   std::map<const BundleEntry*, std::size_t> stay_of_;
   std::map<std::string, std::size_t> unfinished_;             ///< by status
   std::map<std::string, std::size_t> other_classes_;          ///< finished ones

@@ -41,8 +41,10 @@ struct ReplacedBill {
 
 /// Removes the bills that a Claim names in `related` as `prior` or `replaces`, and credit notes
 /// together with the bills that they cancel (section 3). Refuses a stay if its bills are related in
-/// a way that leaves open which of them count. Defined in fhir_replaced.cpp.
-std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays);
+/// a way that leaves open which of them count. `without_stay`: bills that name no Encounter.
+/// Defined in fhir_replaced.cpp.
+std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
+                                          const std::vector<const BundleEntry*>& without_stay);
 
 /// Never fails: an error in one stay is stored in Stay::refused and does not affect the others.
 FoundStays find_stays(const Bundle& bundle);

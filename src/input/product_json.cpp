@@ -1,8 +1,11 @@
 #include "input/product_json.h"
 
 #include <algorithm>
+#include <cctype>
 #include <nlohmann/json.hpp>
 
+#include "contracts/adjudication/comparable_code.h"
+#include "core/normalized_text.h"
 #include "fhir/dates.h"
 #include "fhir/money.h"
 #include "fhir/strict_object.h"
@@ -30,6 +33,24 @@ Result<BothLanguages> read_name(fhir::StrictObject object) {
   return out;
 }
 
+/// The chain also accepts a range that has codes only as an earlier engine compared them. Such an
+/// exclusion would exclude nothing.
+Result<void> check_has_codes(const CodeRange& range, const std::string& place) {
+  const std::string first = contracts::comparable_codes(range.first).front();
+  const std::string last = contracts::comparable_codes(range.last).front();
+  const std::string written = normalized(range.first);
+  const auto is_category = [&](std::size_t at) {  // such as O99
+    return std::isupper(static_cast<unsigned char>(written[at])) != 0 &&
+           written.substr(at + 1, 2).find_first_not_of("0123456789") == std::string::npos;
+  };
+  if (written.size() == 7 && written[3] == '-' && is_category(0) && is_category(4)) {
+    return fail(Errc::bad_argument, place + " is a range; write its two ends as first and last");
+  }
+  if (first.substr(0, last.size()) <= last) return ok();
+  return fail(Errc::bad_argument,
+              place + ": the code range " + range.first + " to " + range.last + " is empty");
+}
+
 Result<std::vector<CodeRange>> read_ranges(fhir::StrictObject& object, std::string_view key) {
   TRY(std::vector<fhir::StrictObject> list, object.objects(key));
   std::vector<CodeRange> out;
@@ -39,6 +60,7 @@ Result<std::vector<CodeRange>> read_ranges(fhir::StrictObject& object, std::stri
     TRY(range.first, one.code("first"));
     TRY(range.last, one.code("last"));
     TRY(one.finish());
+    TRY(check_has_codes(range, one.place("first")));
     out.push_back(std::move(range));
   }
   return out;

@@ -155,6 +155,10 @@ TEST_CASE("fhir charges: lines that cannot be trusted refuse the stay", "[gatewa
                                   R"("code":"m1"}]})",
                                   R"({"chargeItemReference":{"reference":"ChargeItem/c"})")),
                  "same ChargeItem"));
+  const std::string second =
+      R"(,{"resource":{"resourceType":"Invoice","id":"again","status":"issued",)"
+      R"("lineItem":[{"chargeItemReference":{"reference":"ChargeItem/c"}}]}}]})";
+  CHECK(contains(why_refused(text.substr(0, text.size() - 2) + second), "an earlier Invoice"));
   const auto draft = read_discharges(with(text, R"("issued")", R"("draft")"), {});
   REQUIRE(draft.has_value());
   CHECK(draft->discharges[0].payload.invoices.empty());

@@ -202,6 +202,12 @@ TEST_CASE("product json: what people get wrong is named by its place", "[gateway
   broken(R"({"path": "groups", )", R"({"path": "groups/1", "kind": "given", "source": ""},
     {"path": "groups/7", )",
          "no value groups/7");
+  for (const auto& [first, last] :
+       {std::pair("O99", "o00"), {"O80.1", "O800"}, {"O00-O99", "O00-O99"}}) {
+    auto product = nlohmann::json::parse(text);
+    product["excluded_diagnoses"] = {{{"system", ""}, {"first", first}, {"last", last}}};
+    refuses(product.dump(), Errc::bad_argument, "excluded_diagnoses[0].first");
+  }
   refuses("{", Errc::bad_json, "");
   refuses("[]", Errc::bad_argument, "must be an object");
   refuses(std::string(kProductBytesMax + 1, ' '), Errc::limit_exceeded, "more than");

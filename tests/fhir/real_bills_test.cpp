@@ -146,6 +146,72 @@ TEST_CASE("real bills: a bill does not count beside the one that replaces it", "
   }
 }
 
+TEST_CASE("real bills: a relation that is not understood skips the stay", "[gateway][bills]") {
+  const auto replacing = [](const std::string& id, const std::string& claim) {
+    return bill_entry(id, "120", "", R"("claim":)" + claim + relationship("prior"));
+  };
+  const auto says = [](const std::string& text, const char* part) {
+    INFO(text);
+    const std::string said = refusal(text).context;
+    INFO(said);
+    CHECK(said.find(part) != std::string::npos);
+  };
+  for (const char* form :
+       {R"({"reference":"https://his.example/Claim/b/_history/2"})",
+        R"({"reference":"URN:UUID:B"})", R"("Claim/b")", R"({"identifier":[{"value":"No.b"}]})"}) {
+    says(with_entries(replacing("n", form)), "seems to name entry 3");
+  }
+  const std::string to_old = replacing("m", R"({"reference":"Claim/b"})");
+  const std::string to_new = replacing("n", R"({"reference":"Claim/m"})");
+  says(with_entries(with(to_old, "active", "cancelled") + "," + to_new), "seems to name entry 3");
+  says(with_entries(replacing("m", R"({"reference":"Claim/n"})") + "," + to_new), "circle");
+  says(with_entries(with(to_old, "urn:uuid:e", "urn:uuid:x")), "no item.encounter");
+  const auto numbered = [](const std::string& id) {
+    return with(bill_entry(id, "50", "", ""), R"("use":)",
+                R"("identifier":[{"value":"7"}],"use":)");
+  };
+  says(with_entries(numbered("x") + "," + numbered("y") + "," +
+                    replacing("n", R"({"identifier":{"value":"7"}})")),
+       "several bills");
+  const auto apart = read(with_entries(with(bill_entry("n", "5", "", ""), "urn:uuid:e", "x")));
+  CHECK(apart.passed_over.size() == 1);
+}
+
+TEST_CASE("real bills: a credit note does not cancel the new issue", "[gateway][bills]") {
+  const std::string issue = with(bill_entry("new", "20", "", ""), R"("use":)",
+                                 R"("extension":[{"url":"urn:other"}],"use":)");
+  const std::string bills = issue + "," + bill_entry("old", "20", "", "") + ",";
+  const auto named = read(
+      with_entries(bills + bill_entry("red", "20", "-", R"("claim":{"reference":"Claim/old"})")));
+  CHECK(only(named).payload.invoices.back().number == "new");
+  CHECK(refusal(with_entries(bills + bill_entry("red", "20", "-", "")))
+            .context.find("fits several bills") != std::string::npos);
+}
+
+TEST_CASE("real bills: the bill of another person is refused", "[gateway][bills]") {
+  const auto of = [](const std::string& patient) {
+    return with(small_bundle(), R"("patient":{"reference":"urn:uuid:p"})",
+                R"("patient":)" + patient);
+  };
+  const std::string number = R"({"identifier":{"system":"https://hospital.example/mrn","value":)";
+  CHECK(refusal(of(R"({"reference":"Patient/q"})")).code == Errc::fhir_invalid);
+  CHECK(refusal(of(number + R"("8"}})")).code == Errc::fhir_invalid);
+  CHECK(read(of(number + R"("7"}})")).discharges.size() == 1);
+  CHECK(read(of(R"({"reference":"https://his.example/Patient/p"})")).discharges.size() == 1);
+}
+
+TEST_CASE("real bills: each diagnosis is read, also of one group or list", "[gateway][bills]") {
+  const auto coded = [](const std::string& code) {
+    return R"({"concept":{"coding":[{"system":"drg","code":"G"},{"system":"icd","code":")" + code +
+           R"("}]}})";
+  };
+  const auto file = read(with(small_bundle(), R"("class":)",
+                              R"("diagnosis":[{"condition":[)" + coded("I10") + "," + coded("O80") +
+                                  "," + coded("I10") + R"(]}],"class":)"));
+  CHECK(only(file).payload.diagnoses.size() == 3);  // with the Condition of the bundle
+  CHECK(only(file).payload.additions.diagnosis_codes.size() == 2);
+}
+
 TEST_CASE("real bills: a credit note cancels its bill", "[gateway][bills]") {
   const std::string bill = bill_entry("c1", "200.50", "", "");
   const std::string note = bill_entry("c2", "200.50", "-", "");
