@@ -71,7 +71,9 @@ def disturb(net, away, back, load_s=LOAD_S):
     """Takes the primary away under load and brings it back; milliseconds without progress."""
     victim = net.primary()
     view = net.status(survivor(net, victim))["view"]
-    load = net.load("--clients", 8, "--seconds", load_s, "--give-up-s", 240)
+    # On a slow machine the steps below take longer than load_s.
+    load = net.load("--clients", 8, "--seconds", 600, "--give-up-s", 240)
+    until = time.monotonic() + load_s
     start = net.count()
     network.wait_for("the load runs", 60, lambda: net.count() >= start + 50, every=0.01)
     taken_ms = time.time() * 1000
@@ -89,6 +91,8 @@ def disturb(net, away, back, load_s=LOAD_S):
 
     network.wait_for(f"{victim} catches up", 60, caught_up)
     network.check(not net.status(victim)["stopped"], f"{victim} votes no more")
+    time.sleep(max(0.0, until - time.monotonic()))
+    load.send_signal(signal.SIGINT)
     summary = net.finish_load(load, 240)
     network.check(summary["abandoned"] == 0, f"readings were given up: {summary}")
     gap = longest_gap_ms(stamps(net), taken_ms)

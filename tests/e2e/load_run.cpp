@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <cmath>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <mutex>
@@ -22,6 +23,8 @@ using Clock = std::chrono::steady_clock;
 constexpr auto kRetryEvery = std::chrono::milliseconds(50);
 constexpr std::uint32_t kRequestTimeoutMs = 20'000;
 
+std::atomic<bool> is_interrupted{false};  // SIGINT: end the run and print its summary
+
 struct Sample {
   std::uint64_t latency_us = 0;
   std::uint64_t attempts = 0;
@@ -31,12 +34,15 @@ struct Sample {
 class Progress {
  public:
   Progress(const LoadOptions& options, const std::string& path)
-      : options_(options), out_(path, std::ios::app), started_(Clock::now()) {}
+      : options_(options), out_(path, std::ios::app), started_(Clock::now()) {
+    std::signal(SIGINT, [](int) { is_interrupted = true; });
+  }
 
   bool usable() const { return static_cast<bool>(out_); }
 
   /// Takes one reading to do; false at the end.
   bool take() {
+    if (is_interrupted) return false;
     if (options_.seconds > 0 && Clock::now() - started_ > std::chrono::seconds(options_.seconds)) {
       return false;
     }
