@@ -117,6 +117,40 @@ TEST_CASE("countersigning: no payout leaves a balance that cannot be opened", "[
   CHECK(hospital.ask(2));
 }
 
+TEST_CASE("countersigning: a regulator trusts no balance of an unsigned decision",
+          "[countersign]") {
+  Countersigning of;
+  const GroupElement payout = crypto::pedersen_commit(5, crypto::new_blinding()).value();
+  contracts::ClaimsDecide second;
+  second.claim = of.id;
+  second.number = 2;
+  second.lines.resize(1);
+  second.lines[0].invoice = of.invoice;
+  second.lines[0].payout = payout;
+  second.lines[0].balance_before = of.balance;
+  const auto holds = [&] {
+    return check_balances_hold(of.node.services().chain, second).has_value();
+  };
+  const auto post = [&](std::uint16_t number, contracts::Countersigning countersigning) {
+    contracts::DecisionState decision;
+    decision.invoices = {of.invoice};
+    decision.countersigning = countersigning;
+    of.node.write(keys::decision(of.id, number), decision);
+  };
+  post(1, contracts::Countersigning::uncountersigned);
+  CHECK_FALSE(holds());
+  post(1, contracts::Countersigning::countersigned);
+  CHECK(holds());
+
+  // On the chain, with a balance that the voiding of an earlier decision has changed.
+  post(2, contracts::Countersigning::uncountersigned);
+  CHECK_FALSE(holds());
+  contracts::InvoiceState invoice;
+  invoice.balance = crypto::subtract(of.balance, payout).value();
+  of.node.write(keys::invoice(of.invoice), invoice);
+  CHECK(holds());
+}
+
 TEST_CASE("countersigning: a refusal tells nothing about a balance", "[countersign]") {
   Countersigning hospital;
   SECTION("of a claim that is closed") { hospital.claim.phase = ClaimPhase::closed; }

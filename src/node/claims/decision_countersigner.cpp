@@ -36,6 +36,44 @@ ledger::Operation operation_of(Bytes content) {
 
 }  // namespace
 
+Result<void> check_balances_hold(const ledger::Chain& chain, const ClaimsDecide& content) {
+  const auto standing = [&](std::uint16_t number) {
+    return ledger::read_as<contracts::DecisionState>(chain.state(),
+                                                     keys::decision(content.claim, number));
+  };
+  const auto lacks_signature = [](const std::optional<contracts::DecisionState>& one) {
+    return one && !one->invoices.empty() && one->countersigning == Countersigning::uncountersigned;
+  };
+  const auto own = standing(content.number);
+  if (own && !lacks_signature(own)) return ok();
+  // Decisions of other claims are no danger: they freeze the invoices until they are signed.
+  for (std::uint16_t number = 1; number < content.number; ++number) {
+    if (!lacks_signature(standing(number))) continue;
+    return refuse(Errc::bad_argument, contracts::Code::stale_balance,
+                  "an earlier decision of the claim is not countersigned yet");
+  }
+  if (!own) return ok();
+  std::vector<contracts::PayoutLine> paid = content.lines;
+  if (const auto posted = decisions_of(chain, content.claim)) {
+    for (const PostedDecision& one : *posted) {
+      if (one.content.number <= content.number || !standing(one.content.number)) continue;
+      paid.insert(paid.end(), one.content.lines.begin(), one.content.lines.end());
+    }
+  }
+  for (const contracts::PayoutLine& line : content.lines) {
+    Result<GroupElement> remains = line.balance_before;
+    for (const contracts::PayoutLine& one : paid) {
+      if (remains && one.invoice == line.invoice) remains = crypto::subtract(*remains, one.payout);
+    }
+    const auto invoice =
+        ledger::read_as<contracts::InvoiceState>(chain.state(), keys::invoice(*line.invoice));
+    if (remains && invoice && *remains == invoice->balance) continue;
+    return refuse(Errc::bad_argument, contracts::Code::stale_balance,
+                  "the decision rests on an earlier one that is void");
+  }
+  return ok();
+}
+
 /// What was countersigned before a restart may still reach the chain.
 DecisionCountersigner::DecisionCountersigner(const Services& services) : services_(services) {
   const auto kept = services.store.scan(kCountersigned, std::nullopt, SIZE_MAX);
@@ -241,6 +279,8 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
     return fail(Errc::bad_argument, "the decision on the chain is another one");
   }
 
+  if (claim.reporter != services_.self) TRY(check_balances_hold(services_.chain, content));
+
   // From here on the answer tells whether a payout exceeds a balance. So the checks above must have
   // shown that the insurer may know these balances.
   KeptDecision kept;
@@ -337,6 +377,10 @@ std::optional<BalanceOpening> DecisionCountersigner::open_by_escrow(
     const contracts::InvoiceState& invoice, const InvoiceTag& tag, const FetchEscrow& fetch) const {
   std::optional<BalanceOpening> out;
   const auto look = [&](const contracts::ClaimState& claim, const ClaimsDecide& content) {
+    const auto decided = ledger::read_as<contracts::DecisionState>(
+        services_.state(), keys::decision(content.claim, content.number));
+    // Nobody has checked the payouts of such a decision: a negative one raises the balance.
+    if (decided && decided->countersigning == Countersigning::uncountersigned) return;
     for (std::size_t i = 0; i < content.lines.size(); ++i) {
       const contracts::PayoutLine& line = content.lines[i];
       const auto after = crypto::subtract(line.balance_before, line.payout);

@@ -37,6 +37,12 @@ struct CountersignedDecision {
   }
 };
 
+/// A regulator does not know an invoice's balance, only the decision's escrow. So it signs only if
+/// that balance comes from decisions that stand and were countersigned: another one may have a
+/// negative payout. Requires: each line names an invoice. Returns: Errc::bad_argument.
+Result<void> check_balances_hold(const ledger::Chain& chain,
+                                 const contracts::ClaimsDecide& content);
+
 class DecisionCountersigner {
  public:
   explicit DecisionCountersigner(const Services& services);
