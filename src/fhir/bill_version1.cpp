@@ -25,7 +25,7 @@ bool is_named(const std::vector<CodeRange>& named, const FurtherCode& one) {
 /// ranges. The codes are sorted, because their order in the file has no meaning.
 template <typename Coded>
 void choose_codes(std::vector<Coded>& list, const std::vector<FurtherCode>& further,
-                  const std::vector<CodeRange>& named) {
+                  const std::vector<CodeRange>& insured, const std::vector<CodeRange>& named) {
   for (auto first = further.begin(); first != further.end();) {
     const std::uint16_t index = first->index;
     const auto last = std::find_if(first, further.end(),
@@ -33,8 +33,11 @@ void choose_codes(std::vector<Coded>& list, const std::vector<FurtherCode>& furt
     Coded& coded = list[index];
     std::set<FurtherCode> codes(first, last);
     codes.insert({index, coded.system, coded.code});
-    const auto chosen = std::find_if(codes.begin(), codes.end(),
-                                     [&](const FurtherCode& one) { return is_named(named, one); });
+    const auto first_in = [&](const std::vector<CodeRange>& ranges) {
+      return std::ranges::find_if(codes, [&](const auto& one) { return is_named(ranges, one); });
+    };
+    auto chosen = first_in(insured);
+    if (chosen == codes.end()) chosen = first_in(named);
     if (chosen != codes.end()) {
       coded.system = chosen->system;
       coded.code = chosen->code;
@@ -57,12 +60,17 @@ void take_off(Item& line, Item& credit) {
 }
 
 void net(Item credit, std::vector<Item*>& charges) {
-  for (Item* line : charges) {
-    const bool is_same = line->invoice == credit.invoice &&
-                         same_normalized(line->system, credit.system) &&
-                         same_normalized(line->code, credit.code) &&
-                         (!credit.code.empty() || same_normalized(line->name, credit.name));
-    if (is_same) take_off(*line, credit);
+  // First the lines of its class and day, then those of its class, then all with its code.
+  for (int differences = 0; differences <= 2; ++differences) {
+    for (Item* line : charges) {
+      const bool is_same = line->invoice == credit.invoice &&
+                           same_normalized(line->system, credit.system) &&
+                           same_normalized(line->code, credit.code) &&
+                           (!credit.code.empty() || same_normalized(line->name, credit.name));
+      const bool is_near = (differences > 0 || line->day == credit.day) &&
+                           (differences > 1 || line->catalogue_class == credit.catalogue_class);
+      if (is_same && is_near) take_off(*line, credit);
+    }
   }
   while (credit.amount.value_or(0) > 0) {
     const auto largest =
@@ -94,16 +102,23 @@ void net_credits(ClaimPayload& payload) {
   payload.items = std::move(left);
 }
 
+std::vector<CodeRange> compared(const std::vector<CodeRange>& ranges) {
+  std::vector<CodeRange> out;
+  for (const CodeRange& range : ranges) {
+    out.push_back({normalized(range.system), contracts::comparable_codes(range.first).front(),
+                   contracts::comparable_codes(range.last).front()});
+  }
+  return out;
+}
+
 }  // namespace
 
-void fit_version1(ClaimPayload& payload, const std::vector<CodeRange>& named) {
-  std::vector<CodeRange> compared;
-  for (const CodeRange& range : named) {
-    compared.push_back({normalized(range.system), contracts::comparable_codes(range.first).front(),
-                        contracts::comparable_codes(range.last).front()});
-  }
-  choose_codes(payload.items, payload.additions.item_codes, compared);
-  choose_codes(payload.diagnoses, payload.additions.diagnosis_codes, compared);
+void fit_version1(ClaimPayload& payload, const std::vector<CodeRange>& named,
+                  const std::vector<CodeRange>& insured) {
+  const std::vector<CodeRange> first = compared(insured);
+  const std::vector<CodeRange> second = compared(named);
+  choose_codes(payload.items, payload.additions.item_codes, first, second);
+  choose_codes(payload.diagnoses, payload.additions.diagnosis_codes, first, second);
   net_credits(payload);
   std::erase_if(payload.problems,
                 [](const Problem& one) { return one.code == ProblemCode::item_date_incomplete; });

@@ -12,8 +12,9 @@ namespace baolian::fhir {
 /// Removes the payload's additions.
 /// - A return reduces the lines that charged it. A discount reduces the largest lines of its
 ///   invoice. The sum of the invoice stays the same.
-/// - Of several codes it keeps the first one in a range of `named`, so that the terms of products
-///   and code maps apply to it; else the first one.
-void fit_version1(ClaimPayload& payload, const std::vector<contracts::CodeRange>& named);
+/// - Of several codes it keeps the first one in a range of `insured`, else of `named`, so that the
+///   terms of products and code maps apply to it; else the first one.
+void fit_version1(ClaimPayload& payload, const std::vector<contracts::CodeRange>& named,
+                  const std::vector<contracts::CodeRange>& insured = {});
 
 }  // namespace baolian::fhir

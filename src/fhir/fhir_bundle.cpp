@@ -88,6 +88,18 @@ Result<BundleEntry> entry_of(std::size_t index, const JsonNode& resource, std::s
                      .full_url = url};
 }
 
+/// Whether the resource is a Bundle with entries that would be read if they stood outside of it.
+bool has_part_of_stay(const JsonNode& resource) {
+  const JsonNode* entries = resource.find("entry");
+  if (entries == nullptr || text_view(resource, "resourceType") != "Bundle") return false;
+  return std::ranges::any_of(entries->items, [](const JsonNode& entry) {
+    const JsonNode* inner = entry.find("resource");
+    const std::string_view type = inner == nullptr ? "" : text_view(*inner, "resourceType");
+    return type == "Claim" || type == "Invoice" || type == "Encounter" || type == "Condition" ||
+           (inner != nullptr && has_part_of_stay(*inner));
+  });
+}
+
 }  // namespace
 
 bool same_content(const JsonNode& a, const JsonNode& b) {
@@ -151,6 +163,10 @@ Result<void> Bundle::add_entry(std::size_t index, const JsonNode& entry) {
   TRY(text_member(entry, "fullUrl", 2048, place));
   TRY(const BundleEntry added, entry_of(index, *resource, text_view(entry, "fullUrl"), place));
   TRY(check_server(added));
+  if (has_part_of_stay(*resource)) {
+    return fail(Errc::fhir_invalid,
+                place + ": a Bundle in the Bundle has parts of a stay; send all entries in one");
+  }
   const BundleEntry* earlier = find_same_name(added);
   const bool is_repeated = earlier != nullptr && same_content(*earlier->resource, *resource);
   if (earlier != nullptr && !is_repeated && !is_directory(added.type)) {
@@ -206,7 +222,13 @@ const BundleEntry* Bundle::resolve(const BundleEntry& from, const JsonNode* refe
     const auto found = by_inner_id_.find(std::to_string(from.index) + node->text);
     return found == by_inner_id_.end() ? nullptr : &contained_[found->second];
   }
-  const auto found = by_reference_.find(text.substr(0, text.find("/_history/")));
+  const std::string_view name = text.substr(0, text.find("/_history/"));
+  auto found = by_reference_.find(name);
+  // NDJSON has no fullUrl, so its server is not known. Otherwise a diagnosis would lose its stay.
+  const std::size_t relative = name.rfind("/Encounter/");
+  if (found == by_reference_.end() && server_.empty() && relative != std::string_view::npos) {
+    found = by_reference_.find(name.substr(relative + 1));
+  }
   return found == by_reference_.end() ? nullptr : &entries_[found->second];
 }
 

@@ -96,7 +96,9 @@ bool resembles(const JsonNode& relation, const BundleEntry& bill) {
   }
   const JsonNode* identifiers = bill.resource->find("identifier");
   return identifiers != nullptr && std::ranges::any_of(identifiers->items, [&](const auto& one) {
-           return mentions(relation, words_of(text_in(one, "value")));
+           // Many invoices have the same code.
+           return !text_in(one, "system").ends_with("/INVOICE-CODE") &&
+                  mentions(relation, words_of(text_in(one, "value")));
          });
 }
 
@@ -131,14 +133,18 @@ class ReplacedBills {
       }
       for (const BundleEntry* bill : stay.claims) add_numbers(stay, *bill);
     }
-    for (Stay& stay : stays_) {
-      if (stay.claims.size() <= kBillsMax) cancel_credited(stay);
-    }
-    remove_found();
+    std::vector<std::pair<Stay*, const BundleEntry*>> replacing;
     for (Stay& stay : stays_) {
       if (stay.claims.size() > kBillsMax) continue;
-      for (const BundleEntry* bill : stay.claims) look_at_related(stay, *bill);
+      cancel_credited(stay);
+      // What a bill replaced stays replaced when a credit note cancels that bill.
+      for (const BundleEntry* bill : stay.claims) {
+        if (!is_credit_note(*bill)) replacing.emplace_back(&stay, bill);
+      }
+      stays_of_person_.emplace(person_of(stay), &stay);
     }
+    remove_found();
+    for (const auto& [stay, bill] : replacing) look_at_related(*stay, *bill);
     for (const BundleEntry* bill : without_stay) refuse_related_stays(*bill);
     refuse_circles();
     remove_found();
@@ -174,6 +180,10 @@ class ReplacedBills {
     }
     for (const BundleEntry* note : stay.claims) {
       if (!is_credit_note(*note)) continue;
+      if (names_cancelled(*note)) {
+        add(note, "it is a credit note for another bill");
+        continue;
+      }
       const auto credited = charges_of_bill(*note, true);
       Bills& bills = charged[credited];
       if (credited.empty() || bills.empty()) {
@@ -191,6 +201,15 @@ class ReplacedBills {
     }
   }
 
+  /// Whether the note is for a Claim of the file that does not count anyway.
+  bool names_cancelled(const BundleEntry& note) const {
+    const auto relations = relations_of(note);
+    const BundleEntry* named =
+        relations.size() == 1 ? bundle_.resolve(note, relations[0].find("claim")) : nullptr;
+    return named != nullptr && named->type == "Claim" && !stay_of_.contains(named) &&
+           text_in(*named->resource, "status") != "ACTIVE";
+  }
+
   /// Which of the bills with the note's lines it cancels: a new issue may differ only in who paid.
   const BundleEntry* credited_one(Stay& stay, const BundleEntry& note, const Bills& bills) const {
     Bills naming = bills;
@@ -201,6 +220,15 @@ class ReplacedBills {
         const Bills named = targets_of(*one, relation);
         if (named.size() == 1 && std::ranges::count(bills, named[0]) > 0) return named[0];
       }
+    }
+    const bool names_another = std::ranges::any_of(relations_of(note), [&](const JsonNode& one) {
+      return one.find("claim") != nullptr && !resembles(one, *bills[0]);
+    });
+    if (names_another) {
+      refuse(stay, Errc::fhir_invalid,
+             note.place() +
+                 ": this credit note has the lines of one bill, but related names "
+                 "another one; send only the valid bills");
     }
     const auto is_alike = [&](const BundleEntry* other) {
       return have_same(*bills[0], *other, "extension") && have_same(*bills[0], *other, "item");
@@ -256,11 +284,11 @@ class ReplacedBills {
     return is(bill, relation, "prior") || is(bill, relation, "replaces");
   }
 
+  const BundleEntry* person_of(const Stay& stay) const {
+    return bundle_.resolve(*stay.encounter, stay.encounter->resource->find("subject"));
+  }
   bool is_same_person(const Stay& a, const Stay& b) const {
-    const auto person = [&](const Stay& stay) {
-      return bundle_.resolve(*stay.encounter, stay.encounter->resource->find("subject"));
-    };
-    return &a == &b || same_patient(bundle_, person(a), person(b));
+    return &a == &b || same_patient(bundle_, person_of(a), person_of(b));
   }
 
   /// For a relation of `from` that leads to no bill that counts. It follows the relations of a
@@ -313,14 +341,33 @@ class ReplacedBills {
     }
   }
 
+  /// For a valid Claim that is no bill of a stay, but may correct one.
   void refuse_related_stays(const BundleEntry& bill) {
+    const std::string what =
+        bill.place() +
+        ": it corrects a bill of the stay, but is no invoice of the stay; give it "
+        "the type institutional and an item.encounter that leads to the stay";
+    const auto [first, last] =
+        stays_of_person_.equal_range(bundle_.resolve(bill, bill.resource->find("patient")));
     for (const JsonNode& one : relations_of(bill)) {
       if (is(bill, one, "associated")) continue;
+      // A claim of a pharmacy or doctor may name the stay's invoice for other reasons.
+      if (!is_replacing(bill, one) && !is_credit_note(bill)) continue;
       for (const BundleEntry* target : targets_of(bill, one)) {
-        refuse(*stay_of_.at(target), Errc::fhir_invalid,
-               bill.place() +
-                   ": it is related to a bill of the stay, but no item.encounter of it "
-                   "leads to the stay; add that reference");
+        refuse(*stay_of_.at(target), Errc::fhir_invalid, what);
+      }
+      for (auto stay = first; stay != last; ++stay) {
+        std::set<const BundleEntry*> seen;
+        check_names_no_other(*stay->second, bill, bill, one, seen);
+      }
+    }
+    if (!is_credit_note(bill)) return;
+    const auto credited = charges_of_bill(bill, true);
+    for (auto stay = first; stay != last && !credited.empty(); ++stay) {
+      for (const BundleEntry* other : stay->second->claims) {
+        if (charges_of_bill(*other, false) == credited) {
+          refuse(*stay->second, Errc::fhir_invalid, what);
+        }
       }
     }
   }
@@ -342,6 +389,7 @@ class ReplacedBills {
   std::vector<ReplacedBill> out_;
   std::set<const BundleEntry*> found_;           ///< the bills in out_
   std::map<const BundleEntry*, Stay*> stay_of_;  ///< of all that are left
+  std::multimap<const BundleEntry*, Stay*> stays_of_person_;
   std::map<const BundleEntry*, const BundleEntry*> replaced_by_;
   std::map<std::pair<std::string, std::string>, std::set<const BundleEntry*>> by_number_;
 };

@@ -229,8 +229,12 @@ class StayFinder {
     }
     const Result<std::string> no_bill = why_no_bill(entry);
     if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
-      without_stay_.push_back(&entry);
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
+    }
+    const JsonNode* status = entry.type == "Claim" ? entry.resource->find("status") : nullptr;
+    const bool is_bill = !named.empty() && no_bill.has_value() && no_bill->empty();
+    if (!is_bill && status != nullptr && same_normalized(status->text, "active")) {
+      without_stay_.push_back(&entry);
     }
     if (named.empty()) return;
     for (const std::size_t index : named) {
@@ -351,7 +355,7 @@ class StayFinder {
   const Bundle& bundle_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
-  std::vector<const BundleEntry*> without_stay_;                 ///< bills
+  std::vector<const BundleEntry*> without_stay_;                 ///< valid Claims
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;
   std::map<const BundleEntry*, std::size_t> stay_of_;

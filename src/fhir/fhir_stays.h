@@ -41,7 +41,7 @@ struct ReplacedBill {
 
 /// Removes the bills that a Claim names in `related` as `prior` or `replaces`, and credit notes
 /// together with the bills that they cancel (section 3). Refuses a stay if its bills are related in
-/// a way that leaves open which of them count. `without_stay`: bills that name no Encounter.
+/// a way that leaves open which of them count. `without_stay`: other Claims that are valid.
 /// Defined in fhir_replaced.cpp.
 std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
                                           const std::vector<const BundleEntry*>& without_stay);

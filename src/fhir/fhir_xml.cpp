@@ -114,6 +114,11 @@ class JsonWriter {
   /// Refuses unknown attributes. Allowed are `value`, `id`, the `url` of an extension, and those of
   /// XML itself.
   Result<void> check_attributes(pugi::xml_node node) const {
+    const std::string_view element = local_name(node);
+    if (element.find(':') != std::string_view::npos && !element.ends_with(":div")) {
+      return wrong(node,
+                   "the element has another prefix than the one that the root declares for FHIR");
+    }
     for (const pugi::xml_attribute attribute : node.attributes()) {
       const std::string_view name = attribute.name();
       if (name == "xmlns" && attribute.value() != kFhirNamespace) {

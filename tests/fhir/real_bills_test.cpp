@@ -165,7 +165,7 @@ TEST_CASE("real bills: a relation that is not understood skips the stay", "[gate
   const std::string to_new = replacing("n", R"({"reference":"Claim/m"})");
   says(with_entries(with(to_old, "active", "cancelled") + "," + to_new), "seems to name entry 3");
   says(with_entries(replacing("m", R"({"reference":"Claim/n"})") + "," + to_new), "circle");
-  says(with_entries(with(to_old, "urn:uuid:e", "urn:uuid:x")), "no item.encounter");
+  says(with_entries(with(to_old, "urn:uuid:e", "urn:uuid:x")), "no invoice of the stay");
   const auto numbered = [](const std::string& id) {
     return with(bill_entry(id, "50", "", ""), R"("use":)",
                 R"("identifier":[{"value":"7"}],"use":)");
@@ -186,6 +186,49 @@ TEST_CASE("real bills: a credit note does not cancel the new issue", "[gateway][
   CHECK(only(named).payload.invoices.back().number == "new");
   CHECK(refusal(with_entries(bills + bill_entry("red", "20", "-", "")))
             .context.find("fits several bills") != std::string::npos);
+}
+
+TEST_CASE("real bills: a credit note cancels what it names, and revives nothing",
+          "[gateway][bills]") {
+  const auto naming = [](const std::string& id) {
+    return R"("claim":{"reference":"Claim/)" + id + "\"}" + relationship("prior");
+  };
+  const auto last_of = [](const std::string& entries) {
+    std::string out;
+    const DischargeFile file = read(with_entries(entries));
+    for (const Invoice& one : only(file).payload.invoices) out += one.number + " ";
+    return out;
+  };
+  const std::string issue = bill_entry("new", "20", "", "");
+  const std::string note = bill_entry("red", "20", "-", naming("old"));
+  const std::string old = with(bill_entry("old", "20", "", ""), "active", "cancelled");
+  CHECK(last_of(old + "," + note + "," + issue) == "b new ");
+  CHECK(refusal(with_entries(note + "," + issue)).context.find("another one") != std::string::npos);
+  CHECK(last_of(bill_entry("old", "20", "", naming("b")) + "," + note + "," +
+                bill_entry("last", "8", "", "")) == "last ");
+  const std::string astray = with(bill_entry("red", "20", "-", ""), "urn:uuid:e", "x");
+  CHECK(refusal(with_entries(astray + "," + issue)).context.find("no invoice of the stay") !=
+        std::string::npos);
+  const std::string nested = R"({"resource":{"resourceType":"Bundle","entry":[)" + issue + "]}}";
+  CHECK(refusal(with_entries(nested)).context.find("in the Bundle") != std::string::npos);
+  const auto absolute = with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})",
+                             R"("encounter":{"reference":"https://his.example/Encounter/e"})");
+  CHECK(only(read(absolute)).payload.diagnoses.size() == 1);
+}
+
+TEST_CASE("real bills: version 1 takes a return from the line of its class", "[gateway][bills]") {
+  ClaimPayload bill;
+  bill.items.resize(3);
+  for (Item& item : bill.items) {
+    item.code = "x";
+    item.amount = 500;
+    item.catalogue_class = contracts::CatalogueClass::c;
+  }
+  bill.items[0].catalogue_class = contracts::CatalogueClass::a;
+  bill.additions.credits = {2};
+  fit_version1(bill, {});
+  CHECK(bill.items.at(0).amount == 500U);
+  CHECK(bill.items.at(1).amount == 0U);
 }
 
 TEST_CASE("real bills: the bill of another person is refused", "[gateway][bills]") {
@@ -412,6 +455,9 @@ TEST_CASE("real bills: the order of codings has no meaning", "[gateway][bills]")
   for (ClaimPayload one : {bill(national + "," + local), bill(local + "," + national)}) {
     REQUIRE(one.additions.item_codes.size() == 1);
     CHECK(contracts::decode_bill(contracts::encode_bill(one)).value() == one);
+    ClaimPayload insured = one;  // another insurer's product names the local code
+    fit_version1(insured, {{"", "0100", "0999"}, named[0]}, named);
+    CHECK(insured.items.at(1).code == "XL01");
     fit_version1(one, named);
     CHECK(one.items.at(1).code == "XL01");
     CHECK(one.additions == contracts::BillAdditions{});

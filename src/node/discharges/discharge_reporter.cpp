@@ -18,6 +18,7 @@
 #include "fhir/dates.h"
 #include "fhir/person_number.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/discharges/insured_codes.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/commitment_openings.h"
@@ -192,19 +193,14 @@ std::vector<contracts::CodeRange> DischargeReporter::codes_named() {
   const auto is_read = [this](const Hash& content) {
     return !stores_.contents.contains(content) || !codes_read_.insert(content).second;
   };
-  const auto add = [this](const std::vector<contracts::CodeRange>& ranges) {
-    codes_.insert(ranges.begin(), ranges.end());
-  };
   ledger::find_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
     const auto state = decode<contracts::ProductState>(row.value);
     if (!state || is_read(state->content)) return false;
     const auto product = stores_.contents.product(state->content);
     if (!product) return false;
-    add(product->excluded_diagnoses);
-    for (const contracts::Liability& liability : product->liabilities) {
-      add(liability.covered);
-      add(liability.not_covered);
-    }
+    std::vector<contracts::CodeRange> ranges;
+    add_ranges(*product, ranges);
+    codes_.insert(ranges.begin(), ranges.end());
     return false;
   });
   ledger::find_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
@@ -447,7 +443,10 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
-  if (!services_.has_rules(2)) fhir::fit_version1(discharge.payload, named);
+  if (!services_.has_rules(2)) {
+    fhir::fit_version1(discharge.payload, named,
+                       insured_codes(services_, stores_.contents, discharge.payload.person.value));
+  }
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
   out.is_settled = false;
   out.is_new = !earlier && !is_known;
