@@ -117,8 +117,7 @@ TEST_CASE("countersigning: no payout leaves a balance that cannot be opened", "[
   CHECK(hospital.ask(2));
 }
 
-TEST_CASE("countersigning: a regulator trusts no balance of an unsigned decision",
-          "[countersign]") {
+TEST_CASE("countersigning: nobody trusts the balance of an unsigned decision", "[countersign]") {
   Countersigning of;
   const GroupElement payout = crypto::pedersen_commit(5, crypto::new_blinding()).value();
   contracts::ClaimsDecide second;
@@ -129,7 +128,7 @@ TEST_CASE("countersigning: a regulator trusts no balance of an unsigned decision
   second.lines[0].payout = payout;
   second.lines[0].balance_before = of.balance;
   const auto holds = [&] {
-    return check_balances_hold(of.node.services().chain, second).has_value();
+    return check_balances_hold(of.node.services().chain, of.claim.encounter, second).has_value();
   };
   const auto post = [&](std::uint16_t number, contracts::Countersigning countersigning) {
     contracts::DecisionState decision;
@@ -139,6 +138,12 @@ TEST_CASE("countersigning: a regulator trusts no balance of an unsigned decision
   };
   post(1, contracts::Countersigning::uncountersigned);
   CHECK_FALSE(holds());
+  CHECK_FALSE(of.ask(2));  // although the hospital knows this balance
+  of.node.write(keys::encounter_claim(of.claim.encounter, of.claim.policy),
+                contracts::ClaimPointer{{}, of.id});
+  second.claim = numbered<ClaimId>(9);
+  CHECK_FALSE(holds());
+  second.claim = of.id;
   post(1, contracts::Countersigning::countersigned);
   CHECK(holds());
 

@@ -34,23 +34,44 @@ ledger::Operation operation_of(Bytes content) {
   return out;
 }
 
+/// Whether a decision of the claim below this number stands without a countersignature, on an
+/// invoice of `content`.
+bool has_unsigned(const ledger::StateReader& state, const ClaimId& claim, std::uint16_t below,
+                  const ClaimsDecide& content) {
+  for (std::uint16_t number = 1; number < below; ++number) {
+    const auto one =
+        ledger::read_as<contracts::DecisionState>(state, keys::decision(claim, number));
+    if (!one || one->countersigning == Countersigning::countersigned) continue;
+    for (const contracts::PayoutLine& line : content.lines) {
+      if (std::ranges::count(one->invoices, *line.invoice) > 0) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
-Result<void> check_balances_hold(const ledger::Chain& chain, const ClaimsDecide& content) {
+Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& stay,
+                                 const ClaimsDecide& content) {
   const auto standing = [&](std::uint16_t number) {
     return ledger::read_as<contracts::DecisionState>(chain.state(),
                                                      keys::decision(content.claim, number));
   };
-  const auto lacks_signature = [](const std::optional<contracts::DecisionState>& one) {
-    return one && !one->invoices.empty() && one->countersigning == Countersigning::uncountersigned;
-  };
   const auto own = standing(content.number);
-  if (own && !lacks_signature(own)) return ok();
-  // Decisions of other claims are no danger: they freeze the invoices until they are signed.
-  for (std::uint16_t number = 1; number < content.number; ++number) {
-    if (!lacks_signature(standing(number))) continue;
+  if (own && own->countersigning == Countersigning::countersigned) return ok();
+  // The freeze of an invoice ends with the last such decision, even if an earlier one stands. So a
+  // new decision looks at all claims of the stay.
+  const auto has_unsigned_other = [&](const ledger::KeyValue& row) {
+    const auto pointer = decode<contracts::ClaimPointer>(row.value);
+    const auto other =
+        pointer ? ledger::read_as<contracts::ClaimState>(chain.state(), keys::claim(pointer->claim))
+                : std::nullopt;
+    return other && has_unsigned(chain.state(), pointer->claim, other->next_decision, content);
+  };
+  if (has_unsigned(chain.state(), content.claim, content.number, content) ||
+      (!own && ledger::find_row(chain.state(), keys::encounter_claims(stay), has_unsigned_other))) {
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
-                  "an earlier decision of the claim is not countersigned yet");
+                  "an earlier decision on this invoice is not countersigned yet");
   }
   if (!own) return ok();
   std::vector<contracts::PayoutLine> paid = content.lines;
@@ -279,7 +300,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
     return fail(Errc::bad_argument, "the decision on the chain is another one");
   }
 
-  if (claim.reporter != services_.self) TRY(check_balances_hold(services_.chain, content));
+  TRY(check_balances_hold(services_.chain, claim.encounter, content));
 
   // From here on the answer tells whether a payout exceeds a balance. So the checks above must have
   // shown that the insurer may know these balances.

@@ -37,10 +37,10 @@ struct CountersignedDecision {
   }
 };
 
-/// A regulator does not know an invoice's balance, only the decision's escrow. So it signs only if
-/// that balance comes from decisions that stand and were countersigned: another one may have a
-/// negative payout. Requires: each line names an invoice. Returns: Errc::bad_argument.
-Result<void> check_balances_hold(const ledger::Chain& chain,
+/// That a balance can be opened does not show that it is right: a decision without a
+/// countersignature may have a negative payout. So the balances must come from decisions that stand
+/// and were countersigned. Requires: each line names an invoice. Returns: Errc::bad_argument.
+Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& stay,
                                  const contracts::ClaimsDecide& content);
 
 class DecisionCountersigner {
