@@ -21,11 +21,11 @@ bool is_named(const std::vector<CodeRange>& named, const FurtherCode& one) {
   });
 }
 
-/// Sets the code of each item or diagnosis to the first of all its codes that is in one of the
-/// ranges. The codes are sorted, because their order in the file has no meaning.
+/// Sets the code of each item or diagnosis to the first of all its codes that is in the first
+/// possible list of ranges. The codes are sorted, because their order in the file has no meaning.
 template <typename Coded>
 void choose_codes(std::vector<Coded>& list, const std::vector<FurtherCode>& further,
-                  const std::vector<CodeRange>& insured, const std::vector<CodeRange>& named) {
+                  const std::vector<std::vector<CodeRange>>& by_rank) {
   for (auto first = further.begin(); first != further.end();) {
     const std::uint16_t index = first->index;
     const auto last = std::find_if(first, further.end(),
@@ -33,14 +33,13 @@ void choose_codes(std::vector<Coded>& list, const std::vector<FurtherCode>& furt
     Coded& coded = list[index];
     std::set<FurtherCode> codes(first, last);
     codes.insert({index, coded.system, coded.code});
-    const auto first_in = [&](const std::vector<CodeRange>& ranges) {
-      return std::ranges::find_if(codes, [&](const auto& one) { return is_named(ranges, one); });
-    };
-    auto chosen = first_in(insured);
-    if (chosen == codes.end()) chosen = first_in(named);
-    if (chosen != codes.end()) {
+    for (const std::vector<CodeRange>& ranges : by_rank) {
+      const auto chosen =
+          std::ranges::find_if(codes, [&](const auto& one) { return is_named(ranges, one); });
+      if (chosen == codes.end()) continue;
       coded.system = chosen->system;
       coded.code = chosen->code;
+      break;
     }
     first = last;
   }
@@ -60,15 +59,18 @@ void take_off(Item& line, Item& credit) {
 }
 
 void net(Item credit, std::vector<Item*>& charges) {
-  // First the lines of its class and day, then those of its class, then all with its code.
+  // First the lines of its class and day, as far as it states them, then those of its class, then
+  // all with its code.
   for (int differences = 0; differences <= 2; ++differences) {
     for (Item* line : charges) {
       const bool is_same = line->invoice == credit.invoice &&
                            same_normalized(line->system, credit.system) &&
                            same_normalized(line->code, credit.code) &&
                            (!credit.code.empty() || same_normalized(line->name, credit.name));
-      const bool is_near = (differences > 0 || line->day == credit.day) &&
-                           (differences > 1 || line->catalogue_class == credit.catalogue_class);
+      const bool is_of_class = credit.catalogue_class == contracts::CatalogueClass::unknown ||
+                               line->catalogue_class == credit.catalogue_class;
+      const bool is_near = (differences > 0 || !credit.day || line->day == credit.day) &&
+                           (differences > 1 || is_of_class);
       if (is_same && is_near) take_off(*line, credit);
     }
   }
@@ -113,12 +115,24 @@ std::vector<CodeRange> compared(const std::vector<CodeRange>& ranges) {
 
 }  // namespace
 
+void ProductCodes::add(const contracts::Product& product) {
+  const auto append = [](auto& to, const auto& more) {
+    to.insert(to.end(), more.begin(), more.end());
+  };
+  append(excluded_diagnoses, product.excluded_diagnoses);
+  for (const contracts::Liability& liability : product.liabilities) {
+    append(not_covered, liability.not_covered);
+    append(covered, liability.covered);
+  }
+}
+
 void fit_version1(ClaimPayload& payload, const std::vector<CodeRange>& named,
-                  const std::vector<CodeRange>& insured) {
-  const std::vector<CodeRange> first = compared(insured);
-  const std::vector<CodeRange> second = compared(named);
-  choose_codes(payload.items, payload.additions.item_codes, first, second);
-  choose_codes(payload.diagnoses, payload.additions.diagnosis_codes, first, second);
+                  const ProductCodes& insured) {
+  const std::vector<CodeRange> others = compared(named);
+  choose_codes(payload.items, payload.additions.item_codes,
+               {compared(insured.not_covered), compared(insured.covered), others});
+  choose_codes(payload.diagnoses, payload.additions.diagnosis_codes,
+               {compared(insured.excluded_diagnoses), others});
   net_credits(payload);
   std::erase_if(payload.problems,
                 [](const Problem& one) { return one.code == ProblemCode::item_date_incomplete; });

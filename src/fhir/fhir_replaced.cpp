@@ -180,7 +180,8 @@ class ReplacedBills {
     }
     for (const BundleEntry* note : stay.claims) {
       if (!is_credit_note(*note)) continue;
-      if (names_cancelled(*note)) {
+      const Bills named = named_by(*note);
+      if (named.size() == 1 && is_cancelled(named[0])) {
         add(note, "it is a credit note for another bill");
         continue;
       }
@@ -194,41 +195,49 @@ class ReplacedBills {
                    "returns as negative lines");
         continue;
       }
-      const BundleEntry* bill = credited_one(stay, *note, bills);
+      const BundleEntry* bill = credited_one(stay, *note, named, bills);
       add(bill, "a credit note cancels it");
       add(note, "it is a credit note for another bill");
       std::erase(bills, bill);
     }
   }
 
-  /// Whether the note is for a Claim of the file that does not count anyway.
-  bool names_cancelled(const BundleEntry& note) const {
-    const auto relations = relations_of(note);
-    const BundleEntry* named =
-        relations.size() == 1 ? bundle_.resolve(note, relations[0].find("claim")) : nullptr;
-    return named != nullptr && named->type == "Claim" && !stay_of_.contains(named) &&
-           text_in(*named->resource, "status") != "ACTIVE";
+  /// What a credit note says that it cancels; null for a relation that leads to no single entry.
+  Bills named_by(const BundleEntry& note) const {
+    std::set<const BundleEntry*> out;
+    for (const JsonNode& one : relations_of(note)) {
+      if (one.items.empty() && one.text.empty()) continue;
+      if (!is_replacing(note, one) && is(note, one, "associated")) continue;
+      const Bills targets = targets_of(note, one);
+      out.insert(targets.size() == 1 ? targets[0] : bundle_.resolve(note, one.find("claim")));
+    }
+    return {out.begin(), out.end()};
+  }
+
+  static bool is_cancelled(const BundleEntry* entry) {
+    if (entry == nullptr || entry->type != "Claim") return false;
+    const std::string status = text_in(*entry->resource, "status");
+    return status == "CANCELLED" || status == "ENTERED-IN-ERROR";
   }
 
   /// Which of the bills with the note's lines it cancels: a new issue may differ only in who paid.
-  const BundleEntry* credited_one(Stay& stay, const BundleEntry& note, const Bills& bills) const {
-    Bills naming = bills;
-    naming.insert(naming.begin(), &note);
-    for (const BundleEntry* one : naming) {
-      for (const JsonNode& relation : relations_of(*one)) {
-        if (one != &note && !is_replacing(*one, relation)) continue;
-        const Bills named = targets_of(*one, relation);
-        if (named.size() == 1 && std::ranges::count(bills, named[0]) > 0) return named[0];
-      }
-    }
-    const bool names_another = std::ranges::any_of(relations_of(note), [&](const JsonNode& one) {
-      return one.find("claim") != nullptr && !resembles(one, *bills[0]);
-    });
-    if (names_another) {
+  const BundleEntry* credited_one(Stay& stay, const BundleEntry& note, const Bills& named,
+                                  const Bills& bills) const {
+    const auto is_one_of_them = [&](const Bills& some) {
+      return some.size() == 1 && std::ranges::count(bills, some[0]) > 0;
+    };
+    if (is_one_of_them(named)) return named[0];
+    if (!named.empty()) {
       refuse(stay, Errc::fhir_invalid,
              note.place() +
                  ": this credit note has the lines of one bill, but related names "
-                 "another one; send only the valid bills");
+                 "another one, or none of the file; send only the valid bills");
+    }
+    for (const BundleEntry* one : bills) {
+      for (const JsonNode& relation : relations_of(*one)) {
+        const Bills replaced = targets_of(*one, relation);
+        if (is_replacing(*one, relation) && is_one_of_them(replaced)) return replaced[0];
+      }
     }
     const auto is_alike = [&](const BundleEntry* other) {
       return have_same(*bills[0], *other, "extension") && have_same(*bills[0], *other, "item");

@@ -206,6 +206,15 @@ TEST_CASE("real bills: a credit note cancels what it names, and revives nothing"
   CHECK(refusal(with_entries(note + "," + issue)).context.find("another one") != std::string::npos);
   CHECK(last_of(bill_entry("old", "20", "", naming("b")) + "," + note + "," +
                 bill_entry("last", "8", "", "")) == "last ");
+  const std::string beside = R"("claim":{"reference":"Claim/new"})" + relationship("associated");
+  const std::string both = bill_entry("red", "20", "-", beside + "},{" + naming("old"));
+  CHECK(last_of(old + "," + both + "," + issue) == "b new ");
+  CHECK(last_of(issue + "," + both + "," + bill_entry("old", "20", "", "")) == "b new ");
+  for (const std::string& unclear :
+       {naming("new-1"), std::string(R"("reference":{"value":"9"})")}) {
+    CHECK(refusal(with_entries(issue + "," + bill_entry("red", "20", "-", unclear))).code ==
+          Errc::fhir_invalid);
+  }
   const std::string astray = with(bill_entry("red", "20", "-", ""), "urn:uuid:e", "x");
   CHECK(refusal(with_entries(astray + "," + issue)).context.find("no invoice of the stay") !=
         std::string::npos);
@@ -226,9 +235,14 @@ TEST_CASE("real bills: version 1 takes a return from the line of its class", "[g
   }
   bill.items[0].catalogue_class = contracts::CatalogueClass::a;
   bill.additions.credits = {2};
-  fit_version1(bill, {});
-  CHECK(bill.items.at(0).amount == 500U);
-  CHECK(bill.items.at(1).amount == 0U);
+  ClaimPayload by_day = bill;
+  by_day.items[2].catalogue_class = contracts::CatalogueClass::unknown;
+  by_day.items[1].day = by_day.items[2].day = 7;
+  for (ClaimPayload* one : {&bill, &by_day}) {
+    fit_version1(*one, {});
+    CHECK(one->items.at(0).amount == 500U);
+    CHECK(one->items.at(1).amount == 0U);
+  }
 }
 
 TEST_CASE("real bills: the bill of another person is refused", "[gateway][bills]") {
@@ -455,8 +469,10 @@ TEST_CASE("real bills: the order of codings has no meaning", "[gateway][bills]")
   for (ClaimPayload one : {bill(national + "," + local), bill(local + "," + national)}) {
     REQUIRE(one.additions.item_codes.size() == 1);
     CHECK(contracts::decode_bill(contracts::encode_bill(one)).value() == one);
-    ClaimPayload insured = one;  // another insurer's product names the local code
-    fit_version1(insured, {{"", "0100", "0999"}, named[0]}, named);
+    ClaimPayload insured = one;  // other ranges name the local code
+    const std::vector<contracts::CodeRange> other{{"", "0100", "0999"}};
+    fit_version1(insured, other,
+                 {.excluded_diagnoses = other, .not_covered = named, .covered = other});
     CHECK(insured.items.at(1).code == "XL01");
     fit_version1(one, named);
     CHECK(one.items.at(1).code == "XL01");

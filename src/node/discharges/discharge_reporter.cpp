@@ -198,9 +198,11 @@ std::vector<contracts::CodeRange> DischargeReporter::codes_named() {
     if (!state || is_read(state->content)) return false;
     const auto product = stores_.contents.product(state->content);
     if (!product) return false;
-    std::vector<contracts::CodeRange> ranges;
-    add_ranges(*product, ranges);
-    codes_.insert(ranges.begin(), ranges.end());
+    fhir::ProductCodes of;
+    of.add(*product);
+    for (const auto* ranges : {&of.excluded_diagnoses, &of.not_covered, &of.covered}) {
+      codes_.insert(ranges->begin(), ranges->end());
+    }
     return false;
   });
   ledger::find_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {

@@ -7,18 +7,8 @@
 
 namespace baolian::node {
 
-void add_ranges(const contracts::Product& product, std::vector<contracts::CodeRange>& out) {
-  const auto add = [&](const auto& ranges) { out.insert(out.end(), ranges.begin(), ranges.end()); };
-  add(product.excluded_diagnoses);
-  for (const contracts::Liability& liability : product.liabilities) {
-    add(liability.covered);
-    add(liability.not_covered);
-  }
-}
-
-std::vector<contracts::CodeRange> insured_codes(const Services& services,
-                                                const PublicContents& contents,
-                                                const std::string& person) {
+fhir::ProductCodes insured_codes(const Services& services, const PublicContents& contents,
+                                 const std::string& person) {
   namespace keys = contracts::keys;
   const ledger::StateReader& state = services.state();
   std::set<Hash> products;
@@ -35,9 +25,9 @@ std::vector<contracts::CodeRange> insured_codes(const Services& services,
       if (product) products.insert(product->content);
     }
   }
-  std::vector<contracts::CodeRange> out;
+  fhir::ProductCodes out;
   for (const Hash& content : products) {
-    if (const auto product = contents.product(content)) add_ranges(*product, out);
+    if (const auto product = contents.product(content)) out.add(*product);
   }
   return out;
 }

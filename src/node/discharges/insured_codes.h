@@ -3,21 +3,16 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
-#include "contracts/adjudication/product.h"
+#include "fhir/bill_version1.h"
 #include "node/base/services.h"
 
 namespace baolian::node {
 
 class PublicContents;
 
-/// Adds the ranges of the product's exclusions and liabilities.
-void add_ranges(const contracts::Product& product, std::vector<contracts::CodeRange>& out);
-
 /// The ranges of the products under which this person agreed to be insured.
-std::vector<contracts::CodeRange> insured_codes(const Services& services,
-                                                const PublicContents& contents,
-                                                const std::string& person);
+fhir::ProductCodes insured_codes(const Services& services, const PublicContents& contents,
+                                 const std::string& person);
 
 }  // namespace baolian::node
