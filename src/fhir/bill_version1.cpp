@@ -98,6 +98,18 @@ void net_credits(ClaimPayload& payload) {
     if (!std::binary_search(credits.begin(), credits.end(), i))
       charges.push_back(&payload.items[i]);
   }
+  // A return may list the codes of its charge in another order.
+  const auto code_of = [](const auto& one) {
+    return std::pair(normalized(one.system), normalized(one.code));
+  };
+  std::set<std::pair<std::string, std::string>> charged;
+  for (const Item* line : charges) charged.insert(code_of(*line));
+  for (const FurtherCode& one : payload.additions.item_codes) {
+    Item& item = payload.items[one.index];
+    if (charged.contains(code_of(item)) || !charged.contains(code_of(one))) continue;
+    item.system = one.system;
+    item.code = one.code;
+  }
   for (const std::uint16_t credit : credits) net(payload.items[credit], charges);
   std::vector<Item> left;
   for (Item* line : charges) left.push_back(std::move(*line));

@@ -181,7 +181,7 @@ class ReplacedBills {
     for (const BundleEntry* note : stay.claims) {
       if (!is_credit_note(*note)) continue;
       const Bills named = named_by(*note);
-      if (named.size() == 1 && is_cancelled(named[0])) {
+      if (named.size() == 1 && named[0] != nullptr && is_cancelled_bill(*named[0])) {
         add(note, "it is a credit note for another bill");
         continue;
       }
@@ -214,12 +214,6 @@ class ReplacedBills {
     return {out.begin(), out.end()};
   }
 
-  static bool is_cancelled(const BundleEntry* entry) {
-    if (entry == nullptr || entry->type != "Claim") return false;
-    const std::string status = text_in(*entry->resource, "status");
-    return status == "CANCELLED" || status == "ENTERED-IN-ERROR";
-  }
-
   /// Which of the bills with the note's lines it cancels: a new issue may differ only in who paid.
   const BundleEntry* credited_one(Stay& stay, const BundleEntry& note, const Bills& named,
                                   const Bills& bills) const {
@@ -242,7 +236,7 @@ class ReplacedBills {
     const auto is_alike = [&](const BundleEntry* other) {
       return have_same(*bills[0], *other, "extension") && have_same(*bills[0], *other, "item");
     };
-    if (!std::ranges::all_of(bills, is_alike)) {
+    if (stay.has_cancelled_bill || !std::ranges::all_of(bills, is_alike)) {
       refuse(stay, Errc::fhir_invalid,
              note.place() +
                  ": this credit note fits several bills; name the cancelled one in "

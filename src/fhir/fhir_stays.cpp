@@ -156,6 +156,7 @@ class StayFinder {
                             .encounters = {&entry},
                             .claims = {},
                             .named_by = {},
+                            .has_cancelled_bill = false,
                             .refused = std::move(refused)});
   }
 
@@ -240,6 +241,7 @@ class StayFinder {
     for (const std::size_t index : named) {
       Stay& stay = found_.stays[index];
       stay.named_by.insert(&entry);
+      if (is_cancelled_bill(entry)) stay.has_cancelled_bill = true;
       if (!no_bill.has_value()) refuse(stay, no_bill.error());
       if (!no_bill.has_value() || !no_bill->empty()) continue;
       stay.claims.push_back(&entry);
@@ -308,10 +310,29 @@ class StayFinder {
     return has_claims ? "the stay has Claims, which are read" : "";
   }
 
+  const BundleEntry* keep_converted(const BundleEntry& invoice, JsonNode claim) {
+    found_.converted.push_back(std::move(claim));
+    found_.converted_entries.push_back(invoice);
+    found_.converted_entries.back().resource = &found_.converted.back();
+    return &found_.converted_entries.back();
+  }
+
+  /// An Invoice that is no bill of a stay can still say which bill counts.
+  void add_unread_invoice(const BundleEntry& entry, const std::set<std::size_t>& charged) {
+    if (is_cancelled_bill(entry)) {
+      for (const std::size_t index : charged) found_.stays[index].has_cancelled_bill = true;
+    } else if (Result<JsonNode> claim = claim_of_invoice(bundle_, entry)) {
+      without_stay_.push_back(keep_converted(entry, *std::move(claim)));
+    }
+  }
+
   void add_invoice(const BundleEntry& entry) {
     const std::set<std::size_t> charged = stays_charged(entry);
     const std::string no_bill = why_no_bill_of(entry, charged);
-    if (!no_bill.empty()) return no_bills_[no_bill].push_back(entry.place());
+    if (!no_bill.empty()) {
+      add_unread_invoice(entry, charged);
+      return no_bills_[no_bill].push_back(entry.place());
+    }
     if (charged.size() > 1) {
       for (const std::size_t index : charged) {
         refuse(found_.stays[index],
@@ -326,10 +347,7 @@ class StayFinder {
     Stay& stay = found_.stays[*charged.begin()];
     Result<JsonNode> claim = claim_of_invoice(bundle_, entry);
     if (!claim.has_value()) return refuse(stay, claim.error());
-    found_.converted.push_back(*std::move(claim));
-    found_.converted_entries.push_back(entry);
-    found_.converted_entries.back().resource = &found_.converted.back();
-    stay.claims.push_back(&found_.converted_entries.back());
+    stay.claims.push_back(keep_converted(entry, *std::move(claim)));
     invoice_of_.emplace(stay.claims.back(), &entry);
     stay.named_by.insert(&entry);
     for (const BundleEntry* charge : charges_of(bundle_, entry)) stay.named_by.insert(charge);
@@ -365,6 +383,13 @@ class StayFinder {
 };
 
 }  // namespace
+
+bool is_cancelled_bill(const BundleEntry& entry) {
+  const JsonNode* status = entry.resource->find("status");
+  return (entry.type == "Claim" || entry.type == "Invoice") && status != nullptr &&
+         (same_normalized(status->text, "cancelled") ||
+          same_normalized(status->text, "entered-in-error"));
+}
 
 FoundStays find_stays(const Bundle& bundle) { return StayFinder(bundle).find(); }
 

@@ -20,7 +20,8 @@ struct Stay {
   std::set<const BundleEntry*> encounters;  ///< the stay and its transfers between wards
   std::vector<const BundleEntry*> claims;   ///< its bills
   std::set<const BundleEntry*> named_by;
-  std::optional<Error> refused;  ///< why the stay cannot be read, if already known
+  bool has_cancelled_bill = false;  ///< a credit note may be for that one
+  std::optional<Error> refused;     ///< why the stay cannot be read, if already known
 };
 
 struct FoundStays {
@@ -45,6 +46,8 @@ struct ReplacedBill {
 /// Defined in fhir_replaced.cpp.
 std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
                                           const std::vector<const BundleEntry*>& without_stay);
+
+bool is_cancelled_bill(const BundleEntry& entry);
 
 /// Never fails: an error in one stay is stored in Stay::refused and does not affect the others.
 FoundStays find_stays(const Bundle& bundle);

@@ -206,6 +206,14 @@ TEST_CASE("real bills: a credit note cancels what it names, and revives nothing"
   CHECK(refusal(with_entries(note + "," + issue)).context.find("another one") != std::string::npos);
   CHECK(last_of(bill_entry("old", "20", "", naming("b")) + "," + note + "," +
                 bill_entry("last", "8", "", "")) == "last ");
+  CHECK(refusal(with_entries(old + "," + bill_entry("red", "20", "-", "") + "," + issue))
+            .context.find("fits several bills") != std::string::npos);
+  const std::string invoice = R"({"resource":{"resourceType":"Invoice","status":"issued",)"
+                              R"("subject":{"reference":"Patient/p"},)"
+                              R"("totalGross":{"value":-20},"lineItem":[{"priceComponent":)"
+                              R"([{"type":"base","amount":{"value":-20}}]}]}})";
+  CHECK(refusal(with_entries(issue + "," + invoice)).context.find("no invoice of the stay") !=
+        std::string::npos);
   const std::string beside = R"("claim":{"reference":"Claim/new"})" + relationship("associated");
   const std::string both = bill_entry("red", "20", "-", beside + "},{" + naming("old"));
   CHECK(last_of(old + "," + both + "," + issue) == "b new ");
@@ -238,7 +246,10 @@ TEST_CASE("real bills: version 1 takes a return from the line of its class", "[g
   ClaimPayload by_day = bill;
   by_day.items[2].catalogue_class = contracts::CatalogueClass::unknown;
   by_day.items[1].day = by_day.items[2].day = 7;
-  for (ClaimPayload* one : {&bill, &by_day}) {
+  ClaimPayload by_second_code = bill;
+  by_second_code.items[2].code = "y";
+  by_second_code.additions.item_codes = {{2, "", "x"}};
+  for (ClaimPayload* one : {&bill, &by_day, &by_second_code}) {
     fit_version1(*one, {});
     CHECK(one->items.at(0).amount == 500U);
     CHECK(one->items.at(1).amount == 0U);

@@ -447,7 +447,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   others.bills.emplace(hashes.stripped, number);
   if (!services_.has_rules(2)) {
     fhir::fit_version1(discharge.payload, named,
-                       insured_codes(services_, stores_.contents, discharge.payload.person.value));
+                       insured_codes(services_, stores_.contents, discharge.payload));
   }
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
   out.is_settled = false;

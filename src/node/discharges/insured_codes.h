@@ -2,8 +2,6 @@
 /// line, and the product of a stranger's insurer must not decide which one.
 #pragma once
 
-#include <string>
-
 #include "fhir/bill_version1.h"
 #include "node/base/services.h"
 
@@ -11,8 +9,8 @@ namespace baolian::node {
 
 class PublicContents;
 
-/// The ranges of the products under which this person agreed to be insured.
+/// The ranges of the products under which the person agreed to be insured during this stay.
 fhir::ProductCodes insured_codes(const Services& services, const PublicContents& contents,
-                                 const std::string& person);
+                                 const contracts::ClaimPayload& bill);
 
 }  // namespace baolian::node
