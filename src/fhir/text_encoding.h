@@ -28,7 +28,7 @@ inline constexpr char32_t kInvalidCharacter = 0xFFFFFFFF;
 /// alone. Requires: text that is not empty.
 char32_t take_character(std::string_view& text);
 
-/// Refuses a number or code with a character that nobody sees and that normalized() keeps: it would
+/// Refuses a number or code with an invisible character that normalized() keeps: it would
 /// look like another one and differ from it. normalized() cannot ignore more, because reported
 /// numbers and the engines of old decisions depend on it. Returns: Errc::bad_argument.
 Result<void> check_visible(std::string_view code, std::string_view what);

@@ -117,7 +117,7 @@ TEST_CASE("countersigning: no payout leaves a balance that cannot be opened", "[
   CHECK(hospital.ask(2));
 }
 
-TEST_CASE("countersigning: nobody trusts the balance of an unsigned decision", "[countersign]") {
+TEST_CASE("countersigning: a node refuses the balance of an unsigned decision", "[countersign]") {
   Countersigning of;
   const GroupElement payout = crypto::pedersen_commit(5, crypto::new_blinding()).value();
   contracts::ClaimsDecide second;

@@ -400,7 +400,7 @@ std::optional<BalanceOpening> DecisionCountersigner::open_by_escrow(
   const auto look = [&](const contracts::ClaimState& claim, const ClaimsDecide& content) {
     const auto decided = ledger::read_as<contracts::DecisionState>(
         services_.state(), keys::decision(content.claim, content.number));
-    // Nobody has checked the payouts of such a decision: a negative one raises the balance.
+    // The payouts of such a decision are unchecked, and a negative one raises the balance.
     if (decided && decided->countersigning == Countersigning::uncountersigned) return;
     for (std::size_t i = 0; i < content.lines.size(); ++i) {
       const contracts::PayoutLine& line = content.lines[i];
