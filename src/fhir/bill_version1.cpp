@@ -1,48 +1,141 @@
 #include "fhir/bill_version1.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "contracts/adjudication/comparable_code.h"
+#include "contracts/adjudication/decision.h"
 #include "core/normalized_text.h"
 
 namespace baolian::fhir {
 namespace {
 
+using contracts::CodedValue;
 using contracts::CodeRange;
+using Codes = std::vector<CodedValue>;
+using Ranges = std::vector<CodeRange>;
 
-/// Whether one of the ranges contains the code. Requires: ranges in the form that is compared.
-bool is_named(const std::vector<CodeRange>& named, const FurtherCode& one) {
-  const std::string system = normalized(one.system);
-  const std::vector<std::string> codes = contracts::comparable_codes(one.code);
-  return std::any_of(named.begin(), named.end(), [&](const CodeRange& range) {
-    return std::any_of(codes.begin(), codes.end(),
-                       [&](const std::string& code) { return range.contains(system, code); });
-  });
+/// The codes in the form that the engine compares. A pair gives two codes.
+Codes compared(const Codes& codes) {
+  Codes out;
+  for (const CodedValue& one : codes) {
+    for (std::string& code : contracts::comparable_codes(one.code)) {
+      out.push_back({normalized(one.system), std::move(code)});
+    }
+  }
+  return out;
 }
 
-/// Sets the code of each item or diagnosis to the first of all its codes that is in the first
-/// possible list of ranges. The codes are sorted, because their order in the file has no meaning.
-template <typename Coded>
-void choose_codes(std::vector<Coded>& list, const std::vector<FurtherCode>& further,
-                  const std::vector<std::vector<CodeRange>>& by_rank) {
-  for (auto first = further.begin(); first != further.end();) {
-    const std::uint16_t index = first->index;
-    const auto last = std::find_if(first, further.end(),
-                                   [&](const FurtherCode& one) { return one.index != index; });
-    Coded& coded = list[index];
-    std::set<FurtherCode> codes(first, last);
-    codes.insert({index, coded.system, coded.code});
-    for (const std::vector<CodeRange>& ranges : by_rank) {
-      const auto chosen =
-          std::ranges::find_if(codes, [&](const auto& one) { return is_named(ranges, one); });
-      if (chosen == codes.end()) continue;
-      coded.system = chosen->system;
-      coded.code = chosen->code;
-      break;
-    }
-    first = last;
+Ranges compared(const Ranges& ranges) {
+  Ranges out;
+  for (const CodeRange& range : ranges) {
+    out.push_back({normalized(range.system), contracts::comparable_codes(range.first).front(),
+                   contracts::comparable_codes(range.last).front()});
   }
+  return out;
+}
+
+/// Those of the codes that one of the ranges contains. Requires: ranges from compared().
+Codes named_in(const Ranges& ranges, Codes codes) {
+  std::erase_if(codes, [&](const CodedValue& written) {
+    return std::ranges::none_of(compared(Codes{written}), [&](const CodedValue& one) {
+      return std::ranges::any_of(
+          ranges, [&](const CodeRange& range) { return range.contains(one.system, one.code); });
+    });
+  });
+  return codes;
+}
+
+/// All codes of each item or diagnosis that has several, by its index. They are sorted, because
+/// their order in the file has no meaning.
+template <typename Coded>
+std::map<std::size_t, Codes> several_codes(const std::vector<Coded>& list,
+                                           const std::vector<FurtherCode>& further) {
+  std::map<std::size_t, Codes> out;
+  for (const FurtherCode& one : further) out[one.index].push_back({one.system, one.code});
+  for (auto& [index, codes] : out) {
+    codes.push_back({list[index].system, list[index].code});
+    std::ranges::sort(codes);
+    codes.erase(std::unique(codes.begin(), codes.end()), codes.end());
+  }
+  return out;
+}
+
+/// Those candidates with which an item belongs to the same liabilities as with all its codes.
+Codes equivalent_codes(const contracts::Product& product, const Codes& all, Codes candidates) {
+  const Codes whole = compared(all);
+  std::erase_if(candidates, [&](const CodedValue& written) {
+    const Codes alone = compared(Codes{written});
+    return std::ranges::any_of(product.liabilities, [&](const contracts::Liability& liability) {
+      return liability.takes_codes(alone) != liability.takes_codes(whole);
+    });
+  });
+  return candidates;
+}
+
+/// Requires: products with consent come first.
+Result<void> choose_item_codes(ClaimPayload& payload, const NamedCodes& named,
+                               const std::vector<InsuredProduct>& insured) {
+  for (const auto& [index, all] : several_codes(payload.items, payload.additions.item_codes)) {
+    Item& item = payload.items[index];
+    Codes left = all;
+    for (const InsuredProduct& one : insured) {
+      if (Codes fitting = equivalent_codes(one.product, all, left); !fitting.empty()) {
+        left = std::move(fitting);
+      } else if (one.has_consent) {
+        return fail(Errc::fhir_invalid,
+                    "item " + std::to_string(index) +
+                        " of the stay has several codes, and each one alone would change the "
+                        "payout; a chain of protocol version 1 stores only one. Send the item with "
+                        "one code, or report the stay after the upgrade to version 2");
+      }
+    }
+    // A policy may be enrolled after the report.
+    const Codes known = named_in(named.of_products, left);
+    if (known.empty() && std::ranges::count(left, CodedValue{item.system, item.code}) > 0) continue;
+    const CodedValue& chosen = known.empty() ? left.front() : known.front();
+    item.system = chosen.system;
+    item.code = chosen.code;
+  }
+  return ok();
+}
+
+/// A code that no insurer can compare would send the claim to a person, so not all codes are kept.
+Result<void> split_diagnoses(ClaimPayload& payload, const NamedCodes& named,
+                             const std::vector<InsuredProduct>& insured) {
+  Ranges excluded;
+  Ranges systems;  // all codes of the systems in which exclusions are written
+  for (const InsuredProduct& one : insured) {
+    for (const CodeRange& range : one.product.excluded_diagnoses) {
+      excluded.push_back(range);
+      if (!range.system.empty()) systems.push_back({range.system, "!", "~"});
+    }
+  }
+  auto& diagnoses = payload.diagnoses;
+  for (const auto& [index, all] : several_codes(diagnoses, payload.additions.diagnosis_codes)) {
+    std::set<CodedValue> kept;
+    const auto keep = [&kept](const Codes& codes) { kept.insert(codes.begin(), codes.end()); };
+    keep(named_in(systems, all));
+    if (kept.empty()) keep(named_in(named.of_maps, all));
+    keep(named_in(excluded, all));
+    if (kept.empty()) keep(named_in(named.of_products, all));
+    const Diagnosis written = diagnoses[index];
+    for (const CodedValue& one : kept) {
+      const bool is_written = one == CodedValue{written.system, written.code};
+      const Diagnosis added{one.system, one.code, is_written ? written.version : "", written.role};
+      if (one == *kept.begin()) {
+        diagnoses[index] = added;
+      } else {
+        diagnoses.push_back(added);
+      }
+    }
+  }
+  if (diagnoses.size() <= kDiagnosesMax) return ok();
+  return fail(Errc::limit_exceeded,
+              "on a chain of protocol version 1 each code counts as a diagnosis; a stay has at "
+              "most " +
+                  std::to_string(kDiagnosesMax));
 }
 
 /// Reduces the line and the credit by the same amount, as far as both allow.
@@ -116,39 +209,23 @@ void net_credits(ClaimPayload& payload) {
   payload.items = std::move(left);
 }
 
-std::vector<CodeRange> compared(const std::vector<CodeRange>& ranges) {
-  std::vector<CodeRange> out;
-  for (const CodeRange& range : ranges) {
-    out.push_back({normalized(range.system), contracts::comparable_codes(range.first).front(),
-                   contracts::comparable_codes(range.last).front()});
-  }
-  return out;
-}
-
 }  // namespace
 
-void ProductCodes::add(const contracts::Product& product) {
-  const auto append = [](auto& to, const auto& more) {
-    to.insert(to.end(), more.begin(), more.end());
-  };
-  append(excluded_diagnoses, product.excluded_diagnoses);
-  for (const contracts::Liability& liability : product.liabilities) {
-    append(not_covered, liability.not_covered);
-    append(covered, liability.covered);
+Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
+                          const std::vector<InsuredProduct>& insured) {
+  const NamedCodes ranges{compared(named.of_maps), compared(named.of_products)};
+  std::vector<InsuredProduct> products;
+  for (const auto& [product, has_consent] : insured) {
+    products.push_back({product.with_comparable_codes(contracts::kEngineVersion), has_consent});
   }
-}
-
-void fit_version1(ClaimPayload& payload, const std::vector<CodeRange>& named,
-                  const ProductCodes& insured) {
-  const std::vector<CodeRange> others = compared(named);
-  choose_codes(payload.items, payload.additions.item_codes,
-               {compared(insured.not_covered), compared(insured.covered), others});
-  choose_codes(payload.diagnoses, payload.additions.diagnosis_codes,
-               {compared(insured.excluded_diagnoses), others});
+  std::ranges::stable_partition(products, &InsuredProduct::has_consent);
+  TRY(choose_item_codes(payload, ranges, products));
+  TRY(split_diagnoses(payload, ranges, products));
   net_credits(payload);
   std::erase_if(payload.problems,
                 [](const Problem& one) { return one.code == ProblemCode::item_date_incomplete; });
   payload.additions = {};
+  return ok();
 }
 
 }  // namespace baolian::fhir

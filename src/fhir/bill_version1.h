@@ -5,25 +5,32 @@
 #include <vector>
 
 #include "contracts/adjudication/product.h"
+#include "core/result.h"
 #include "fhir/payload.h"
 
 namespace baolian::fhir {
 
-/// The ranges of some products.
-struct ProductCodes {
-  std::vector<contracts::CodeRange> excluded_diagnoses;
-  std::vector<contracts::CodeRange> not_covered;
-  std::vector<contracts::CodeRange> covered;
+/// The codes that any insurer may compare.
+struct NamedCodes {
+  std::vector<contracts::CodeRange> of_maps;
+  std::vector<contracts::CodeRange> of_products;
+};
 
-  void add(const contracts::Product& product);
+/// The product of a policy that covers the stay.
+struct InsuredProduct {
+  contracts::Product product;
+  /// An insurer can enrol anybody. Its product may stop a report only if the person consented.
+  bool has_consent = false;
 };
 
 /// Removes the payload's additions.
 /// - A return reduces the lines that charged it. A discount reduces the largest lines of its
 ///   invoice. The sum of the invoice stays the same.
-/// - Of several codes it keeps the first one that `insured` excludes, else covers, else that is in
-///   `named`, so that the terms of products and code maps apply to it; else the first one.
-void fit_version1(ClaimPayload& payload, const std::vector<contracts::CodeRange>& named,
-                  const ProductCodes& insured = {});
+/// - An item keeps a code with which it belongs to the same liabilities as with all its codes.
+/// - A diagnosis becomes one diagnosis for each of its codes that an insurer compares.
+/// Returns: Errc::fhir_invalid if an item has no such code; Errc::limit_exceeded for too many
+/// diagnoses.
+Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
+                          const std::vector<InsuredProduct>& insured = {});
 
 }  // namespace baolian::fhir

@@ -271,7 +271,8 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
     Result<Discharge> discharge = read_stay(bundle, stay, effective, text);
     if (!discharge.has_value()) {
       const auto number = encounter_number(*stay.encounter);
-      out.skipped.push_back({number ? *number : std::string(), discharge.error()});
+      out.skipped.push_back(
+          {number ? *number : std::string(), discharge.error(), !stay.claims.empty()});
       continue;
     }
     source_bytes += discharge->source_bundle.size();

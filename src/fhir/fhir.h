@@ -62,6 +62,7 @@ struct Discharge {
 struct SkippedStay {
   std::string encounter_number;  ///< empty if it cannot be read
   Error error;
+  bool has_bill = false;
 };
 
 struct DischargeFile {

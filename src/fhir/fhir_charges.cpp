@@ -181,6 +181,8 @@ Result<JsonNode> claim_of_invoice(const Bundle& bundle, const BundleEntry& invoi
   JsonNode claim = node_of(JsonNode::Kind::object);
   copy_member(claim, "id", resource, "id");
   copy_member(claim, "identifier", resource, "identifier");
+  copy_member(claim, "status", resource, "status");
+  copy_member(claim, "type", resource, "type");
   copy_member(claim, "extension", resource, "extension");
   copy_member(claim, "patient", resource, "subject");
   copy_member(claim, "total", resource, "totalGross");

@@ -1,5 +1,6 @@
 /// Bills that another bill of the file replaces or cancels (docs/fhir-profile.md, section 3).
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -58,6 +59,50 @@ std::vector<std::string> charges_of_bill(const BundleEntry& bill, bool is_revers
 std::string text_in(const JsonNode& node, std::string_view key) {
   const JsonNode* member = node.find(key);
   return member == nullptr ? std::string() : normalized(member->text);
+}
+
+/// The first of these members that the bill has. An Invoice that cannot be converted has its own
+/// names.
+const JsonNode* first_member(const BundleEntry& bill, std::initializer_list<const char*> keys) {
+  for (const char* key : keys) {
+    if (const JsonNode* found = bill.resource->find(key)) return found;
+  }
+  return nullptr;
+}
+
+const JsonNode* total_of(const BundleEntry& bill) {
+  return first_member(bill, {"total", "totalGross", "totalNet"});
+}
+
+/// Whether the member `key` of the node, or of any node below it, passes the test.
+template <typename Test>
+bool has_text(const JsonNode* node, std::string_view key, const Test& test) {
+  if (node == nullptr) return false;
+  if (test(text_in(*node, key))) return true;
+  return std::ranges::any_of(node->items,
+                             [&](const JsonNode& one) { return has_text(&one, key, test); });
+}
+
+/// Whether the type calls the bill a credit note. Some programs write its amounts without a sign.
+bool has_credit_type(const BundleEntry& bill) {
+  const auto is_credit = [](const std::string& text) {
+    const auto has = [&](const char* word) { return text.find(word) != std::string::npos; };
+    // 381 is the document code of UN/CEFACT.
+    return text == "381" ||
+           std::ranges::any_of(std::array{"CREDIT", "REFUND", "红字", "红冲", "冲红", "退费"}, has);
+  };
+  return std::ranges::any_of(std::array{"code", "display", "text"}, [&](const char* key) {
+    return has_text(bill.resource->find("type"), key, is_credit) ||
+           has_text(bill.resource->find("subType"), key, is_credit);
+  });
+}
+
+/// For a bill that is not read, and so may have any form.
+bool may_be_credit_note(const BundleEntry& bill) {
+  const JsonNode* amounts = total_of(bill);
+  if (amounts == nullptr) amounts = first_member(bill, {"item", "lineItem"});
+  return has_credit_type(bill) ||
+         has_text(amounts, "value", [](const std::string& text) { return text.starts_with('-'); });
 }
 
 /// The runs of letters and of digits, these without leading zeros, each between spaces: "No.0017"
@@ -124,7 +169,7 @@ class ReplacedBills {
  public:
   ReplacedBills(const Bundle& bundle, std::vector<Stay>& stays) : bundle_(bundle), stays_(stays) {}
 
-  std::vector<ReplacedBill> remove(const std::vector<const BundleEntry*>& without_stay) {
+  std::vector<ReplacedBill> remove(const std::vector<UnreadBill>& unread) {
     for (Stay& stay : stays_) {
       if (stay.claims.size() > kBillsMax) {
         refuse(stay, Errc::limit_exceeded,
@@ -139,15 +184,32 @@ class ReplacedBills {
       cancel_credited(stay);
       // What a bill replaced stays replaced when a credit note cancels that bill.
       for (const BundleEntry* bill : stay.claims) {
-        if (!is_credit_note(*bill)) replacing.emplace_back(&stay, bill);
+        if (is_credit_note(*bill)) continue;
+        replacing.emplace_back(&stay, bill);
+        if (!has_credit_type(*bill)) continue;
+        refuse(stay, Errc::bad_amount,
+               bill->place() +
+                   ": its type is that of a credit note, but its total is not negative; give its "
+                   "amounts a minus sign, or send only the valid bills");
       }
-      stays_of_person_.emplace(person_of(stay), &stay);
     }
     remove_found();
     for (const auto& [stay, bill] : replacing) look_at_related(*stay, *bill);
-    for (const BundleEntry* bill : without_stay) refuse_related_stays(*bill);
+    std::vector<const UnreadBill*> valid;
+    for (const UnreadBill& one : unread) {
+      const BundleEntry& bill = *one.bill;
+      const bool is_draft = text_in(*bill.resource, "status") == "DRAFT";
+      if (!is_draft && !is_cancelled_bill(bill)) valid.push_back(&one);
+      // A valid Invoice may be a part of a Claim that counts.
+      if (!is_draft && (bill.type == "Claim" || is_cancelled_bill(bill))) add_unpaid(bill);
+    }
+    for (const UnreadBill* one : valid) refuse_related_stays(*one->bill);
     refuse_circles();
     remove_found();
+    for (const ReplacedBill& one : out_) add_unpaid(*one.bill);
+    for (const UnreadBill* one : valid) {
+      if (may_be_credit_note(*one->bill)) refuse_credited_stays(*one);
+    }
     return std::move(out_);
   }
 
@@ -344,35 +406,75 @@ class ReplacedBills {
     }
   }
 
-  /// For a valid Claim that is no bill of a stay, but may correct one.
+  /// Null if the bill names no Patient of the file.
+  const BundleEntry* person_of(const BundleEntry& bill) const {
+    const BundleEntry* found = bundle_.resolve(bill, first_member(bill, {"patient", "subject"}));
+    return found != nullptr && found->type == "Patient" ? found : nullptr;
+  }
+
+  /// The stays that may be of the bill's person: all, if that is not known.
+  const std::vector<Stay*>& stays_of_person(const BundleEntry& bill) {
+    const BundleEntry* person = person_of(bill);
+    const auto [found, is_new] = stays_of_person_.try_emplace(person);
+    for (std::size_t i = 0; is_new && i < stays_.size(); ++i) {
+      const BundleEntry* other = person_of(stays_[i]);
+      if (person == nullptr || other == nullptr || same_patient(bundle_, person, other)) {
+        found->second.push_back(&stays_[i]);
+      }
+    }
+    return found->second;
+  }
+
+  static void refuse_for_unread(Stay& stay, const BundleEntry& bill) {
+    if (stay.refused) return;
+    refuse(stay, Errc::fhir_invalid,
+           bill.place() +
+               ": it may correct a bill of the stay, but is no invoice of the stay; send only the "
+               "valid bills, or send it in their form and with a line that names the Encounter");
+  }
+
+  /// For a valid bill that is not read, but may replace one that is.
   void refuse_related_stays(const BundleEntry& bill) {
-    const std::string what =
-        bill.place() +
-        ": it corrects a bill of the stay, but is no invoice of the stay; give it "
-        "the type institutional and an item.encounter that leads to the stay";
-    const auto [first, last] =
-        stays_of_person_.equal_range(bundle_.resolve(bill, bill.resource->find("patient")));
     for (const JsonNode& one : relations_of(bill)) {
       if (is(bill, one, "associated")) continue;
       // A claim of a pharmacy or doctor may name the stay's invoice for other reasons.
-      if (!is_replacing(bill, one) && !is_credit_note(bill)) continue;
+      if (!is_replacing(bill, one) && !may_be_credit_note(bill)) continue;
       for (const BundleEntry* target : targets_of(bill, one)) {
-        refuse(*stay_of_.at(target), Errc::fhir_invalid, what);
+        refuse_for_unread(*stay_of_.at(target), bill);
       }
-      for (auto stay = first; stay != last; ++stay) {
+      for (Stay* stay : stays_of_person(bill)) {
         std::set<const BundleEntry*> seen;
-        check_names_no_other(*stay->second, bill, bill, one, seen);
+        if (!stay->refused) check_names_no_other(*stay, bill, bill, one, seen);
       }
     }
-    if (!is_credit_note(bill)) return;
-    const auto credited = charges_of_bill(bill, true);
-    for (auto stay = first; stay != last && !credited.empty(); ++stay) {
-      for (const BundleEntry* other : stay->second->claims) {
-        if (charges_of_bill(*other, false) == credited) {
-          refuse(*stay->second, Errc::fhir_invalid, what);
-        }
+  }
+
+  void add_unpaid(const BundleEntry& bill) {
+    const auto total = amount_in(total_of(bill));
+    if (total && !may_be_credit_note(bill)) unpaid_[total->value].insert(person_of(bill));
+  }
+
+  /// A credit note that is not read refuses each stay that it may be for. It is harmless only if
+  /// the file shows its bill, and no bill that counts has its amount.
+  void refuse_credited_stays(const UnreadBill& note) {
+    const auto total = amount_in(total_of(*note.bill));
+    const auto unpaid = total ? unpaid_.find(total->value) : unpaid_.end();
+    const BundleEntry* person = person_of(*note.bill);
+    const bool is_explained = note.is_elsewhere || (person != nullptr && unpaid != unpaid_.end() &&
+                                                    unpaid->second.contains(person));
+    const auto has_its_amount = [&](const BundleEntry* bill) {
+      const auto other = amount_in(total_of(*bill));
+      return total && other && other->value == total->value;
+    };
+    const auto check = [&](Stay& stay) {
+      if (stay.refused || stay.claims.empty()) return;
+      if (!is_explained || std::ranges::any_of(stay.claims, has_its_amount)) {
+        refuse_for_unread(stay, *note.bill);
       }
-    }
+    };
+    for (const std::size_t index : note.stays) check(stays_[index]);
+    if (!note.stays.empty()) return;
+    for (Stay* stay : stays_of_person(*note.bill)) check(*stay);
   }
 
   void refuse_circles() {
@@ -392,7 +494,9 @@ class ReplacedBills {
   std::vector<ReplacedBill> out_;
   std::set<const BundleEntry*> found_;           ///< the bills in out_
   std::map<const BundleEntry*, Stay*> stay_of_;  ///< of all that are left
-  std::multimap<const BundleEntry*, Stay*> stays_of_person_;
+  std::map<const BundleEntry*, std::vector<Stay*>> stays_of_person_;
+  /// The persons of the bills that do not count, by the total.
+  std::map<std::uint64_t, std::set<const BundleEntry*>> unpaid_;
   std::map<const BundleEntry*, const BundleEntry*> replaced_by_;
   std::map<std::pair<std::string, std::string>, std::set<const BundleEntry*>> by_number_;
 };
@@ -400,8 +504,8 @@ class ReplacedBills {
 }  // namespace
 
 std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
-                                          const std::vector<const BundleEntry*>& without_stay) {
-  return ReplacedBills(bundle, stays).remove(without_stay);
+                                          const std::vector<UnreadBill>& unread) {
+  return ReplacedBills(bundle, stays).remove(unread);
 }
 
 }  // namespace baolian::fhir

@@ -100,7 +100,7 @@ class StayFinder {
     for (const BundleEntry& entry : bundle_.entries()) {
       if (entry.type == "Invoice") add_invoice(entry);
     }
-    for (const ReplacedBill& one : remove_replaced(bundle_, found_.stays, without_stay_)) {
+    for (const ReplacedBill& one : remove_replaced(bundle_, found_.stays, unread_)) {
       no_bills_[one.reason].push_back(one.bill->place());
     }
     for (Stay& stay : found_.stays) check_charged_once(stay);
@@ -220,6 +220,10 @@ class StayFinder {
     return out;
   }
 
+  static bool has_encounter(const std::set<const BundleEntry*>& entries) {
+    return std::ranges::any_of(entries, [](const auto* one) { return one->type == "Encounter"; });
+  }
+
   void add_named(const BundleEntry& entry) {
     const std::set<const BundleEntry*> encounters = encounters_named(entry);
     std::set<std::size_t> named;
@@ -232,10 +236,9 @@ class StayFinder {
     if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
     }
-    const JsonNode* status = entry.type == "Claim" ? entry.resource->find("status") : nullptr;
     const bool is_bill = !named.empty() && no_bill.has_value() && no_bill->empty();
-    if (!is_bill && status != nullptr && same_normalized(status->text, "active")) {
-      without_stay_.push_back(&entry);
+    if (!is_bill && entry.type == "Claim") {
+      unread_.push_back({&entry, named, named.empty() && has_encounter(encounters)});
     }
     if (named.empty()) return;
     for (const std::size_t index : named) {
@@ -321,9 +324,10 @@ class StayFinder {
   void add_unread_invoice(const BundleEntry& entry, const std::set<std::size_t>& charged) {
     if (is_cancelled_bill(entry)) {
       for (const std::size_t index : charged) found_.stays[index].has_cancelled_bill = true;
-    } else if (Result<JsonNode> claim = claim_of_invoice(bundle_, entry)) {
-      without_stay_.push_back(keep_converted(entry, *std::move(claim)));
     }
+    Result<JsonNode> claim = claim_of_invoice(bundle_, entry);
+    const BundleEntry* bill = claim ? keep_converted(entry, *std::move(claim)) : &entry;
+    unread_.push_back({bill, charged, charged.empty() && has_encounter(encounters_named(*bill))});
   }
 
   void add_invoice(const BundleEntry& entry) {
@@ -373,7 +377,7 @@ class StayFinder {
   const Bundle& bundle_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
-  std::vector<const BundleEntry*> without_stay_;                 ///< valid Claims
+  std::vector<UnreadBill> unread_;
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;
   std::map<const BundleEntry*, std::size_t> stay_of_;

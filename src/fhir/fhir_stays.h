@@ -40,12 +40,18 @@ struct ReplacedBill {
   std::string reason;
 };
 
+/// A Claim or Invoice that is not read as the bill of a stay.
+struct UnreadBill {
+  const BundleEntry* bill = nullptr;
+  std::set<std::size_t> stays;  ///< those that it names, by index
+  bool is_elsewhere = false;    ///< it names Encounters of the file, and none is a stay
+};
+
 /// Removes the bills that a Claim names in `related` as `prior` or `replaces`, and credit notes
 /// together with the bills that they cancel (section 3). Refuses a stay if its bills are related in
-/// a way that leaves open which of them count. `without_stay`: other Claims that are valid.
-/// Defined in fhir_replaced.cpp.
+/// a way that leaves open which of them count. Defined in fhir_replaced.cpp.
 std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
-                                          const std::vector<const BundleEntry*>& without_stay);
+                                          const std::vector<UnreadBill>& unread);
 
 bool is_cancelled_bill(const BundleEntry& entry);
 

@@ -233,6 +233,47 @@ TEST_CASE("real bills: a credit note cancels what it names, and revives nothing"
   CHECK(only(read(absolute)).payload.diagnoses.size() == 1);
 }
 
+TEST_CASE("real bills: a credit note that is not read skips the stays that it may be for",
+          "[gateway][bills]") {
+  const auto invoice = [](const std::string& members) {
+    return R"({"resource":{"resourceType":"Invoice","status":"issued",)" + members + "}}";
+  };
+  const auto other = [](const std::string& id, const std::string& amount, const char* sign) {
+    return with(bill_entry(id, amount, sign, ""), "institutional", "pharmacy");
+  };
+  const std::string of_person = R"("subject":{"reference":"Patient/p"},)";
+  for (const std::string& entries : {
+           invoice(of_person + R"("totalGross":{"value":-100.5})"),
+           invoice(R"("totalNet":{"value":"-7"})"),
+           invoice(R"("lineItem":[{"priceComponent":[{"type":"base","amount":{"value":-7}}]}])"),
+           invoice(R"("totalNet":{"value":-7},"lineItem":[{"chargeItemReference":{}}])"),
+           invoice(R"("type":{"text":"Credit note"},"totalNet":{"value":7})"),
+           invoice(of_person + R"("totalNet":{"value":40})") + "," +
+               invoice(of_person + R"("totalNet":{"value":-40})"),
+           other("red", "7", "-"),
+           other("red", "100.5", "-") + "," + other("drugs", "100.5", ""),
+           with(bill_entry("red", "7", "-", ""), R"("status":"active",)", ""),
+       }) {
+    INFO(entries);
+    CHECK(refusal(with_entries(entries)).context.find("no invoice of the stay") !=
+          std::string::npos);
+  }
+  const std::string visit = encounter_entry("v", R"("class":{"code":"AMB"})");
+  for (const std::string& entries : {
+           other("red", "7", "-") + "," + other("drugs", "7", ""),
+           visit + "," + with(other("red", "7", "-"), "urn:uuid:e", "urn:uuid:v"),
+           with(other("red", "7", "-"), "active", "draft"),
+           bill_entry("old", "7", "", "") + "," + bill_entry("red", "7", "-", "") + "," +
+               invoice(of_person + R"("totalNet":{"value":-7})"),
+       }) {
+    INFO(entries);
+    CHECK(only(read(with_entries(entries))).payload.invoices.size() == 1);
+  }
+  const std::string unsigned_note = with(bill_entry("red", "100.5", "", ""), R"("use":)",
+                                         R"("subType":{"text":"红字票据"},"use":)");
+  CHECK(refusal(with_entries(unsigned_note)).context.find("minus sign") != std::string::npos);
+}
+
 TEST_CASE("real bills: version 1 takes a return from the line of its class", "[gateway][bills]") {
   ClaimPayload bill;
   bill.items.resize(3);
@@ -250,7 +291,7 @@ TEST_CASE("real bills: version 1 takes a return from the line of its class", "[g
   by_second_code.items[2].code = "y";
   by_second_code.additions.item_codes = {{2, "", "x"}};
   for (ClaimPayload* one : {&bill, &by_day, &by_second_code}) {
-    fit_version1(*one, {});
+    REQUIRE(fit_version1(*one, {}));
     CHECK(one->items.at(0).amount == 500U);
     CHECK(one->items.at(1).amount == 0U);
   }
@@ -448,7 +489,7 @@ TEST_CASE("real bills: returned and discounted lines are part of the bill", "[ga
   CHECK(contracts::decode_bill(contracts::encode_bill(bill)).value() == bill);
   CHECK(contracts::encode_bill(bill).front() == 2);
 
-  fit_version1(bill, {});
+  REQUIRE(fit_version1(bill, {}));
   CHECK(bill.items.size() == 2);
   CHECK(bill.items.at(1).amount == 6000U);
   CHECK(contracts::encode_bill(bill).front() == 1);
@@ -463,7 +504,7 @@ TEST_CASE("real bills: a discount without a line of its own is taken off the lar
               R"("net":{"value":70.50,"currency":"CNY"}},{"productOrService":{"text":"rounding"},)"
               R"("net":{"value":-80.00,"currency":"CNY"}})");
   ClaimPayload bill = only(read(text)).payload;
-  fit_version1(bill, {});
+  REQUIRE(fit_version1(bill, {}));
   REQUIRE(bill.items.size() == 2);
   CHECK(bill.items[0].amount == 2050U);
   CHECK(bill.items[1].amount == 0U);
@@ -480,12 +521,7 @@ TEST_CASE("real bills: the order of codings has no meaning", "[gateway][bills]")
   for (ClaimPayload one : {bill(national + "," + local), bill(local + "," + national)}) {
     REQUIRE(one.additions.item_codes.size() == 1);
     CHECK(contracts::decode_bill(contracts::encode_bill(one)).value() == one);
-    ClaimPayload insured = one;  // other ranges name the local code
-    const std::vector<contracts::CodeRange> other{{"", "0100", "0999"}};
-    fit_version1(insured, other,
-                 {.excluded_diagnoses = other, .not_covered = named, .covered = other});
-    CHECK(insured.items.at(1).code == "XL01");
-    fit_version1(one, named);
+    REQUIRE(fit_version1(one, {.of_maps = {}, .of_products = named}));
     CHECK(one.items.at(1).code == "XL01");
     CHECK(one.additions == contracts::BillAdditions{});
   }
@@ -526,7 +562,7 @@ TEST_CASE("real bills: a date may state no day", "[gateway][bills]") {
   ClaimPayload bill = only(read(text)).payload;
   CHECK_FALSE(bill.items.at(1).day.has_value());
   CHECK(bill.problems == std::vector<Problem>{{ProblemCode::item_date_incomplete, 1}});
-  fit_version1(bill, {});
+  REQUIRE(fit_version1(bill, {}));
   CHECK(bill.problems.empty());
   // A bare date as the end of the day of admission is some time of it.
   const auto day = with(small_bundle(), "2026-03-03T01:00:00Z", "2026-03-02");

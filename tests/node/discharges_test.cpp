@@ -497,6 +497,19 @@ TEST_CASE("two versions of a stay in one file are both skipped", "[node][dischar
   }
 }
 
+TEST_CASE("a version that cannot be read does not leave the other one valid",
+          "[node][discharges]") {
+  Hospital hospital;
+  const Bill other{.stay = "9", .person = kWang, .invoice = "2"};
+  for (const Bill& unread : {Bill{.amount = 1.005}, Bill{.admitted = "2025-12-20"}}) {
+    const auto report =
+        hospital.reporter.report(file_of({{}, unread, other}), fhir::BaseCostItem::leave_out);
+    REQUIRE(report.has_value());
+    CHECK(report->skipped.size() == 2);
+    CHECK(report->outcomes.size() == 1);
+  }
+}
+
 TEST_CASE("an invoice code is the same without its leading zero", "[node][discharges]") {
   const bool is_first_printed = GENERATE(false, true);
   Hospital hospital;

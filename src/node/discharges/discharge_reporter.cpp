@@ -11,14 +11,13 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "core/clock.h"
+#include "core/normalized_text.h"
 #include "crypto/commitment.h"
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
-#include "fhir/bill_version1.h"
 #include "fhir/dates.h"
 #include "fhir/person_number.h"
 #include "node/correspondence/claimant_index.h"
-#include "node/discharges/insured_codes.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/commitment_openings.h"
@@ -144,7 +143,8 @@ std::vector<InvoiceTag> DischargeReporter::invoice_tags(const fhir::Discharge& d
 }
 
 /// Refuses stays that cannot be reported at all. Other defects become problems of the bill.
-Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payload) const {
+Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payload,
+                                                 const fhir::NamedCodes& named) const {
   if (payload.invoices.empty()) {
     return fail(
         Errc::fhir_invalid,
@@ -154,7 +154,11 @@ Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payloa
   if (payload.discharged_day < payload.admitted_day) {
     return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
   }
-  return settle_person(payload.person);
+  TRY(settle_person(payload.person));
+  if (services_.has_rules(2)) return ok();
+  // A copy: the hashes by which a report is recognised are those of the bill as it came.
+  contracts::ClaimPayload fitted = payload;
+  return fhir::fit_version1(fitted, named, version1_.products_of(payload));
 }
 
 /// Refuses a wrong number, and replaces a resident number of 15 digits by the present one. Both
@@ -184,38 +188,6 @@ bool DischargeReporter::is_known_person(const std::string& number) const {
     }
   }
   return false;
-}
-
-/// Code ranges of every published product, and the systems of every code map. Each content is read
-/// once, because one insurer can publish thousands.
-std::vector<contracts::CodeRange> DischargeReporter::codes_named() {
-  const std::lock_guard lock(codes_mutex_);
-  const auto is_read = [this](const Hash& content) {
-    return !stores_.contents.contains(content) || !codes_read_.insert(content).second;
-  };
-  ledger::find_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
-    const auto state = decode<contracts::ProductState>(row.value);
-    if (!state || is_read(state->content)) return false;
-    const auto product = stores_.contents.product(state->content);
-    if (!product) return false;
-    fhir::ProductCodes of;
-    of.add(*product);
-    for (const auto* ranges : {&of.excluded_diagnoses, &of.not_covered, &of.covered}) {
-      codes_.insert(ranges->begin(), ranges->end());
-    }
-    return false;
-  });
-  ledger::find_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
-    const auto state = decode<contracts::CatalogState>(row.value);
-    if (!state || is_read(state->content)) return false;
-    const auto map = stores_.contents.code_map(state->content);
-    if (!map) return false;
-    for (const auto& edition : {map->source, map->target}) {
-      codes_.insert({edition.system, "!", "~"});
-    }
-    return false;
-  });
-  return {codes_.begin(), codes_.end()};
 }
 
 /// A discharge that is sealed and ready to be sent.
@@ -391,9 +363,10 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
   return out;
 }
 
-Result<DischargeReporter::Open> DischargeReporter::open_one(
-    fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named, const Source& source,
-    StaysOfFile& others) {
+Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge discharge,
+                                                            const fhir::NamedCodes& named,
+                                                            const Source& source,
+                                                            StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string number = bill.encounter_number;
   const ReportedStays::Place place = stores_.reported.place_of(bill, others, source.arrived);
@@ -446,8 +419,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
   if (!services_.has_rules(2)) {
-    fhir::fit_version1(discharge.payload, named,
-                       insured_codes(services_, stores_.contents, discharge.payload));
+    TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
   }
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
   out.is_settled = false;
@@ -465,22 +437,28 @@ void DischargeReporter::send(Open& open) {
 
 /// The valid discharges. Skips the others before anything is sealed.
 std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeFile file,
+                                                                const fhir::NamedCodes& named,
                                                                 DischargeReport& out) const {
   out.skipped = std::move(file.skipped);
   out.passed_over = std::move(file.passed_over);
   std::vector<fhir::Discharge*> valid;
   std::vector<const contracts::ClaimPayload*> bills;
   for (fhir::Discharge& discharge : file.discharges) {
-    const Result<void> checked = check_reportable(discharge.payload);
+    const Result<void> checked = check_reportable(discharge.payload, named);
     if (checked) {
       valid.push_back(&discharge);
       bills.push_back(&discharge.payload);
     } else {
-      out.skipped.push_back({discharge.payload.encounter_number, checked.error()});
+      out.skipped.push_back({discharge.payload.encounter_number, checked.error(),
+                             !discharge.payload.invoices.empty()});
     }
   }
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
   const std::set<std::size_t> versions = find_versions(services_, bills);
+  std::set<std::string> unread;
+  for (const fhir::SkippedStay& one : out.skipped) {
+    if (one.has_bill) unread.insert(normalized(one.encounter_number));
+  }
   std::vector<fhir::Discharge> reportable;
   for (std::size_t i = 0; i < valid.size(); ++i) {
     if (versions.contains(i)) {
@@ -488,6 +466,11 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
                              fail(Errc::fhir_invalid,
                                   "the file has this stay in two versions; send the right one "
                                   "alone")});
+    } else if (unread.contains(normalized(bills[i]->encounter_number))) {
+      out.skipped.push_back({bills[i]->encounter_number,
+                             fail(Errc::fhir_invalid,
+                                  "a skipped stay with this number may be another version of this "
+                                  "one; correct that stay, or send this one alone")});
     } else {
       reportable.push_back(std::move(*valid[i]));
     }
@@ -496,8 +479,7 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
 }
 
 Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
-    std::vector<fhir::Discharge> discharges, const Source& source) {
-  const auto named = services_.has_rules(2) ? std::vector<contracts::CodeRange>{} : codes_named();
+    std::vector<fhir::Discharge> discharges, const fhir::NamedCodes& named, const Source& source) {
   // A bill may be the copy of a version that stands later in the file. So versions of final reports
   // come first, then other corrections, then new stays.
   std::set<std::pair<int, std::size_t>> order;
@@ -563,7 +545,11 @@ class DischargeReporter::Turn {
 
 DischargeReporter::DischargeReporter(const Services& services, const Stores& stores,
                                      ClaimFiler& filings)
-    : services_(services), stores_(stores), filings_(filings), sender_("discharges", 1) {
+    : services_(services),
+      stores_(stores),
+      filings_(filings),
+      version1_(services, stores.contents),
+      sender_("discharges", 1) {
   if (!stores_.unsent.files().empty()) send_unsent_later();
 }
 
@@ -656,13 +642,14 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   TRY(fhir::DischargeFile read,
       fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
   DischargeReport out;
-  std::vector<fhir::Discharge> discharges = take_reportable(std::move(read), out);
+  const auto named = services_.has_rules(2) ? fhir::NamedCodes{} : version1_.named_codes();
+  std::vector<fhir::Discharge> discharges = take_reportable(std::move(read), named, out);
   if (discharges.empty()) return out.skipped.front().error;
   const Turn turn(*this, discharges);
   if (!turn.has_begun()) {
     return fail(Errc::busy, "another request reports the same stay and waits for the network");
   }
-  TRY(std::vector<Open> open, prepare_all(std::move(discharges), source));
+  TRY(std::vector<Open> open, prepare_all(std::move(discharges), named, source));
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
   std::optional<Error> first_error;
   Result<void> network = source.network;

@@ -17,6 +17,7 @@
 #include "node/discharges/claim_filer.h"
 #include "node/discharges/reported_stays.h"
 #include "node/discharges/unsent_discharges.h"
+#include "node/discharges/version1_bills.h"
 #include "node/submit/submitter.h"
 #include "replica/work_queue.h"
 
@@ -95,7 +96,8 @@ class DischargeReporter {
 
  private:
   struct Prepared;
-  Result<void> check_reportable(contracts::ClaimPayload& payload) const;
+  Result<void> check_reportable(contracts::ClaimPayload& payload,
+                                const fhir::NamedCodes& named) const;
   Result<void> settle_person(contracts::PersonId& person) const;
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
@@ -116,16 +118,16 @@ class DischargeReporter {
   void send_unsent();
   void send_unsent_later();
   bool is_known_person(const std::string& number) const;
-  std::vector<contracts::CodeRange> codes_named();
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
+                                               const fhir::NamedCodes& named,
                                                DischargeReport& out) const;
   Result<std::vector<Open>> prepare_all(std::vector<fhir::Discharge> discharges,
-                                        const Source& source);
+                                        const fhir::NamedCodes& named, const Source& source);
   std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
                            const EncounterId& stay, const StaysOfFile& others) const;
   Result<Prepared> take_back(const EarlierReport& earlier, const contracts::ClaimPayload& bill,
                              const Hash& hash) const;
-  Result<Open> open_one(fhir::Discharge discharge, const std::vector<contracts::CodeRange>& named,
+  Result<Open> open_one(fhir::Discharge discharge, const fhir::NamedCodes& named,
                         const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
@@ -143,12 +145,10 @@ class DischargeReporter {
   const Services& services_;
   const Stores stores_;
   ClaimFiler& filings_;
+  Version1Bills version1_;
   std::mutex mutex_;  // guards under_way_
   std::condition_variable ended_;
   std::set<Tag> under_way_;
-  std::mutex codes_mutex_;     // guards the next two
-  std::set<Hash> codes_read_;  ///< products and maps whose codes are in codes_
-  std::set<contracts::CodeRange> codes_;
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
   TimeMs next_attempt_;  ///< sender_ only
   WorkQueue sender_;     // last member: its thread uses the others
