@@ -159,6 +159,7 @@ Decision decide_compared(const DecisionInput& input) {
   }
   check_codes(input, bill, findings);
   check_enrolment(input, findings);
+  if (input.engine >= 3) check_returns(input, bill, findings);
   if (!input.ruling) {
     if (const auto outcome = waits_for(bill, findings)) {
       std::vector<DecisionReason> reasons = findings.papers;

@@ -71,6 +71,7 @@ enum class ReasonCode : std::uint16_t {
   payout_large = 109,         ///< above the product's person_above
   policy_under_review = 110,  ///< the insurer reviews every claim of the policy
   corrected_too_late = 111,   ///< the reporter corrected the bill after a decision
+  return_unclear = 112,       ///< detail: index of the item; its charge may be paid otherwise
   // reduces the payout
   outside_cover = 201,      ///< detail: number of items for cover basis item_date, else 0
   in_waiting_period = 202,  ///< detail: as for outside_cover
@@ -102,6 +103,7 @@ constexpr auto enum_names(ReasonCode) {
   name(ReasonCode::payout_large, "payout_large");
   name(ReasonCode::policy_under_review, "policy_under_review");
   name(ReasonCode::corrected_too_late, "corrected_too_late");
+  name(ReasonCode::return_unclear, "return_unclear");
   name(ReasonCode::outside_cover, "outside_cover");
   name(ReasonCode::in_waiting_period, "in_waiting_period");
   name(ReasonCode::dates_reversed, "dates_reversed");

@@ -84,15 +84,20 @@ Transcoding look_up(MapReader& map, const DecisionInput& input, std::size_t inde
   const auto written = compared_codes(2, diagnosis.system, diagnosis.code,
                                       input.payload.additions.diagnosis_codes, index);
   Transcoding out;
+  bool has_unknown = false;  // a code of the map's source without a target
   for (const CodedValue& one : written) {
     const Transcoding found = map.find(one.system, one.code);
     if (same_normalized(one.system, input.map->target.system)) return found;
+    if (found.codes.empty() && same_normalized(one.system, input.map->source.system)) {
+      has_unknown = true;
+    }
     if (found.relation != Relation::none) out.relation = found.relation;
     out.codes.insert(out.codes.end(), found.codes.begin(), found.codes.end());
   }
   std::sort(out.codes.begin(), out.codes.end());
   out.codes.erase(std::unique(out.codes.begin(), out.codes.end()), out.codes.end());
-  if (out.codes.size() > 1) out.relation = Relation::ambiguous;
+  const bool hides_one = input.engine >= 3 && has_unknown && !out.codes.empty();
+  if (out.codes.size() > 1 || hides_one) out.relation = Relation::ambiguous;
   return out;
 }
 
@@ -110,6 +115,11 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
     compared.map_system = input.engine < 2 ? target : normalized(target);
     if (found.codes.size() == 1) {
       compared.mapped = input.engine < 3 ? found.codes : comparable_codes(found.codes.front());
+    }
+    // look_up() returns only the first code of the target system.
+    for (const CodedValue& one : compared.written) {
+      if (input.engine >= 3 && one.system == compared.map_system)
+        compared.mapped.push_back(one.code);
     }
     const bool ambiguous = found.relation == Relation::ambiguous;
     if (ambiguous) findings.person(ReasonCode::diagnosis_ambiguous, index);

@@ -1,5 +1,7 @@
 /// Assigns the items of an invoice to liabilities and deducts what others have already paid.
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "contracts/adjudication/rules.h"
 
@@ -114,6 +116,42 @@ std::vector<Expense> overlapping(const DecisionInput& input, const AssembledBill
 }
 
 }  // namespace
+
+void check_returns(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {
+  if (input.payload.additions.credits.empty()) return;
+  const auto& liabilities = input.product.liabilities;
+  const auto owner = [&](const BillItem& one) {
+    return static_cast<std::size_t>(owner_of(input, one) - liabilities.begin());
+  };
+  const auto line_of = [](const BillItem& one) {
+    return std::pair(one.item->invoice, std::set(one.codes.begin(), one.codes.end()));
+  };
+  std::vector<ItemSums> sums(liabilities.size() + 1, ItemSums(input.payload.invoices.size()));
+  std::map<CodedValue, std::set<std::size_t>> owners_of_code;
+  std::set<std::pair<std::uint16_t, std::set<CodedValue>>> charged;
+  for (const BillItem& one : bill.items) {
+    const std::size_t own = owner(one);
+    sums[own].add(one);
+    if (one.is_credit) continue;
+    charged.insert(line_of(one));
+    for (const CodedValue& code : one.codes) {
+      if (!code.code.empty()) owners_of_code[code].insert(own);
+    }
+  }
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    const BillItem& one = bill.items[i];
+    if (!one.is_credit) continue;
+    const std::size_t own = owner(one);
+    const bool is_excess = sums[own].excess_credit(one.item->invoice) > 0;
+    const bool has_charge = charged.contains(line_of(one));
+    const bool is_unclear = std::ranges::any_of(one.codes, [&](const CodedValue& code) {
+      const auto owners = owners_of_code.find(code);
+      if (owners == owners_of_code.end()) return false;
+      return is_excess || (!has_charge && owners->second != std::set{own});
+    });
+    if (is_unclear) findings.person(ReasonCode::return_unclear, i);
+  }
+}
 
 std::vector<std::vector<Expense>> expenses(const DecisionInput& input, const AssembledBill& bill,
                                            const DateFinding& dates) {

@@ -197,6 +197,41 @@ TEST_CASE("bills: a return belongs to a line that is large enough for it", "[adj
   CHECK(one.decide().outcome == Outcome::payable);
 }
 
+TEST_CASE("bills: a person decides if a return would not reduce its charge", "[adjudication]") {
+  // The product does not cover W900001.
+  const auto with_second_invoice = [](const char* charged) {
+    Case one(full_indemnity(), bill({item("C1", 1'000 * kYuan, CatalogueClass::a)}));
+    one.payload.invoices.push_back(invoice("2", 200 * kYuan));
+    one.payload.items.push_back(item(charged, 500 * kYuan, CatalogueClass::a, 1));
+    one.payload.items.push_back(item("C1", 300 * kYuan, CatalogueClass::a, 1));
+    one.payload.additions.credits = {2};
+    return one;
+  };
+  CHECK(with_second_invoice("C2").decide().payable == 1'200 * kYuan);
+  Case excess = with_second_invoice("W900001");
+  CHECK(codes(excess.decide()) == std::vector{ReasonCode::return_unclear});
+  CHECK(excess.decide().outcome == Outcome::needs_person);
+  excess.engine = 2;
+  CHECK(excess.decide().payable == 1'000 * kYuan);
+  // The return has only one of the codes of its charge.
+  Case partly = with_second_invoice("C2");
+  partly.payload.additions.item_codes = {{0, partly.payload.items[0].system, "W900001"}};
+  CHECK(codes(partly.decide()) == std::vector{ReasonCode::return_unclear});
+}
+
+TEST_CASE("codes: one code of a diagnosis does not hide another", "[adjudication]") {
+  const CodeMap map = small_map();
+  for (const auto& [edition, known] : {std::pair(map.source, "E1"), std::pair(map.target, "I10")}) {
+    Case one = excluding_births("");
+    one.product.excluded_diagnoses[0].system.clear();
+    one.map = &map;
+    one.payload.diagnoses = {{edition.system, known, "", DiagnosisRole::principal}};
+    CHECK(one.decide().outcome == Outcome::payable);
+    one.payload.additions.diagnosis_codes = {{0, edition.system, "O80"}};
+    CHECK(one.decide().outcome == Outcome::needs_person);
+  }
+}
+
 TEST_CASE("bills: a total may differ from its items by rounding", "[adjudication]") {
   Case one(full_indemnity(), bill({item("C1", 100 * kYuan, CatalogueClass::a),
                                    item("C2", 200 * kYuan, CatalogueClass::a)}));

@@ -526,6 +526,15 @@ TEST_CASE("ruling: a person asks for a paper, refuses an item", "[adjudication]"
   check_withheld(one, {{ReasonCode::item_refused, 0}});
 }
 
+TEST_CASE("rule: a return above its liability's items goes to a person", "[adjudication]") {
+  Case one(full_indemnity(),
+           bill({item("C1", 100, CatalogueClass::a), item("W900001", 900, CatalogueClass::a),
+                 item("C1", 200, CatalogueClass::a)}));
+  one.payload.additions.credits = {2};
+  one.payload.invoices[0].total = 800;
+  check_waits(one, Outcome::needs_person, {{ReasonCode::return_unclear, 2}});
+}
+
 TEST_CASE("decision: every reason was reached by the tests before this one", "[adjudication]") {
   if (seen().size() < 2) return;  // run alone
   for (std::uint16_t i = 0; i < enum_names(ReasonCode{}).size(); ++i) {
