@@ -11,6 +11,7 @@
 namespace baolian::fhir {
 namespace {
 
+using contracts::CatalogueClass;
 using contracts::CodedValue;
 using contracts::CodeRange;
 using Codes = std::vector<CodedValue>;
@@ -78,6 +79,7 @@ Codes equivalent_codes(const contracts::Product& product, const Codes& all, Code
 Result<void> choose_item_codes(ClaimPayload& payload, const NamedCodes& named,
                                const std::vector<InsuredProduct>& insured) {
   for (const auto& [index, all] : several_codes(payload.items, payload.additions.item_codes)) {
+    if (std::ranges::binary_search(payload.additions.credits, index)) continue;
     Item& item = payload.items[index];
     Codes left = all;
     for (const InsuredProduct& one : insured) {
@@ -151,62 +153,97 @@ void take_off(Item& line, Item& credit) {
   *credit.quantity_millionths -= count;
 }
 
-void net(Item credit, std::vector<Item*>& charges) {
-  // First the lines of its class and day, as far as it states them, then those of its class, then
-  // all with its code.
-  for (int differences = 0; differences <= 2; ++differences) {
-    for (Item* line : charges) {
-      const bool is_same = line->invoice == credit.invoice &&
-                           same_normalized(line->system, credit.system) &&
-                           same_normalized(line->code, credit.code) &&
-                           (!credit.code.empty() || same_normalized(line->name, credit.name));
-      const bool is_of_class = credit.catalogue_class == contracts::CatalogueClass::unknown ||
-                               line->catalogue_class == credit.catalogue_class;
-      const bool is_near = (differences > 0 || !credit.day || line->day == credit.day) &&
-                           (differences > 1 || is_of_class);
-      if (is_same && is_near) take_off(*line, credit);
-    }
+/// An item with all its codes, as they are compared.
+struct Line {
+  Item* item = nullptr;
+  Codes codes;
+
+  bool shares_code_with(const Line& other) const {
+    return std::ranges::any_of(codes, [&](const CodedValue& one) {
+      return !one.code.empty() && std::ranges::binary_search(other.codes, one);
+    });
   }
-  while (credit.amount.value_or(0) > 0) {
-    const auto largest =
-        std::max_element(charges.begin(), charges.end(), [&](const Item* a, const Item* b) {
-          const auto amount = [&](const Item* line) {
-            return line->invoice == credit.invoice ? line->amount.value_or(0) : 0;
-          };
-          return amount(a) < amount(b);
-        });
-    const bool is_left = largest != charges.end() && (*largest)->invoice == credit.invoice &&
-                         (*largest)->amount.value_or(0) > 0;
-    if (!is_left) return;
-    credit.quantity_millionths.reset();
-    take_off(**largest, credit);
+};
+
+/// Whether every product of the person pays both lines from the same liability.
+bool is_paid_alike(const Line& a, const Line& b, const std::vector<InsuredProduct>& insured) {
+  const auto is_c = [](const Line& one) { return one.item->catalogue_class == CatalogueClass::c; };
+  return is_c(a) == is_c(b) && std::ranges::all_of(insured, [&](const InsuredProduct& one) {
+           return !one.has_consent ||
+                  std::ranges::all_of(one.product.liabilities, [&](const auto& liability) {
+                    return liability.takes_codes(a.codes) == liability.takes_codes(b.codes);
+                  });
+         });
+}
+
+/// Takes the credit off the lines of its invoice that have its codes: first those of its class and
+/// day, as far as it states them, then those of its class, then the others.
+void take_off_same(Line& credit, const std::vector<Line>& charges) {
+  Item& returned = *credit.item;
+  for (int differences = 0; differences <= 2; ++differences) {
+    for (const Line& line : charges) {
+      Item& item = *line.item;
+      const bool is_same = item.invoice == returned.invoice && line.codes == credit.codes &&
+                           (!returned.code.empty() || same_normalized(item.name, returned.name));
+      const bool is_of_class = returned.catalogue_class == CatalogueClass::unknown ||
+                               item.catalogue_class == returned.catalogue_class;
+      const bool is_near = (differences > 0 || !returned.day || item.day == returned.day) &&
+                           (differences > 1 || is_of_class);
+      if (is_same && is_near) take_off(item, returned);
+    }
   }
 }
 
-void net_credits(ClaimPayload& payload) {
-  const auto& credits = payload.additions.credits;
-  if (credits.empty()) return;
-  std::vector<Item*> charges;
-  for (std::size_t i = 0; i < payload.items.size(); ++i) {
-    if (!std::binary_search(credits.begin(), credits.end(), i))
-      charges.push_back(&payload.items[i]);
-  }
-  // A return may list the codes of its charge in another order.
-  const auto code_of = [](const auto& one) {
-    return std::pair(normalized(one.system), normalized(one.code));
+/// Takes what is left of the credit off the largest lines of its invoice. If it shares a code with
+/// charges, those lines must be paid as these are. Returns: false if there are too few such lines.
+bool take_off_largest(Line& credit, const std::vector<Line>& charges,
+                      const std::vector<InsuredProduct>& insured) {
+  Item& returned = *credit.item;
+  if (returned.amount.value_or(0) == 0) return true;
+  const auto is_of_class = [&](const Line& line) {
+    return line.item->catalogue_class == returned.catalogue_class && credit.shares_code_with(line);
   };
-  std::set<std::pair<std::string, std::string>> charged;
-  for (const Item* line : charges) charged.insert(code_of(*line));
-  for (const FurtherCode& one : payload.additions.item_codes) {
-    Item& item = payload.items[one.index];
-    if (charged.contains(code_of(item)) || !charged.contains(code_of(one))) continue;
-    item.system = one.system;
-    item.code = one.code;
+  const bool has_class = std::ranges::any_of(charges, is_of_class);
+  const Line* sharing = nullptr;
+  for (const Line& line : charges) {
+    if (has_class ? !is_of_class(line) : !credit.shares_code_with(line)) continue;
+    if (sharing != nullptr && !is_paid_alike(*sharing, line, insured)) return false;
+    sharing = &line;
   }
-  for (const std::uint16_t credit : credits) net(payload.items[credit], charges);
-  std::vector<Item> left;
-  for (Item* line : charges) left.push_back(std::move(*line));
-  payload.items = std::move(left);
+  std::vector<Item*> lines;
+  for (const Line& line : charges) {
+    const bool fits = line.item->invoice == returned.invoice &&
+                      (sharing == nullptr || is_paid_alike(*sharing, line, insured));
+    if (fits) lines.push_back(line.item);
+  }
+  std::ranges::stable_sort(lines, std::greater(), &Item::amount);
+  returned.quantity_millionths.reset();
+  for (Item* line : lines) take_off(*line, returned);
+  return sharing == nullptr || *returned.amount == 0;
+}
+
+/// Sets the amounts of the credits to 0 as far as the charges allow.
+Result<void> net_credits(ClaimPayload& payload, const std::vector<InsuredProduct>& insured) {
+  const auto several = several_codes(payload.items, payload.additions.item_codes);
+  std::vector<Line> charges;
+  std::vector<Line> credits;
+  for (std::size_t i = 0; i < payload.items.size(); ++i) {
+    Item& item = payload.items[i];
+    Codes codes = compared(several.contains(i) ? several.at(i) : Codes{{item.system, item.code}});
+    std::ranges::sort(codes);
+    const bool is_credit = std::ranges::binary_search(payload.additions.credits, i);
+    (is_credit ? credits : charges).push_back({&item, std::move(codes)});
+  }
+  for (Line& credit : credits) take_off_same(credit, charges);
+  for (Line& credit : credits) {
+    if (take_off_largest(credit, charges, insured)) continue;
+    return fail(Errc::fhir_invalid,
+                "item " + std::to_string(credit.item - payload.items.data()) +
+                    " of the stay is a return that does not match the charges of its invoice; a "
+                    "chain of protocol version 1 has no negative items. Send it with the invoice "
+                    "and codes of its charge, or report the stay after the upgrade to version 2");
+  }
+  return ok();
 }
 
 }  // namespace
@@ -219,9 +256,12 @@ Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
     products.push_back({product.with_comparable_codes(contracts::kEngineVersion), has_consent});
   }
   std::ranges::stable_partition(products, &InsuredProduct::has_consent);
+  TRY(net_credits(payload, products));
   TRY(choose_item_codes(payload, ranges, products));
   TRY(split_diagnoses(payload, ranges, products));
-  net_credits(payload);
+  for (auto& credits = payload.additions.credits; !credits.empty(); credits.pop_back()) {
+    payload.items.erase(payload.items.begin() + credits.back());
+  }
   std::erase_if(payload.problems,
                 [](const Problem& one) { return one.code == ProblemCode::item_date_incomplete; });
   payload.additions = {};

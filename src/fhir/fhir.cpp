@@ -194,6 +194,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   sources.insert(stay.encounters.begin(), stay.encounters.end());
   TRY(const auto entries, source_entries(bundle, *patient, std::move(sources)));
   discharge.source_bundle = Bundle::extract(entries, source);
+  discharge.has_bill = stay.has_bill;
   discharge.currency = options.currency;
   discharge.minor_digits = options.minor_digits;
   return discharge;
@@ -271,8 +272,7 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
     Result<Discharge> discharge = read_stay(bundle, stay, effective, text);
     if (!discharge.has_value()) {
       const auto number = encounter_number(*stay.encounter);
-      out.skipped.push_back(
-          {number ? *number : std::string(), discharge.error(), !stay.claims.empty()});
+      out.skipped.push_back({number ? *number : std::string(), discharge.error(), stay.has_bill});
       continue;
     }
     source_bytes += discharge->source_bundle.size();

@@ -56,6 +56,7 @@ struct Discharge {
   unsigned minor_digits = 2;
   std::string admitted_text;  ///< Encounter.period as written in the source
   std::string discharged_text;
+  bool has_bill = false;  ///< in the file; it may be cancelled
 };
 
 /// A stay that cannot be reported.

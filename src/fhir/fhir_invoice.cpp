@@ -301,7 +301,87 @@ Result<ReadItem> read_item(StayContext& stay, const BundleEntry& claim, const Js
   return out;
 }
 
+Error too_many_items(std::string_view place) {
+  return fail(Errc::limit_exceeded,
+              std::string(place) + ": a stay has at most " + std::to_string(kItemsMax) + " items");
+}
+
+std::vector<Coding> codes_of(const ReadItem& read) {
+  std::vector<Coding> out = read.further_codes;
+  if (read.item.code.empty()) return out;
+  Coding& first = out.emplace_back();
+  first.system = read.item.system;
+  first.code = read.item.code;
+  return out;
+}
+
+/// Gives a part of an item the item's codes, and the values that the part does not state.
+void inherit(ReadItem& part, const ReadItem& whole) {
+  Item& item = part.item;
+  const auto codes = item.code.empty() ? whole.further_codes : codes_of(whole);
+  part.further_codes.insert(part.further_codes.end(), codes.begin(), codes.end());
+  if (item.code.empty()) {
+    item.system = whole.item.system;
+    item.code = whole.item.code;
+  }
+  std::erase_if(part.further_codes, [&](const Coding& one) {
+    return one.system == item.system && one.code == item.code;
+  });
+  if (item.name.empty()) item.name = whole.item.name;
+  if (item.catalogue_class == CatalogueClass::unknown) {
+    item.catalogue_class = whole.item.catalogue_class;
+  }
+  if (!item.day) item.day = whole.item.day;
+  item.prescriber = whole.item.prescriber;
+}
+
+/// Whether the parts state amounts whose sum is that of the whole, if that states one.
+Result<bool> add_up(const std::vector<ReadItem>& parts, const ReadItem& whole) {
+  std::uint64_t charged = whole.is_credit ? whole.item.amount.value_or(0) : 0;
+  std::uint64_t credited = whole.is_credit ? 0 : whole.item.amount.value_or(0);
+  for (const ReadItem& part : parts) {
+    if (!part.item.amount) return false;
+    std::uint64_t& sum = part.is_credit ? credited : charged;
+    TRY(sum, add_amounts(sum, *part.item.amount));
+  }
+  return !whole.item.amount || charged == credited;
+}
+
+/// The lines of an item: its details, such as the parts of a package, or else the item itself.
+/// `levels`: the names of the lists below this node.
+Result<std::vector<ReadItem>> read_lines(StayContext& stay, const BundleEntry& claim,
+                                         const JsonNode& node, const CareTeam& team,
+                                         const std::string& place,
+                                         std::span<const char* const> levels, ItemFaults& faults) {
+  TRY(ReadItem whole, read_item(stay, claim, node, team, place, faults));
+  std::span<const JsonNode> nodes;
+  if (!levels.empty()) {
+    TRY(nodes, list_member(node, levels.front(), place));
+  }
+  std::vector<ReadItem> parts;
+  bool has_own_terms = false;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const std::string inner = place + " " + levels.front() + " " + std::to_string(i);
+    TRY(auto lines, read_lines(stay, claim, nodes[i], team, inner, levels.subspan(1), faults));
+    for (ReadItem& line : lines) {
+      has_own_terms = has_own_terms || !line.item.code.empty() ||
+                      line.item.catalogue_class != CatalogueClass::unknown;
+      inherit(line, whole);
+      parts.push_back(std::move(line));
+    }
+    if (parts.size() > kItemsMax) return too_many_items(place);
+  }
+  if (!has_own_terms) return std::vector{std::move(whole)};
+  TRY(const bool is_whole, add_up(parts, whole));
+  if (is_whole) return parts;
+  return fail(Errc::fhir_invalid,
+              place + ": its " + levels.front() +
+                  " has codes or classes, but no amounts that add up to its net; give each part "
+                  "its net, or leave the parts out");
+}
+
 Result<void> append_item(ReadItem read, std::string_view place, ClaimPayload& payload) {
+  if (payload.items.size() >= kItemsMax) return too_many_items(place);
   const auto index = static_cast<std::uint16_t>(payload.items.size());
   if (read.is_credit) payload.additions.credits.push_back(index);
   TRY(append_codes(payload.additions.item_codes, index, read.further_codes, kItemCodesMax, place));
@@ -344,21 +424,21 @@ Result<void> read_items(StayContext& stay, const BundleEntry& claim, const Invoi
                         ClaimPayload& payload) {
   TRY(const CareTeam team, read_care_team(stay.bundle, claim));
   TRY(const auto nodes, list_member(*claim.resource, "item", claim.place()));
-  if (nodes.size() > kItemsMax - payload.items.size()) {
-    return fail(Errc::limit_exceeded,
-                claim.place() + ": a stay has at most " + std::to_string(kItemsMax) + " items");
-  }
+  if (nodes.size() > kItemsMax - payload.items.size()) return too_many_items(claim.place());
+  constexpr std::array kLevels{"detail", "subDetail"};
   ItemFaults faults;
   std::uint64_t charged = 0;
   std::uint64_t credited = 0;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const std::string place = claim.place() + " item " + std::to_string(i);
-    TRY(ReadItem read, read_item(stay, claim, nodes[i], team, place, faults));
-    std::uint64_t& sum = read.is_credit ? credited : charged;
-    const Result<std::uint64_t> more = add_amounts(sum, read.item.amount.value_or(0));
-    if (!more.has_value()) return error_at(place, more.error());
-    sum = *more;
-    TRY(append_item(std::move(read), place, payload));
+    TRY(auto lines, read_lines(stay, claim, nodes[i], team, place, kLevels, faults));
+    for (ReadItem& read : lines) {
+      std::uint64_t& sum = read.is_credit ? credited : charged;
+      const Result<std::uint64_t> more = add_amounts(sum, read.item.amount.value_or(0));
+      if (!more.has_value()) return error_at(place, more.error());
+      sum = *more;
+      TRY(append_item(std::move(read), place, payload));
+    }
   }
   if (invoice.total) {
     const auto difference = static_cast<std::int64_t>(*invoice.total) -
@@ -371,6 +451,35 @@ Result<void> read_items(StayContext& stay, const BundleEntry& claim, const Invoi
   say(ProblemCode::other_encounters_named, faults.other_encounters_named, payload.problems);
   say(ProblemCode::catalogue_class_unreadable, faults.catalogue_class_unreadable, payload.problems);
   say(ProblemCode::item_date_incomplete, faults.date_incomplete, payload.problems);
+  return ok();
+}
+
+/// The charges of an invoice, in a form that does not depend on their order or names.
+auto charges_in(const ClaimPayload& payload, std::size_t invoice) {
+  std::multiset<std::pair<std::optional<std::uint64_t>, std::optional<CivilDay>>> out;
+  for (const Item& item : payload.items) {
+    if (item.invoice == invoice) out.emplace(item.amount, item.day);
+  }
+  return out;
+}
+
+/// A hospital may write one bill as a Claim for each insurer. Only numbers tell equal bills apart.
+Result<void> check_told_apart(const StayContext& stay, const ClaimPayload& payload,
+                              const std::string& place) {
+  const std::size_t last = payload.invoices.size() - 1;
+  const auto lacks_number = [&](std::size_t i) {
+    return std::ranges::count(stay.numbered_by_id, i) > 0;
+  };
+  for (std::size_t i = 0; i < last; ++i) {
+    const bool is_equal = (lacks_number(i) || lacks_number(last)) &&
+                          payload.invoices[i].total == payload.invoices[last].total &&
+                          charges_in(payload, i) == charges_in(payload, last);
+    if (!is_equal) continue;
+    return fail(Errc::fhir_invalid,
+                place +
+                    ": an earlier Claim of the stay has the same amounts, and one of them has no "
+                    "invoice number; send a bill once, or give each its invoice number");
+  }
   return ok();
 }
 
@@ -474,7 +583,7 @@ Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPa
   TRY(read_payment(stay, claim, invoice, payload.problems));
   TRY(read_items(stay, claim, invoice, payload));
   payload.invoices.push_back(std::move(invoice));
-  return ok();
+  return check_told_apart(stay, payload, place);
 }
 
 }  // namespace baolian::fhir

@@ -210,6 +210,7 @@ class ReplacedBills {
     for (const UnreadBill* one : valid) {
       if (may_be_credit_note(*one->bill)) refuse_credited_stays(*one);
     }
+    for (const UnreadBill& one : unmatched_) refuse_credited_stays(one);
     return std::move(out_);
   }
 
@@ -247,9 +248,16 @@ class ReplacedBills {
         add(note, "it is a credit note for another bill");
         continue;
       }
+      // The note may name the wrong Encounter.
+      for (const BundleEntry* target : named) {
+        const auto other = stay_of_.find(target);
+        if (other != stay_of_.end() && other->second != &stay)
+          refuse_for_unread(*other->second, *note);
+      }
       const auto credited = charges_of_bill(*note, true);
       Bills& bills = charged[credited];
       if (credited.empty() || bills.empty()) {
+        unmatched_.push_back({note, {}, true});
         refuse(stay, Errc::bad_amount,
                note->place() +
                    ": the total is negative, and the stay has no bill with the same lines "
@@ -492,6 +500,7 @@ class ReplacedBills {
   const Bundle& bundle_;
   std::vector<Stay>& stays_;
   std::vector<ReplacedBill> out_;
+  std::vector<UnreadBill> unmatched_;            ///< credit notes of a stay that has no such bill
   std::set<const BundleEntry*> found_;           ///< the bills in out_
   std::map<const BundleEntry*, Stay*> stay_of_;  ///< of all that are left
   std::map<const BundleEntry*, std::vector<Stay*>> stays_of_person_;

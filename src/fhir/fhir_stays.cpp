@@ -135,6 +135,7 @@ class StayFinder {
   }
 
   void look_at(const BundleEntry& entry) {
+    if (const JsonNode* accounts = entry.resource->find("account")) accounts_[&entry] = accounts;
     const Result<EncounterFacts> facts = facts_of(entry);
     if (!facts.has_value()) return add_stay(entry, facts.error());
     if (!facts->is_inpatient) {
@@ -156,6 +157,7 @@ class StayFinder {
                             .encounters = {&entry},
                             .claims = {},
                             .named_by = {},
+                            .has_bill = false,
                             .has_cancelled_bill = false,
                             .refused = std::move(refused)});
   }
@@ -226,12 +228,7 @@ class StayFinder {
 
   void add_named(const BundleEntry& entry) {
     const std::set<const BundleEntry*> encounters = encounters_named(entry);
-    std::set<std::size_t> named;
-    for (const BundleEntry* encounter : encounters) {
-      if (const auto stay = stay_of_.find(encounter); stay != stay_of_.end()) {
-        named.insert(stay->second);
-      }
-    }
+    const std::set<std::size_t> named = stays_among(encounters);
     const Result<std::string> no_bill = why_no_bill(entry);
     if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
@@ -244,6 +241,7 @@ class StayFinder {
     for (const std::size_t index : named) {
       Stay& stay = found_.stays[index];
       stay.named_by.insert(&entry);
+      if (entry.type == "Claim") stay.has_bill = true;
       if (is_cancelled_bill(entry)) stay.has_cancelled_bill = true;
       if (!no_bill.has_value()) refuse(stay, no_bill.error());
       if (!no_bill.has_value() || !no_bill->empty()) continue;
@@ -259,28 +257,32 @@ class StayFinder {
     }
   }
 
-  /// The stays of the Encounters that the Invoice's ChargeItems refer to, else those of its
-  /// account.
-  std::set<std::size_t> stays_charged(const BundleEntry& invoice) const {
-    std::set<std::size_t> out;
+  /// The Encounters that the Invoice's ChargeItems refer to, else those of its account.
+  std::set<const BundleEntry*> encounters_charged(const BundleEntry& invoice) const {
+    std::set<const BundleEntry*> out;
     for (const BundleEntry* charge : charges_of(bundle_, invoice)) {
       for (const char* key : {"context", "encounter"}) {  // R4, R5
-        const auto stay = stay_of_.find(bundle_.resolve(*charge, charge->resource->find(key)));
-        if (stay != stay_of_.end()) out.insert(stay->second);
+        const BundleEntry* named = bundle_.resolve(*charge, charge->resource->find(key));
+        if (named != nullptr && named->type == "Encounter") out.insert(named);
       }
     }
-    if (!out.empty()) return out;
     const JsonNode* account = invoice.resource->find("account");
-    if (account == nullptr) return out;
-    for (std::size_t i = 0; i < found_.stays.size(); ++i) {
-      const BundleEntry& encounter = *found_.stays[i].encounter;
-      const JsonNode* accounts = encounter.resource->find("account");
-      if (accounts == nullptr) continue;
-      const bool is_of_stay =
-          std::any_of(accounts->items.begin(), accounts->items.end(), [&](const JsonNode& other) {
-            return is_same_target(invoice, *account, encounter, other);
-          });
-      if (is_of_stay) out.insert(i);
+    if (!out.empty() || account == nullptr) return out;
+    for (const auto& [encounter, accounts] : accounts_) {
+      const auto is_same = [&, from = encounter](const JsonNode& other) {
+        return is_same_target(invoice, *account, *from, other);
+      };
+      if (std::ranges::any_of(accounts->items, is_same)) out.insert(encounter);
+    }
+    return out;
+  }
+
+  std::set<std::size_t> stays_among(const std::set<const BundleEntry*>& encounters) const {
+    std::set<std::size_t> out;
+    for (const BundleEntry* encounter : encounters) {
+      if (const auto stay = stay_of_.find(encounter); stay != stay_of_.end()) {
+        out.insert(stay->second);
+      }
     }
     return out;
   }
@@ -331,7 +333,9 @@ class StayFinder {
   }
 
   void add_invoice(const BundleEntry& entry) {
-    const std::set<std::size_t> charged = stays_charged(entry);
+    const std::set<const BundleEntry*> encounters = encounters_charged(entry);
+    const std::set<std::size_t> charged = stays_among(encounters);
+    for (const std::size_t index : charged) found_.stays[index].has_bill = true;
     const std::string no_bill = why_no_bill_of(entry, charged);
     if (!no_bill.empty()) {
       add_unread_invoice(entry, charged);
@@ -352,6 +356,13 @@ class StayFinder {
     Result<JsonNode> claim = claim_of_invoice(bundle_, entry);
     if (!claim.has_value()) return refuse(stay, claim.error());
     stay.claims.push_back(keep_converted(entry, *std::move(claim)));
+    const bool is_by_account = !has_encounter(encounters_named(*stay.claims.back()));
+    if (is_by_account && !std::ranges::includes(stay.encounters, encounters)) {
+      refuse(stay, fail(Errc::fhir_invalid,
+                        entry.place() +
+                            ": its account is also that of an Encounter outside of the stay; give "
+                            "a line a ChargeItem whose context names the Encounter"));
+    }
     invoice_of_.emplace(stay.claims.back(), &entry);
     stay.named_by.insert(&entry);
     for (const BundleEntry* charge : charges_of(bundle_, entry)) stay.named_by.insert(charge);
@@ -377,6 +388,7 @@ class StayFinder {
   const Bundle& bundle_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
+  std::map<const BundleEntry*, const JsonNode*> accounts_;  ///< of Encounters
   std::vector<UnreadBill> unread_;
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;

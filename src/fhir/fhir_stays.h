@@ -20,6 +20,7 @@ struct Stay {
   std::set<const BundleEntry*> encounters;  ///< the stay and its transfers between wards
   std::vector<const BundleEntry*> claims;   ///< its bills
   std::set<const BundleEntry*> named_by;
+  bool has_bill = false;            ///< a Claim or Invoice names it, whether or not that counts
   bool has_cancelled_bill = false;  ///< a credit note may be for that one
   std::optional<Error> refused;     ///< why the stay cannot be read, if already known
 };

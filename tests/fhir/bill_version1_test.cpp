@@ -74,3 +74,27 @@ TEST_CASE("version 1: a diagnosis keeps each code that an insurer compares", "[g
   CHECK(kept(named, {just("O80", "icd")}) == "I10 O80 ");
   CHECK(kept({}, {just("O80"), just("2")}) == "O80 2 ");
 }
+
+TEST_CASE("version 1: a return reduces its charge, or items that are paid like it",
+          "[gateway][bills]") {
+  // The product excludes W. Item 2 is the return.
+  const auto left = [](const std::vector<std::pair<std::string, std::uint16_t>>& items) {
+    ClaimPayload bill;
+    for (const auto& [code, invoice] : items) {
+      Item& item = bill.items.emplace_back();
+      item.code = code;
+      item.invoice = invoice;
+      item.amount = 5;
+    }
+    bill.additions.credits = {2};
+    if (items[0].second == items[1].second) {
+      bill.additions.item_codes = {{0, "", "220"}, {1, "", "220"}, {2, "", "220"}};
+    }
+    const NamedCodes named{.of_maps = {}, .of_products = just("220")};
+    if (!fit_version1(bill, named, {product_of({{{}, just("W")}})})) return std::string("skipped");
+    return std::to_string(*bill.items.at(0).amount) + std::to_string(*bill.items.at(1).amount);
+  };
+  CHECK(left({{"A", 0}, {"B", 0}, {"B", 0}}) == "50");
+  CHECK(left({{"A", 0}, {"B", 1}, {"A", 1}}) == "50");
+  CHECK(left({{"A", 0}, {"W", 1}, {"A", 1}}) == "skipped");
+}

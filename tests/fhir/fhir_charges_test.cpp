@@ -142,6 +142,24 @@ TEST_CASE("fhir charges: a stay's Claims count, its Invoices do not count again"
   CHECK(contains(file->passed_over[0], "the stay has Claims"));
 }
 
+TEST_CASE("fhir charges: an account does not make a visit's Invoice that of the stay",
+          "[gateway][charges]") {
+  const auto with_visit = [](const std::string& line) {
+    const std::string text = charges_bundle();
+    return text.substr(0, text.size() - 2) +
+           R"(,{"resource":{"resourceType":"Encounter","id":"v","status":"finished",)"
+           R"("class":{"code":"AMB"},"account":[{"reference":"Account/a"}]}},)"
+           R"({"resource":{"resourceType":"ChargeItem","id":"d",)"
+           R"("context":{"reference":"Encounter/v"}}},)"
+           R"({"resource":{"resourceType":"Invoice","id":"j","status":"issued",)"
+           R"("account":{"reference":"Account/a"},"lineItem":[{)" +
+           line + "}]}}]}";
+  };
+  const std::string named = with_visit(R"("chargeItemReference":{"reference":"ChargeItem/d"})");
+  CHECK(read_charges(named).payload.invoices.size() == 1);
+  CHECK(contains(why_refused(with_visit("")), "outside of the stay"));
+}
+
 TEST_CASE("fhir charges: lines that cannot be trusted refuse the stay", "[gateway][charges]") {
   const std::string text = charges_bundle();
   CHECK(contains(why_refused(with(text, R"("id":"c")", R"("id":"d")")), "not in the file"));

@@ -274,6 +274,47 @@ TEST_CASE("real bills: a credit note that is not read skips the stays that it ma
   CHECK(refusal(with_entries(unsigned_note)).context.find("minus sign") != std::string::npos);
 }
 
+TEST_CASE("real bills: the parts of a package are items", "[gateway][bills]") {
+  const auto part = [](const std::string& code, const std::string& more) {
+    return R"({"productOrService":{"coding":[{"system":"s","code":")" + code + R"("}]})" + more +
+           "}";
+  };
+  const auto package = [&](const std::string& second) {
+    const std::string inner = part("drug", R"(,"net":{"value":40})");
+    return with(small_bundle(), R"("sequence":1)",
+                R"("detail":[{"subDetail":[)" + inner + "]}," + part("tube", second) + "]");
+  };
+  const ClaimPayload bill = only(read(package(R"(,"net":{"value":-10})"))).payload;
+  REQUIRE(bill.items.size() == 3);
+  CHECK(bill.items[0].code == "drug");
+  CHECK(bill.items[0].amount == 4000U);
+  CHECK(bill.additions.credits == std::vector<std::uint16_t>{1});
+  CHECK(bill.additions.item_codes == std::vector<FurtherCode>{{0, "s", "i1"}, {1, "s", "i1"}});
+  for (const char* second : {"", R"(,"net":{"value":10})"}) {
+    CHECK(refusal(package(second)).context.find("item 0: its detail") != std::string::npos);
+  }
+  const auto described = with(small_bundle(), R"("sequence":1)", R"("detail":[{"sequence":1}])");
+  CHECK(only(read(described)).payload.items.size() == 2);
+}
+
+TEST_CASE("real bills: equal bills without invoice numbers are not paid twice",
+          "[gateway][bills]") {
+  const std::string both = bill_entry("one", "20", "", "") + "," + bill_entry("two", "20", "", "");
+  CHECK(refusal(with_entries(both)).context.find("same amounts") != std::string::npos);
+}
+
+TEST_CASE("real bills: a credit note on the wrong stay skips that of its bill",
+          "[gateway][bills]") {
+  const std::string later =
+      encounter_entry("x", R"("class":{"code":"IMP"},"subject":{"reference":"urn:uuid:p"})");
+  for (const std::string& note :
+       {bill_entry("red", "100.5", "-", ""),
+        bill_entry("red", "7", "-", R"("claim":{"reference":"Claim/b"})")}) {
+    CHECK(refusal(with_entries(later + "," + with(note, "urn:uuid:e", "urn:uuid:x")))
+              .context.find("no invoice of the stay") != std::string::npos);
+  }
+}
+
 TEST_CASE("real bills: version 1 takes a return from the line of its class", "[gateway][bills]") {
   ClaimPayload bill;
   bill.items.resize(3);

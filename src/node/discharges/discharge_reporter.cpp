@@ -449,8 +449,8 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
       valid.push_back(&discharge);
       bills.push_back(&discharge.payload);
     } else {
-      out.skipped.push_back({discharge.payload.encounter_number, checked.error(),
-                             !discharge.payload.invoices.empty()});
+      out.skipped.push_back(
+          {discharge.payload.encounter_number, checked.error(), discharge.has_bill});
     }
   }
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
