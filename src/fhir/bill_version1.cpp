@@ -165,17 +165,6 @@ struct Line {
   }
 };
 
-/// Whether every product of the person pays both lines from the same liability.
-bool is_paid_alike(const Line& a, const Line& b, const std::vector<InsuredProduct>& insured) {
-  const auto is_c = [](const Line& one) { return one.item->catalogue_class == CatalogueClass::c; };
-  return is_c(a) == is_c(b) && std::ranges::all_of(insured, [&](const InsuredProduct& one) {
-           return !one.has_consent ||
-                  std::ranges::all_of(one.product.liabilities, [&](const auto& liability) {
-                    return liability.takes_codes(a.codes) == liability.takes_codes(b.codes);
-                  });
-         });
-}
-
 /// Takes the credit off the lines of its invoice that have its codes: first those of its class and
 /// day, as far as it states them, then those of its class, then the others.
 void take_off_same(Line& credit, const std::vector<Line>& charges) {
@@ -194,36 +183,24 @@ void take_off_same(Line& credit, const std::vector<Line>& charges) {
   }
 }
 
-/// Takes what is left of the credit off the largest lines of its invoice. If it shares a code with
-/// charges, those lines must be paid as these are. Returns: false if there are too few such lines.
-bool take_off_largest(Line& credit, const std::vector<Line>& charges,
-                      const std::vector<InsuredProduct>& insured) {
-  Item& returned = *credit.item;
-  if (returned.amount.value_or(0) == 0) return true;
-  const auto is_of_class = [&](const Line& line) {
-    return line.item->catalogue_class == returned.catalogue_class && credit.shares_code_with(line);
-  };
-  const bool has_class = std::ranges::any_of(charges, is_of_class);
-  const Line* sharing = nullptr;
-  for (const Line& line : charges) {
-    if (has_class ? !is_of_class(line) : !credit.shares_code_with(line)) continue;
-    if (sharing != nullptr && !is_paid_alike(*sharing, line, insured)) return false;
-    sharing = &line;
-  }
+/// Takes what is left of a discount off the largest lines of its invoice. Returns: false for a
+/// return, which shares a code with a charge; other lines may be paid otherwise than that one.
+bool take_off_largest(Line& credit, const std::vector<Line>& charges) {
+  Item& discount = *credit.item;
+  if (discount.amount.value_or(0) == 0) return true;
   std::vector<Item*> lines;
   for (const Line& line : charges) {
-    const bool fits = line.item->invoice == returned.invoice &&
-                      (sharing == nullptr || is_paid_alike(*sharing, line, insured));
-    if (fits) lines.push_back(line.item);
+    if (credit.shares_code_with(line)) return false;
+    if (line.item->invoice == discount.invoice) lines.push_back(line.item);
   }
   std::ranges::stable_sort(lines, std::greater(), &Item::amount);
-  returned.quantity_millionths.reset();
-  for (Item* line : lines) take_off(*line, returned);
-  return sharing == nullptr || *returned.amount == 0;
+  discount.quantity_millionths.reset();
+  for (Item* line : lines) take_off(*line, discount);
+  return true;
 }
 
 /// Sets the amounts of the credits to 0 as far as the charges allow.
-Result<void> net_credits(ClaimPayload& payload, const std::vector<InsuredProduct>& insured) {
+Result<void> net_credits(ClaimPayload& payload) {
   const auto several = several_codes(payload.items, payload.additions.item_codes);
   std::vector<Line> charges;
   std::vector<Line> credits;
@@ -236,7 +213,7 @@ Result<void> net_credits(ClaimPayload& payload, const std::vector<InsuredProduct
   }
   for (Line& credit : credits) take_off_same(credit, charges);
   for (Line& credit : credits) {
-    if (take_off_largest(credit, charges, insured)) continue;
+    if (take_off_largest(credit, charges)) continue;
     return fail(Errc::fhir_invalid,
                 "item " + std::to_string(credit.item - payload.items.data()) +
                     " of the stay is a return that does not match the charges of its invoice; a "
@@ -256,7 +233,7 @@ Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
     products.push_back({product.with_comparable_codes(contracts::kEngineVersion), has_consent});
   }
   std::ranges::stable_partition(products, &InsuredProduct::has_consent);
-  TRY(net_credits(payload, products));
+  TRY(net_credits(payload));
   TRY(choose_item_codes(payload, ranges, products));
   TRY(split_diagnoses(payload, ranges, products));
   for (auto& credits = payload.additions.credits; !credits.empty(); credits.pop_back()) {

@@ -28,8 +28,8 @@ struct InsuredProduct {
 ///   invoice. The sum of the invoice stays the same.
 /// - An item keeps a code with which it belongs to the same liabilities as with all its codes.
 /// - A diagnosis becomes one diagnosis for each of its codes that an insurer compares.
-/// Returns: Errc::fhir_invalid if an item has no such code, or a return could reduce only
-/// lines that are paid otherwise than its charge; Errc::limit_exceeded for too many diagnoses.
+/// Returns: Errc::fhir_invalid if an item has no such code, or the invoice of a return
+/// lacks its charge; Errc::limit_exceeded for too many diagnoses.
 Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
                           const std::vector<InsuredProduct>& insured = {});
 

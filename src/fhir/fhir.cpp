@@ -174,6 +174,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
                       options.utc_offset_minutes,
                       options.base_cost_item,
                       MoneyReader(options.currency, options.minor_digits),
+                      {},
                       {}};
   for (const BundleEntry* claim : stay.claims) {
     TRY(check_patient(bundle, *claim, *patient));

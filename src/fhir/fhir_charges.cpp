@@ -1,5 +1,6 @@
 #include "fhir/fhir_charges.h"
 
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -122,17 +123,58 @@ Result<void> check_charge(const BundleEntry& charge) {
                                       "not to be charged");
 }
 
+/// The extensions of the line, and those of its ChargeItem that the line does not have.
+JsonNode extensions_of(const JsonNode& line, const JsonNode& charge) {
+  const auto url_of = [](const JsonNode& extension) {
+    const JsonNode* url = extension.find("url");
+    return url == nullptr ? std::string() : normalized(url->text);
+  };
+  JsonNode out = *line.find("extension");
+  std::set<std::string> urls;
+  for (const JsonNode& one : out.items) urls.insert(url_of(one));
+  for (const JsonNode& one : charge.find("extension")->items) {
+    if (out.kind == JsonNode::Kind::list && !urls.contains(url_of(one))) out.items.push_back(one);
+  }
+  return out;
+}
+
+/// Without tax both totals are equal. Otherwise the gross one may be that before a discount.
+Result<void> check_totals(const JsonNode& invoice, const std::string& place) {
+  const auto value_of = [&](const char* key) -> std::optional<std::uint64_t> {
+    const JsonNode* money = invoice.find(key);
+    const JsonNode* value = money == nullptr ? nullptr : money->find("value");
+    if (value == nullptr) return std::nullopt;
+    const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
+    return amount ? std::optional(amount->value) : std::nullopt;
+  };
+  const auto gross = value_of("totalGross");
+  const auto net = value_of("totalNet");
+  if (!gross || !net || gross == net) return ok();
+  TRY(const auto components, list_member(invoice, "totalPriceComponent", place));
+  std::set<std::string> types;
+  for (const JsonNode& component : components) {
+    TRY(const std::string type, text_member(component, "type", 64, place));
+    types.insert(normalized(type));
+  }
+  if (types.contains("TAX") || !(types.contains("DISCOUNT") || types.contains("DEDUCTION"))) {
+    return ok();
+  }
+  return fail(Errc::bad_amount, place +
+                                    ": totalGross and totalNet differ without a tax; give "
+                                    "totalGross after the discount, and the discount as a line");
+}
+
 Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
                               const JsonNode& line, const std::string& place,
                               std::set<const BundleEntry*>& charged) {
   TRY(refuse_modifiers(line, place));
   JsonNode item = node_of(JsonNode::Kind::object);
-  copy_member(item, "extension", line, "extension");
   copy_member(item, "servicedDate", line, "servicedDate");  // R5
   copy_member(item, "servicedPeriod", line, "servicedPeriod");
   copy_member(item, "productOrService", line, "chargeItemCodeableConcept");
   const JsonNode* reference = line.find("chargeItemReference");
   if (reference == nullptr) {
+    copy_member(item, "extension", line, "extension");
     TRY(add_price(line, nullptr, place, item));
     return item;
   }
@@ -148,6 +190,10 @@ Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
   }
   TRY(check_charge(*charge));
   const JsonNode& resource = *charge->resource;
+  if (line.find("extension") != nullptr && resource.find("extension") != nullptr) {
+    add_member(item, "extension", extensions_of(line, resource));
+  }
+  copy_member(item, "extension", line, "extension");
   copy_member(item, "extension", resource, "extension");
   copy_member(item, "productOrService", resource, "code");
   copy_member(item, "quantity", resource, "quantity");
@@ -178,6 +224,7 @@ Result<JsonNode> claim_of_invoice(const Bundle& bundle, const BundleEntry& invoi
   const std::string place = invoice.place();
   const JsonNode& resource = *invoice.resource;
   TRY(refuse_modifiers(resource, place));
+  TRY(check_totals(resource, place));
   JsonNode claim = node_of(JsonNode::Kind::object);
   copy_member(claim, "id", resource, "id");
   copy_member(claim, "identifier", resource, "identifier");

@@ -37,7 +37,9 @@ std::vector<std::string_view> lines_of(std::string_view text) {
   std::vector<std::string_view> out;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
+    std::string_view line = text.substr(0, end);
+    // Files that were joined have a byte-order mark each.
+    if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
     text.remove_prefix(std::min(end + 1, text.size()));
     const std::size_t first = line.find_first_not_of(kSpaces);
     if (first == std::string_view::npos) continue;

@@ -42,6 +42,7 @@ struct ReadItem {
   Item item;
   std::vector<Coding> further_codes;
   bool is_credit = false;
+  bool states_class = false;  ///< perhaps one that cannot be read
 };
 
 using CareTeam = std::map<std::string, std::string, std::less<>>;  // sequence -> practitioner
@@ -84,7 +85,8 @@ Result<CareTeam> read_care_team(const Bundle& bundle, const BundleEntry& claim) 
 
 // Reads code and number of the invoice. Returns false if the source has no number; then the number
 // is the Claim's id, which is unique only on its server.
-Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice) {
+Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice,
+                          std::set<std::string>& others) {
   const std::string place = claim.place();
   TRY(const auto identifiers, list_member(*claim.resource, "identifier", place));
   for (const JsonNode& identifier : identifiers) {
@@ -92,9 +94,12 @@ Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice) {
     if (!is_valid) continue;
     TRY(const std::string system, code_member(identifier, "system", kSystemBytesMax, place));
     TRY(std::string value, code_member(identifier, "value", kIdentifierBytesMax, place));
-    if (same_normalized(system, kInvoiceCodeSystem) && invoice.code.empty()) invoice.code = value;
-    if (same_normalized(system, kInvoiceNumberSystem) && invoice.number.empty()) {
-      invoice.number = std::move(value);
+    if (same_normalized(system, kInvoiceCodeSystem)) {
+      if (invoice.code.empty()) invoice.code = std::move(value);
+    } else if (same_normalized(system, kInvoiceNumberSystem)) {
+      if (invoice.number.empty()) invoice.number = std::move(value);
+    } else if (!value.empty()) {
+      others.insert(normalized(system) + '|' + normalized(value));
     }
   }
   if (!invoice.number.empty()) return true;
@@ -206,8 +211,10 @@ Result<void> read_quantity(const JsonNode& node, std::string_view place, ReadIte
 }
 
 Result<void> read_item_extensions(StayContext& stay, const JsonNode& node, std::string_view place,
-                                  Item& item, ItemFaults& faults) {
+                                  ReadItem& out, ItemFaults& faults) {
+  Item& item = out.item;
   TRY(const JsonNode* catalogue, extension(node, kCatalogueExtension, place));
+  out.states_class = catalogue != nullptr;
   if (catalogue != nullptr) {
     TRY(const std::string code, code_member(*catalogue, "valueCode", kIdentifierBytesMax, place));
     const auto known = enum_from_name<CatalogueClass>(code);
@@ -294,7 +301,7 @@ Result<ReadItem> read_item(StayContext& stay, const BundleEntry& claim, const Js
     out.is_credit = amount->is_negative;
   }
   TRY(read_quantity(node, place, out, faults));
-  TRY(read_item_extensions(stay, node, place, item, faults));
+  TRY(read_item_extensions(stay, node, place, out, faults));
   TRY(read_item_day(stay, node, place, item, faults));
   TRY(count_other_encounters(stay, claim, node, place, faults));
   TRY(item.prescriber, prescriber_of(node, team, place));
@@ -328,8 +335,10 @@ void inherit(ReadItem& part, const ReadItem& whole) {
     return one.system == item.system && one.code == item.code;
   });
   if (item.name.empty()) item.name = whole.item.name;
-  if (item.catalogue_class == CatalogueClass::unknown) {
+  // A part that was returned has the class of its charge.
+  if (!part.states_class && (!part.is_credit || whole.is_credit)) {
     item.catalogue_class = whole.item.catalogue_class;
+    part.states_class = whole.states_class;
   }
   if (!item.day) item.day = whole.item.day;
   item.prescriber = whole.item.prescriber;
@@ -364,8 +373,7 @@ Result<std::vector<ReadItem>> read_lines(StayContext& stay, const BundleEntry& c
     const std::string inner = place + " " + levels.front() + " " + std::to_string(i);
     TRY(auto lines, read_lines(stay, claim, nodes[i], team, inner, levels.subspan(1), faults));
     for (ReadItem& line : lines) {
-      has_own_terms = has_own_terms || !line.item.code.empty() ||
-                      line.item.catalogue_class != CatalogueClass::unknown;
+      has_own_terms = has_own_terms || !line.item.code.empty() || line.states_class;
       inherit(line, whole);
       parts.push_back(std::move(line));
     }
@@ -471,13 +479,15 @@ Result<void> check_told_apart(const StayContext& stay, const ClaimPayload& paylo
     return std::ranges::count(stay.numbered_by_id, i) > 0;
   };
   for (std::size_t i = 0; i < last; ++i) {
-    const bool is_equal = (lacks_number(i) || lacks_number(last)) &&
-                          payload.invoices[i].total == payload.invoices[last].total &&
+    if (!lacks_number(i) && !lacks_number(last)) continue;
+    const bool is_equal = payload.invoices[i].total == payload.invoices[last].total &&
                           charges_in(payload, i) == charges_in(payload, last);
-    if (!is_equal) continue;
+    const auto& own = stay.other_numbers;
+    if (!is_equal && (own[i].empty() || own[i] != own[last])) continue;
     return fail(Errc::fhir_invalid,
                 place +
-                    ": an earlier Claim of the stay has the same amounts, and one of them has no "
+                    ": an earlier Claim of the stay has the same amounts or identifiers, and one "
+                    "of them has no "
                     "invoice number; send a bill once, or give each its invoice number");
   }
   return ok();
@@ -567,7 +577,7 @@ Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPa
                 place + ": a stay has at most " + std::to_string(kInvoicesMax) + " invoices");
   }
   Invoice invoice;
-  TRY(const bool has_number, read_numbers(claim, invoice));
+  TRY(const bool has_number, read_numbers(claim, invoice, stay.other_numbers.emplace_back()));
   if (!has_number) stay.numbered_by_id.push_back(payload.invoices.size());
   for (const Invoice& other : payload.invoices) {
     if (is_same_invoice(other, invoice)) {

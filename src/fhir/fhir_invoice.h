@@ -46,7 +46,8 @@ struct StayContext {
   int utc_offset_minutes;
   BaseCostItem base_cost_item;
   MoneyReader money;
-  std::vector<std::size_t> numbered_by_id;  ///< see Discharge::numbered_by_id
+  std::vector<std::size_t> numbered_by_id;           ///< see Discharge::numbered_by_id
+  std::vector<std::set<std::string>> other_numbers;  ///< of each invoice, in other systems
 };
 
 /// The first currency that the Claim states, in its total or else in an item; empty if none.

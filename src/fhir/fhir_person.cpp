@@ -44,28 +44,42 @@ const std::string* system_of_chain(const std::string& system,
   return found == systems.end() ? nullptr : &*found;
 }
 
+std::string text_in(const JsonNode* node, std::string_view key) {
+  const JsonNode* member = node == nullptr ? nullptr : node->find(key);
+  return member == nullptr ? std::string() : normalized(member->text);
+}
+
 /// Whether a reference that leads to no entry has another id than this Patient, or another number
 /// of one of its systems.
 bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
-  const auto text = [](const JsonNode* node, std::string_view key) {
-    const JsonNode* member = node == nullptr ? nullptr : node->find(key);
-    return member == nullptr ? std::string() : normalized(member->text);
-  };
-  const std::string target = text(&reference, "reference") + "/";
+  const std::string target = text_in(&reference, "reference") + "/";
   if (!patient.id.empty() && target.find("PATIENT/") != std::string::npos &&
       target.find("PATIENT/" + normalized(patient.id) + "/") == std::string::npos) {
     return true;
   }
   const JsonNode* number = reference.find("identifier");
   const JsonNode* own = patient.resource->find("identifier");
-  if (text(number, "value").empty() || own == nullptr) return false;
+  if (text_in(number, "value").empty() || own == nullptr) return false;
   bool has_system = false;
   for (const JsonNode& one : own->items) {
-    if (text(&one, "system") != text(number, "system")) continue;
-    if (text(&one, "value") == text(number, "value")) return false;
+    if (text_in(&one, "system") != text_in(number, "system")) continue;
+    if (text_in(&one, "value") == text_in(number, "value")) return false;
     has_system = true;
   }
   return has_system;
+}
+
+/// Whether the reference has an identifier of this Patient, with its system.
+bool identifies(const JsonNode& reference, const BundleEntry& patient) {
+  const JsonNode* number = reference.find("identifier");
+  const JsonNode* own = patient.resource->find("identifier");
+  if (own == nullptr || text_in(number, "system").empty() || text_in(number, "value").empty()) {
+    return false;
+  }
+  return std::ranges::any_of(own->items, [&](const JsonNode& one) {
+    return text_in(&one, "system") == text_in(number, "system") &&
+           text_in(&one, "value") == text_in(number, "value");
+  });
 }
 
 }  // namespace
@@ -107,6 +121,10 @@ Result<void> check_patient(const Bundle& bundle, const BundleEntry& claim,
   TRY(const JsonNode* reference, object_member(*claim.resource, "patient", claim.place()));
   const BundleEntry* named = bundle.resolve(claim, reference);
   if (same_patient(bundle, named, &patient)) return ok();
+  if (named == nullptr && reference != nullptr && identifies(*reference, patient) &&
+      !contradicts(*reference, patient)) {
+    return ok();
+  }
   const auto is_other = [&](const BundleEntry& entry) {
     return entry.type == "Patient" && !same_patient(bundle, &entry, &patient);
   };

@@ -136,6 +136,12 @@ class StayFinder {
 
   void look_at(const BundleEntry& entry) {
     if (const JsonNode* accounts = entry.resource->find("account")) accounts_[&entry] = accounts;
+    if (const JsonNode* identifiers = entry.resource->find("identifier")) {
+      for (const JsonNode& one : identifiers->items) {
+        const JsonNode* value = one.find("value");
+        if (value != nullptr) by_number_.emplace(normalized(value->text), &entry);
+      }
+    }
     const Result<EncounterFacts> facts = facts_of(entry);
     if (!facts.has_value()) return add_stay(entry, facts.error());
     if (!facts->is_inpatient) {
@@ -202,6 +208,24 @@ class StayFinder {
     stay_of_.emplace(&move, stay->second);
   }
 
+  /// The Encounters of the Condition's person that have the number by which it names its own: as an
+  /// identifier, or as `Encounter?identifier=SYSTEM|NUMBER`. Else an exclusion would be missed.
+  std::set<const BundleEntry*> encounters_by_number(const BundleEntry& condition) const {
+    const JsonNode* named = condition.resource->find("encounter");
+    if (named == nullptr) return {};
+    const JsonNode* identifier = named->find("identifier");
+    const JsonNode* text = identifier ? identifier->find("value") : named->find("reference");
+    if (text == nullptr) return {};
+    const std::size_t begin = identifier ? 0 : text->text.find_last_of("=|") + 1;
+    std::set<const BundleEntry*> out;
+    const auto [first, last] = by_number_.equal_range(normalized(text->text.substr(begin)));
+    const BundleEntry* person = bundle_.resolve(condition, condition.resource->find("subject"));
+    for (auto one = first; one != last; ++one) {
+      if (person == nullptr || is_same_subject(condition, *one->second)) out.insert(one->second);
+    }
+    return out;
+  }
+
   /// All entries that the resource refers to by `encounter` or `item[].encounter`. Malformed
   /// references are ignored, because the resource can be of any type.
   std::set<const BundleEntry*> encounters_named(const BundleEntry& entry) const {
@@ -216,6 +240,7 @@ class StayFinder {
       for (const JsonNode& reference : encounter->items) add_one(&reference);
     };
     add(*entry.resource);
+    if (out.empty() && entry.type == "Condition") return encounters_by_number(entry);
     if (const JsonNode* items = entry.resource->find("item")) {
       for (const JsonNode& item : items->items) add(item);
     }
@@ -388,7 +413,8 @@ class StayFinder {
   const Bundle& bundle_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
-  std::map<const BundleEntry*, const JsonNode*> accounts_;  ///< of Encounters
+  std::map<const BundleEntry*, const JsonNode*> accounts_;    ///< of Encounters
+  std::multimap<std::string, const BundleEntry*> by_number_;  ///< Encounters
   std::vector<UnreadBill> unread_;
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;

@@ -75,8 +75,7 @@ TEST_CASE("version 1: a diagnosis keeps each code that an insurer compares", "[g
   CHECK(kept({}, {just("O80"), just("2")}) == "O80 2 ");
 }
 
-TEST_CASE("version 1: a return reduces its charge, or items that are paid like it",
-          "[gateway][bills]") {
+TEST_CASE("version 1: a return reduces its charge, or the stay is skipped", "[gateway][bills]") {
   // The product excludes W. Item 2 is the return.
   const auto left = [](const std::vector<std::pair<std::string, std::uint16_t>>& items) {
     ClaimPayload bill;
@@ -95,6 +94,5 @@ TEST_CASE("version 1: a return reduces its charge, or items that are paid like i
     return std::to_string(*bill.items.at(0).amount) + std::to_string(*bill.items.at(1).amount);
   };
   CHECK(left({{"A", 0}, {"B", 0}, {"B", 0}}) == "50");
-  CHECK(left({{"A", 0}, {"B", 1}, {"A", 1}}) == "50");
   CHECK(left({{"A", 0}, {"W", 1}, {"A", 1}}) == "skipped");
 }

@@ -160,6 +160,23 @@ TEST_CASE("fhir charges: an account does not make a visit's Invoice that of the 
   CHECK(contains(why_refused(with_visit("")), "outside of the stay"));
 }
 
+TEST_CASE("fhir charges: an extension of the line does not hide the class of its charge",
+          "[gateway][charges]") {
+  std::string text =
+      with(charges_bundle(), R"("status":"billed",)",
+           R"("extension":[{"valueCode":"C","url":)"
+           R"("https://baolian.example/fhir/StructureDefinition/catalogue-class"}],)");
+  text = with(text, R"({"chargeItemReference")",
+              R"({"extension":[{"url":"urn:other"}],"chargeItemReference")");
+  CHECK(read_charges(text).payload.items[0].catalogue_class == CatalogueClass::c);
+}
+
+TEST_CASE("fhir charges: a total before the discount is refused", "[gateway][charges]") {
+  const std::string text = with(charges_bundle(), R"("totalNet")",
+                                R"("totalPriceComponent":[{"type":"discount"}],"totalNet")");
+  CHECK(contains(why_refused(text), "after the discount"));
+}
+
 TEST_CASE("fhir charges: lines that cannot be trusted refuse the stay", "[gateway][charges]") {
   const std::string text = charges_bundle();
   CHECK(contains(why_refused(with(text, R"("id":"c")", R"("id":"d")")), "not in the file"));

@@ -228,9 +228,16 @@ TEST_CASE("real bills: a credit note cancels what it names, and revives nothing"
         std::string::npos);
   const std::string nested = R"({"resource":{"resourceType":"Bundle","entry":[)" + issue + "]}}";
   CHECK(refusal(with_entries(nested)).context.find("in the Bundle") != std::string::npos);
-  const auto absolute = with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})",
-                             R"("encounter":{"reference":"https://his.example/Encounter/e"})");
-  CHECK(only(read(absolute)).payload.diagnoses.size() == 1);
+}
+
+TEST_CASE("real bills: a Condition may name its stay in any form", "[gateway][bills]") {
+  for (const std::string form : {R"({"reference":"https://his.example/Encounter/e"})",
+                                 R"({"reference":"Encounter?identifier=urn:x|CANARY-STAY-1"})",
+                                 R"({"identifier":{"value":"CANARY-STAY-1"}})"}) {
+    const auto text =
+        with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})", R"("encounter":)" + form);
+    CHECK(only(read(text)).payload.diagnoses.size() == 1);
+  }
 }
 
 TEST_CASE("real bills: a credit note that is not read skips the stays that it may be for",
@@ -301,6 +308,12 @@ TEST_CASE("real bills: equal bills without invoice numbers are not paid twice",
           "[gateway][bills]") {
   const std::string both = bill_entry("one", "20", "", "") + "," + bill_entry("two", "20", "", "");
   CHECK(refusal(with_entries(both)).context.find("same amounts") != std::string::npos);
+  const auto numbered = [](const std::string& id, const char* amount) {
+    return with(bill_entry(id, amount, "", ""), R"("use":)",
+                R"("identifier":[{"value":"7"}],"use":)");
+  };
+  CHECK(refusal(with_entries(numbered("one", "20") + "," + numbered("two", "19")))
+            .context.find("or identifiers") != std::string::npos);
 }
 
 TEST_CASE("real bills: a credit note on the wrong stay skips that of its bill",
@@ -328,10 +341,10 @@ TEST_CASE("real bills: version 1 takes a return from the line of its class", "[g
   ClaimPayload by_day = bill;
   by_day.items[2].catalogue_class = contracts::CatalogueClass::unknown;
   by_day.items[1].day = by_day.items[2].day = 7;
-  ClaimPayload by_second_code = bill;
-  by_second_code.items[2].code = "y";
-  by_second_code.additions.item_codes = {{2, "", "x"}};
-  for (ClaimPayload* one : {&bill, &by_day, &by_second_code}) {
+  ClaimPayload reordered = bill;
+  reordered.items[2].code = "y";
+  reordered.additions.item_codes = {{0, "", "y"}, {1, "", "y"}, {2, "", "x"}};
+  for (ClaimPayload* one : {&bill, &by_day, &reordered}) {
     REQUIRE(fit_version1(*one, {}));
     CHECK(one->items.at(0).amount == 500U);
     CHECK(one->items.at(1).amount == 0U);
@@ -347,6 +360,8 @@ TEST_CASE("real bills: the bill of another person is refused", "[gateway][bills]
   CHECK(refusal(of(R"({"reference":"Patient/q"})")).code == Errc::fhir_invalid);
   CHECK(refusal(of(number + R"("8"}})")).code == Errc::fhir_invalid);
   CHECK(read(of(number + R"("7"}})")).discharges.size() == 1);
+  const std::string other = R"("entry":[{"resource":{"resourceType":"Patient","id":"q"}},)";
+  CHECK(read(with(of(number + R"("7"}})"), R"("entry":[)", other)).discharges.size() == 1);
   CHECK(read(of(R"({"reference":"https://his.example/Patient/p"})")).discharges.size() == 1);
 }
 
@@ -650,6 +665,7 @@ TEST_CASE("real bills: one resource a line is a bundle, other files are named",
       R"("total":{"value":5,"currency":"CNY"}})"
       "\n";
   const DischargeFile file = read(lines);
+  CHECK(only(read(with(lines, "\r\n", "\n\xEF\xBB\xBF"))).payload == only(file).payload);
   CHECK(only(file).payload.person.value == "999999198806150011");
   CHECK(only(file).payload.invoices.at(0).total == 500U);
   const std::string bundle = R"({"resourceType":"Bundle"})";

@@ -337,20 +337,17 @@ def needs_person(product: Product, bill: Bill) -> bool:
     for liability in product.liabilities:
         if liability.by_person and any(liability.may_take(item) for item in bill.items):
             return True
-    return bill.engine > 2 and any(is_unclear_return(product, bill, item) for item in range(len(bill.items)))
+    return bill.engine > 2 and product.covers_stay(bill) and any(is_unclear_return(product, bill, item) for item in range(len(bill.items)))
 
 
 def is_unclear_return(product: Product, bill: Bill, number: int) -> bool:
     credit = bill.items[number]
     codes = {code for code in credit.codes if code[1]}
-    sharing = [other for other, item in enumerate(bill.items) if not item.credit and codes.intersection(item.codes)]
-    if not credit.credit or not sharing:
+    if not credit.credit or not any(codes.intersection(item.codes) for item in bill.items if not item.credit):
         return False
-    owners = [owner(product, bill, item, NOTHING_ENTERED) for item in range(len(bill.items))]
-    if sum(bill.items[item].counted for item in bill.items_of(credit.invoice) if owners[item] == owners[number]) < 0:
-        return True
-    has_charge = any(bill.items[item].invoice == credit.invoice and set(bill.items[item].codes) == set(credit.codes) for item in sharing)
-    return not has_charge and any(owners[item] != owners[number] for item in sharing)
+    liability = owner(product, bill, number, NOTHING_ENTERED)
+    same = [item for item in bill.items_of(credit.invoice) if set(bill.items[item].codes) == set(credit.codes)]
+    return sum(bill.items[item].amount for item in same if owner(product, bill, item, NOTHING_ENTERED) == liability) < 0
 
 
 # --- step 4: the items --------------------------------------------------------------------------------------------------------------------

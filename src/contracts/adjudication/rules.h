@@ -79,7 +79,7 @@ void check_amounts(const DecisionInput& input, const AssembledBill& bill, Findin
 /// Rules 10 and 11: excluded and ambiguous diagnoses, and liabilities that a person decides.
 void check_codes(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 
-/// Engine 3: a person decides if a return would not reduce the liability that pays its charge.
+/// Engine 3: a person decides if the invoice of a return lacks its charge, or pays that otherwise.
 void check_returns(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 
 /// Rule 12 (engine 2): a person decides if the stay began before the person was enrolled.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "contracts/adjudication/rules.h"
 
@@ -119,37 +120,33 @@ std::vector<Expense> overlapping(const DecisionInput& input, const AssembledBill
 
 void check_returns(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {
   if (input.payload.additions.credits.empty()) return;
-  const auto& liabilities = input.product.liabilities;
-  const auto owner = [&](const BillItem& one) {
-    return static_cast<std::size_t>(owner_of(input, one) - liabilities.begin());
+  Findings unused;
+  const DateFinding dates = check_dates(input, bill, unused);
+  if (dates.stay_excluded) return;
+  // Items of one kind are paid alike, so it does not matter which of them was returned.
+  const auto kind_of = [&](std::size_t i) {
+    const BillItem& one = bill.items[i];
+    return std::tuple(one.item->invoice, std::set(one.codes.begin(), one.codes.end()),
+                      owner_of(input, one) - input.product.liabilities.begin(),
+                      !dates.excluded_items.empty() && dates.excluded_items[i]);
   };
-  const auto line_of = [](const BillItem& one) {
-    return std::pair(one.item->invoice, std::set(one.codes.begin(), one.codes.end()));
-  };
-  std::vector<ItemSums> sums(liabilities.size() + 1, ItemSums(input.payload.invoices.size()));
-  std::map<CodedValue, std::set<std::size_t>> owners_of_code;
-  std::set<std::pair<std::uint16_t, std::set<CodedValue>>> charged;
-  for (const BillItem& one : bill.items) {
-    const std::size_t own = owner(one);
-    sums[own].add(one);
-    if (one.is_credit) continue;
-    charged.insert(line_of(one));
-    for (const CodedValue& code : one.codes) {
-      if (!code.code.empty()) owners_of_code[code].insert(own);
-    }
-  }
+  std::map<decltype(kind_of(0)), ItemSums> sums;
+  std::set<CodedValue> charged;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const BillItem& one = bill.items[i];
-    if (!one.is_credit) continue;
-    const std::size_t own = owner(one);
-    const bool is_excess = sums[own].excess_credit(one.item->invoice) > 0;
-    const bool has_charge = charged.contains(line_of(one));
-    const bool is_unclear = std::ranges::any_of(one.codes, [&](const CodedValue& code) {
-      const auto owners = owners_of_code.find(code);
-      if (owners == owners_of_code.end()) return false;
-      return is_excess || (!has_charge && owners->second != std::set{own});
-    });
-    if (is_unclear) findings.person(ReasonCode::return_unclear, i);
+    const BillItem unrounded = {one.item, one.catalogue_class, {}, one.is_credit};
+    sums.try_emplace(kind_of(i), input.payload.invoices.size()).first->second.add(unrounded);
+    if (!one.is_credit) charged.insert(one.codes.begin(), one.codes.end());
+  }
+  const auto is_charged = [&](const CodedValue& one) {
+    return !one.code.empty() && charged.contains(one);
+  };
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    const BillItem& one = bill.items[i];
+    if (one.is_credit && std::ranges::any_of(one.codes, is_charged) &&
+        sums.at(kind_of(i)).excess_credit(one.item->invoice) > 0) {
+      findings.person(ReasonCode::return_unclear, i);
+    }
   }
 }
 

@@ -198,25 +198,29 @@ TEST_CASE("bills: a return belongs to a line that is large enough for it", "[adj
 }
 
 TEST_CASE("bills: a person decides if a return would not reduce its charge", "[adjudication]") {
-  // The product does not cover W900001.
-  const auto with_second_invoice = [](const char* charged) {
-    Case one(full_indemnity(), bill({item("C1", 1'000 * kYuan, CatalogueClass::a)}));
-    one.payload.invoices.push_back(invoice("2", 200 * kYuan));
-    one.payload.items.push_back(item(charged, 500 * kYuan, CatalogueClass::a, 1));
-    one.payload.items.push_back(item("C1", 300 * kYuan, CatalogueClass::a, 1));
-    one.payload.additions.credits = {2};
-    return one;
-  };
-  CHECK(with_second_invoice("C2").decide().payable == 1'200 * kYuan);
-  Case excess = with_second_invoice("W900001");
-  CHECK(codes(excess.decide()) == std::vector{ReasonCode::return_unclear});
-  CHECK(excess.decide().outcome == Outcome::needs_person);
-  excess.engine = 2;
-  CHECK(excess.decide().payable == 1'000 * kYuan);
-  // The return has only one of the codes of its charge.
-  Case partly = with_second_invoice("C2");
-  partly.payload.additions.item_codes = {{0, partly.payload.items[0].system, "W900001"}};
-  CHECK(codes(partly.decide()) == std::vector{ReasonCode::return_unclear});
+  Case one(full_indemnity(), bill({item("C1", 1'000 * kYuan, CatalogueClass::a),
+                                   item("C2", 500 * kYuan, CatalogueClass::a),
+                                   item("C1", 300 * kYuan, CatalogueClass::a)}));
+  one.payload.additions.credits = {2};
+  one.payload.invoices[0].total = 1'200 * kYuan;
+  CHECK(one.decide().payable == 1'200 * kYuan);
+  SECTION("it stands on a later invoice") {
+    one.payload.invoices = {invoice("1", 1'000 * kYuan), invoice("2", 200 * kYuan)};
+    one.payload.items[1].invoice = one.payload.items[2].invoice = 1;
+  }
+  SECTION("it has only one code of its charge") {
+    one.payload.additions.item_codes = {{0, one.payload.items[0].system, "W900001"}};
+  }
+  SECTION("it is dated after the end of the cover") {
+    one.product.cover_basis = CoverBasis::item_date;
+    one.policy.to_day = one.payload.admitted_day;
+    one.payload.items[0].day = one.payload.admitted_day;
+    one.payload.items[2].day = one.payload.discharged_day;
+  }
+  CHECK(codes(one.decide()) == std::vector{ReasonCode::return_unclear});
+  CHECK(one.decide().outcome == Outcome::needs_person);
+  one.engine = 2;
+  CHECK(one.decide().outcome == Outcome::payable);
 }
 
 TEST_CASE("codes: one code of a diagnosis does not hide another", "[adjudication]") {
