@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "contracts/adjudication/bill.h"
 #include "contracts/adjudication/comparable_code.h"
 #include "contracts/adjudication/decision.h"
 #include "core/normalized_text.h"
@@ -157,12 +158,6 @@ void take_off(Item& line, Item& credit) {
 struct Line {
   Item* item = nullptr;
   Codes codes;
-
-  bool shares_code_with(const Line& other) const {
-    return std::ranges::any_of(codes, [&](const CodedValue& one) {
-      return !one.code.empty() && std::ranges::binary_search(other.codes, one);
-    });
-  }
 };
 
 /// Takes the credit off the lines of its invoice that have its codes: first those of its class and
@@ -184,13 +179,16 @@ void take_off_same(Line& credit, const std::vector<Line>& charges) {
 }
 
 /// Takes what is left of a discount off the largest lines of its invoice. Returns: false for a
-/// return, which shares a code with a charge; other lines may be paid otherwise than that one.
-bool take_off_largest(Line& credit, const std::vector<Line>& charges) {
+/// return, since other lines may be paid otherwise than its charge.
+bool take_off_largest(Line& credit, const std::vector<Line>& charges,
+                      const std::set<std::string>& charged) {
   Item& discount = *credit.item;
   if (discount.amount.value_or(0) == 0) return true;
+  for (const std::string& one : contracts::codes_and_name(discount, credit.codes)) {
+    if (charged.contains(one)) return false;
+  }
   std::vector<Item*> lines;
   for (const Line& line : charges) {
-    if (credit.shares_code_with(line)) return false;
     if (line.item->invoice == discount.invoice) lines.push_back(line.item);
   }
   std::ranges::stable_sort(lines, std::greater(), &Item::amount);
@@ -211,9 +209,11 @@ Result<void> net_credits(ClaimPayload& payload) {
     const bool is_credit = std::ranges::binary_search(payload.additions.credits, i);
     (is_credit ? credits : charges).push_back({&item, std::move(codes)});
   }
+  std::set<std::string> charged;
+  for (const Line& one : charges) charged.merge(contracts::codes_and_name(*one.item, one.codes));
   for (Line& credit : credits) take_off_same(credit, charges);
   for (Line& credit : credits) {
-    if (take_off_largest(credit, charges)) continue;
+    if (take_off_largest(credit, charges, charged)) continue;
     return fail(Errc::fhir_invalid,
                 "item " + std::to_string(credit.item - payload.items.data()) +
                     " of the stay is a return that does not match the charges of its invoice; a "

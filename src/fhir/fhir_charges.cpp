@@ -1,6 +1,5 @@
 #include "fhir/fhir_charges.h"
 
-#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -138,30 +137,36 @@ JsonNode extensions_of(const JsonNode& line, const JsonNode& charge) {
   return out;
 }
 
-/// Without tax both totals are equal. Otherwise the gross one may be that before a discount.
-Result<void> check_totals(const JsonNode& invoice, const std::string& place) {
-  const auto value_of = [&](const char* key) -> std::optional<std::uint64_t> {
-    const JsonNode* money = invoice.find(key);
-    const JsonNode* value = money == nullptr ? nullptr : money->find("value");
-    if (value == nullptr) return std::nullopt;
-    const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
-    return amount ? std::optional(amount->value) : std::nullopt;
-  };
-  const auto gross = value_of("totalGross");
-  const auto net = value_of("totalNet");
-  if (!gross || !net || gross == net) return ok();
-  TRY(const auto components, list_member(invoice, "totalPriceComponent", place));
-  std::set<std::string> types;
+/// Adds the discounts among the owner's price components, and amounts that are negative.
+Result<void> add_discounts(const JsonNode& owner, std::string_view key, const std::string& place,
+                           std::uint64_t& sum) {
+  TRY(const auto components, list_member(owner, key, place));
   for (const JsonNode& component : components) {
     TRY(const std::string type, text_member(component, "type", 64, place));
-    types.insert(normalized(type));
+    const JsonNode* money = component.find("amount");
+    const JsonNode* value = money == nullptr ? nullptr : money->find("value");
+    if (value == nullptr) continue;
+    const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
+    const bool is_discount =
+        same_normalized(type, "discount") || same_normalized(type, "deduction");
+    if (!amount || !(is_discount || (amount->is_negative && key == "priceComponent"))) continue;
+    TRY(sum, add_amounts(sum, amount->value));
   }
-  if (types.contains("TAX") || !(types.contains("DISCOUNT") || types.contains("DEDUCTION"))) {
-    return ok();
-  }
-  return fail(Errc::bad_amount, place +
-                                    ": totalGross and totalNet differ without a tax; give "
-                                    "totalGross after the discount, and the discount as a line");
+  return ok();
+}
+
+/// Only lines are paid, so a discount that no line has would be paid too.
+Result<void> check_discounts(const JsonNode& invoice, const std::string& place) {
+  std::uint64_t of_total = 0;
+  TRY(add_discounts(invoice, "totalPriceComponent", place, of_total));
+  std::uint64_t of_lines = 0;
+  TRY(const auto lines, list_member(invoice, "lineItem", place));
+  for (const JsonNode& line : lines) TRY(add_discounts(line, "priceComponent", place, of_lines));
+  if (of_total <= of_lines) return ok();
+  return fail(Errc::bad_amount,
+              place +
+                  ": totalPriceComponent has a discount that the lines lack; give "
+                  "it as a line, and totalGross after the discount");
 }
 
 Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
@@ -224,7 +229,7 @@ Result<JsonNode> claim_of_invoice(const Bundle& bundle, const BundleEntry& invoi
   const std::string place = invoice.place();
   const JsonNode& resource = *invoice.resource;
   TRY(refuse_modifiers(resource, place));
-  TRY(check_totals(resource, place));
+  TRY(check_discounts(resource, place));
   JsonNode claim = node_of(JsonNode::Kind::object);
   copy_member(claim, "id", resource, "id");
   copy_member(claim, "identifier", resource, "identifier");

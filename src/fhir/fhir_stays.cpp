@@ -84,6 +84,26 @@ std::string shown_code(const std::string& code) {
   return is_code ? code : "unknown";
 }
 
+/// The texts of a reference, and their parts: `Encounter?identifier=SYSTEM%7C7&status=finished`
+/// has the number 7.
+std::set<std::string> numbers_in(const JsonNode& reference) {
+  std::set<std::string> out;
+  for (const JsonNode& one : reference.items) out.merge(numbers_in(one));
+  std::string text = normalized(reference.text);
+  out.insert(text);
+  text = text.substr(0, text.find("/_HISTORY/"));
+  for (std::size_t at = 0; (at = text.find("%7C", at)) != std::string::npos;) {
+    text.replace(at, 3, "|||");
+  }
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find_first_of("/?=|&,", begin), text.size());
+    out.insert(text.substr(begin, end - begin));
+    begin = end + 1;
+  }
+  out.erase("");
+  return out;
+}
+
 class StayFinder {
  public:
   explicit StayFinder(const Bundle& bundle) : bundle_(bundle) {}
@@ -124,6 +144,12 @@ class StayFinder {
       found_.passed_over.push_back(std::to_string(count) + " finished encounter" +
                                    (count == 1 ? "" : "s") + " of class " + code +
                                    ": no inpatient stay");
+    }
+    if (conditions_astray_ > 0) {
+      found_.passed_over.push_back(std::to_string(conditions_astray_) + " Condition" +
+                                   (conditions_astray_ == 1 ? "" : "s") +
+                                   " of an Encounter that is not in the file: no diagnosis, unless "
+                                   "a stay or bill names it");
     }
     for (const auto& [reason, places] : no_bills_) {
       found_.passed_over.push_back(places.front() +
@@ -208,20 +234,22 @@ class StayFinder {
     stay_of_.emplace(&move, stay->second);
   }
 
-  /// The Encounters of the Condition's person that have the number by which it names its own: as an
-  /// identifier, or as `Encounter?identifier=SYSTEM|NUMBER`. Else an exclusion would be missed.
+  /// The Encounters that have a number by which the Condition names its own, in whatever form, and
+  /// that are not of another person. Otherwise an exclusion would be missed.
   std::set<const BundleEntry*> encounters_by_number(const BundleEntry& condition) const {
     const JsonNode* named = condition.resource->find("encounter");
     if (named == nullptr) return {};
-    const JsonNode* identifier = named->find("identifier");
-    const JsonNode* text = identifier ? identifier->find("value") : named->find("reference");
-    if (text == nullptr) return {};
-    const std::size_t begin = identifier ? 0 : text->text.find_last_of("=|") + 1;
+    const auto person_of = [&](const BundleEntry& one) {
+      return bundle_.resolve(one, one.resource->find("subject"));
+    };
     std::set<const BundleEntry*> out;
-    const auto [first, last] = by_number_.equal_range(normalized(text->text.substr(begin)));
-    const BundleEntry* person = bundle_.resolve(condition, condition.resource->find("subject"));
-    for (auto one = first; one != last; ++one) {
-      if (person == nullptr || is_same_subject(condition, *one->second)) out.insert(one->second);
+    for (const std::string& number : numbers_in(*named)) {
+      const auto [first, last] = by_number_.equal_range(number);
+      for (auto one = first; one != last; ++one) {
+        const BundleEntry& encounter = *one->second;
+        const bool is_known = person_of(condition) != nullptr && person_of(encounter) != nullptr;
+        if (!is_known || is_same_subject(condition, encounter)) out.insert(&encounter);
+      }
     }
     return out;
   }
@@ -254,6 +282,9 @@ class StayFinder {
   void add_named(const BundleEntry& entry) {
     const std::set<const BundleEntry*> encounters = encounters_named(entry);
     const std::set<std::size_t> named = stays_among(encounters);
+    if (entry.type == "Condition" && encounters.empty() && entry.resource->find("encounter")) {
+      ++conditions_astray_;
+    }
     const Result<std::string> no_bill = why_no_bill(entry);
     if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
@@ -415,6 +446,7 @@ class StayFinder {
   std::vector<const BundleEntry*> moves_;
   std::map<const BundleEntry*, const JsonNode*> accounts_;    ///< of Encounters
   std::multimap<std::string, const BundleEntry*> by_number_;  ///< Encounters
+  std::size_t conditions_astray_ = 0;
   std::vector<UnreadBill> unread_;
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;

@@ -231,13 +231,20 @@ TEST_CASE("real bills: a credit note cancels what it names, and revives nothing"
 }
 
 TEST_CASE("real bills: a Condition may name its stay in any form", "[gateway][bills]") {
-  for (const std::string form : {R"({"reference":"https://his.example/Encounter/e"})",
-                                 R"({"reference":"Encounter?identifier=urn:x|CANARY-STAY-1"})",
-                                 R"({"identifier":{"value":"CANARY-STAY-1"}})"}) {
+  for (const std::string form :
+       {R"({"reference":"https://his.example/Encounter/e"})",
+        R"({"reference":"Encounter?identifier=urn:x|CANARY-STAY-1"})",
+        R"({"reference":"Encounter?identifier=urn:x%7cCANARY-STAY-1&status=finished"})",
+        R"({"reference":"Encounter/CANARY-STAY-1"})",
+        R"({"identifier":{"value":"CANARY-STAY-1"}})"}) {
     const auto text =
         with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})", R"("encounter":)" + form);
     CHECK(only(read(text)).payload.diagnoses.size() == 1);
   }
+  const auto astray = read(with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})",
+                                R"("encounter":{"reference":"Encounter/7"})"));
+  CHECK(only(astray).payload.diagnoses.empty());
+  CHECK(astray.passed_over.at(0).starts_with("1 Condition of an Encounter that is not"));
 }
 
 TEST_CASE("real bills: a credit note that is not read skips the stays that it may be for",

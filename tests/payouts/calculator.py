@@ -342,8 +342,8 @@ def needs_person(product: Product, bill: Bill) -> bool:
 
 def is_unclear_return(product: Product, bill: Bill, number: int) -> bool:
     credit = bill.items[number]
-    codes = {code for code in credit.codes if code[1]}
-    if not credit.credit or not any(codes.intersection(item.codes) for item in bill.items if not item.credit):
+    charged = {code for item in bill.items if not item.credit for _, code in item.codes if code}
+    if not credit.credit or not any(code in charged for _, code in credit.codes):
         return False
     liability = owner(product, bill, number, NOTHING_ENTERED)
     same = [item for item in bill.items_of(credit.invoice) if set(bill.items[item].codes) == set(credit.codes)]

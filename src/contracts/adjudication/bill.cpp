@@ -179,6 +179,13 @@ std::vector<CodedValue> compared_codes(std::uint16_t engine, const std::string& 
   return out;
 }
 
+std::set<std::string> codes_and_name(const Item& item, const std::vector<CodedValue>& codes) {
+  std::set<std::string> out = {normalized(item.name)};
+  for (const CodedValue& one : codes) out.insert(one.code);
+  out.erase("");
+  return out;
+}
+
 AssembledBill assemble(const DecisionInput& input) {
   AssembledBill out;
   const std::vector<Item>& items = input.payload.items;

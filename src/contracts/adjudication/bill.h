@@ -4,9 +4,11 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "contracts/adjudication/product.h"
 #include "contracts/claims/payload.h"
 #include "contracts/types.h"
 
@@ -196,5 +198,9 @@ struct Ruling {
                       field("reason", &Ruling::reason, between(1, 1024), "in words"));
   }
 };
+
+/// A negative item that shares one of these with a charge is a return; others are discounts.
+/// `codes`: all of the item, as they are compared.
+std::set<std::string> codes_and_name(const Item& item, const std::vector<CodedValue>& codes);
 
 }  // namespace baolian::contracts

@@ -4,7 +4,9 @@
 #include <set>
 #include <tuple>
 
+#include "contracts/adjudication/bill.h"
 #include "contracts/adjudication/rules.h"
+#include "core/normalized_text.h"
 
 namespace baolian::contracts {
 namespace {
@@ -127,23 +129,22 @@ void check_returns(const DecisionInput& input, const AssembledBill& bill, Findin
   const auto kind_of = [&](std::size_t i) {
     const BillItem& one = bill.items[i];
     return std::tuple(one.item->invoice, std::set(one.codes.begin(), one.codes.end()),
+                      one.item->code.empty() ? normalized(one.item->name) : "",
                       owner_of(input, one) - input.product.liabilities.begin(),
                       !dates.excluded_items.empty() && dates.excluded_items[i]);
   };
   std::map<decltype(kind_of(0)), ItemSums> sums;
-  std::set<CodedValue> charged;
+  std::set<std::string> charged;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const BillItem& one = bill.items[i];
     const BillItem unrounded = {one.item, one.catalogue_class, {}, one.is_credit};
     sums.try_emplace(kind_of(i), input.payload.invoices.size()).first->second.add(unrounded);
-    if (!one.is_credit) charged.insert(one.codes.begin(), one.codes.end());
+    if (!one.is_credit) charged.merge(codes_and_name(*one.item, one.codes));
   }
-  const auto is_charged = [&](const CodedValue& one) {
-    return !one.code.empty() && charged.contains(one);
-  };
+  const auto is_charged = [&](const std::string& one) { return charged.contains(one); };
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const BillItem& one = bill.items[i];
-    if (one.is_credit && std::ranges::any_of(one.codes, is_charged) &&
+    if (one.is_credit && std::ranges::any_of(codes_and_name(*one.item, one.codes), is_charged) &&
         sums.at(kind_of(i)).excess_credit(one.item->invoice) > 0) {
       findings.person(ReasonCode::return_unclear, i);
     }

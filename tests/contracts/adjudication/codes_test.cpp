@@ -208,6 +208,10 @@ TEST_CASE("bills: a person decides if a return would not reduce its charge", "[a
     one.payload.invoices = {invoice("1", 1'000 * kYuan), invoice("2", 200 * kYuan)};
     one.payload.items[1].invoice = one.payload.items[2].invoice = 1;
   }
+  SECTION("it has only the name of its charge") {
+    one.payload.items[2].code.clear();
+    one.payload.items[2].name = one.payload.items[0].name = "支架";
+  }
   SECTION("it has only one code of its charge") {
     one.payload.additions.item_codes = {{0, one.payload.items[0].system, "W900001"}};
   }
