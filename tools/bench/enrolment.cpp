@@ -92,7 +92,9 @@ Result<void> publish_product(Insurer& insurer) {
 }
 
 std::string Persons::number(std::uint64_t index) const {
-  return fmt::format("999999{:012}", (first_ + index) % kPersonNumbers);
+  // Month 00 makes it no date of birth. A person under 18 would need a guardian.
+  const std::uint64_t one = (first_ + index) % kPersonNumbers;
+  return fmt::format("999999{:04}00{:06}", one / 1'000'000, one % 1'000'000);
 }
 
 Result<void> Persons::agree(const Insurer& insurer, std::uint64_t first,

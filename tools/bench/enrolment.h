@@ -26,7 +26,7 @@ Result<std::vector<Insurer>> load_insurers(const Cluster& cluster);
 /// An illustrative product that pays a whole bill, up to 10,000.00 a policy year.
 Result<void> publish_product(Insurer& insurer);
 
-inline constexpr std::uint64_t kPersonNumbers = 1'000'000'000'000;
+inline constexpr std::uint64_t kPersonNumbers = 10'000'000'000;
 
 /// Persons of a run: numbers of nobody, region 999999. Runs on one network take different ones.
 class Persons {
