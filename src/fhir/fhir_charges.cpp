@@ -1,5 +1,6 @@
 #include "fhir/fhir_charges.h"
 
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -86,11 +87,8 @@ class PriceSum {
 Result<void> add_price(const JsonNode& line, const JsonNode* charge, std::string_view place,
                        JsonNode& item) {
   TRY(const auto components, list_member(line, "priceComponent", place));
-  if (components.empty()) {
-    if (charge != nullptr) copy_member(item, "net", *charge, "priceOverride");
-    return ok();
-  }
   PriceSum sum;
+  bool has_price = false;
   for (const JsonNode& component : components) {
     TRY(std::string type, text_member(component, "type", 64, place));
     type = normalized(type);
@@ -106,8 +104,10 @@ Result<void> add_price(const JsonNode& line, const JsonNode* charge, std::string
         sum.add(amount, is_less ? PriceSum::Sign::taken_off : PriceSum::Sign::as_written, place));
     // If one component is not stated, the price is unknown.
     if (!is_stated) return ok();
+    has_price = true;
   }
-  add_member(item, "net", sum.money());
+  if (has_price) add_member(item, "net", sum.money());
+  if (charge != nullptr) copy_member(item, "net", *charge, "priceOverride");
   return ok();
 }
 
@@ -137,36 +137,35 @@ JsonNode extensions_of(const JsonNode& line, const JsonNode& charge) {
   return out;
 }
 
-/// Adds the discounts among the owner's price components, and amounts that are negative.
-Result<void> add_discounts(const JsonNode& owner, std::string_view key, const std::string& place,
-                           std::uint64_t& sum) {
-  TRY(const auto components, list_member(owner, key, place));
-  for (const JsonNode& component : components) {
-    TRY(const std::string type, text_member(component, "type", 64, place));
-    const JsonNode* money = component.find("amount");
-    const JsonNode* value = money == nullptr ? nullptr : money->find("value");
-    if (value == nullptr) continue;
-    const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
-    const bool is_discount =
-        same_normalized(type, "discount") || same_normalized(type, "deduction");
-    if (!amount || !(is_discount || (amount->is_negative && key == "priceComponent"))) continue;
-    TRY(sum, add_amounts(sum, amount->value));
-  }
-  return ok();
+/// Without its sign; nullopt if it is not stated or cannot be read.
+std::optional<std::uint64_t> size_of(const JsonNode* money) {
+  const JsonNode* value = money == nullptr ? nullptr : money->find("value");
+  if (value == nullptr) return std::nullopt;
+  const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
+  return amount ? std::optional(amount->value) : std::nullopt;
 }
 
-/// Only lines are paid, so a discount that no line has would be paid too.
+/// Some programs write the total before a discount as totalGross. Only totalNet shows that.
 Result<void> check_discounts(const JsonNode& invoice, const std::string& place) {
-  std::uint64_t of_total = 0;
-  TRY(add_discounts(invoice, "totalPriceComponent", place, of_total));
-  std::uint64_t of_lines = 0;
-  TRY(const auto lines, list_member(invoice, "lineItem", place));
-  for (const JsonNode& line : lines) TRY(add_discounts(line, "priceComponent", place, of_lines));
-  if (of_total <= of_lines) return ok();
+  TRY(const auto components, list_member(invoice, "totalPriceComponent", place));
+  bool has_discount = false;
+  std::uint64_t tax = 0;
+  for (const JsonNode& component : components) {
+    TRY(std::string type, text_member(component, "type", 64, place));
+    type = normalized(type);
+    const auto amount = size_of(component.find("amount"));
+    if (type == "TAX") {
+      TRY(tax, add_amounts(tax, amount.value_or(0)));
+    }
+    has_discount = has_discount || ((type == "DISCOUNT" || type == "DEDUCTION") && amount != 0U);
+  }
+  const auto gross = size_of(invoice.find("totalGross"));
+  const auto net = size_of(invoice.find("totalNet"));
+  if (!has_discount || !gross || (net && *gross == *net + tax)) return ok();
   return fail(Errc::bad_amount,
               place +
-                  ": totalPriceComponent has a discount that the lines lack; give "
-                  "it as a line, and totalGross after the discount");
+                  ": totalPriceComponent has a discount; give totalNet and totalGross after the "
+                  "discount, so that they differ only by the tax");
 }
 
 Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <map>
 
 #include "core/normalized_text.h"
@@ -84,6 +85,19 @@ std::string shown_code(const std::string& code) {
   return is_code ? code : "unknown";
 }
 
+std::string percent_decoded(std::string_view text) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char* digits = text.data() + i + 1;
+    unsigned char byte = 0;
+    const bool is_escape = text[i] == '%' && i + 2 < text.size() &&
+                           std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
+    out += is_escape ? static_cast<char>(byte) : text[i];
+    if (is_escape) i += 2;
+  }
+  return out;
+}
+
 /// The texts of a reference, and their parts: `Encounter?identifier=SYSTEM%7C7&status=finished`
 /// has the number 7.
 std::set<std::string> numbers_in(const JsonNode& reference) {
@@ -91,14 +105,13 @@ std::set<std::string> numbers_in(const JsonNode& reference) {
   for (const JsonNode& one : reference.items) out.merge(numbers_in(one));
   std::string text = normalized(reference.text);
   out.insert(text);
-  text = text.substr(0, text.find("/_HISTORY/"));
-  for (std::size_t at = 0; (at = text.find("%7C", at)) != std::string::npos;) {
-    text.replace(at, 3, "|||");
-  }
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find_first_of("/?=|&,", begin), text.size());
-    out.insert(text.substr(begin, end - begin));
-    begin = end + 1;
+  text = percent_decoded(text.substr(0, text.find("/_HISTORY/")));
+  for (const char* separators : {"?=|&,", "?=|&,/"}) {  // a number may have slashes
+    for (std::size_t begin = 0; begin < text.size();) {
+      const std::size_t end = std::min(text.find_first_of(separators, begin), text.size());
+      out.insert(normalized(text.substr(begin, end - begin)));
+      begin = end + 1;
+    }
   }
   out.erase("");
   return out;

@@ -171,14 +171,16 @@ TEST_CASE("fhir charges: an extension of the line does not hide the class of its
   CHECK(read_charges(text).payload.items[0].catalogue_class == CatalogueClass::c);
 }
 
-TEST_CASE("fhir charges: a discount that only the total has is refused", "[gateway][charges]") {
-  const auto discounted = [](const std::string& value) {
+TEST_CASE("fhir charges: a total before the discount is refused", "[gateway][charges]") {
+  const auto taxed = [](const std::string& tax) {
     return with(charges_bundle(), R"("totalNet")",
-                R"("totalPriceComponent":[{"type":"discount","amount":{"value":)" + value +
-                    R"(}}],"totalNet")");
+                R"("totalPriceComponent":[{"type":"discount","factor":0.1},)"
+                R"({"type":"tax","amount":{"value":)" +
+                    tax + R"(}}],"totalNet")");
   };
-  CHECK(read_charges(discounted("30")).payload.invoices.size() == 1);
-  CHECK(contains(why_refused(discounted("30.01")), "after the discount"));
+  CHECK(read_charges(taxed("5.50")).payload.invoices.size() == 1);
+  CHECK(contains(why_refused(taxed("0")), "after the discount"));
+  CHECK(contains(why_refused(with(taxed("5.50"), "totalNet", "other")), "after the discount"));
 }
 
 TEST_CASE("fhir charges: lines that cannot be trusted refuse the stay", "[gateway][charges]") {

@@ -234,7 +234,7 @@ TEST_CASE("real bills: a Condition may name its stay in any form", "[gateway][bi
   for (const std::string form :
        {R"({"reference":"https://his.example/Encounter/e"})",
         R"({"reference":"Encounter?identifier=urn:x|CANARY-STAY-1"})",
-        R"({"reference":"Encounter?identifier=urn:x%7cCANARY-STAY-1&status=finished"})",
+        R"({"reference":"Encounter?identifier=urn:x%7cCANARY%2DSTAY-1&status=finished"})",
         R"({"reference":"Encounter/CANARY-STAY-1"})",
         R"({"identifier":{"value":"CANARY-STAY-1"}})"}) {
     const auto text =

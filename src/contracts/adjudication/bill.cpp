@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "contracts/adjudication/comparable_code.h"
@@ -57,14 +58,15 @@ std::vector<const BillItem*> large_enough(std::vector<const BillItem*> charges,
   return charges;
 }
 
-/// Matches each credit with the charges that have the same codes. If a person refused the charges,
-/// the credit is refused too. A credit of unknown class has the class of the charges. If they have
-/// several classes, its class stays unknown.
+/// Matches each credit with the charges that have the same codes, or without codes the same name.
+/// If a person refused the charges, the credit is refused too. A credit of unknown class has the
+/// class of the charges. If they have several classes, its class stays unknown.
 void settle_credits(std::uint16_t engine, std::vector<BillItem>& items) {
   // A bill can have thousands of items with thousands of codes, so they are not compared in pairs.
-  const auto key_of = [](const BillItem& one) {
-    std::pair key(one.item->invoice, one.codes);
-    std::sort(key.second.begin(), key.second.end());
+  const auto key_of = [engine](const BillItem& one) {
+    const bool is_by_name = engine >= 3 && one.item->code.empty();
+    std::tuple key(one.item->invoice, one.codes, is_by_name ? normalized(one.item->name) : "");
+    std::ranges::sort(std::get<1>(key));
     return key;
   };
   const bool has_credits =

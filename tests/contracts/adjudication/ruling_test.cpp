@@ -120,6 +120,17 @@ TEST_CASE("ruling: a refused item is not paid, and what was returned of it neith
         std::string::npos);
 }
 
+TEST_CASE("ruling: a return without a code belongs to the item with its name", "[adjudication]") {
+  Case one{full_indemnity(), bill({item("", 1'000 * kYuan, CatalogueClass::a),
+                                   item("", 800 * kYuan, CatalogueClass::a),
+                                   item("", 500 * kYuan, CatalogueClass::a)})};
+  one.payload.items[1].name = one.payload.items[2].name = "支架";
+  one.payload.additions.credits = {2};
+  one.payload.invoices[0].total = 1'300 * kYuan;
+  CHECK(accepted(one, {.refused_items = {{0, "x"}}}).decide().payable == 300 * kYuan);
+  CHECK(accepted(one, {.refused_items = {{1, "x"}}}).decide().payable == 1'000 * kYuan);
+}
+
 TEST_CASE("ruling: what does not fit bill and product is refused", "[adjudication]") {
   const Case one = drug_and_material();
   CHECK(error_of(accepted(one)).empty());
