@@ -146,14 +146,15 @@ def check_directory(bench):
 
 def check_loads(bench):
     """Ordinary loads, each with figures that fit together."""
-    steps = set()
+    steps, threads = set(), set()
     for options in RUNS:
         answer = measured(bench, *options)
         check(answer["p99_ms"] <= answer["max_ms"], f"{options}: order: {answer}")
-        check("executor" in [thread["thread"] for thread in answer["threads"]], f"{options}: threads: {answer}")
+        threads |= {row["thread"] for row in answer["threads"]}
         steps |= {row["step"] for row in answer["pipeline"] if row["cpu_us_per_op"] > 0}
         check(all(node["fsyncs_per_s"] > 0 for node in answer["nodes"]), f"{options}: durable: {answer}")
-    # The kernel counts a thread's time in ticks, so a step can have none in one short run.
+    # The kernel counts a thread's time in ticks, so a thread or step can have none in one short run.
+    check("executor" in threads, f"threads: {threads}")
     check({"decode", "verify", "order", "log", "execute", "state", "roots", "index", "network"} <= steps, f"steps: {steps}")
 
 
