@@ -326,6 +326,11 @@ Result<std::string> concept_name(const JsonNode* concept_node, std::string_view 
   for (Coding& coding : codings) {
     if (!coding.display.empty()) return std::move(coding.display);
   }
+  TRY(const auto without_code, shared_list(*concept_node, "coding", place));
+  for (const JsonNode& node : without_code) {
+    TRY(name, text_member(node, "display", kNameBytesMax, place));
+    if (!name.empty() && codings.empty()) return name;
+  }
   return codings.empty() ? std::string{} : std::move(codings.front().code);
 }
 

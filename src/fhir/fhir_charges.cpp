@@ -165,7 +165,8 @@ Result<void> check_discounts(const JsonNode& invoice, const std::string& place) 
   return fail(Errc::bad_amount,
               place +
                   ": totalPriceComponent has a discount; give totalNet and totalGross after the "
-                  "discount, so that they differ only by the tax");
+                  "discount, so that they differ only by the tax. What a fund paid is no discount: "
+                  "leave it in the lines and totals, and state it only in invoice-payment");
 }
 
 Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,

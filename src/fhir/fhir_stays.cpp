@@ -130,6 +130,9 @@ class StayFinder {
     }
     for (const BundleEntry* move : moves_) add_move(*move);
     for (const BundleEntry& entry : bundle_.entries()) add_named(entry);
+    for (const BundleEntry& entry : bundle_.contained()) {
+      if (entry.type == "Condition") add_contained(entry);
+    }
     for (const BundleEntry& entry : bundle_.entries()) {
       if (entry.type == "Invoice") add_invoice(entry);
     }
@@ -323,6 +326,22 @@ class StayFinder {
     }
     if (entry.type == "Claim" && no_bill.has_value() && !no_bill->empty()) {
       no_bills_[*no_bill].push_back(entry.place());
+    }
+  }
+
+  /// A contained Condition is of the Encounter that it names, else of the one that contains it.
+  void add_contained(const BundleEntry& condition) {
+    std::set<const BundleEntry*> encounters = encounters_named(condition);
+    const auto& entries = bundle_.entries();
+    const auto container =
+        std::ranges::lower_bound(entries, condition.index, {}, &BundleEntry::index);
+    const JsonNode* named = condition.resource->find("encounter");
+    const JsonNode* reference = named == nullptr ? nullptr : named->find("reference");
+    if (named == nullptr || (reference != nullptr && reference->text == "#")) {
+      encounters.insert(&*container);
+    }
+    for (const std::size_t index : stays_among(encounters)) {
+      found_.stays[index].named_by.insert(&condition);
     }
   }
 

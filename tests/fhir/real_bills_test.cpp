@@ -241,6 +241,10 @@ TEST_CASE("real bills: a Condition may name its stay in any form", "[gateway][bi
         with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})", R"("encounter":)" + form);
     CHECK(only(read(text)).payload.diagnoses.size() == 1);
   }
+  const auto contained = with(small_bundle(), R"("class":)",
+                              R"("contained":[{"resourceType":"Condition","id":"k",)"
+                              R"("code":{"coding":[{"code":"O80"}]}}],"class":)");
+  CHECK(only(read(contained)).payload.diagnoses.size() == 2);
   const auto astray = read(with(small_bundle(), R"("encounter":{"reference":"urn:uuid:e"})",
                                 R"("encounter":{"reference":"Encounter/7"})"));
   CHECK(only(astray).payload.diagnoses.empty());
@@ -286,6 +290,11 @@ TEST_CASE("real bills: a credit note that is not read skips the stays that it ma
   const std::string unsigned_note = with(bill_entry("red", "100.5", "", ""), R"("use":)",
                                          R"("subType":{"text":"红字票据"},"use":)");
   CHECK(refusal(with_entries(unsigned_note)).context.find("minus sign") != std::string::npos);
+}
+
+TEST_CASE("real bills: a coding without a code still names its item", "[gateway][bills]") {
+  const auto text = with(small_bundle(), R"("code":"i1"}],"text":"one")", R"("display":"支架"}])");
+  CHECK(only(read(text)).payload.items.at(0).name == "支架");
 }
 
 TEST_CASE("real bills: the parts of a package are items", "[gateway][bills]") {

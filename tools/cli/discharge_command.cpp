@@ -8,6 +8,7 @@
 #include "fhir/dates.h"
 #include "fhir/fhir.h"
 #include "fhir/money.h"
+#include "fhir/text_encoding.h"
 #include "input/dry_run.h"
 #include "input/table.h"
 
@@ -45,11 +46,18 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
     if (!text) return fail(text.error().code, path + ": " + text.error().context);
     out.push_back({path, *std::move(text)});
   }
-  const bool are_bundles =
-      std::all_of(out.begin(), out.end(), [](const Source& one) { return is_bundle(one.text); });
-  if (out.size() < 2 || are_bundles) return out;
-  Source all;
+  if (out.size() < 2) return out;
+  std::vector<Source> decoded;  // each file has its own encoding
   for (const Source& one : out) {
+    // A Bulk Data export has an empty file for a type without resources.
+    if (one.text.find_first_not_of(" \t\r\n") == std::string::npos) continue;
+    auto text = fhir::to_utf8(one.text);
+    if (!text) return fail(text.error().code, one.file + ": " + text.error().context);
+    decoded.push_back({one.file, *std::move(text)});
+  }
+  if (std::ranges::all_of(decoded, is_bundle, &Source::text)) return out;
+  Source all;
+  for (const Source& one : decoded) {
     if (all.text.size() + one.text.size() > fhir::kBundleBytesMax) {
       return fail(Errc::fhir_too_large, "the files have more than " +
                                             std::to_string(fhir::kBundleBytesMax) +

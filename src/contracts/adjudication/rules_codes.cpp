@@ -58,6 +58,7 @@ struct ComparedDiagnosis {
   }
 };
 
+/// Engines 1 and 2.
 bool is_excluded(const CodeRange& range, const ComparedDiagnosis& diagnosis) {
   // If the hospital used a code of the range's system, that code is compared. Otherwise the code
   // from the map replaces the written one.
@@ -68,6 +69,28 @@ bool is_excluded(const CodeRange& range, const ComparedDiagnosis& diagnosis) {
   }
   return std::any_of(diagnosis.written.begin(), diagnosis.written.end(),
                      [&](const CodedValue& one) { return range.contains(one.system, one.code); });
+}
+
+/// Engine 3: no code hides another one. Each counts with its targets, also each half of a pair.
+/// Only a range without a system does not compare a code that the map translates.
+bool has_excluded_code(const std::vector<CodeRange>& ranges, const ComparedDiagnosis& diagnosis,
+                       MapReader* map) {
+  const auto has_target = [&](const std::string& target) {
+    return std::ranges::any_of(comparable_codes(target), [&](const std::string& code) {
+      return std::ranges::any_of(ranges, [&](const CodeRange& range) {
+        return range.contains(diagnosis.map_system, code);
+      });
+    });
+  };
+  for (const CodedValue& one : diagnosis.written) {
+    const Transcoding found = map == nullptr ? Transcoding{} : map->find(one.system, one.code);
+    if (std::ranges::any_of(found.codes, has_target)) return true;
+    const auto has_written = [&](const CodeRange& range) {
+      return (found.codes.empty() || !range.system.empty()) && range.contains(one.system, one.code);
+    };
+    if (std::ranges::any_of(ranges, has_written)) return true;
+  }
+  return std::ranges::any_of(diagnosis.mapped, has_target);
 }
 
 bool is_comparable(const CodeRange& range, const ComparedDiagnosis& diagnosis) {
@@ -116,11 +139,6 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
     if (found.codes.size() == 1) {
       compared.mapped = input.engine < 3 ? found.codes : comparable_codes(found.codes.front());
     }
-    // look_up() returns only the first code of the target system.
-    for (const CodedValue& one : compared.written) {
-      if (input.engine >= 3 && one.system == compared.map_system)
-        compared.mapped.push_back(one.code);
-    }
     const bool ambiguous = found.relation == Relation::ambiguous;
     if (ambiguous) findings.person(ReasonCode::diagnosis_ambiguous, index);
     findings.trace.push_back({11,
@@ -132,9 +150,11 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
     if (ambiguous) return;
   }
   if (excluded.empty()) return;
-  const bool hit = std::any_of(excluded.begin(), excluded.end(), [&](const CodeRange& range) {
-    return is_excluded(range, compared);
-  });
+  const bool hit = input.engine >= 3
+                       ? has_excluded_code(excluded, compared, input.map ? &map : nullptr)
+                       : std::ranges::any_of(excluded, [&](const CodeRange& range) {
+                           return is_excluded(range, compared);
+                         });
   const bool known = std::all_of(excluded.begin(), excluded.end(), [&](const CodeRange& range) {
     return is_comparable(range, compared);
   });

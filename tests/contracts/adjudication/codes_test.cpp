@@ -228,7 +228,8 @@ TEST_CASE("bills: a person decides if a return would not reduce its charge", "[a
 }
 
 TEST_CASE("codes: one code of a diagnosis does not hide another", "[adjudication]") {
-  const CodeMap map = small_map();
+  CodeMap map = small_map();
+  map.entries.push_back({"N61.001", Relation::approximate, {{"O91.2", "产褥期乳腺炎"}}});
   for (const auto& [edition, known] : {std::pair(map.source, "E1"), std::pair(map.target, "I10")}) {
     Case one = excluding_births("");
     one.product.excluded_diagnoses[0].system.clear();
@@ -237,6 +238,19 @@ TEST_CASE("codes: one code of a diagnosis does not hide another", "[adjudication
     CHECK(one.decide().outcome == Outcome::payable);
     one.payload.additions.diagnosis_codes = {{0, edition.system, "O80"}};
     CHECK(one.decide().outcome == Outcome::needs_person);
+  }
+  // The map translates A1 and N61.001 to O91.2.
+  for (const auto& [code, further] : {std::pair("A1", FurtherCode{0, "", "7"}),
+                                      std::pair("N61.001+B95.6", FurtherCode{0, "x", "7"}),
+                                      std::pair("E1", FurtherCode{0, "x", "O80"}),
+                                      std::pair("A1", FurtherCode{0, map.target.system, "I10"})}) {
+    INFO(code << " " << further.code);
+    Case one = excluding_births("");
+    one.product.excluded_diagnoses[0].system.clear();
+    one.map = &map;
+    one.payload.diagnoses = {{map.source.system, code, "", DiagnosisRole::principal}};
+    one.payload.additions.diagnosis_codes = {further};
+    CHECK(codes(one.decide()) == std::vector{ReasonCode::diagnosis_excluded});
   }
 }
 
