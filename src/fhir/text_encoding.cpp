@@ -85,6 +85,27 @@ bool has_three_bytes(std::string_view utf8) {
                      [](char c) { return static_cast<unsigned char>(c) >= 0xE0; });
 }
 
+/// Whether all characters beyond ASCII are in GB2312, the common part of GB18030.
+bool is_gb2312(std::string_view bytes) {
+  for (std::size_t i = 0; i < bytes.size(); ++i) {
+    const auto lead = static_cast<unsigned char>(bytes[i]);
+    if (lead < 0x80) continue;
+    const unsigned next = ++i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U;
+    if (lead < 0xA1 || lead > 0xF7 || next < 0xA1 || next > 0xFE) return false;
+  }
+  return true;
+}
+
+/// Whether valid UTF-8 is more likely Chinese: the bytes of 住院 are a Hebrew and a Cyrillic
+/// letter. Latin and Greek letters are taken as they are.
+bool is_utf8_by_chance(std::string_view utf8) {
+  const auto is_foreign = [](char c) {
+    const auto lead = static_cast<unsigned char>(c);
+    return lead > 0xC5 && lead != 0xCE && lead != 0xCF;
+  };
+  return !has_three_bytes(utf8) && is_gb2312(utf8) && std::ranges::any_of(utf8, is_foreign);
+}
+
 /// Whether the bytes are probably Chinese text in GB18030: most characters are pairs of high bytes.
 /// Damaged UTF-8 must not be mistaken for it; there most sequences are still valid UTF-8.
 bool may_be_gb18030(std::string_view bytes) {
@@ -175,7 +196,9 @@ Result<std::string> to_utf8(std::string_view bytes) {
   if (const char* encoding = unmarked_utf16(bytes)) return converted(bytes, encoding);
   const std::string declared = declared_encoding(bytes);
   const bool is_chinese = declared == "GB18030" || declared == "GBK" || declared == "GB2312";
-  if (is_utf8(bytes) && !(is_chinese && !has_three_bytes(bytes))) {
+  const bool is_misread =
+      is_chinese ? !has_three_bytes(bytes) : declared.empty() && is_utf8_by_chance(bytes);
+  if (is_utf8(bytes) && !is_misread) {
     if (bytes.starts_with(kByteOrderMark)) bytes.remove_prefix(kByteOrderMark.size());
     return std::string(bytes);
   }
@@ -183,7 +206,7 @@ Result<std::string> to_utf8(std::string_view bytes) {
     return fail(Errc::bad_json,
                 "the XML is in another encoding than UTF-8, UTF-16 or GB18030; save it as UTF-8");
   }
-  if (is_chinese || may_be_gb18030(bytes)) return converted(bytes, "GB18030");
+  if (is_chinese || is_gb2312(bytes) || may_be_gb18030(bytes)) return converted(bytes, "GB18030");
   const std::size_t wrong = first_wrong_byte(bytes);
   return fail(Errc::bad_json,
               "the file is damaged: the byte at " + place_in_text(bytes, wrong) +

@@ -653,6 +653,12 @@ TEST_CASE("real bills: the encodings of Chinese and Windows programs are read",
   CHECK(only(read("\x84\x31\x95\x33" + converted(text, "GB18030"))).payload == expected);
   CHECK(only(read(converted(text, "UTF-16LE"))).payload == expected);
   CHECK(only(read(converted(text, "UTF-16BE"))).payload == expected);
+  // In GBK the first two are valid UTF-8, and 王伟 partly. The others are valid GBK in UTF-8.
+  for (const std::string name : {"住院", "支", "王伟", "é", "β"}) {
+    const std::string few = with(small_bundle(), R"("text":"one")", R"("text":")" + name + "\"");
+    CHECK(only(read(few)).payload.items[0].name == name);
+    if (name.size() > 2) CHECK(only(read(converted(few, "GBK"))).payload.items[0].name == name);
+  }
   // What would be read as other characters is refused.
   const std::string traditional =
       with(small_bundle(), R"("text":"one")", R"("text":"血液分析檢查費用")");

@@ -47,15 +47,18 @@ Result<std::vector<Source>> read_files(const DischargeOptions& options) {
     out.push_back({path, *std::move(text)});
   }
   if (out.size() < 2) return out;
-  std::vector<Source> decoded;  // each file has its own encoding
+  std::vector<Source> decoded;
+  bool are_bundles = true;
   for (const Source& one : out) {
     // A Bulk Data export has an empty file for a type without resources.
     if (one.text.find_first_not_of(" \t\r\n") == std::string::npos) continue;
     auto text = fhir::to_utf8(one.text);
-    if (!text) return fail(text.error().code, one.file + ": " + text.error().context);
-    decoded.push_back({one.file, *std::move(text)});
+    are_bundles = are_bundles && text && is_bundle(*text);
+    // Only UTF-16 has zero bytes. Other encodings are recognised better in all files together.
+    const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
+    decoded.push_back({one.file, is_utf16 ? *std::move(text) : one.text});
   }
-  if (std::ranges::all_of(decoded, is_bundle, &Source::text)) return out;
+  if (are_bundles) return out;
   Source all;
   for (const Source& one : decoded) {
     if (all.text.size() + one.text.size() > fhir::kBundleBytesMax) {
