@@ -121,6 +121,18 @@ Result<std::string> encounter_number(const BundleEntry& encounter) {
   return fail(Errc::fhir_invalid, place + ": neither an identifier nor an id names the stay");
 }
 
+Result<std::string> first_number(const BundleEntry& encounter) {
+  const std::string place = encounter.place();
+  TRY(const auto identifiers, list_member(*encounter.resource, "identifier", place));
+  for (const JsonNode& identifier : identifiers) {
+    TRY(const bool is_valid, is_in_use(identifier, place));
+    if (!is_valid) continue;
+    TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
+    if (!normalized(value).empty()) return value;
+  }
+  return std::string{};
+}
+
 Result<std::string> department_of(const BundleEntry& encounter) {
   const std::string place = encounter.place();
   const JsonNode* service = encounter.resource->find("serviceType");
@@ -164,6 +176,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   ClaimPayload& payload = discharge.payload;
   TRY(const BundleEntry* patient, patient_of(bundle, encounter));
   TRY(payload.encounter_number, encounter_number(encounter));
+  TRY(discharge.first_number, first_number(encounter));
   TRY(read_period(encounter, options, discharge));
   TRY(payload.person,
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));

@@ -481,6 +481,26 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
   CHECK(hospital.result_of({.stay = "9", .invoice = "7002", .amount = 30}) == "unfiled");
 }
 
+TEST_CASE("a stay keeps the number under which an earlier release reported it",
+          "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({.stay = "MR7"}) == "unfiled");
+  const auto report = [&](const Bill& bill) {
+    const auto typed = [](const char* type, const std::string& value) {
+      return json{{"type", {{"coding", {{{"code", type}}}}}}, {"value", value}};
+    };
+    json bundle = json::parse(bill.text());
+    bundle["entry"][1]["resource"]["identifier"] = {typed("MR", "MR7"), typed("VN", bill.stay)};
+    return hospital.reporter.report(bundle.dump(), fhir::BaseCostItem::leave_out)
+        .value()
+        .outcomes.at(0);
+  };
+  const DischargeOutcome reissued = report({.invoice = "2", .amount = 90});
+  CHECK(reissued.is_corrected);
+  CHECK(reissued.encounter_number == "MR7");
+  CHECK(report({.stay = "9", .invoice = "3", .day = "2025-12-18"}).encounter_number == "9");
+}
+
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {
   Hospital hospital;
   const Bill other{.person = kWang, .invoice = "2", .amount = 80};

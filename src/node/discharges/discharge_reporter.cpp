@@ -446,6 +446,7 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
   for (fhir::Discharge& discharge : file.discharges) {
     const Result<void> checked = check_reportable(discharge.payload, named);
     if (checked) {
+      stores_.reported.use_reported_number(discharge.payload, discharge.first_number);
       valid.push_back(&discharge);
       bills.push_back(&discharge.payload);
     } else {

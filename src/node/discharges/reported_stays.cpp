@@ -415,6 +415,18 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   return out;
 }
 
+void ReportedStays::use_reported_number(contracts::ClaimPayload& bill,
+                                        const std::string& first) const {
+  if (first.empty() || same_normalized(first, bill.encounter_number)) return;
+  const TimeMs now = services_.clock();
+  if (!reported_stay(services_, first) || place_of(bill, {}, now).earlier) return;
+  std::string own = std::exchange(bill.encounter_number, first);
+  const auto earlier = place_of(bill, {}, now).earlier;
+  // Of an old report only the months may be known, and all stays of a person share the file number.
+  if (!earlier || earlier->state.reported_at < bill.admitted)
+    bill.encounter_number = std::move(own);
+}
+
 InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
                                  const contracts::Invoice& invoice, bool is_id,
                                  const EncounterId& stay, const StaysOfFile& file) const {
