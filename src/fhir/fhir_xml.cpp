@@ -308,14 +308,20 @@ class JsonWriter {
 Result<std::string> fhir_xml_to_json(std::string_view text) {
   TRY(check_markup(text));
   pugi::xml_document document;
-  const pugi::xml_parse_result parsed =
-      document.load_buffer(text.data(), text.size(), pugi::parse_default, pugi::encoding_utf8);
+  const pugi::xml_parse_result parsed = document.load_buffer(
+      text.data(), text.size(), pugi::parse_default | pugi::parse_fragment, pugi::encoding_utf8);
   if (!parsed) {
     return wrong_xml(text, static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0)),
                      std::string("not well-formed (") + parsed.description() + ")");
   }
   const pugi::xml_node root = document.document_element();
-  if (root.next_sibling()) return wrong_xml(text, text.size(), "more than one root element");
+  // Without parse_fragment the parser would drop text outside of the root, such as another file.
+  if (!root || root.next_sibling() || root.previous_sibling()) {
+    const pugi::xml_node other = root.next_sibling() ? root.next_sibling() : document.first_child();
+    return wrong_xml(text,
+                     static_cast<std::size_t>(std::max<std::ptrdiff_t>(other.offset_debug(), 0)),
+                     "there must be one root element, and no text outside of it");
+  }
   JsonWriter writer(text);
   writer.take_prefix(root);
   TRY(writer.resource(root, 0));

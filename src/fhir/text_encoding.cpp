@@ -78,13 +78,6 @@ std::string declared_encoding(std::string_view bytes) {
   return out;
 }
 
-/// A short text in GB18030 can happen to be valid UTF-8, but then it has only sequences of two
-/// bytes. Chinese characters in UTF-8 have three.
-bool has_three_bytes(std::string_view utf8) {
-  return std::any_of(utf8.begin(), utf8.end(),
-                     [](char c) { return static_cast<unsigned char>(c) >= 0xE0; });
-}
-
 /// Whether all characters beyond ASCII are in GB2312, the common part of GB18030.
 bool is_gb2312(std::string_view bytes) {
   for (std::size_t i = 0; i < bytes.size(); ++i) {
@@ -182,6 +175,11 @@ constexpr std::array<std::pair<char32_t, char32_t>, 20> kInvisible{
      {0xFFF0, 0xFFFC}, {0x1BCA0, 0x1BCA3}, {0x1D173, 0x1D17A}, {0xE0000, 0xE0FFF}}};
 
 }  // namespace
+
+bool has_three_bytes(std::string_view utf8) {
+  return std::any_of(utf8.begin(), utf8.end(),
+                     [](char c) { return static_cast<unsigned char>(c) >= 0xE0; });
+}
 
 Result<std::string> to_utf8(std::string_view bytes) {
   if (bytes.find_first_not_of(" \t\r\n") == std::string_view::npos) {

@@ -15,6 +15,10 @@ namespace baolian::fhir {
 /// probable format), and for bytes that fit none of these encodings.
 Result<std::string> to_utf8(std::string_view bytes);
 
+/// A short text in GB18030 can happen to be valid UTF-8, but then it has only sequences of two
+/// bytes. Chinese characters in UTF-8 have three.
+bool has_three_bytes(std::string_view utf8);
+
 /// The place of the character at this byte, such as "line 12, column 5". Both count from 1.
 /// Requires: text in UTF-8.
 std::string place_in_text(std::string_view text, std::size_t offset);

@@ -7,6 +7,7 @@ import pathlib
 import re
 import socket
 import ssl
+import subprocess
 
 import network
 
@@ -39,6 +40,29 @@ def broken(change):
     out = bundle()
     change(*[entry["resource"] for entry in out["entry"]])
     return json.dumps(out).encode()
+
+
+def check_several_files(net):
+    """The files of an export belong together. No file is left out or misread without a word."""
+    examples = json.dumps(bundle(), ensure_ascii=False).replace("stay-1", "住院7").replace("bed", "床位费")
+    for kind, name in ("Patient", "p"), ("Encounter", "e"):
+        examples = examples.replace(f"urn:uuid:{name}", f"{kind}/{name}")
+    lines = [json.dumps(entry["resource"], ensure_ascii=False) for entry in json.loads(examples)["entry"]]
+
+    def dry_run(*contents):
+        paths = [pathlib.Path(net.root) / f"part{number}" for number in range(len(contents))]
+        for path, content in zip(paths, contents):
+            path.write_bytes(content)
+        done = subprocess.run([net.programs.cli, "discharge", "--dry-run", *paths], capture_output=True, text=True, timeout=60)
+        return done.returncode, done.stdout + done.stderr
+
+    for encoding in "utf-8-sig", "utf-16", "gbk":
+        code, said = dry_run(b"", *[line.encode(encoding) for line in lines])
+        network.check(code == 0 and "住院7" in said, f"{encoding}: {said}")
+    code, said = dry_run(lines[0].encode(), lines[1].encode(), lines[2].encode("gbk"))
+    network.check(code == 1 and "different encodings" in said, f"mixed: {said}")
+    code, said = dry_run(b'<Bundle xmlns="http://hl7.org/fhir"/>', *[line.encode() for line in lines])
+    network.check(code == 1 and "part0 has not" in said, f"a Bundle and an export: {said}")
 
 
 def cases():
@@ -147,6 +171,7 @@ def test(make, options):
     net = make()
     warn_of_unknown_peer(net)
     check_configuration(net)
+    check_several_files(net)
     name_places(net)
     net.start()
     refuse_second_start(net)

@@ -114,7 +114,8 @@ TEST_CASE("fhir xml: what is no FHIR, and what the parser would pass over, is re
   CHECK(has(cause("<ClinicalDocument xmlns=\"urn:hl7-org:v3\"/>"), "namespace"));
   CHECK(has(cause(patient("<gender value=\"a\"><name/></gender>")), "may contain only extensions"));
   CHECK(has(cause(patient("<contained><Patient/><Patient/></contained>")), "more than one"));
-  CHECK(has(cause(patient("") + patient("")), "more than one root"));
+  CHECK(has(cause(patient("") + patient("")), "one root element"));
+  CHECK(has(cause(patient("") + "\n{}"), "no text outside"));
   CHECK(has(cause(patient("<gender/>")), "an empty element"));
   CHECK(has(cause(patient("<gender>")), "not well-formed"));
   CHECK(has(cause("<"), "not well-formed"));

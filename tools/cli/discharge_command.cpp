@@ -31,43 +31,69 @@ struct Source {
   std::string text;
 };
 
-bool is_bundle(const std::string& text) {
-  const json parsed = json::parse(text, nullptr, false);
-  return text.starts_with('<') ||
-         (parsed.is_object() && parsed.value("resourceType", json()) == "Bundle");
+bool is_high(char c) { return static_cast<unsigned char>(c) >= 0x80; }
+
+/// Whether the text has one resource on each line, as a file of a Bulk Data export.
+bool has_resource_lines(std::string_view text) {
+  const std::size_t begin = std::min(text.find_first_not_of(" \t\r\n"), text.size());
+  const std::string_view line = text.substr(begin, text.find('\n', begin) - begin);
+  const json first = json::parse(line, nullptr, false);
+  return first.is_object() && first.contains("resourceType") && first["resourceType"] != "Bundle";
 }
 
-/// Several Bundles are reported one after the other. Other files have one resource on each line, as
-/// in Bulk Data exports, and refer to each other: they are one text.
-Result<std::vector<Source>> read_files(const DischargeOptions& options) {
-  std::vector<Source> out;
-  for (const std::string& path : options.files) {
-    auto text = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
-    if (!text) return fail(text.error().code, path + ": " + text.error().context);
-    out.push_back({path, *std::move(text)});
-  }
-  if (out.size() < 2) return out;
-  std::vector<Source> decoded;
-  bool are_bundles = true;
-  for (const Source& one : out) {
-    // A Bulk Data export has an empty file for a type without resources.
-    if (one.text.find_first_not_of(" \t\r\n") == std::string::npos) continue;
-    auto text = fhir::to_utf8(one.text);
-    are_bundles = are_bundles && text && is_bundle(*text);
-    // Only UTF-16 has zero bytes. Other encodings are recognised better in all files together.
-    const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
-    decoded.push_back({one.file, is_utf16 ? *std::move(text) : one.text});
-  }
-  if (are_bundles) return out;
+/// Joins the files of an export. Their encoding is recognised better in all of them together.
+Result<Source> joined(const std::vector<Source>& files) {
   Source all;
-  for (const Source& one : decoded) {
-    if (all.text.size() + one.text.size() > fhir::kBundleBytesMax) {
+  const Source* in_utf8 = nullptr;
+  const Source* in_other = nullptr;
+  for (const Source& one : files) {
+    const auto text = fhir::to_utf8(one.text);
+    const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
+    const std::string& part = is_utf16 ? *text : one.text;
+    if (!text || !part.ends_with(*text)) {
+      if (std::ranges::any_of(part, is_high)) in_other = &one;
+    } else if (fhir::has_three_bytes(part)) {
+      in_utf8 = &one;
+    }
+    if (all.text.size() + part.size() > fhir::kBundleBytesMax) {
       return fail(Errc::fhir_too_large, "the files have more than " +
                                             std::to_string(fhir::kBundleBytesMax) +
                                             " bytes together; report fewer stays at once");
     }
-    all.text += (all.text.empty() ? "" : "\n") + one.text;
+    all.text += (all.text.empty() ? "" : "\n") + part;
   }
+  if (in_utf8 == nullptr || in_other == nullptr) return all;
+  return fail(Errc::bad_json, in_utf8->file + " and " + in_other->file +
+                                  " have different encodings; save all files as UTF-8");
+}
+
+/// Several Bundles are reported one after the other. Files with one resource on each line refer to
+/// each other: they are one text.
+Result<std::vector<Source>> read_files(const DischargeOptions& options) {
+  std::vector<Source> out;
+  const std::string* with_lines = nullptr;
+  const std::string* other = nullptr;
+  for (const std::string& path : options.files) {
+    auto bytes = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
+    if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
+    if (options.files.size() > 1) {
+      auto text = fhir::to_utf8(*bytes);
+      if (!text) {  // too short to show its encoding, or empty
+        text = *bytes;
+        std::ranges::replace_if(*text, is_high, '?');
+      }
+      // An export has an empty file for a type without resources.
+      const bool is_empty = text->find_first_not_of(" \t\r\n") == std::string::npos;
+      if (!is_empty) (has_resource_lines(*text) ? with_lines : other) = &path;
+    }
+    out.push_back({path, *std::move(bytes)});
+  }
+  if (with_lines == nullptr) return out;
+  if (other != nullptr) {
+    return fail(Errc::bad_json, *with_lines + " has one resource on each line, but " + *other +
+                                    " has not; report the files of an export apart from others");
+  }
+  TRY(Source all, joined(out));
   return std::vector<Source>{std::move(all)};
 }
 
