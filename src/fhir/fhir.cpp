@@ -121,16 +121,15 @@ Result<std::string> encounter_number(const BundleEntry& encounter) {
   return fail(Errc::fhir_invalid, place + ": neither an identifier nor an id names the stay");
 }
 
-Result<std::string> first_number(const BundleEntry& encounter) {
+Result<std::vector<std::string>> identifiers_of(const BundleEntry& encounter) {
   const std::string place = encounter.place();
-  TRY(const auto identifiers, list_member(*encounter.resource, "identifier", place));
+  TRY(const auto identifiers, shared_list(*encounter.resource, "identifier", place));
+  std::vector<std::string> out;
   for (const JsonNode& identifier : identifiers) {
-    TRY(const bool is_valid, is_in_use(identifier, place));
-    if (!is_valid) continue;
     TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
-    if (!normalized(value).empty()) return value;
+    if (!normalized(value).empty()) out.push_back(std::move(value));
   }
-  return std::string{};
+  return out;
 }
 
 Result<std::string> department_of(const BundleEntry& encounter) {
@@ -176,7 +175,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   ClaimPayload& payload = discharge.payload;
   TRY(const BundleEntry* patient, patient_of(bundle, encounter));
   TRY(payload.encounter_number, encounter_number(encounter));
-  TRY(discharge.first_number, first_number(encounter));
+  TRY(discharge.identifiers, identifiers_of(encounter));
   TRY(read_period(encounter, options, discharge));
   TRY(payload.person,
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));

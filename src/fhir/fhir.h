@@ -56,9 +56,8 @@ struct Discharge {
   unsigned minor_digits = 2;
   std::string admitted_text;  ///< Encounter.period as written in the source
   std::string discharged_text;
-  /// The first identifier of any type. Earlier releases reported the stay under it.
-  std::string first_number;
-  bool has_bill = false;  ///< in the file; it may be cancelled
+  std::vector<std::string> identifiers;  ///< of the Encounter, of any type
+  bool has_bill = false;                 ///< in the file; it may be cancelled
 };
 
 /// A stay that cannot be reported.

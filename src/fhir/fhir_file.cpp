@@ -73,10 +73,15 @@ Result<std::string> joined(const std::vector<std::string_view>& lines) {
 Result<std::string> read_fhir_file(std::string_view bytes) {
   TRY(std::string text, to_utf8(bytes));
   const std::size_t first = text.find_first_not_of(kSpaces);
+  if (first == std::string::npos) return fail(Errc::bad_json, "the file is empty");
   if (const std::string_view kind = other_format(std::string_view(text).substr(first));
       !kind.empty()) {
     return fail(Errc::bad_json,
                 "the file is " + std::string(kind) + "; export FHIR R4 as JSON, NDJSON or XML");
+  }
+  // The parsers would take it for the end of the text.
+  if (const std::size_t zero = text.find('\0'); zero != std::string::npos) {
+    return fail(Errc::bad_json, "the file is damaged: a zero byte at " + place_in_text(text, zero));
   }
   if (text[first] == '<') return fhir_xml_to_json(text);
   if (text[first] != '{') return text;

@@ -57,7 +57,7 @@ def check_several_files(net):
         return done.returncode, done.stdout + done.stderr
 
     for encoding in "utf-8-sig", "utf-16", "gbk":
-        code, said = dry_run(b"", *[line.encode(encoding) for line in lines])
+        code, said = dry_run("".encode(encoding), *[line.encode(encoding) for line in lines])
         network.check(code == 0 and "住院7" in said, f"{encoding}: {said}")
     code, said = dry_run(lines[0].encode(), lines[1].encode(), lines[2].encode("gbk"))
     network.check(code == 1 and "different encodings" in said, f"mixed: {said}")
@@ -71,6 +71,8 @@ def cases():
     return {
         "truncated": (whole[:len(whole) // 2], "bad_json"),
         "empty": (b"", "bad_json"),
+        "only a byte-order mark": (b"\xef\xbb\xbf", "bad_json"),
+        "a second Bundle after a zero byte": (whole + b"\0" + whole, "bad_json"),
         "wrong type": (broken(lambda p, e, c: c.update(item="twelve")), "fhir_invalid"),
         "amount as text": (broken(lambda p, e, c: c["total"].update(value="100.00")),
                            "fhir_invalid"),

@@ -481,24 +481,24 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
   CHECK(hospital.result_of({.stay = "9", .invoice = "7002", .amount = 30}) == "unfiled");
 }
 
-TEST_CASE("a stay keeps the number under which an earlier release reported it",
+TEST_CASE("a stay that may have been reported under another identifier is skipped",
           "[node][discharges]") {
   Hospital hospital;
   REQUIRE(hospital.result_of({.stay = "MR7"}) == "unfiled");
-  const auto report = [&](const Bill& bill) {
-    const auto typed = [](const char* type, const std::string& value) {
-      return json{{"type", {{"coding", {{{"code", type}}}}}}, {"value", value}};
-    };
+  const auto with_file_number = [&](const Bill& bill) {
     json bundle = json::parse(bill.text());
-    bundle["entry"][1]["resource"]["identifier"] = {typed("MR", "MR7"), typed("VN", bill.stay)};
-    return hospital.reporter.report(bundle.dump(), fhir::BaseCostItem::leave_out)
-        .value()
-        .outcomes.at(0);
+    bundle["entry"][1]["resource"]["identifier"].push_back({{"value", "MR7"}});
+    return hospital.reporter.report(bundle.dump(), fhir::BaseCostItem::leave_out);
   };
-  const DischargeOutcome reissued = report({.invoice = "2", .amount = 90});
-  CHECK(reissued.is_corrected);
-  CHECK(reissued.encounter_number == "MR7");
-  CHECK(report({.stay = "9", .invoice = "3", .day = "2025-12-18"}).encounter_number == "9");
+  const Bill unclear{.invoice = "2", .amount = 90};
+  const auto skipped = with_file_number(unclear);
+  REQUIRE_FALSE(skipped.has_value());
+  CHECK(skipped.error().context.find("Encounter, MR7.") != std::string::npos);
+  CHECK(with_file_number({.stay = "9", .invoice = "3", .day = "2025-12-18"}).has_value());
+  // Both ways out that the message names.
+  CHECK(hospital.result_of({.stay = "MR7", .invoice = "4", .amount = 80}) == "unfiled corrected");
+  CHECK(hospital.result_of(unclear) == "unfiled");
+  CHECK(with_file_number(unclear).value().outcomes.at(0).is_repeated);
 }
 
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {

@@ -48,6 +48,7 @@ Result<Source> joined(const std::vector<Source>& files) {
   const Source* in_other = nullptr;
   for (const Source& one : files) {
     const auto text = fhir::to_utf8(one.text);
+    if (text && text->empty()) continue;  // only a byte-order mark
     const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
     const std::string& part = is_utf16 ? *text : one.text;
     if (!text || !part.ends_with(*text)) {

@@ -444,9 +444,9 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
   std::vector<fhir::Discharge*> valid;
   std::vector<const contracts::ClaimPayload*> bills;
   for (fhir::Discharge& discharge : file.discharges) {
-    const Result<void> checked = check_reportable(discharge.payload, named);
+    Result<void> checked = check_reportable(discharge.payload, named);
+    if (checked) checked = stores_.reported.check_number(discharge.payload, discharge.identifiers);
     if (checked) {
-      stores_.reported.use_reported_number(discharge.payload, discharge.first_number);
       valid.push_back(&discharge);
       bills.push_back(&discharge.payload);
     } else {

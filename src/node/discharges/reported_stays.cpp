@@ -415,16 +415,26 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   return out;
 }
 
-void ReportedStays::use_reported_number(contracts::ClaimPayload& bill,
-                                        const std::string& first) const {
-  if (first.empty() || same_normalized(first, bill.encounter_number)) return;
+Result<void> ReportedStays::check_number(const contracts::ClaimPayload& bill,
+                                         const std::vector<std::string>& identifiers) const {
   const TimeMs now = services_.clock();
-  if (!reported_stay(services_, first) || place_of(bill, {}, now).earlier) return;
-  std::string own = std::exchange(bill.encounter_number, first);
-  const auto earlier = place_of(bill, {}, now).earlier;
-  // Of an old report only the months may be known, and all stays of a person share the file number.
-  if (!earlier || earlier->state.reported_at < bill.admitted)
-    bill.encounter_number = std::move(own);
+  for (const std::string& number : identifiers) {
+    if (same_normalized(number, bill.encounter_number) || !reported_stay(services_, number))
+      continue;
+    contracts::ClaimPayload renamed = bill;
+    renamed.encounter_number = number;
+    const auto earlier = place_of(renamed, {}, now).earlier;
+    // Of an old report only the months may be known. It cannot be of a stay that began after it.
+    if (!earlier || earlier->state.reported_at < bill.admitted) continue;
+    if (place_of(bill, {}, now).earlier) return ok();
+    return fail(Errc::fhir_invalid,
+                "a stay of this person and time was reported under another identifier of this "
+                "Encounter, " +
+                    number +
+                    ". To correct that stay, send this identifier with the type VN and no other. "
+                    "If this is another stay, leave this identifier out");
+  }
+  return ok();
 }
 
 InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,

@@ -62,9 +62,10 @@ class ReportedStays {
   /// stay gets a tag of its own.
   Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file,
                  TimeMs arrived) const;
-  /// Gives the bill the number `first` if its stay was reported under that one and not under its
-  /// own. Earlier releases took an Encounter's first identifier, whatever its type.
-  void use_reported_number(contracts::ClaimPayload& bill, const std::string& first) const;
+  /// Returns: Errc::fhir_invalid if the stay is new under its number, but may have been reported
+  /// under another of its identifiers. Earlier releases took the first one, whatever its type.
+  Result<void> check_number(const contracts::ClaimPayload& bill,
+                            const std::vector<std::string>& identifiers) const;
   /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
   InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
