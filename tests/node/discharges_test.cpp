@@ -473,6 +473,8 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
   CHECK(hospital.result_of({.person = kWang, .invoice = "007001", .code = ""}) ==
         "rejected encounter_already_reported");
   CHECK(hospital.claimants.find(first.encounter).value() == kLi);
+  CHECK(hospital.report({.invoice = "7004"}).message.find("speak with the insurer") !=
+        std::string::npos);
   // A correction that the chain cannot take, and then the same under another number.
   for (const std::string& stay : {Bill().stay, std::string("9")}) {
     CHECK(hospital.result_of({.stay = stay, .invoice = "7003", .amount = 95}) ==

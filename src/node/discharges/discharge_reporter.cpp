@@ -722,6 +722,11 @@ void DischargeReporter::settle(const Prepared& prepared,
       result.message =
           "the earlier report and its claims are void, and this one was not taken; correct the "
           "cause and send the stay again";
+    } else if (contracts::Code{reported.receipt.code} ==
+               contracts::Code::encounter_already_reported) {
+      result.message =
+          "a report with this number exists, and this bill cannot replace it. For a correction, "
+          "speak with the insurer; give another stay a number of its own";
     }
     stores_.reported.forget_refused(prepared.hashes.stripped, prepared.stay.encounter);
     stores_.stays.forget(prepared.stay);

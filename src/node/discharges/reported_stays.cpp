@@ -427,12 +427,12 @@ Result<void> ReportedStays::check_number(const contracts::ClaimPayload& bill,
     // Of an old report only the months may be known. It cannot be of a stay that began after it.
     if (!earlier || earlier->state.reported_at < bill.admitted) continue;
     if (place_of(bill, {}, now).earlier) return ok();
+    const bool can_correct = earlier->bill && services_.has_rules(2);
     return fail(Errc::fhir_invalid,
-                "a stay of this person and time was reported under another identifier of this "
-                "Encounter, " +
-                    number +
-                    ". To correct that stay, send this identifier with the type VN and no other. "
-                    "If this is another stay, leave this identifier out");
+                "this stay may have been reported under another identifier of its Encounter, " +
+                    number + ". If it is another stay, leave that identifier out. To correct it, " +
+                    (can_correct ? "send that identifier with the type VN and no other"
+                                 : "speak with the insurer"));
   }
   return ok();
 }
