@@ -232,7 +232,8 @@ Result<void> fit_version1(ClaimPayload& payload, const NamedCodes& named,
   for (const auto& [product, has_consent] : insured) {
     products.push_back({product.with_comparable_codes(contracts::kEngineVersion), has_consent});
   }
-  std::ranges::stable_partition(products, &InsuredProduct::has_consent);
+  std::stable_partition(products.begin(), products.end(),
+                        [](const InsuredProduct& one) { return one.has_consent; });
   TRY(net_credits(payload));
   TRY(choose_item_codes(payload, ranges, products));
   TRY(split_diagnoses(payload, ranges, products));
