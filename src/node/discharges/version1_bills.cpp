@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "contracts/parameters.h"
 #include "contracts/policies/state.h"
 #include "node/base/attested_consents.h"
 #include "node/claims/public_contents.h"
