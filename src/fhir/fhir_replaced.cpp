@@ -61,8 +61,8 @@ std::string text_in(const JsonNode& node, std::string_view key) {
   return member == nullptr ? std::string() : normalized(member->text);
 }
 
-/// The first of these members that the bill has. An Invoice that cannot be converted has its own
-/// names.
+/// The first of these members that the bill has. An Invoice that could not be converted to a Claim
+/// still has the member names of an Invoice.
 const JsonNode* first_member(const BundleEntry& bill, std::initializer_list<const char*> keys) {
   for (const char* key : keys) {
     if (const JsonNode* found = bill.resource->find(key)) return found;

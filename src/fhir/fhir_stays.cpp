@@ -250,8 +250,8 @@ class StayFinder {
     stay_of_.emplace(&move, stay->second);
   }
 
-  /// The Encounters that have a number by which the Condition names its own, in whatever form, and
-  /// that are not of another person. Otherwise an exclusion would be missed.
+  /// Finds a Condition's Encounter by a number in its reference, so that no exclusion is missed.
+  /// Encounters of other persons do not count.
   std::set<const BundleEntry*> encounters_by_number(const BundleEntry& condition) const {
     const JsonNode* named = condition.resource->find("encounter");
     if (named == nullptr) return {};
