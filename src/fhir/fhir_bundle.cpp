@@ -283,6 +283,11 @@ Result<std::span<const JsonNode>> shared_list(const JsonNode& object, std::strin
                                         " entries; leave out what the stay does not need");
 }
 
+std::string text_in(const JsonNode* node, std::string_view key) {
+  const JsonNode* member = node == nullptr ? nullptr : node->find(key);
+  return member == nullptr ? std::string() : normalized(member->text);
+}
+
 Result<std::vector<Coding>> codings_of(const JsonNode* concept_node, std::string_view place) {
   std::vector<Coding> out;
   if (concept_node == nullptr) return out;

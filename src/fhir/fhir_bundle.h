@@ -95,6 +95,9 @@ Result<bool> is_in_use(const JsonNode& identifier, std::string_view place,
 Result<std::span<const JsonNode>> shared_list(const JsonNode& object, std::string_view key,
                                               std::string_view place);
 
+/// The normalized text of a member, for comparisons; empty if `node` is null or lacks the member.
+std::string text_in(const JsonNode* node, std::string_view key);
+
 struct Coding {
   std::string system;
   std::string code;

@@ -44,11 +44,6 @@ const std::string* system_of_chain(const std::string& system,
   return found == systems.end() ? nullptr : &*found;
 }
 
-std::string text_in(const JsonNode* node, std::string_view key) {
-  const JsonNode* member = node == nullptr ? nullptr : node->find(key);
-  return member == nullptr ? std::string() : normalized(member->text);
-}
-
 /// Whether a reference that leads to no entry has another id than this Patient, or another number
 /// of one of its systems.
 bool contradicts(const JsonNode& reference, const BundleEntry& patient) {

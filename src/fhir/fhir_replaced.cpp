@@ -56,11 +56,6 @@ std::vector<std::string> charges_of_bill(const BundleEntry& bill, bool is_revers
   return out;
 }
 
-std::string text_in(const JsonNode& node, std::string_view key) {
-  const JsonNode* member = node.find(key);
-  return member == nullptr ? std::string() : normalized(member->text);
-}
-
 /// The first of these members that the bill has. An Invoice that could not be converted to a Claim
 /// still has the member names of an Invoice.
 const JsonNode* first_member(const BundleEntry& bill, std::initializer_list<const char*> keys) {
@@ -78,7 +73,7 @@ const JsonNode* total_of(const BundleEntry& bill) {
 template <typename Test>
 bool has_text(const JsonNode* node, std::string_view key, const Test& test) {
   if (node == nullptr) return false;
-  if (test(text_in(*node, key))) return true;
+  if (test(text_in(node, key))) return true;
   return std::ranges::any_of(node->items,
                              [&](const JsonNode& one) { return has_text(&one, key, test); });
 }
@@ -142,8 +137,8 @@ bool resembles(const JsonNode& relation, const BundleEntry& bill) {
   const JsonNode* identifiers = bill.resource->find("identifier");
   return identifiers != nullptr && std::ranges::any_of(identifiers->items, [&](const auto& one) {
            // Many invoices have the same code.
-           return !text_in(one, "system").ends_with("/INVOICE-CODE") &&
-                  mentions(relation, words_of(text_in(one, "value")));
+           return !text_in(&one, "system").ends_with("/INVOICE-CODE") &&
+                  mentions(relation, words_of(text_in(&one, "value")));
          });
 }
 
@@ -198,7 +193,7 @@ class ReplacedBills {
     std::vector<const UnreadBill*> valid;
     for (const UnreadBill& one : unread) {
       const BundleEntry& bill = *one.bill;
-      const bool is_draft = text_in(*bill.resource, "status") == "DRAFT";
+      const bool is_draft = text_in(bill.resource, "status") == "DRAFT";
       if (!is_draft && !is_cancelled_bill(bill)) valid.push_back(&one);
       // A valid Invoice may be a part of a Claim that counts.
       if (!is_draft && (bill.type == "Claim" || is_cancelled_bill(bill))) add_unpaid(bill);
@@ -320,7 +315,7 @@ class ReplacedBills {
     const JsonNode* identifiers = bill.resource->find("identifier");
     if (identifiers == nullptr) return;
     for (const JsonNode& one : identifiers->items) {
-      by_number_[{text_in(one, "system"), text_in(one, "value")}].insert(&bill);
+      by_number_[{text_in(&one, "system"), text_in(&one, "value")}].insert(&bill);
     }
   }
 
@@ -335,8 +330,8 @@ class ReplacedBills {
       return is_other(target) ? Bills{target} : Bills{};
     }
     const JsonNode* number = reference == nullptr ? nullptr : reference->find("identifier");
-    if (number == nullptr || text_in(*number, "value").empty()) return {};
-    const auto found = by_number_.find({text_in(*number, "system"), text_in(*number, "value")});
+    if (number == nullptr || text_in(number, "value").empty()) return {};
+    const auto found = by_number_.find({text_in(number, "system"), text_in(number, "value")});
     if (found == by_number_.end()) return {};
     const auto own = stay_of_.find(&bill);
     Bills of_file;

@@ -503,6 +503,22 @@ TEST_CASE("a stay that may have been reported under another identifier is skippe
   CHECK(with_file_number(unclear).value().outcomes.at(0).is_repeated);
 }
 
+TEST_CASE("versions in one file are found by any identifier", "[node][discharges]") {
+  Hospital hospital;
+  json file = json::parse(file_of({{.stay = "MR7"},
+                                   {.stay = "8", .invoice = "2", .amount = 90},
+                                   {.stay = "9", .invoice = "3", .day = "2025-12-18"}}));
+  for (json& entry : file["entry"]) {
+    json& resource = entry["resource"];
+    if (resource["resourceType"] == "Encounter") resource["identifier"] += {{"value", "mr7"}};
+  }
+  const auto report = hospital.reporter.report(file.dump(), fhir::BaseCostItem::leave_out);
+  REQUIRE(report.has_value());
+  CHECK(report->skipped.size() == 2);
+  REQUIRE(report->outcomes.size() == 1);
+  CHECK(report->outcomes.front().encounter_number == "9");
+}
+
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {
   Hospital hospital;
   const Bill other{.person = kWang, .invoice = "2", .amount = 80};

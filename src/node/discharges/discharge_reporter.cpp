@@ -13,6 +13,7 @@
 #include "core/clock.h"
 #include "core/normalized_text.h"
 #include "crypto/commitment.h"
+#include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "fhir/dates.h"
@@ -112,7 +113,22 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
 /// Whether the stay has a report that no bill can replace.
 bool is_final(const Services& services, const ReportedStays::Place& place) {
   return place.earlier &&
-         (!place.earlier->bill || place.earlier->has_decision || !services.has_rules(2));
+         (!takes_corrections(services, *place.earlier) || place.earlier->has_decision);
+}
+
+/// The discharges that pass `check`. The report lists the others as skipped.
+template <typename Check>
+std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharges,
+                                          DischargeReport& report, const Check& check) {
+  std::vector<fhir::Discharge> out;
+  for (fhir::Discharge& one : discharges) {
+    if (const Result<void> checked = check(one)) {
+      out.push_back(std::move(one));
+    } else {
+      report.skipped.push_back({one.payload.encounter_number, checked.error(), one.has_bill});
+    }
+  }
+  return out;
 }
 
 /// The result for a bill that this node refuses because of another reported stay.
@@ -254,8 +270,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   report.payload = {payload_record.record, 1, kPayloadLevel, sealed->commitment};
   report.vault = services_.vault_member;
 
-  // The chain refuses a second report under version 1, or if the content of the first is not known.
-  const bool is_correction = earlier && earlier->bill && services_.has_rules(2);
+  const bool is_correction = earlier && takes_corrections(services_, *earlier);
   report.filings = filings_.find(out.stay, is_correction).filings;
   if (!report.filings.empty()) {
     TRY(report.disclosure, filings_.disclose(out.stay));
@@ -391,7 +406,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     out.outcome = first_result(*earlier, bill);
     return out;
   }
-  const bool can_correct = earlier && earlier->bill && services_.has_rules(2);
+  const bool can_correct = earlier && takes_corrections(services_, *earlier);
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
   if (can_correct && earlier->has_decision) {
@@ -441,39 +456,30 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
                                                                 DischargeReport& out) const {
   out.skipped = std::move(file.skipped);
   out.passed_over = std::move(file.passed_over);
-  std::vector<fhir::Discharge*> valid;
-  std::vector<const contracts::ClaimPayload*> bills;
-  for (fhir::Discharge& discharge : file.discharges) {
-    Result<void> checked = check_reportable(discharge.payload, named);
-    if (checked) checked = stores_.reported.check_number(discharge.payload, discharge.identifiers);
-    if (checked) {
-      valid.push_back(&discharge);
-      bills.push_back(&discharge.payload);
-    } else {
-      out.skipped.push_back(
-          {discharge.payload.encounter_number, checked.error(), discharge.has_bill});
-    }
-  }
+  std::vector<fhir::Discharge> valid =
+      skip_refused(std::move(file.discharges), out,
+                   [&](fhir::Discharge& one) { return check_reportable(one.payload, named); });
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
-  const std::set<std::size_t> versions = find_versions(services_, bills);
+  const std::set<std::size_t> versions = find_versions(services_, valid);
   std::set<std::string> unread;
   for (const fhir::SkippedStay& one : out.skipped) {
     if (one.has_bill) unread.insert(normalized(one.encounter_number));
   }
   std::vector<fhir::Discharge> reportable;
   for (std::size_t i = 0; i < valid.size(); ++i) {
+    const std::string& number = valid[i].payload.encounter_number;
     if (versions.contains(i)) {
-      out.skipped.push_back({bills[i]->encounter_number,
-                             fail(Errc::fhir_invalid,
-                                  "the file has this stay in two versions; send the right one "
-                                  "alone")});
-    } else if (unread.contains(normalized(bills[i]->encounter_number))) {
-      out.skipped.push_back({bills[i]->encounter_number,
-                             fail(Errc::fhir_invalid,
-                                  "a skipped stay with this number may be another version of this "
-                                  "one; correct that stay, or send this one alone")});
+      out.skipped.push_back(
+          {number, fail(Errc::fhir_invalid,
+                        "the file has this stay in two versions; send the right one "
+                        "alone")});
+    } else if (unread.contains(normalized(number))) {
+      out.skipped.push_back(
+          {number, fail(Errc::fhir_invalid,
+                        "a skipped stay with this number may be another version of this "
+                        "one; correct that stay, or send this one alone")});
     } else {
-      reportable.push_back(std::move(*valid[i]));
+      reportable.push_back(std::move(valid[i]));
     }
   }
   return reportable;
@@ -506,6 +512,12 @@ class DischargeReporter::Turn {
       : reporter_(reporter) {
     for (const fhir::Discharge& discharge : discharges) {
       tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
+      // check_number() sees finished reports only.
+      const std::string person = vault::normalize_person_id(discharge.payload.person.value);
+      for (const std::string& identifier : discharge.identifiers) {
+        const std::string text = person + "\n" + normalized(identifier);
+        tags_.insert(crypto::sha256(as_bytes(text)));
+      }
       // The chain would take a copy under another number, and two spellings of one invoice.
       const Hash stripped = hashes_of(discharge.payload).stripped;
       tags_.insert(stripped);
@@ -645,11 +657,14 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   DischargeReport out;
   const auto named = services_.has_rules(2) ? fhir::NamedCodes{} : version1_.named_codes();
   std::vector<fhir::Discharge> discharges = take_reportable(std::move(read), named, out);
-  if (discharges.empty()) return out.skipped.front().error;
   const Turn turn(*this, discharges);
   if (!turn.has_begun()) {
     return fail(Errc::busy, "another request reports the same stay and waits for the network");
   }
+  discharges = skip_refused(std::move(discharges), out, [&](const fhir::Discharge& one) {
+    return stores_.reported.check_number(one.payload, one.identifiers);
+  });
+  if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(std::move(discharges), named, source));
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
   std::optional<Error> first_error;

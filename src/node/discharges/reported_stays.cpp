@@ -163,6 +163,10 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
   return newest.second;
 }
 
+bool takes_corrections(const Services& services, const EarlierReport& report) {
+  return report.bill && services.has_rules(2);
+}
+
 /// The name does not show the bill: it depends on a key of this node.
 Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
   return services_.keys.salt_of("reported-bill",
@@ -427,7 +431,7 @@ Result<void> ReportedStays::check_number(const contracts::ClaimPayload& bill,
     // Of an old report only the months may be known. It cannot be of a stay that began after it.
     if (!earlier || earlier->state.reported_at < bill.admitted) continue;
     if (place_of(bill, {}, now).earlier) return ok();
-    const bool can_correct = earlier->bill && services_.has_rules(2);
+    const bool can_correct = takes_corrections(services_, *earlier);
     return fail(Errc::fhir_invalid,
                 "this stay may have been reported under another identifier of its Encounter, " +
                     number + ". If it is another stay, leave that identifier out. To correct it, " +

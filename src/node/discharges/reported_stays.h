@@ -37,6 +37,10 @@ struct EarlierReport {
   bool has_decision = false;  ///< a claim has a payable decision; corrections are refused
 };
 
+/// Whether this node sends a correction of the report. Protocol version 1 has none. Without the
+/// hash of the first bill, the node cannot tell a correction from the same bill.
+bool takes_corrections(const Services& services, const EarlierReport& report);
+
 /// The stays and invoices of a file that are to be reported before the next one.
 struct StaysOfFile {
   std::set<EncounterTag> stays;

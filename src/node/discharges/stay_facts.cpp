@@ -37,6 +37,33 @@ Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
 
+using PositionsByNumber = std::map<std::string, std::vector<std::size_t>>;
+
+/// The versions of a stay whose numbers differ. An equal bill is a copy, and one of the two counts.
+std::set<std::size_t> find_renumbered(const Services& services,
+                                      const std::vector<fhir::Discharge>& bills,
+                                      const PositionsByNumber& by_number) {
+  std::map<std::size_t, StayFacts> known;
+  const auto facts = [&](std::size_t i) -> const StayFacts& {
+    if (!known.contains(i)) known.emplace(i, facts_of(services, bills[i].payload));
+    return known.at(i);
+  };
+  std::set<std::size_t> out;
+  for (std::size_t i = 0; i < bills.size(); ++i) {
+    for (const std::string& identifier : bills[i].identifiers) {
+      if (same_normalized(identifier, bills[i].payload.encounter_number)) continue;
+      const auto others = by_number.find(normalized(identifier));
+      if (others == by_number.end()) continue;
+      for (const std::size_t other : others->second) {
+        if (has_same_time(facts(i), facts(other)) && facts(i).stripped != facts(other).stripped) {
+          out.insert({i, other});
+        }
+      }
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 bool has_same_time(const StayFacts& a, const StayFacts& b) {
@@ -92,19 +119,19 @@ Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
 }
 
 std::set<std::size_t> find_versions(const Services& services,
-                                    const std::vector<const contracts::ClaimPayload*>& bills) {
-  std::map<std::string, std::vector<std::size_t>> by_number;
+                                    const std::vector<fhir::Discharge>& bills) {
+  PositionsByNumber by_number;
   for (std::size_t i = 0; i < bills.size(); ++i) {
-    by_number[normalized(bills[i]->encounter_number)].push_back(i);
+    by_number[normalized(bills[i].payload.encounter_number)].push_back(i);
   }
-  std::set<std::size_t> out;
+  std::set<std::size_t> out = find_renumbered(services, bills, by_number);
   for (const auto& [number, positions] : by_number) {
     if (positions.size() == 1) continue;
     std::vector<StayFacts> facts;
     std::vector<Hash> without_person;
     for (const std::size_t position : positions) {
-      facts.push_back(facts_of(services, *bills[position]));
-      without_person.push_back(hashes_for(*bills[position], "").stripped);
+      facts.push_back(facts_of(services, bills[position].payload));
+      without_person.push_back(hashes_for(bills[position].payload, "").stripped);
       const std::size_t last = facts.size() - 1;
       for (std::size_t i = 0; i < last; ++i) {
         const Likeness like = plain_likeness(facts[last], facts[i]);
@@ -114,9 +141,10 @@ std::set<std::size_t> find_versions(const Services& services,
     }
   }
   std::set<Hash> versions;
-  for (const std::size_t position : out) versions.insert(hashes_of(*bills[position]).stripped);
+  for (const std::size_t position : out)
+    versions.insert(hashes_of(bills[position].payload).stripped);
   for (std::size_t i = 0; i < bills.size() && !versions.empty(); ++i) {
-    if (versions.contains(hashes_of(*bills[i]).stripped)) out.insert(i);
+    if (versions.contains(hashes_of(bills[i].payload).stripped)) out.insert(i);
   }
   return out;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "contracts/claims/payload.h"
+#include "fhir/fhir.h"
 #include "node/base/services.h"
 #include "node/store/stored_bills.h"
 
@@ -44,9 +45,9 @@ Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
                   const StayFacts& other);
 
 /// The positions of the bills whose stay is among `bills` in another version too, and of their
-/// copies under other numbers.
+/// copies under other numbers. A version may have the other one's number as a further identifier.
 std::set<std::size_t> find_versions(const Services& services,
-                                    const std::vector<const contracts::ClaimPayload*>& bills);
+                                    const std::vector<fhir::Discharge>& bills);
 
 /// The hashes of the same bill for another person.
 BillHashes hashes_for(contracts::ClaimPayload bill, std::string person);
