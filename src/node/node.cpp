@@ -20,12 +20,12 @@
 #include "node/api/letter_routes.h"
 #include "node/api/review_routes.h"
 #include "node/audit/audit_routes.h"
-#include "node/audit/staff_log_routes.h"
 #include "node/base/attested_consents.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
 #include "node/base/services.h"
 #include "node/base/version.h"
+#include "node/discharges/discharge_reporter.h"
 #include "node/event_dispatcher.h"
 #include "node/governance/governance_routes.h"
 #include "node/governance/network_card.h"
@@ -159,7 +159,6 @@ struct Node::State {
   Result<void> open_books();
   void open_transactions();
   Result<void> open_claims();
-  std::vector<ApiRoute> part_routes() const;
   Result<void> open_api();
   Result<void> open_public_api();
   void open_metrics();
@@ -456,36 +455,29 @@ Result<void> Node::State::open_claims() {
   return ok();
 }
 
-std::vector<ApiRoute> Node::State::part_routes() const {
-  std::vector<ApiRoute> out;
-  for (auto& routes :
-       {attestation_api->routes(), letter_routes->routes(), review_routes(*adjudication),
-        case_routes(*services, *contents, *pending_decisions), audit->routes(),
-        governance_routes(*services, [this] { return mesh->connected_institutions(); })}) {
-    out.insert(out.end(), routes.begin(), routes.end());
-  }
-  const std::vector<std::string> about_person = {"v1", "audit", "person"};
-  const std::vector<std::string> about_record = {"v1", "audit", "records", "*"};
-  for (auto& route : out) {
-    if (route.path != about_person && route.path != about_record) continue;
-    route = with_staff(*services, std::move(route));
-  }
-  for (auto& route : staff_log_routes(*services)) out.push_back(std::move(route));
-  return out;
-}
-
 Result<void> Node::State::open_api() {
   TRY(const crypto::Secret* key, keystore.require(key_name::kHttps));
   TRY(const crypto::Secret* certificate, keystore.require(key_name::kHttpsCertificate));
   TRY(const HostPort listen, parse_host_port(config.api_listen));
-  api = std::make_unique<Api>(
-      *services, *discharges, *reading, *attestation, *transactions,
-      Api::ClaimParts{*adjudication, *payments, *contents},
-      Api::ListGuard{
-          [this](const auto& call, const auto& log) { return audit->rights().admit(call, log); },
-          [this](const auto& facts) { return audit->rights().check_operation(facts); }},
-      *replica, *monitor, known_certified, net::certificate_fingerprint(certificate->view()),
-      Api::Threads{}, part_routes());
+  ApiParts parts{
+      *discharges,
+      *reading,
+      *attestation,
+      *adjudication,
+      *payments,
+      *contents,
+      *replica,
+      *monitor,
+      [this](const auto& call, const auto& log) { return audit->rights().admit(call, log); },
+      [this](const auto& facts) { return audit->rights().check_operation(facts); }};
+  const std::vector<ApiRoute> routes =
+      joined({attestation_api->routes(), attestation_api->enrolment_routes(),
+              letter_routes->routes(), review_routes(*adjudication),
+              case_routes(*services, *contents, *pending_decisions), audit->routes(),
+              governance_routes(*services, [this] { return mesh->connected_institutions(); })});
+  api = std::make_unique<Api>(*services, std::move(parts), *transactions, known_certified,
+                              net::certificate_fingerprint(certificate->view()), Api::Threads{},
+                              routes);
   net::HttpsServerConfig server_config;
   server_config.listen_address = listen.host;
   server_config.listen_port = listen.port;

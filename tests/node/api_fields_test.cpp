@@ -1,14 +1,18 @@
 #include "node/api/api_fields.h"
 
+#include <algorithm>
+
 #include "node/api/api_errors.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
 #include "support/catch.h"
 
 namespace baolian::node {
 namespace {
 
-ApiRoute route_of(const std::string& method, std::vector<std::string> path) {
-  return {method, std::move(path), {}};
+ApiRoute route_of(const std::vector<ApiRoute>& routes, std::string_view path) {
+  const auto found = std::ranges::find(routes, path, &ApiRoute::path);
+  return routes.at(static_cast<std::size_t>(found - routes.begin()));
 }
 
 net::HttpRequest post(std::string body) {
@@ -18,10 +22,10 @@ net::HttpRequest post(std::string body) {
   return out;
 }
 
-const ApiRoute kRead = route_of("POST", {"v1", "records", "*", "read"});
-const ApiRoute kConsent = route_of("POST", {"v1", "consents"});
-const ApiRoute kPolicies = route_of("POST", {"v1", "policies"});
-const ApiRoute kClaims = route_of("GET", {"v1", "claims"});
+const ApiRoute kRead = route_of(record_routes(), "/v1/records/*/read");
+const ApiRoute kConsent = route_of(consent_routes(), "/v1/consents");
+const ApiRoute kPolicies = route_of(policy_routes(), "/v1/policies");
+const ApiRoute kClaims = route_of(claim_routes(), "/v1/claims");
 
 /// The error's words; empty if the request is right.
 std::string refusal(const ApiRoute& route, const net::HttpRequest& request) {
@@ -41,8 +45,17 @@ TEST_CASE("api: a member that a route does not take is named, with those that it
             .starts_with("unknown member 'lines[1].form_'; allowed are class, code, "));
   // What is no name may be anybody's.
   CHECK(refusal(kRead, post(R"({"Wang Xiaoming":1})")).starts_with("unknown member; allowed are"));
-  CHECK(refusal(route_of("POST", {"v1", "new"}), post(R"({"x":1})")) ==
+  CHECK(refusal(route_of(claim_routes(), "/v1/claims/*/recompute"), post(R"({"x":1})")) ==
         "unknown member 'x'; allowed are request_id");
+}
+
+TEST_CASE("api: a star in a path stands for exactly one segment", "[node][api]") {
+  CHECK(kRead.has_path({"v1", "records", "7", "read"}));
+  CHECK_FALSE(kRead.has_path({"v1", "records", "read"}));
+  CHECK_FALSE(kRead.has_path({"v1", "records", "7"}));
+  CHECK_FALSE(kRead.has_path({"v1", "records", "7", "reads"}));
+  CHECK_FALSE(kRead.has_path({"v1", "records", "7", "read", "read"}));
+  CHECK_FALSE(kRead.has_path({}));
 }
 
 TEST_CASE("api: a member of the wrong kind is named", "[node][api]") {

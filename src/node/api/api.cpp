@@ -10,8 +10,8 @@
 #include "node/api/api_errors.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
-#include "node/api/route_roles.h"
 #include "node/base/version.h"
+#include "node/monitoring/monitor.h"
 
 namespace baolian::node {
 namespace {
@@ -69,19 +69,13 @@ bool is_open(const net::HttpRequest& request) {
 
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
 
-/// True for writes whose bodies have no request id: the content itself tells what was done before.
-bool writes_without_id(const net::HttpRequest& request) {
-  return request.method == "POST" &&
-         (request.path == "/v1/discharges" || request.path == "/v1/agreed-lists");
-}
-
-/// True for JSON and for types that HTTP clients send by default. Discharges may also be XML: their
+/// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
 /// reader recognizes the format by itself.
-bool has_readable_type(const net::HttpRequest& request) {
+bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
   std::string type(net::find_header(request.headers, "content-type").value_or(""));
   std::transform(type.begin(), type.end(), type.begin(),
                  [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  if (request.path == "/v1/discharges" && type.find("xml") != std::string::npos) return true;
+  if (route.takes_file && type.find("xml") != std::string::npos) return true;
   return type.empty() || type.find("json") != std::string::npos || type.starts_with("text/plain") ||
          type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
 }
@@ -105,19 +99,12 @@ class RequestEnd {
 
 }  // namespace
 
-Api::Api(const Services& services, DischargeReporter& discharges, DeliveryReceiver& reading,
-         AttestationClient& attestation, SubmissionQueue& transactions, const ClaimParts& claims,
-         ListGuard lists, const Replica& replica, const Monitor& monitor, Height recovered_at,
-         const Hash& certificate_fingerprint, Threads threads, std::vector<ApiRoute> more_routes)
+Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
+         Height recovered_at, const Hash& certificate_fingerprint, Threads threads,
+         const std::vector<ApiRoute>& more_routes)
     : services_(services),
-      discharges_(discharges),
-      reading_(reading),
-      attestation_(attestation),
+      parts_(std::move(parts)),
       transactions_(transactions),
-      claims_(claims),
-      lists_(std::move(lists)),
-      replica_(replica),
-      monitor_(monitor),
       recovered_at_(recovered_at),
       authenticator_(services.chain.chain_id(), crypto::ed25519_verifier(),
                      {.server = certificate_fingerprint,
@@ -126,11 +113,22 @@ Api::Api(const Services& services, DischargeReporter& discharges, DeliveryReceiv
                           [&services](const PublicKey& key) {
                             return member_of_key(services.state(), key).has_value();
                           }}),
-      routes_([&] {
-        std::vector<ApiRoute> all = own_routes();
-        for (ApiRoute& route : more_routes) all.push_back(std::move(route));
-        return all;
-      }()),
+      routes_(joined({{{.method = "GET",
+                        .path = "/v1/routes",
+                        .summary = "All routes that need a signature.",
+                        .roles = kAnyMember,
+                        .handler = [this](const ApiCall&) { return list_routes(); }}},
+                      status_routes(),
+                      product_routes(),
+                      policy_routes(),
+                      consent_routes(),
+                      person_key_routes(),
+                      record_routes(),
+                      discharge_routes(),
+                      claim_routes(),
+                      payment_routes(),
+                      evidence_routes(),
+                      more_routes})),
       waiting_max_(threads.questions - std::min(threads.questions, kNeverWaiting)) {
   const auto start = [this](Queue& queue, std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
@@ -219,8 +217,8 @@ void Api::take_transactions(Job job) {
     job.responder.respond(error_response(message.error()));
     return;
   }
-  auto accepted = monitor_.accept_work();
-  if (accepted) accepted = monitor_.expect_blocks();
+  auto accepted = parts_.monitor.accept_work();
+  if (accepted) accepted = parts_.monitor.expect_blocks();
   if (!accepted) {
     job.responder.respond(error_response(accepted.error()));
     return;
@@ -331,7 +329,7 @@ net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
     out.body = json{{"version", version_number()}, {"commit", commit_id()}}.dump();
     return out;
   }
-  const Health health = judge(monitor_.facts());
+  const Health health = judge(parts_.monitor.facts());
   out.status = health.is_ready ? 200 : 503;
   out.body = json{{"ready", health.is_ready},
                   {"reason", health.reason},
@@ -354,7 +352,7 @@ net::HttpResponse Api::answer(const net::HttpRequest& request) {
                            request.path.starts_with("/v1/audit") ||
                            request.path.ends_with("/query");
   if (is_question && out.status == 200) {
-    const Health health = judge(monitor_.facts());
+    const Health health = judge(parts_.monitor.facts());
     if (!follows_chain(health)) out.headers.emplace_back(api::kBehindHeader, health.message);
   }
   return out;
@@ -366,7 +364,7 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
   auto member = admit(*key);
   if (!member) return error_response(member.error());
   const std::vector<std::string> path = segments(request.path);
-  const ApiRoute* const route = find_route(std::string(routed_method(request)), path);
+  const ApiRoute* const route = find_route(routed_method(request), path);
   if (route == nullptr) return no_route(path);
   if (auto checked = api::check_fields(*route, request); !checked) {
     return error_response(checked.error());
@@ -375,7 +373,7 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
     if (auto reached = reach_min_height(request); !reached) {
       return error_response(reached.error());
     }
-  } else if (!request.body.empty() && !has_readable_type(request)) {
+  } else if (!request.body.empty() && !has_readable_type(*route, request)) {
     net::HttpResponse out =
         error_response(fail(Errc::bad_argument, "the body's Content-Type is not JSON"), {},
                        "send JSON, with Content-Type: application/json");
@@ -385,15 +383,15 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
   if (route->method != "GET" || route->records_access || is_person_list(request)) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
-  return answer_route(*route, {request, std::move(*member), path, {}});
+  return answer_route(*route, {services_, parts_, request, std::move(*member), path});
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
 /// a read of a record goes on, because it may be urgent and writes little. A repeated request whose
 /// operation was sent before always goes on.
 Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const {
-  auto accepted = route.records_access ? ok() : monitor_.accept_work();
-  if (accepted) accepted = monitor_.expect_blocks();
+  auto accepted = route.records_access ? ok() : parts_.monitor.accept_work();
+  if (accepted) accepted = parts_.monitor.expect_blocks();
   if (accepted) return ok();
   const auto earlier = services_.submitter.outcome_of(id);
   const bool is_new = !earlier && earlier.error().code == Errc::not_found;
@@ -402,10 +400,11 @@ Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const 
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
 net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
-  if (const auto allowed = check_route_role(route, call.member); !allowed) {
+  if (const auto allowed = route.roles.require(call.member); !allowed) {
     return error_response(allowed.error(), {});
   }
   RequestEnd end(services_.submitter, call);
+  call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
     TRY(accept_work(route, id));
     const Hash keyed =
@@ -419,10 +418,10 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
     end.begun.push_back(id);
     return ok();
   };
-  auto accepted = writes_without_id(call.http) ? monitor_.accept_work() : ok();
+  auto accepted = route.is_known_by_content ? parts_.monitor.accept_work() : ok();
   // An answer that waits for its entry on the chain would wait in vain.
   if (accepted && route.method == "GET" && route.records_access) {
-    accepted = monitor_.expect_blocks();
+    accepted = parts_.monitor.expect_blocks();
   }
   auto body = accepted ? route.handler(call) : Result<std::string>(accepted.error());
   if (!body) return error_response(body.error(), call.request_id);
@@ -435,10 +434,10 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
 net::HttpResponse Api::no_route(const std::vector<std::string>& path) const {
   std::string methods = path == std::vector<std::string>{"v1", "transactions"} ? "POST" : "";
   for (const ApiRoute& route : routes_) {
-    if (!route.matches(route.method, path) || methods.find(route.method) != std::string::npos) {
+    if (!route.has_path(path) || methods.find(route.method) != std::string::npos) {
       continue;
     }
-    methods += (methods.empty() ? "" : ", ") + route.method;
+    methods += (methods.empty() ? "" : ", ") + std::string(route.method);
     if (route.method == "GET") methods += ", HEAD";
   }
   if (!methods.empty()) return api::method_response(methods);
@@ -446,77 +445,22 @@ net::HttpResponse Api::no_route(const std::vector<std::string>& path) const {
                         "GET /v1/routes lists all; docs/api.md describes them");
 }
 
-std::vector<ApiRoute> Api::own_routes() {
-  struct Own {
-    const char* method;
-    std::vector<std::string> path;
-    Result<std::string> (Api::*handler)(const ApiCall&);
-    bool records_access = false;
-  };
-  constexpr bool kRecordsAccess = true;
-  const std::vector<Own> own = {
-      {"GET", {"v1", "routes"}, &Api::list_routes},
-      {"GET", {"v1", "status"}, &Api::status},
-      {"GET", {"v1", "headers", "*"}, &Api::header},
-      {"GET", {"v1", "checkpoint"}, &Api::checkpoint},
-      {"GET", {"v1", "contradictions"}, &Api::contradictions},
-      {"POST", {"v1", "products"}, &Api::register_product},
-      {"POST", {"v1", "policies"}, &Api::enrol},
-      {"POST", {"v1", "consents"}, &Api::give_consent},
-      {"POST", {"v1", "consents", "query"}, &Api::query_consents},
-      {"POST", {"v1", "consents", "*", "revoke"}, &Api::revoke_consent},
-      {"GET", {"v1", "consents", "*", "form"}, &Api::consent_form, kRecordsAccess},
-      {"POST", {"v1", "person-keys"}, &Api::register_person_key},
-      {"POST", {"v1", "operations"}, &Api::send_cosigned},
-      {"POST", {"v1", "records"}, &Api::put_record},
-      {"GET", {"v1", "records"}, &Api::list_records},
-      {"POST", {"v1", "records", "*", "read"}, &Api::read_record, kRecordsAccess},
-      {"POST", {"v1", "records", "*", "request"}, &Api::request_record, kRecordsAccess},
-      {"POST", {"v1", "discharges"}, &Api::report_discharges},
-      {"GET", {"v1", "claims"}, &Api::list_claims},
-      {"GET", {"v1", "claims", "*"}, &Api::show_claim},
-      {"GET", {"v1", "claims", "*", "timeline"}, &Api::claim_timeline},
-      {"GET", {"v1", "claims", "*", "explanation"}, &Api::explain_claim, kRecordsAccess},
-      {"POST", {"v1", "claims", "*", "supplement"}, &Api::supplement_claim},
-      {"POST", {"v1", "claims", "*", "withdraw"}, &Api::withdraw_claim},
-      {"POST", {"v1", "claims", "*", "review"}, &Api::request_review},
-      {"POST", {"v1", "claims", "*", "recompute"}, &Api::recompute_payout, kRecordsAccess},
-      {"POST", {"v1", "catalog"}, &Api::publish_catalog},
-      {"GET", {"v1", "policies", "*"}, &Api::show_policy, kRecordsAccess},
-      {"GET", {"v1", "payments"}, &Api::list_payments, kRecordsAccess},
-      {"GET", {"v1", "audit", "log"}, &Api::audit_log},
-      {"GET", {"v1", "audit", "evidence"}, &Api::audit_evidence},
-      {"POST", {"v1", "audit", "evidence"}, &Api::person_evidence},
-  };
-  std::vector<ApiRoute> out;
-  for (const Own& route : own) {
-    out.push_back(
-        {route.method, route.path,
-         [this, handler = route.handler](const ApiCall& call) { return (this->*handler)(call); },
-         route.records_access});
-  }
-  return out;
-}
-
-const ApiRoute* Api::find_route(const std::string& method,
+const ApiRoute* Api::find_route(std::string_view method,
                                 const std::vector<std::string>& path) const {
   const auto found = std::find_if(routes_.begin(), routes_.end(), [&](const ApiRoute& route) {
-    return route.matches(method, path);
+    return route.method == method && route.has_path(path);
   });
   return found == routes_.end() ? nullptr : &*found;
 }
 
-Result<std::string> Api::list_routes(const ApiCall& /*call*/) {
+Result<std::string> Api::list_routes() const {
   json routes = json::array();
   for (const ApiRoute& route : routes_) {
-    std::string path;
-    for (const std::string& part : route.path) path += "/" + part;
-    json roles = json::array();
-    for (const ledger::Role role : roles_of_route(route)) roles.push_back(enum_name(role));
     routes.push_back({{"method", route.method},
-                      {"path", path},
+                      {"path", route.path},
+                      {"summary", route.summary},
                       {"records_access", route.records_access},
-                      {"roles", roles}});
+                      {"roles", route.roles.names()}});
   }
   return json{{"routes", routes}}.dump();
 }

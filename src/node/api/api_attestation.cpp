@@ -5,6 +5,7 @@
 #include "contracts/state.h"
 #include "core/clock.h"
 #include "crypto/hash.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/records/record_access.h"
@@ -63,30 +64,46 @@ Result<AgreedScope> scope_of_code(const Services& services, const json& body, At
                      services.clock() + AuthorizationCodes::kLifeMs};
 }
 
-Result<void> require_officer(const ApiCall& call) {
-  return api::require_role(call.member, {ledger::Role::attestor, ledger::Role::data_officer});
-}
-
 }  // namespace
 
 std::vector<ApiRoute> AttestationApi::routes() {
-  using Handler = Result<std::string> (AttestationApi::*)(const ApiCall&);
-  const auto route = [this](const char* method, std::vector<std::string> path, Handler handler) {
-    return ApiRoute{method, std::move(path),
-                    [this, handler](const ApiCall& call) { return (this->*handler)(call); }};
+  return {
+      {.method = "POST",
+       .path = "/v1/authorizations",
+       .summary = "Issues a one-time code to a person.",
+       .roles = {Role::data_officer, Role::attestor},
+       .members = api::scope_fields() + Fields{api::person_field(),
+                                               {"grantee"},
+                                               {"to"},
+                                               {"guardian"},
+                                               {"register_key", Field::flag},
+                                               {"key"},
+                                               {"for"}},
+       .handler = std::bind_front(&AttestationApi::authorize, this)},
+      {.method = "POST",
+       .path = "/v1/agreed-lists",
+       .summary = "Takes a list of persons who agreed.",
+       .roles = {Role::attestor},
+       .members = api::scope_fields() +
+                  Fields{{"grantee"}, {"to"}, {"agreed_on"}, {"persons", Field::list}},
+       .is_known_by_content = true,
+       .handler = std::bind_front(&AttestationApi::take_list, this)},
+      {.method = "GET",
+       .path = "/v1/person-keys",
+       .summary = "Keys of persons that were registered without evidence.",
+       .roles = {Role::data_officer, Role::attestor},
+       .parameters = {{"all", Field::flag}, {"after"}},
+       .handler = std::bind_front(&AttestationApi::list_keys, this)},
+      {.method = "POST",
+       .path = "/v1/person-keys/*/remove",
+       .summary = "Removes the key of a person.",
+       .roles = {Role::data_officer, Role::attestor},
+       .members = {{"form"}},
+       .handler = std::bind_front(&AttestationApi::remove_key, this)},
   };
-  return {route("POST", {"v1", "authorizations"}, &AttestationApi::authorize),
-          route("POST", {"v1", "agreed-lists"}, &AttestationApi::take_list),
-          route("GET", {"v1", "person-keys"}, &AttestationApi::list_keys),
-          route("POST", {"v1", "person-keys", "*", "remove"}, &AttestationApi::remove_key),
-          route("POST", {"v1", "policies", "confirm"}, &AttestationApi::confirm_policies),
-          route("POST", {"v1", "policies", "past"}, &AttestationApi::prepare_past_cover),
-          route("POST", {"v1", "policies", "past", "check"}, &AttestationApi::check_past_cover),
-          route("POST", {"v1", "policies", "past", "send"}, &AttestationApi::send_past_cover)};
 }
 
 Result<std::string> AttestationApi::authorize(const ApiCall& call) {
-  TRY(require_officer(call));
   TRY(client_.attestor().require_key());
   TRY(const json body, api::body_object(call.http));
   TRY(const std::string typed, api::person(body));
@@ -134,7 +151,6 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::take_list(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::attestor}));
   TRY(client_.attestor().require_key());
   const auto own = ledger::read_as<contracts::InstitutionState>(
       services_.state(), contracts::keys::institution(services_.self));
@@ -184,7 +200,6 @@ Result<std::string> AttestationApi::take_list(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::list_keys(const ApiCall& call) {
-  TRY(require_officer(call));
   TRY(client_.attestor().require_key());
   TRY(const std::uint64_t all, api::query_number(call.http, "all", 0));
   Bytes from;
@@ -216,7 +231,6 @@ Result<std::string> AttestationApi::list_keys(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
-  TRY(require_officer(call));
   TRY(client_.attestor().require_key());
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));

@@ -18,6 +18,7 @@ class AttestationApi {
       : services_(services), client_(client) {}
 
   std::vector<ApiRoute> routes();
+  std::vector<ApiRoute> enrolment_routes();
 
  private:
   // api_attestation.cpp: at the attestor

@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "crypto/base64.h"
 #include "node/api/api_attestation.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/base/staff_log.h"
@@ -24,11 +25,6 @@ namespace {
 
 constexpr std::size_t kPoliciesOfCall = 1'000;
 constexpr std::size_t kOperationsOfCall = 5'000;
-
-Result<void> require_enroller(const ApiCall& call) {
-  return api::require_role(call.member,
-                           {ledger::Role::claims_adjuster, ledger::Role::data_officer});
-}
 
 /// Policies whose consents have no effect yet, with their forms.
 class OpenPolicies {
@@ -152,7 +148,6 @@ std::uint64_t officer_signature_ms(const Services& services) {
 }  // namespace
 
 Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
-  TRY(require_enroller(call));
   TRY(const json body, api::body_object(call.http));
   TRY(const std::set<PolicyId> wanted, read_policies(body));
   TRY(auto codes, read_codes_of_persons(services_, body));
@@ -180,7 +175,6 @@ Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
 // Cover that starts in the past -------------------------------------------------------------------
 
 Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
-  TRY(require_enroller(call));
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(std::vector<std::string> codes, api::read_line_codes(body));
@@ -208,7 +202,6 @@ Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::attestor}));
   TRY(const json body, api::body_object(call.http));
   TRY(const std::string institution, api::text(body, "institution"));
   TRY(const InstitutionId insurer, api::id_from<InstitutionId>(institution, "'institution'"));
@@ -240,7 +233,6 @@ Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
-  TRY(require_enroller(call));
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
@@ -280,6 +272,37 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
     out["consents"].push_back(contracts::enrolment_consent(policy).hex());
   }
   return out.dump();
+}
+
+std::vector<ApiRoute> AttestationApi::enrolment_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies/confirm",
+       .summary = "Has the consents of policies confirmed.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {{"policies", Field::texts},
+                   {"codes", Field::objects, {api::person_field(), {"code"}}},
+                   {"after"}},
+       .handler = std::bind_front(&AttestationApi::confirm_policies, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past",
+       .summary = "Prepares an enrolment whose cover starts in the past.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = api::enrolment_fields(),
+       .handler = std::bind_front(&AttestationApi::prepare_past_cover, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past/check",
+       .summary = "Shows such an enrolment to the officer who signs it.",
+       .roles = {Role::attestor},
+       .members = {{"institution"}, {"content_base64"}, {"forms_base64"}},
+       .handler = std::bind_front(&AttestationApi::check_past_cover, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past/send",
+       .summary = "Sends an enrolment that the officer has signed.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {{"content_base64"}, {"forms_base64"}, {"cosignature"}},
+       .handler = std::bind_front(&AttestationApi::send_past_cover, this)},
+  };
 }
 
 }  // namespace baolian::node

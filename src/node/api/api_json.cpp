@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "fhir/dates.h"
+#include "node/store/consent_forms.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node::api {
@@ -280,25 +281,6 @@ json write_fields(const OperationOutcome& outcome, std::uint64_t certified_ms) {
           {"certified_ms", certified_ms},
           {"status", "applied"},
           {"code", "ok"}};
-}
-
-Result<void> require_role(const contracts::MemberState& member,
-                          std::initializer_list<ledger::Role> roles) {
-  for (const auto role : roles) {
-    if (member.has(role)) return ok();
-  }
-  return role_error(roles);
-}
-
-Error role_error(const std::vector<ledger::Role>& roles) {
-  std::string allowed;
-  for (const auto role : roles) {
-    if (!allowed.empty()) allowed += " or ";
-    allowed += enum_name(role);
-  }
-  if (allowed.empty()) return fail(Errc::not_authorized, "no role may call this");
-  return fail(Errc::not_authorized, "your roles on the chain do not allow this; it takes " +
-                                        allowed + "; use the profile of a member who has one");
 }
 
 void add_denial(json& out, std::uint16_t code) {

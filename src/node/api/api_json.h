@@ -9,7 +9,7 @@
 
 #include "contracts/operations.h"
 #include "contracts/types.h"
-#include "node/api/api.h"
+#include "node/api/api_route.h"
 #include "node/base/services.h"
 #include "node/submit/submitter.h"
 
@@ -165,13 +165,6 @@ json write_fields(const Written<Content>& written, std::uint64_t certified_ms) {
 /// {"kind", "content", "institution", "cosignatures"}}. The operation is not sent yet; the client
 /// returns it with POST /v1/operations.
 json to_sign(const ApiCall& call, const Services& services, const ledger::Operation& operation);
-
-/// Returns: Errc::not_authorized unless the member has one of the roles.
-Result<void> require_role(const contracts::MemberState& member,
-                          std::initializer_list<ledger::Role> roles);
-
-/// "your roles do not allow this", with the roles that do.
-Error role_error(const std::vector<ledger::Role>& roles);
 
 /// The chain refused an access: its code and the outcome "denied".
 void add_denial(json& out, std::uint16_t code);

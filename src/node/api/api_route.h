@@ -1,11 +1,13 @@
-/// One route of the HTTPS API. Classes with routes of their own pass them to Api's constructor
-/// (last parameter); the table in api.cpp has the others.
+/// The declaration of a route of the HTTPS API. It stands beside its handler. The checks of roles
+/// and fields and the list in GET /v1/routes read it.
 #pragma once
 
-#include <algorithm>
+#include <chrono>
 #include <functional>
+#include <initializer_list>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "contracts/state.h"
@@ -14,14 +16,22 @@
 
 namespace baolian::node {
 
+using ledger::Role;
+struct ApiParts;
+struct Services;
+
 /// An authenticated request.
 struct ApiCall {
+  const Services& services;
+  const ApiParts& node;
   const net::HttpRequest& http;
   contracts::MemberState member;
   std::vector<std::string> path;  ///< segments, "v1" first
   /// Binds a request id to the content of the request, until the call ends and for everything
   /// written in the meantime (Submitter::begin_request).
-  std::function<Result<void>(const RequestId&, const Hash& asked)> bind;
+  std::function<Result<void>(const RequestId&, const Hash& asked)> bind = {};
+  /// Waits for a height to be certified here (Api::reach_certified).
+  std::function<Result<void>(Height, std::chrono::milliseconds patience)> reach_certified = {};
   /// Request id of a write, set as soon as it is known. Error responses contain it, so that the
   /// client can retry.
   mutable std::optional<RequestId> request_id = std::nullopt;
@@ -31,19 +41,74 @@ struct ApiCall {
   mutable bool is_signed_by_person = false;
 };
 
+/// A member needs one of these roles.
+class Roles {
+ public:
+  Roles() = delete;  // so a route without roles does not compile
+  constexpr Roles(std::initializer_list<Role> roles) {
+    for (const Role role : roles) bits_ |= bit(role);
+  }
+  static constexpr Roles any() { return Roles(~0U); }
+  constexpr Roles operator|(Role more) const { return Roles(bits_ | bit(more)); }
+
+  std::vector<std::string_view> names() const;
+  bool allow(const contracts::MemberState& member) const;
+  /// Returns: Errc::not_authorized, with the roles that would be allowed.
+  Result<void> require(const contracts::MemberState& member) const;
+
+ private:
+  explicit constexpr Roles(std::uint32_t bits) : bits_(bits) {}
+  static constexpr std::uint32_t bit(Role role) { return 1U << static_cast<unsigned>(role); }
+  std::vector<Role> list() const;
+
+  std::uint32_t bits_ = 0;
+};
+
+inline constexpr Roles kAnyMember = Roles::any();
+/// Those who may see complete lists.
+inline constexpr Roles kAuditRoles = {Role::auditor, Role::compliance, Role::audit_admin,
+                                      Role::data_officer, Role::lawful_access};
+
+/// A parameter of the query, or a member of the JSON body.
+struct Field {
+  enum Kind : std::uint8_t {
+    text,
+    number,   ///< an integer from 0 on
+    count,    ///< an integer from 1 on
+    flag,     ///< true or false; as a parameter 1 or 0
+    texts,    ///< a list of strings
+    list,     ///< of any type; the handler checks each item
+    object,   ///< with `members`; without them, any object
+    objects,  ///< a list of such objects
+  };
+  std::string_view name;
+  Kind kind = text;
+  std::vector<Field> members = {};
+};
+using Fields = std::vector<Field>;
+Fields operator+(Fields left, const Fields& right);
+
+/// Returns the JSON text of the answer.
+using ApiHandler = std::function<Result<std::string>(const ApiCall&)>;
+
 struct ApiRoute {
-  std::string method;
-  std::vector<std::string> path;  ///< "*" matches one segment
-  std::function<Result<std::string>(const ApiCall&)> handler;
+  std::string_view method;
+  std::string_view path;  ///< "/v1/claims/*": a star matches one segment
+  std::string_view summary;
+  Roles roles;  ///< the handler may require more, for example a member of a bureau
+  Fields parameters = {};
+  Fields members = {};
+  bool takes_file = false;  ///< the body is JSON or XML with rules of its own
+  /// A write without a request id: its content tells what was done before.
+  bool is_known_by_content = false;
   /// The response may contain medical facts, so the access is recorded first (record_access.h).
   /// Then even a GET waits for a certificate.
   bool records_access = false;
+  ApiHandler handler;
 
-  bool matches(const std::string& asked_method, const std::vector<std::string>& asked) const {
-    return method == asked_method &&
-           std::equal(path.begin(), path.end(), asked.begin(), asked.end(),
-                      [](const auto& own, const auto& part) { return own == "*" || own == part; });
-  }
+  bool has_path(const std::vector<std::string>& segments) const;
 };
+
+std::vector<ApiRoute> joined(std::initializer_list<std::vector<ApiRoute>> lists);
 
 }  // namespace baolian::node

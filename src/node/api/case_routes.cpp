@@ -13,7 +13,6 @@ namespace {
 using api::json;
 using contracts::ClaimPhase;
 using contracts::ClaimState;
-using ledger::Role;
 namespace keys = contracts::keys;
 
 constexpr std::size_t kPoliciesMax = 1'000;
@@ -50,8 +49,7 @@ std::string product_name(const Staff& staff, const ClaimState& claim) {
   return product ? product->name.zh : "";
 }
 
-Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster, Role::compliance}));
+Result<std::string> list_cases(const Staff& staff, const ApiCall& /*call*/) {
   std::vector<std::pair<std::uint64_t, json>> rows;
   for_each_own_claim(staff.services, [&](const ClaimId& id, const ClaimState& claim) {
     for (const char* const what : cases_of(staff, id, claim)) {
@@ -83,7 +81,6 @@ Result<StaffNote> note_of(const Staff& staff, const ApiCall& call, const json& b
 }
 
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster}));
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const json body, api::body_object(call.http));
   const auto claim = ledger::read_as<ClaimState>(staff.services.state(), keys::claim(id));
@@ -112,8 +109,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 
-Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster, Role::compliance, Role::auditor}));
+Result<std::string> list_policies(const Staff& staff, const ApiCall& /*call*/) {
   json out = json::array();
   TRY(const auto held, staff.services.store.scan(kHeldPolicies, std::nullopt, SIZE_MAX));
   for (const auto& [policy, note] : held) {
@@ -146,7 +142,6 @@ Result<std::vector<PolicyId>> named_policies(const Staff& staff, const json& bod
 }
 
 Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster, Role::compliance}));
   TRY(const json body, api::body_object(call.http));
   TRY(const std::vector<PolicyId> policies, named_policies(staff, body));
   TRY(const bool ends, api::flag_or(body, "end", false));
@@ -169,16 +164,31 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
 
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
                                   const PendingDecisions& pending) {
-  using Handler = Result<std::string> (*)(const Staff&, const ApiCall&);
   const Staff staff{services, contents, pending};
-  const auto route = [&](const char* method, std::vector<std::string> path, Handler handler) {
-    return ApiRoute{method, std::move(path),
-                    [staff, handler](const ApiCall& call) { return handler(staff, call); }};
+  return {
+      {.method = "GET",
+       .path = "/v1/cases",
+       .summary = "The claims that wait for an adjuster.",
+       .roles = {Role::claims_adjuster, Role::compliance},
+       .handler = std::bind_front(list_cases, staff)},
+      {.method = "POST",
+       .path = "/v1/claims/*/close-case",
+       .summary = "Ends the case of a bill that was corrected too late.",
+       .roles = {Role::claims_adjuster},
+       .members = {{"reason"}, {"same_person", Field::flag}},
+       .handler = std::bind_front(close_case, staff)},
+      {.method = "GET",
+       .path = "/v1/manual-reviews",
+       .summary = "The policies whose claims only adjusters decide.",
+       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
+       .handler = std::bind_front(list_policies, staff)},
+      {.method = "POST",
+       .path = "/v1/manual-reviews",
+       .summary = "Adds policies to the manual reviews, or removes them.",
+       .roles = {Role::claims_adjuster, Role::compliance},
+       .members = {{"policies", Field::texts}, {"reason"}, {"end", Field::flag}},
+       .handler = std::bind_front(change_policies, staff)},
   };
-  return {route("GET", {"v1", "cases"}, list_cases),
-          route("POST", {"v1", "claims", "*", "close-case"}, close_case),
-          route("GET", {"v1", "manual-reviews"}, list_policies),
-          route("POST", {"v1", "manual-reviews"}, change_policies)};
 }
 
 }  // namespace baolian::node

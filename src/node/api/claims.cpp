@@ -8,12 +8,18 @@
 #include "crypto/base64.h"
 #include "crypto/commitment.h"
 #include "crypto/random.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
+#include "node/api/resources.h"
+#include "node/attestation/attestation_client.h"
 #include "node/base/audit_log_page.h"
+#include "node/base/decision_id.h"
 #include "node/base/refusal.h"
+#include "node/claims/claim_adjudicator.h"
+#include "node/claims/payment_outbox.h"
+#include "node/claims/public_contents.h"
 #include "node/claims/recompute.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -22,7 +28,6 @@
 namespace baolian::node {
 
 using api::json;
-using ledger::Role;
 namespace keys = contracts::keys;
 
 namespace {
@@ -70,7 +75,7 @@ Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId&
 /// this itself, so that refused attempts are recorded too.
 Result<void> check_may_view(const Services& services, const contracts::MemberState& member) {
   if (services.access.records_denials()) return ok();
-  return api::require_role(member, {Role::claims_adjuster, Role::compliance, Role::auditor});
+  return Roles({Role::claims_adjuster, Role::compliance, Role::auditor}).require(member);
 }
 
 /// One decision with the data that this node keeps about it.
@@ -107,9 +112,7 @@ Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) 
                       "the claim does not wait for a paper; nothing was stored");
 }
 
-}  // namespace
-
-Result<std::string> Api::list_claims(const ApiCall& call) {
+Result<std::string> list_claims(const ApiCall& call) {
   TRY(const std::uint64_t asked, api::query_number(call.http, "limit", api::kPageMax));
   const std::uint64_t limit = std::min<std::uint64_t>(asked, api::kPageMax);
   std::optional<contracts::ClaimPhase> wanted;
@@ -127,15 +130,15 @@ Result<std::string> Api::list_claims(const ApiCall& call) {
   json claims = json::array();
   json next = nullptr;
   while (claims.size() < limit) {
-    const auto rows = services_.state().scan(prefix, from, api::kPageMax);
+    const auto rows = call.services.state().scan(prefix, from, api::kPageMax);
     for (const auto& row : rows) {
       from = row.key;
       from.push_back(0);
       const auto claim = decode<contracts::ClaimState>(row.value);
-      if (!claim || !may_see(services_, *claim)) continue;
+      if (!claim || !may_see(call.services, *claim)) continue;
       if (wanted && *wanted != claim->phase) continue;
       const auto id = contracts::keys::last_id<ClaimId>(row.key);
-      claims.push_back(claim_json(services_.state(), id, *claim));
+      claims.push_back(claim_json(call.services.state(), id, *claim));
       if (claims.size() >= limit) {
         next = id.hex();
         break;
@@ -149,23 +152,23 @@ Result<std::string> Api::list_claims(const ApiCall& call) {
   return json{{"claims", claims}, {"next", next}}.dump();
 }
 
-Result<std::string> Api::show_claim(const ApiCall& call) {
+Result<std::string> show_claim(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
-  if (!claim || !may_see(services_, *claim)) return fail(Errc::not_found, "no such claim here");
-  return claim_json(services_.state(), id, *claim).dump();
+      ledger::read_as<contracts::ClaimState>(call.services.state(), contracts::keys::claim(id));
+  if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
+  return claim_json(call.services.state(), id, *claim).dump();
 }
 
-Result<std::string> Api::claim_timeline(const ApiCall& call) {
+Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
-  if (!claim || !may_see(services_, *claim)) return fail(Errc::not_found, "no such claim here");
+      ledger::read_as<contracts::ClaimState>(call.services.state(), contracts::keys::claim(id));
+  if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
-      services_.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
-  const auto views = views_of(services_.chain, found);
+      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
+  const auto views = views_of(call.services.chain, found);
   json entries = json::array();
   for (std::size_t i = 0; i < found.size(); ++i) {
     const ledger::LogEntry& entry = found[i].entry;
@@ -177,41 +180,41 @@ Result<std::string> Api::claim_timeline(const ApiCall& call) {
                        {"institution_name", views[i].institution}});
   }
   return json{{"claim", id.hex()},
-              {"first_index_here", services_.chain.first_log_index(log)},
+              {"first_index_here", call.services.chain.first_log_index(log)},
               {"entries", entries}}
       .dump();
 }
 
-Result<std::string> Api::explain_claim(const ApiCall& call) {
-  TRY(check_may_view(services_, call.member));
+Result<std::string> explain_claim(const ApiCall& call) {
+  TRY(check_may_view(call.services, call.member));
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const contracts::ClaimState claim, own_claim(services_, id));
-  TRY(auto decided, decisions_of(services_.chain, id));
+  TRY(const contracts::ClaimState claim, own_claim(call.services, id));
+  TRY(auto decided, decisions_of(call.services.chain, id));
   std::vector<DecisionFacts> all;
   bool has_facts = false;
   for (auto& posted : decided) {
     DecisionFacts& one = all.emplace_back(DecisionFacts{std::move(posted), {}, {}, {}});
-    if (auto kept = services_.openings.find(one.posted.content.decision)) {
+    if (auto kept = call.services.openings.find(one.posted.content.decision)) {
       one.kept = *std::move(kept);
       if (auto decision = decode<contracts::Decision>(one.kept->file.decision)) {
         one.decision = *std::move(decision);
       }
     }
-    if (auto order = claims_.payments.find(decision_id(id, one.posted.content.number))) {
+    if (auto order = call.node.payments.find(decision_id(id, one.posted.content.number))) {
       one.payment = *std::move(order);
     }
     has_facts = has_facts || one.decision || one.payment;
   }
   json out = {{"claim", id.hex()},
               {"state", std::string(enum_name(claim.phase))},
-              {"currency", services_.genesis.currency}};
-  if (const auto note = claims_.adjudication.note_of(id)) {
+              {"currency", call.services.genesis.currency}};
+  if (const auto note = call.node.adjudication.note_of(id)) {
     out["waits_for"] = note->reason;
     out["attempts"] = note->attempts;
   }
   if (has_facts) {
     TRY(const ClaimView view,
-        services_.access.view_claims(call.member, {id}, "explanation of claim " + id.hex()));
+        call.services.access.view_claims(call.member, {id}, "explanation of claim " + id.hex()));
     out["access_height"] = view.height.value;
     has_facts = view.shows(id);
     if (!has_facts) api::add_denial(out, view.denied.at(id));
@@ -227,26 +230,25 @@ Result<std::string> Api::explain_claim(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> Api::supplement_claim(const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::clinician, Role::data_officer, Role::claims_adjuster}));
+Result<std::string> supplement_claim(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId request, api::request_id(call, body));
   TRY(const std::optional<api::Written<contracts::ClaimsSupplement>> before,
-      api::written_before<contracts::ClaimsSupplement>(services_, request));
+      api::written_before<contracts::ClaimsSupplement>(call.services, request));
   if (before) return api::write_fields(*before, watch.ms()).dump();
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(id));
   const auto encounter = claim ? ledger::read_as<contracts::EncounterState>(
-                                     services_.state(), keys::encounter(claim->encounter))
+                                     call.services.state(), keys::encounter(claim->encounter))
                                : std::nullopt;
   if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
-  TRY(check_insurer_stays(services_.state(), claim->insurer()));
+  TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const std::string encoded, api::text(body, "content_base64"));
   TRY(const Bytes plain, crypto::base64_decode(encoded));
   TRY(const std::string reference, api::form_reference(body));
-  if (const auto waits = check_waits_for_paper(services_, id); !waits) {
-    return api::log_refusal(services_, call.member, "claim supplement",
+  if (const auto waits = check_waits_for_paper(call.services, id); !waits) {
+    return api::log_refusal(call.services, call.member, "claim supplement",
                             contracts::id_cast<Hash>(id), waits.error());
   }
 
@@ -256,26 +258,27 @@ Result<std::string> Api::supplement_claim(const ApiCall& call) {
   record.record_class = contracts::RecordClass::bill;
   record.level = contracts::Level::three;
   TRY(const vault::SealedRecord sealed, vault::seal_record(record.record, plain));
-  TRY(services_.records.put(sealed));
+  TRY(call.services.records.put(sealed));
   record.commitment = sealed.commitment;
-  record.vault = services_.vault_member;
+  record.vault = call.services.vault_member;
   contracts::ClaimsSupplement content;
   content.claim = id;
   content.records = {record.record};
   // The salt is derived from the request id and a key of this node, so that the owner of the paper
   // can open the commitment later.
-  content.note = crypto::commit(crypto::domain::kSalted,
-                                services_.keys.salt_of("claim-form", request), as_bytes(reference));
-  TRY(api::log_action(services_, call.member, "claim supplement", contracts::id_cast<Hash>(id),
+  content.note =
+      crypto::commit(crypto::domain::kSalted, call.services.keys.salt_of("claim-form", request),
+                     as_bytes(reference));
+  TRY(api::log_action(call.services, call.member, "claim supplement", contracts::id_cast<Hash>(id),
                       api::logged_form(reference)));
   TRY(const std::vector<OperationOutcome> outcomes,
-      services_.submitter.submit_and_wait(
-          services_.gateway_key(),
+      call.services.submitter.submit_and_wait(
+          call.services.gateway_key(),
           {contracts::make_operation(record, crypto::random_id<RequestId>()),
            contracts::make_operation(content, request)}));
   for (const auto& outcome : outcomes) {
     if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
-      return api::log_refusal(services_, call.member, "claim supplement",
+      return api::log_refusal(call.services, call.member, "claim supplement",
                               contracts::id_cast<Hash>(id), receipt_error(outcome.receipt));
     }
   }
@@ -285,48 +288,46 @@ Result<std::string> Api::supplement_claim(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> Api::withdraw_claim(const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::data_officer, Role::clinician}));
+Result<std::string> withdraw_claim(const ApiCall& call) {
   contracts::ClaimsWithdraw content;
   TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const json answer,
-      api::write_request(services_, attestation_, call, content,
+      api::write_request(call.services, call.node.attestation, call, content,
                          contracts::id_cast<Hash>(content.claim), "claim withdraw"));
   return answer.dump();
 }
 
-Result<std::string> Api::request_review(const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::data_officer, Role::clinician}));
+Result<std::string> request_review(const ApiCall& call) {
   contracts::ClaimsRequestReview content;
   TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
   const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
-  if (claim) TRY(check_insurer_stays(services_.state(), claim->insurer()));
+      ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(content.claim));
+  if (claim) TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const json answer,
-      api::write_request(services_, attestation_, call, content,
+      api::write_request(call.services, call.node.attestation, call, content,
                          contracts::id_cast<Hash>(content.claim), "claim request-review"));
   return answer.dump();
 }
 
-Result<std::string> Api::recompute_payout(const ApiCall& call) {
-  TRY(check_may_view(services_, call.member));
+Result<std::string> recompute_payout(const ApiCall& call) {
+  TRY(check_may_view(call.services, call.member));
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const contracts::ClaimState claim, own_claim(services_, id));
-  if (claim.insurer() != services_.self) {
+  TRY(const contracts::ClaimState claim, own_claim(call.services, id));
+  if (claim.insurer() != call.services.self) {
     return fail(Errc::not_authorized, "only the insurer's node holds all openings of a decision");
   }
   json decisions = json::array();
   bool holds = true;
-  TRY(auto decided, decisions_of(services_.chain, id));
+  TRY(auto decided, decisions_of(call.services.chain, id));
   std::erase_if(decided, [](const PostedDecision& one) {
     return one.content.outcome != contracts::Outcome::payable;
   });
   CaseFile file;
   if (!decided.empty()) {
-    TRY(file, open_case(services_, claims_.contents, id, &call.member));
+    TRY(file, open_case(call.services, call.node.contents, id, &call.member));
   }
   for (const auto& [content, at, adjusters] : decided) {
-    TRY(const Recomputation result, recompute(services_, claims_.contents, file, content));
+    TRY(const Recomputation result, recompute(call.services, call.node.contents, file, content));
     holds = holds && result.holds();
     json checks = json::array();
     for (const auto& check : result.checks) {
@@ -341,9 +342,62 @@ Result<std::string> Api::recompute_payout(const ApiCall& call) {
   }
   return json{{"claim", id.hex()},
               {"holds", holds},
-              {"currency", services_.genesis.currency},
+              {"currency", call.services.genesis.currency},
               {"decisions", decisions}}
       .dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> claim_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/claims",
+       .summary = "The claims that this institution may see.",
+       .roles = kAnyMember,
+       .parameters = {{"state"}, {"limit", Field::count}, {"after"}},
+       .handler = list_claims},
+      {.method = "GET",
+       .path = "/v1/claims/*",
+       .summary = "One claim.",
+       .roles = kAnyMember,
+       .handler = show_claim},
+      {.method = "GET",
+       .path = "/v1/claims/*/timeline",
+       .summary = "What happened to a claim, in order.",
+       .roles = kAnyMember,
+       .handler = claim_timeline},
+      {.method = "GET",
+       .path = "/v1/claims/*/explanation",
+       .summary = "The decisions on a claim with their reasons.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .handler = explain_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/supplement",
+       .summary = "Adds a paper to a claim.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {{"content_base64"}, {"form"}},
+       .handler = supplement_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/withdraw",
+       .summary = "Withdraws a claim at the request of its person.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"claim"}},
+       .handler = withdraw_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/review",
+       .summary = "Asks for a review of the decision.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"claim"}},
+       .handler = request_review},
+      {.method = "POST",
+       .path = "/v1/claims/*/recompute",
+       .summary = "Computes the payout again from the bill.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .handler = recompute_payout},
+  };
 }
 
 }  // namespace baolian::node

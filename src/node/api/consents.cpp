@@ -4,9 +4,11 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/attestation/attestation_client.h"
 #include "node/records/record_access.h"
 
 namespace baolian::node {
@@ -78,37 +80,33 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
   return out;
 }
 
-}  // namespace
-
-Result<std::string> Api::give_consent(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::clinician,
-                                      ledger::Role::claims_adjuster}));
+Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(std::optional<api::Written<ConsentGive>> written,
-      api::written_before<ConsentGive>(services_, id));
+      api::written_before<ConsentGive>(call.services, id));
   std::string reason;
   if (!written) {
     TRY(const api::ConsentRequest request,
-        api::read_consent(services_, body, id, call.member.member.signing_key));
+        api::read_consent(call.services, body, id, call.member.member.signing_key));
     const ConsentGive content{{}, request.terms};
-    services_.forms.keep(request.kept);
+    call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
     TRY(const bool person_signs, api::flag_or(body, "person_signs", false));
-    TRY(api::log_action(services_, call.member, "consent give", request.terms.id.hex(),
+    TRY(api::log_action(call.services, call.member, "consent give", request.terms.id.hex(),
                         request.forms.forms.front(), person_signs));
-    if (person_signs) return api::to_sign(call, services_, operation).dump();
+    if (person_signs) return api::to_sign(call, call.services, operation).dump();
     TRY(const bool attest, api::flag_or(body, "attest", false));
     const Hash about = contracts::id_cast<Hash>(request.terms.id);
-    auto attested = attest_consent(attestation_, request, attest, operation);
+    auto attested = attest_consent(call.node.attestation, request, attest, operation);
     if (!attested) {
-      return api::log_refusal(services_, call.member, "consent give", about, attested.error());
+      return api::log_refusal(call.services, call.member, "consent give", about, attested.error());
     }
     reason = *std::move(attested);
-    auto outcome = api::send(services_, std::move(operation));
+    auto outcome = api::send(call.services, std::move(operation));
     if (!outcome) {
-      return api::log_refusal(services_, call.member, "consent give", about, outcome.error());
+      return api::log_refusal(call.services, call.member, "consent give", about, outcome.error());
     }
     written = {*std::move(outcome), content, /*repeated=*/false};
   }
@@ -122,24 +120,22 @@ Result<std::string> Api::give_consent(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> Api::revoke_consent(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::clinician,
-                                      ledger::Role::claims_adjuster}));
+Result<std::string> revoke_consent(const ApiCall& call) {
   ConsentRevoke content;
   TRY(content.consent, api::id_from<ConsentId>(call.path[2], "the consent"));
   TRY(const json answer,
-      api::write_request(
-          services_, attestation_, call, content, contracts::id_cast<Hash>(content.consent),
-          "consent revoke",
-          attestation_.attestor().can_attest() || !may_revoke_alone(services_, content.consent)));
+      api::write_request(call.services, call.node.attestation, call, content,
+                         contracts::id_cast<Hash>(content.consent), "consent revoke",
+                         call.node.attestation.attestor().can_attest() ||
+                             !may_revoke_alone(call.services, content.consent)));
   return answer.dump();
 }
 
 /// Who brought the lists on which the bureau confirmed a consent. There is no form then.
-Result<std::string> Api::agreed_lists_of(const contracts::ConsentState& consent) const {
+Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::ConsentState& consent) {
   json lists = json::array();
-  for (const AgreedListHead& head :
-       attestation_.attestor().lists().heads(consent.terms.subject, consent.terms.grantee)) {
+  for (const AgreedListHead& head : call.node.attestation.attestor().lists().heads(
+           consent.terms.subject, consent.terms.grantee)) {
     lists.push_back({{"agreed_ms", head.agreed_at.value},
                      {"taken_ms", head.taken_at.value},
                      {"taken_by", head.officer.hex()}});
@@ -152,58 +148,56 @@ Result<std::string> Api::agreed_lists_of(const contracts::ConsentState& consent)
   return json{{"consent", consent.terms.id.hex()}, {"agreed_lists", std::move(lists)}}.dump();
 }
 
-Result<std::string> Api::consent_form(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::compliance}));
+Result<std::string> consent_form(const ApiCall& call) {
   TRY(const ConsentId id, api::id_from<ConsentId>(call.path[2], "the consent"));
-  const auto consent = contracts::find_consent(services_.state(), id);
+  const auto consent = contracts::find_consent(call.services.state(), id);
   // Evidence of a revocation, a withdrawal or a review is named by its commitment.
   const Commitment evidence =
       consent ? consent->terms.evidence : contracts::id_cast<Commitment>(id);
-  const auto operation = services_.forms.find_operation(evidence);
+  const auto operation = call.services.forms.find_operation(evidence);
   if (!operation && !consent) {
     return fail(Errc::not_found, "the chain knows no such consent, and no such form is kept here");
   }
-  if (!operation && consent->attested_by == services_.self &&
-      attestation_.attestor().can_attest()) {
-    return agreed_lists_of(*consent);
+  if (!operation && consent->attested_by == call.services.self &&
+      call.node.attestation.attestor().can_attest()) {
+    return agreed_lists_of(call, *consent);
   }
   if (!operation) return operation.error();
-  json out = form_json(services_, *operation, evidence);
+  json out = form_json(call.services, *operation, evidence);
   // Some forms are about a consent or claim that exists, and have no number.
   const std::string person = out["person"];
   if (!person.empty()) {
     TRY(const Height recorded,
-        services_.access.record_question(call.member, "consent form", person));
+        call.services.access.record_question(call.member, "consent form", person));
     if (recorded.value > 0) out["access_height"] = recorded.value;
   }
   out["consent"] = consent ? id.hex() : operation->forms.front().form.consent.hex();
   return out.dump();
 }
 
-Result<std::string> Api::query_consents(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::clinician,
-                                      ledger::Role::claims_adjuster, ledger::Role::compliance}));
+Result<std::string> query_consents(const ApiCall& call) {
   TRY(const json body, api::body_object(call.http));
-  TRY(const std::string person, api::person_number(services_, body));
+  TRY(const std::string person, api::person_number(call.services, body));
   const std::string wanted = api::text_or(body, "grantee", "");
   InstitutionId grantee;
   if (!wanted.empty()) {
     TRY(grantee, api::id_from<InstitutionId>(wanted, "'grantee'"));
   }
-  TRY(const Height recorded, services_.access.record_question(call.member, "consent list", person));
+  TRY(const Height recorded,
+      call.services.access.record_question(call.member, "consent list", person));
   // An idle chain makes no blocks.
-  const TimeMs now =
-      std::max(services_.clock(), services_.chain.header(services_.chain.height())->timestamp);
+  const TimeMs now = std::max(call.services.clock(),
+                              call.services.chain.header(call.services.chain.height())->timestamp);
   json consents = json::array();
   ConsentsLeftOut left_out;
-  for (const auto& audience : services_.subjects.audiences()) {
-    TRY(const contracts::SubjectId subject, services_.subjects.subject(audience, person));
-    for (const auto& consent : consents_of(services_.state(), subject, &left_out)) {
+  for (const auto& audience : call.services.subjects.audiences()) {
+    TRY(const contracts::SubjectId subject, call.services.subjects.subject(audience, person));
+    for (const auto& consent : consents_of(call.services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
       if (!wanted.empty() && terms.grantee != grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
                           {"grantee", terms.grantee.hex()},
-                          {"grantee_name", institution_name(services_.state(), terms.grantee)},
+                          {"grantee_name", institution_name(call.services.state(), terms.grantee)},
                           {"purposes", api::enum_list(terms.purposes)},
                           {"classes", api::enum_list(terms.classes)},
                           {"level_max", static_cast<unsigned>(terms.level_ceiling)},
@@ -219,6 +213,48 @@ Result<std::string> Api::query_consents(const ApiCall& call) {
   if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> consent_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/consents",
+       .summary = "Records the consent of a person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = api::scope_fields() + Fields{api::person_field(),
+                                               {"grantee"},
+                                               {"from"},
+                                               {"to"},
+                                               {"encounter"},
+                                               {"per_claim", Field::flag},
+                                               {"automatic", Field::flag},
+                                               {"attest", Field::flag},
+                                               {"form"},
+                                               {"guardian"},
+                                               {"code"},
+                                               {"person_signs", Field::flag}},
+       .handler = give_consent},
+      {.method = "POST",
+       .path = "/v1/consents/query",
+       .summary = "The consents of a person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .members = {api::person_field(), {"grantee"}},
+       .handler = query_consents},
+      {.method = "POST",
+       .path = "/v1/consents/*/revoke",
+       .summary = "Revokes a consent at the request of its person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"consent"}},
+       .handler = revoke_consent},
+      {.method = "GET",
+       .path = "/v1/consents/*/form",
+       .summary = "The form behind a commitment on the chain.",
+       .roles = {Role::compliance, Role::data_officer},
+       .records_access = true,
+       .handler = consent_form},
+  };
 }
 
 }  // namespace baolian::node

@@ -1,8 +1,10 @@
 
 #include <charconv>
 
-#include "node/api/api.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
+#include "node/discharges/discharge_reporter.h"
+#include "node/monitoring/monitor.h"
 
 namespace baolian::node {
 
@@ -21,22 +23,19 @@ std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
   return seconds * std::uint64_t{1000};
 }
 
-}  // namespace
-
-Result<std::string> Api::report_discharges(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::clinician, ledger::Role::data_officer}));
+Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   TRY(const DischargeReport report,
-      discharges_.report(call.http.body,
-                         adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-                         monitor_.expect_blocks(), preferred_wait_ms(call.http)));
+      call.node.discharges.report(
+          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http)));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
     for (const auto& claim : outcome.claims) {
       claims.push_back({{"claim", claim.claim.hex()},
                         {"insurer", claim.insurer.hex()},
-                        {"insurer_name", institution_name(services_.state(), claim.insurer)}});
+                        {"insurer_name", institution_name(call.services.state(), claim.insurer)}});
     }
     discharges.push_back(
         {{"encounter", outcome.encounter_number},
@@ -63,6 +62,21 @@ Result<std::string> Api::report_discharges(const ApiCall& call) {
               {"skipped", std::move(skipped)},
               {"passed_over", report.passed_over}}
       .dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> discharge_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/discharges",
+       .summary = "Reports the stays of a FHIR file and files their claims.",
+       .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"base_cost_item", Field::flag}},
+       .takes_file = true,
+       .is_known_by_content = true,
+       .handler = report_discharges},
+  };
 }
 
 }  // namespace baolian::node

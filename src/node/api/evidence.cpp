@@ -5,8 +5,9 @@
 
 #include "contracts/facts.h"
 #include "ledger/evidence/person_statement.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
 #include "node/base/audit_log_page.h"
 
 namespace baolian::node {
@@ -33,12 +34,6 @@ Result<ledger::LogId> query_log(const net::HttpRequest& request) {
     return api::bad_body("'kind' and 'id' name the list");
   }
   return log_named(kind->second, id->second);
-}
-
-Result<void> require_evidence_reader(const contracts::MemberState& member) {
-  return api::require_role(
-      member, {ledger::Role::auditor, ledger::Role::compliance, ledger::Role::audit_admin,
-               ledger::Role::data_officer, ledger::Role::lawful_access});
 }
 
 /// Refuses an unknown id, because an empty response to a mistyped id would look correct.
@@ -78,62 +73,17 @@ Result<void> check_known(const Services& services, const ledger::LogId& log) {
   return unknown("no institution of this chain has that id");
 }
 
-}  // namespace
-
-Result<std::string> Api::audit_log(const ApiCall& call) {
-  TRY(api::require_role(call.member,
-                        {ledger::Role::auditor, ledger::Role::compliance, ledger::Role::audit_admin,
-                         ledger::Role::data_officer, ledger::Role::lawful_access}));
-  TRY(const ledger::LogId log, query_log(call.http));
-  TRY(lists_.admit(call, log));
-  TRY(check_known(services_, log));
-  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
-  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", api::kPageMax));
-  const auto page = static_cast<std::size_t>(std::min<std::uint64_t>(limit, api::kPageMax));
-  if (from > to) return api::bad_body("'to_ms' lies before 'from_ms'");
-  return log_page_json(
-      services_.chain,
-      {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});
-}
-
-/// Evidence of a person's log that names the person. The statement comes from the response to a
-/// recorded question (audit/person_questions.h). It is in the body because it is too private for a
-/// URL.
-Result<std::string> Api::person_evidence(const ApiCall& call) {
-  TRY(require_evidence_reader(call.member));
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string kind, api::text(body, "kind"));
-  TRY(const std::string id, api::text(body, "id"));
-  TRY(const ledger::LogId log, log_named(kind, id));
-  TRY(const std::string hex, api::text(body, "statement"));
-  const auto canonical = from_hex(hex);
-  const auto statement = canonical ? decode<ledger::PersonStatement>(*canonical)
-                                   : Result<ledger::PersonStatement>(canonical.error());
-  if (!statement) return api::bad_body("'statement' is not one that a node answered");
-  TRY(lists_.admit(call, log));
-  TRY(const std::uint64_t from, api::number_or(body, "from_ms", 0, 0, UINT64_MAX));
-  TRY(const std::uint64_t to, api::number_or(body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
-  constexpr std::uint16_t kVersion = 2;  // the first version with a field for the statement
-  TRY(const std::uint64_t version, api::number_or(body, "version", kVersion, kVersion, UINT16_MAX));
-  TRY(ledger::EvidenceDraft draft,
-      draft_list(log, TimeMs{from}, TimeMs{to}, static_cast<std::uint16_t>(version)));
-  TRY(draft.add_person(*statement, services_.chain, crypto::ed25519_verifier()));
-  return finish_when_certified(draft);
-}
-
 /// A window can be proved complete only up to the time of the newest block, without the entries of
 /// that block. If the list has some there now, this waits for the next block, which follows soon
 /// even on an idle chain.
-Result<ledger::EvidenceDraft> Api::draft_list(const ledger::LogId& log, TimeMs from, TimeMs to,
-                                              std::uint16_t version) {
-  const ledger::Chain& chain = services_.chain;
+Result<ledger::EvidenceDraft> draft_list(const ApiCall& call, const ledger::LogId& log, TimeMs from,
+                                         TimeMs to, std::uint16_t version) {
+  const ledger::Chain& chain = call.services.chain;
   const auto newest = [&chain] { return chain.header(chain.height())->timestamp; };
   const TimeMs now = newest();
   const bool has_entry_now = now < to && !chain.log_entries(log, now, to, 0, 1).empty();
   while (has_entry_now && newest() == now) {
-    TRY(reach_certified(chain.height().next(), kCertificateWait));
+    TRY(call.reach_certified(chain.height().next(), kCertificateWait));
   }
   if (from > newest()) {
     return fail(
@@ -145,13 +95,51 @@ Result<ledger::EvidenceDraft> Api::draft_list(const ledger::LogId& log, TimeMs f
                                     contracts::fact_reader(), version);
 }
 
-Result<std::string> Api::finish_when_certified(const ledger::EvidenceDraft& draft) {
-  TRY(reach_certified(draft.at(), kCertificateWait));
-  return ledger::finish_evidence(services_.chain, draft);
+Result<std::string> finish_when_certified(const ApiCall& call, const ledger::EvidenceDraft& draft) {
+  TRY(call.reach_certified(draft.at(), kCertificateWait));
+  return ledger::finish_evidence(call.services.chain, draft);
 }
 
-Result<std::string> Api::audit_evidence(const ApiCall& call) {
-  TRY(require_evidence_reader(call.member));
+Result<std::string> audit_log(const ApiCall& call) {
+  TRY(const ledger::LogId log, query_log(call.http));
+  TRY(call.node.admit_list(call, log));
+  TRY(check_known(call.services, log));
+  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
+  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
+  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
+  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", api::kPageMax));
+  const auto page = static_cast<std::size_t>(std::min<std::uint64_t>(limit, api::kPageMax));
+  if (from > to) return api::bad_body("'to_ms' lies before 'from_ms'");
+  return log_page_json(
+      call.services.chain,
+      {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});
+}
+
+/// Evidence of a person's log that names the person. The statement comes from the response to a
+/// recorded question (audit/person_questions.h). It is in the body because it is too private for a
+/// URL.
+Result<std::string> person_evidence(const ApiCall& call) {
+  TRY(const json body, api::body_object(call.http));
+  TRY(const std::string kind, api::text(body, "kind"));
+  TRY(const std::string id, api::text(body, "id"));
+  TRY(const ledger::LogId log, log_named(kind, id));
+  TRY(const std::string hex, api::text(body, "statement"));
+  const auto canonical = from_hex(hex);
+  const auto statement = canonical ? decode<ledger::PersonStatement>(*canonical)
+                                   : Result<ledger::PersonStatement>(canonical.error());
+  if (!statement) return api::bad_body("'statement' is not one that a node answered");
+  TRY(call.node.admit_list(call, log));
+  TRY(const std::uint64_t from, api::number_or(body, "from_ms", 0, 0, UINT64_MAX));
+  TRY(const std::uint64_t to, api::number_or(body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
+  constexpr std::uint16_t kVersion = 2;  // the first version with a field for the statement
+  TRY(const std::uint64_t version, api::number_or(body, "version", kVersion, kVersion, UINT16_MAX));
+  TRY(ledger::EvidenceDraft draft,
+      draft_list(call, log, TimeMs{from}, TimeMs{to}, static_cast<std::uint16_t>(version)));
+  TRY(draft.add_person(*statement, call.services.chain, crypto::ed25519_verifier()));
+  return finish_when_certified(call, draft);
+}
+
+Result<std::string> audit_evidence(const ApiCall& call) {
   TRY(const std::uint64_t asked, api::query_number(call.http, "version", 1));
   const auto version = static_cast<std::uint16_t>(std::min<std::uint64_t>(asked, UINT16_MAX));
   if (call.http.query.contains("height")) {
@@ -159,18 +147,49 @@ Result<std::string> Api::audit_evidence(const ApiCall& call) {
     TRY(const std::uint64_t leaf, api::query_number(call.http, "leaf", 0));
     if (leaf > UINT32_MAX) return fail(Errc::not_found, "the block has no such operation");
     TRY(const ledger::EvidenceDraft draft,
-        ledger::draft_operation_evidence(services_.chain, Height{height},
+        ledger::draft_operation_evidence(call.services.chain, Height{height},
                                          static_cast<std::uint32_t>(leaf), contracts::fact_reader(),
                                          version));
-    TRY(lists_.check_operation(draft.facts()));
-    return finish_when_certified(draft);
+    TRY(call.node.admit_operation(draft.facts()));
+    return finish_when_certified(call, draft);
   }
   TRY(const ledger::LogId log, query_log(call.http));
   TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
   TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
-  TRY(lists_.admit(call, log));
-  TRY(const ledger::EvidenceDraft draft, draft_list(log, TimeMs{from}, TimeMs{to}, version));
-  return finish_when_certified(draft);
+  TRY(call.node.admit_list(call, log));
+  TRY(const ledger::EvidenceDraft draft, draft_list(call, log, TimeMs{from}, TimeMs{to}, version));
+  return finish_when_certified(call, draft);
+}
+
+}  // namespace
+
+std::vector<ApiRoute> evidence_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/log",
+       .summary = "A page of a list that the chain keeps.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() +
+                     Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
+       .handler = audit_log},
+      {.method = "GET",
+       .path = "/v1/audit/evidence",
+       .summary = "Evidence of a list or an operation.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() + Fields{{"kind"},
+                                                   {"id"},
+                                                   {"height", Field::number},
+                                                   {"leaf", Field::number},
+                                                   {"version", Field::number}},
+       .handler = audit_evidence},
+      {.method = "POST",
+       .path = "/v1/audit/evidence",
+       .summary = "Evidence of a list that names its person.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() +
+                  Fields{{"kind"}, {"id"}, {"statement"}, {"version", Field::number}},
+       .handler = person_evidence},
+  };
 }
 
 }  // namespace baolian::node

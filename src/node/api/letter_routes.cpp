@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/correspondence/corrected_cases.h"
@@ -10,7 +11,6 @@
 namespace baolian::node {
 
 using api::json;
-using ledger::Role;
 
 namespace {
 
@@ -41,17 +41,30 @@ json letter_state(const Services& services, const ClaimId& id, const contracts::
 }  // namespace
 
 std::vector<ApiRoute> LetterRoutes::routes() {
-  return {{"GET", {"v1", "letters"}, [this](const ApiCall& call) { return list(call); }},
-          {"POST", {"v1", "letters", "query"}, [this](const ApiCall& call) { return find(call); }},
-          {"POST",
-           {"v1", "claims", "*", "letter"},
-           [this](const ApiCall& call) { return deliver(call); },
-           /*records_access=*/true}};
+  return {
+      {.method = "GET",
+       .path = "/v1/letters",
+       .summary = "The letters of this insurer that wait.",
+       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .parameters = {{"limit", Field::count}, {"after"}},
+       .handler = std::bind_front(&LetterRoutes::list, this)},
+      {.method = "POST",
+       .path = "/v1/letters/query",
+       .summary = "The letters for a person at the counter.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {api::person_field()},
+       .handler = std::bind_front(&LetterRoutes::find, this)},
+      {.method = "POST",
+       .path = "/v1/claims/*/letter",
+       .summary = "Hands a letter to its person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {{"decision", Field::number}, {"language"}, {"form"}},
+       .records_access = true,
+       .handler = std::bind_front(&LetterRoutes::deliver, this)},
+  };
 }
 
 Result<std::string> LetterRoutes::list(const ApiCall& call) const {
-  TRY(api::require_role(call.member,
-                        {Role::claims_adjuster, Role::data_officer, Role::compliance}));
   const auto own = ledger::read_as<contracts::InstitutionState>(
       services_.state(), contracts::keys::institution(services_.self));
   if (!own || !own->is(ledger::InstitutionKind::insurer)) {
@@ -82,7 +95,6 @@ Result<std::string> LetterRoutes::list(const ApiCall& call) const {
 }
 
 Result<std::string> LetterRoutes::find(const ApiCall& call) const {
-  TRY(api::require_role(call.member, {Role::claims_adjuster, Role::data_officer, Role::clinician}));
   TRY(const json body, api::body_object(call.http));
   TRY(const std::string person, api::person_number(services_, body));
   TRY(const Height recorded, services_.access.record_question(call.member, "letter list", person));
@@ -104,7 +116,6 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
 }
 
 Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
-  TRY(api::require_role(call.member, {Role::claims_adjuster, Role::data_officer, Role::clinician}));
   TRY(const json body, api::body_object(call.http));
   LetterVisit visit;
   TRY(visit.request, api::request_id(call, body));

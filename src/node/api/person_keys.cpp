@@ -3,9 +3,11 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/attestation/attestation_client.h"
 
 namespace baolian::node {
 
@@ -77,59 +79,54 @@ std::pair<std::string, std::string> staff_entry_of(const ledger::Operation& oper
   return {"consent confirm", ""};
 }
 
-}  // namespace
-
-Result<std::string> Api::register_person_key(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::clinician,
-                                      ledger::Role::claims_adjuster}));
+Result<std::string> register_person_key(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(const std::optional<api::Written<ConsentRegisterKey>> before,
-      api::written_before<ConsentRegisterKey>(services_, id));
+      api::written_before<ConsentRegisterKey>(call.services, id));
   if (before) return api::write_fields(*before, watch.ms()).dump();
-  TRY(const std::string person, api::person_number(services_, body));
+  TRY(const std::string person, api::person_number(call.services, body));
   TRY(const InstitutionId audience, read_audience(body));
   TRY(const std::string reference, api::form_reference(body));
   ConsentRegisterKey content;
-  TRY(content.subject, services_.subjects.subject(audience, person));
+  TRY(content.subject, call.services.subjects.subject(audience, person));
   TRY(const std::string key, api::text(body, "key"));
   TRY(content.key, api::id_from<PublicKey>(key, "'key'"));
   const KeptForms forms =
       taken_form(ConsentId{}, person, reference, call.member.member.signing_key);
   content.evidence = commitment_of(forms.forms.front());
-  services_.forms.keep(forms);
+  call.services.forms.keep(forms);
   ledger::Operation operation = contracts::make_operation(content, id);
   ShownForms asked = shown(forms);
   TRY(asked.forms.front().code, api::read_one_time_code(body));
   const bool is_own_counter =
-      asked.forms.front().code.empty() && attestation_.attestor().may_attest_for(audience);
+      asked.forms.front().code.empty() && call.node.attestation.attestor().may_attest_for(audience);
   if (is_own_counter && reference.empty()) {
     return api::bad_body(
         "'form' is missing: the number of the paper, scan or recording on which the person asked "
         "for the key (--form)");
   }
-  TRY(api::log_action(services_, call.member, "consent register-key", content.key->hex(),
+  TRY(api::log_action(call.services, call.member, "consent register-key", content.key->hex(),
                       asked.forms.front()));
-  const auto cosignature = is_own_counter ? attestation_.attestor().sign_own(operation, asked)
-                                          : attestation_.ask(operation, asked);
+  const auto cosignature = is_own_counter
+                               ? call.node.attestation.attestor().sign_own(operation, asked)
+                               : call.node.attestation.ask(operation, asked);
   if (!cosignature) {
-    return api::log_refusal(services_, call.member, "consent register-key", content.key->hex(),
+    return api::log_refusal(call.services, call.member, "consent register-key", content.key->hex(),
                             cosignature.error());
   }
   operation.cosignatures.push_back(*cosignature);
-  return api::to_sign(call, services_, operation).dump();
+  return api::to_sign(call, call.services, operation).dump();
 }
 
-Result<std::string> Api::send_cosigned(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::data_officer, ledger::Role::clinician,
-                                      ledger::Role::claims_adjuster}));
+Result<std::string> send_cosigned(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   call.is_signed_by_person = true;
   TRY(const RequestId id, api::request_id(call, body));
   TRY(ledger::Operation operation, read_operation(body, id));
-  TRY(std::optional<api::Earlier> earlier, api::find_earlier(services_, id));
+  TRY(std::optional<api::Earlier> earlier, api::find_earlier(call.services, id));
   const bool repeated = earlier.has_value();
   if (repeated && (earlier->operation.kind != operation.kind ||
                    earlier->operation.content != operation.content)) {
@@ -138,8 +135,9 @@ Result<std::string> Api::send_cosigned(const ApiCall& call) {
   }
   if (!repeated) {
     const auto [action, about] = staff_entry_of(operation);
-    auto outcome = api::send(services_, std::move(operation));
-    if (!outcome) return api::log_refusal(services_, call.member, action, about, outcome.error());
+    auto outcome = api::send(call.services, std::move(operation));
+    if (!outcome)
+      return api::log_refusal(call.services, call.member, action, about, outcome.error());
     earlier = {*std::move(outcome), ledger::Operation{}};
   }
   const OperationOutcome& outcome = earlier->outcome;
@@ -150,6 +148,30 @@ Result<std::string> Api::send_cosigned(const ApiCall& call) {
     out["attestation"] = std::string(enum_name(given->attestation));
   }
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> person_key_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/person-keys",
+       .summary = "Prepares the registration of the key of a person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {api::person_field(),
+                   {"audience"},
+                   {"key"},
+                   {"form"},
+                   {"code"},
+                   {"person_signs", Field::flag}},
+       .handler = register_person_key},
+      {.method = "POST",
+       .path = "/v1/operations",
+       .summary = "Sends an operation that a person has signed.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {{"kind", Field::number}, {"content"}, {"cosignatures", Field::texts}},
+       .handler = send_cosigned},
+  };
 }
 
 }  // namespace baolian::node

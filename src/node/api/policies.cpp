@@ -4,16 +4,17 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/attestation/attestation_client.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 
 namespace baolian::node {
 
 using api::json;
-using ledger::Role;
 namespace keys = contracts::keys;
 using contracts::PoliciesEnrol;
 
@@ -49,40 +50,37 @@ json nobody_enrolled(const Services& services, std::size_t skipped) {
           {"lines", json::array()}};
 }
 
-}  // namespace
-
-Result<std::string> Api::enrol(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::claims_adjuster, ledger::Role::data_officer}));
+Result<std::string> enrol_persons(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(std::optional<api::Written<PoliciesEnrol>> written,
-      api::written_before<PoliciesEnrol>(services_, id));
+      api::written_before<PoliciesEnrol>(call.services, id));
   TRY(const bool attest, api::flag_or(body, "attest", true));
   TRY(std::vector<std::string> codes, api::read_line_codes(body));
   std::size_t skipped = 0;
   if (!written) {
-    TRY(api::EnrolmentRequest enrolment, api::read_enrolment(services_, body));
+    TRY(api::EnrolmentRequest enrolment, api::read_enrolment(call.services, body));
     TRY(const bool may_skip, api::flag_or(body, "skip_enrolled", false));
-    TRY(const auto turn, attestation_.turns().begin(enrolment.content));
-    TRY(skipped, api::leave_out_enrolled(services_, may_skip, enrolment, codes));
-    if (enrolment.content.lines.empty()) return nobody_enrolled(services_, skipped).dump();
-    if (api::has_past_cover(services_, enrolment.content)) {
+    TRY(const auto turn, call.node.attestation.turns().begin(enrolment.content));
+    TRY(skipped, api::leave_out_enrolled(call.services, may_skip, enrolment, codes));
+    if (enrolment.content.lines.empty()) return nobody_enrolled(call.services, skipped).dump();
+    if (api::has_past_cover(call.services, enrolment.content)) {
       return api::bad_body(
           "cover that starts in the past is an operation of its own, which an officer of the "
           "bureau "
           "signs: baolian policy enrol-past");
     }
     enrolment.forms.taken_by = call.member.member.signing_key;
-    services_.forms.keep(enrolment.forms);
+    call.services.forms.keep(enrolment.forms);
     ledger::Operation operation = contracts::make_operation(enrolment.content, id);
     if (attest && needs_bureau(enrolment.content)) {
       TRY(const ledger::Cosignature cosignature,
-          attestation_.ask(operation,
-                           api::shown_enrolment(enrolment.content, enrolment.forms, codes)));
+          call.node.attestation.ask(
+              operation, api::shown_enrolment(enrolment.content, enrolment.forms, codes)));
       operation.cosignatures.push_back(cosignature);
     }
-    TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
+    TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
     written = {std::move(outcome), enrolment.content, /*repeated=*/false};
   }
   json out = api::write_fields(*written, watch.ms());
@@ -90,13 +88,13 @@ Result<std::string> Api::enrol(const ApiCall& call) {
   out["attested"] = false;
   if (attest) {
     const PoliciesEnrol& content = written->content;
-    const auto forms = services_.forms.find_operation(content.lines.front().evidence);
+    const auto forms = call.services.forms.find_operation(content.lines.front().evidence);
     if (!forms || forms->forms.size() != content.lines.size()) {
       return fail(Errc::io_failed, "enrolled, but the forms kept here cannot be read");
     }
     api::add_states(out, content,
-                    attestation_.confirm(api::shown_enrolment(content, *forms, codes),
-                                         written->outcome.height));
+                    call.node.attestation.confirm(api::shown_enrolment(content, *forms, codes),
+                                                  written->outcome.height));
   }
   for (const auto& line : written->content.lines) {
     const PolicyId policy = contracts::policy_id(line);
@@ -106,10 +104,11 @@ Result<std::string> Api::enrol(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> Api::show_policy(const ApiCall& call) {
+Result<std::string> show_policy(const ApiCall& call) {
   TRY(const PolicyId id, api::id_from<PolicyId>(call.path[2], "the policy"));
-  const auto policy = ledger::read_as<contracts::PolicyState>(services_.state(), keys::policy(id));
-  if (!policy || policy->insurer() != services_.self) {
+  const auto policy =
+      ledger::read_as<contracts::PolicyState>(call.services.state(), keys::policy(id));
+  if (!policy || policy->insurer() != call.services.self) {
     return fail(Errc::not_found, "no such policy here");
   }
   json out = {{"policy", id.hex()},
@@ -119,23 +118,23 @@ Result<std::string> Api::show_policy(const ApiCall& call) {
               {"from", contracts::civil_date_text(policy->from_day)},
               {"to", contracts::civil_date_text(policy->to_day)},
               {"state", std::string(enum_name(policy->phase))},
-              {"currency", services_.genesis.currency}};
+              {"currency", call.services.genesis.currency}};
   const auto total =
-      ledger::read_as<contracts::PolicyTotal>(services_.state(), keys::policy_total(id));
-  const auto paid = services_.openings.sum(total ? total->total : GroupElement{});
+      ledger::read_as<contracts::PolicyTotal>(call.services.state(), keys::policy_total(id));
+  const auto paid = call.services.openings.sum(total ? total->total : GroupElement{});
   json values = json::array();
   const Bytes prefix = keys::accumulators(id);
-  for (const auto& row : services_.state().scan(prefix, prefix, 256)) {
+  for (const auto& row : call.services.state().scan(prefix, prefix, 256)) {
     const auto state = decode<contracts::AccumulatorState>(row.value);
-    const auto opening = state ? services_.openings.accumulator(state->amount) : std::nullopt;
+    const auto opening = state ? call.services.openings.accumulator(state->amount) : std::nullopt;
     if (opening) values.push_back({{"id", opening->id}, {"amount_fen", opening->amount}});
   }
   // The totals are computed from the bills of these claims. Before the first decision there are
   // none.
-  const std::vector<ClaimId> claims = decided_claims(services_, id);
+  const std::vector<ClaimId> claims = decided_claims(call.services, id);
   if (!claims.empty()) {
     TRY(const ClaimView view,
-        services_.access.view_claims(call.member, claims, "sums of policy " + id.hex()));
+        call.services.access.view_claims(call.member, claims, "sums of policy " + id.hex()));
     out["access_height"] = view.height.value;
     if (!view.denied.empty()) {
       api::add_denial(out, view.denied.begin()->second);
@@ -145,6 +144,25 @@ Result<std::string> Api::show_policy(const ApiCall& call) {
   if (paid) out["paid_fen"] = paid->amount;
   out["accumulators"] = values;
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> policy_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies",
+       .summary = "Enrols persons in a product.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = api::enrolment_fields(),
+       .handler = enrol_persons},
+      {.method = "GET",
+       .path = "/v1/policies/*",
+       .summary = "A policy with its claims and sums.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .handler = show_policy},
+  };
 }
 
 }  // namespace baolian::node

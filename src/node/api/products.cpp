@@ -1,16 +1,19 @@
 
+#include <memory>
+#include <mutex>
+
 #include "contracts/adjudication/product.h"
 #include "contracts/policies/state.h"
 #include "core/clock.h"
 #include "crypto/base64.h"
 #include "crypto/random.h"
-#include "node/api/api.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
+#include "node/claims/public_contents.h"
 
 namespace baolian::node {
 
 using api::json;
-using ledger::Role;
 namespace keys = contracts::keys;
 
 namespace {
@@ -34,22 +37,21 @@ Result<void> check_published_once(const Services& services,
                                         ": enrol persons in that one, or change the terms");
 }
 
-}  // namespace
-
-Result<std::string> Api::publish_product(const ApiCall& call, const json& body) {
+/// Holds `publishing` from the check of the product until the chain has it.
+Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call, const json& body) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, body));
   TRY(const std::string encoded, api::text(body, "content_base64"));
   TRY(const Bytes bytes, crypto::base64_decode(encoded));
   TRY(const contracts::Product product, contracts::decode_product(bytes));
-  if (product.additions != contracts::ProductAdditions{} && !services_.has_rules(2)) {
+  if (product.additions != contracts::ProductAdditions{} && !call.services.has_rules(2)) {
     return api::bad_body(
         "the rules of this chain (protocol version 1) know no product with person_above; publish "
         "it without");
   }
   TRY(contracts::check_product(product));
-  if (product.currency != services_.genesis.currency ||
-      product.minor_digits != services_.genesis.minor_digits) {
+  if (product.currency != call.services.genesis.currency ||
+      product.minor_digits != call.services.genesis.minor_digits) {
     return api::bad_body("the product is in another currency than the chain");
   }
   contracts::ProductRegister content;
@@ -60,7 +62,7 @@ Result<std::string> Api::publish_product(const ApiCall& call, const json& body) 
   }
   TRY(const std::uint64_t version, api::number_or(body, "version", 1, 1, UINT32_MAX));
   content.product_version = static_cast<std::uint32_t>(version);
-  content.insurer = services_.self;
+  content.insurer = call.services.self;
   // The chain's copy of these fields must match the product's content.
   content.cover_basis = product.cover_basis;
   content.authorization = product.authorization;
@@ -68,12 +70,12 @@ Result<std::string> Api::publish_product(const ApiCall& call, const json& body) 
   content.premium_sources = product.premium_sources;
   content.from_day = product.from_day;
   content.to_day = product.to_day;
-  TRY(content.content, claims_.contents.put(bytes));
-  const std::lock_guard lock(publishing_mutex_);
-  TRY(const auto before, api::written_before<contracts::ProductRegister>(services_, id));
-  if (!before) TRY(check_published_once(services_, content));
+  TRY(content.content, call.node.contents.put(bytes));
+  const std::lock_guard lock(publishing);
+  TRY(const auto before, api::written_before<contracts::ProductRegister>(call.services, id));
+  if (!before) TRY(check_published_once(call.services, content));
   TRY(const api::Written<contracts::ProductRegister> written,
-      api::write_once(services_, content, id));
+      api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["product"] = written.content.product.hex();
   out["version"] = written.content.product_version;
@@ -81,14 +83,14 @@ Result<std::string> Api::publish_product(const ApiCall& call, const json& body) 
   return out.dump();
 }
 
-Result<std::string> Api::register_product(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::claims_adjuster, ledger::Role::data_officer}));
+Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishing,
+                                     const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
-  if (body.contains("content_base64")) return publish_product(call, body);
+  if (body.contains("content_base64")) return publish_product(*publishing, call, body);
   contracts::ProductRegister content;
   content.product = crypto::random_id<ProductId>();
-  content.insurer = services_.self;
+  content.insurer = call.services.self;
   TRY(content.cover_basis, api::one_of<contracts::CoverBasis>(
                                api::text_or(body, "cover_basis", "discharge"), "cover_basis"));
   TRY(const bool per_claim, api::flag_or(body, "per_claim_authorization", false));
@@ -101,14 +103,13 @@ Result<std::string> Api::register_product(const ApiCall& call) {
   TRY(content.to_day, api::civil_day_or(body, "to", std::nullopt));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(const api::Written<contracts::ProductRegister> written,
-      api::write_once(services_, content, id));
+      api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["product"] = written.content.product.hex();
   return out.dump();
 }
 
-Result<std::string> Api::publish_catalog(const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::data_officer, Role::compliance}));
+Result<std::string> publish_catalog(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const RequestId id, api::request_id(call, body));
@@ -124,14 +125,42 @@ Result<std::string> Api::publish_catalog(const ApiCall& call) {
   }
   TRY(const std::uint64_t version, api::number_or(body, "version", 1, 1, UINT32_MAX));
   content.catalog_version = static_cast<std::uint32_t>(version);
-  TRY(content.content, claims_.contents.put(bytes));
+  TRY(content.content, call.node.contents.put(bytes));
   TRY(const api::Written<contracts::CatalogPublish> written,
-      api::write_once(services_, content, id));
+      api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["catalog"] = written.content.catalog.hex();
   out["version"] = written.content.catalog_version;
   out["content"] = written.content.content.hex();
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> product_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/products",
+       .summary = "Publishes an insurance product.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {{"content_base64"},
+                   {"product"},
+                   {"version", Field::number},
+                   {"content_hash"},
+                   {"cover_basis"},
+                   {"per_claim_authorization", Field::flag},
+                   {"payer_rank", Field::number},
+                   {"premium_sources", Field::texts},
+                   {"from"},
+                   {"to"}},
+       .handler = std::bind_front(register_product, std::make_shared<std::mutex>())},
+      {.method = "POST",
+       .path = "/v1/catalog",
+       .summary = "Publishes a code map.",
+       .roles = {Role::compliance, Role::data_officer},
+       .members = {{"content_base64"}, {"catalog"}, {"version", Field::number}},
+       .handler = publish_catalog},
+  };
 }
 
 }  // namespace baolian::node

@@ -1,4 +1,7 @@
 #include <algorithm>
+#include <memory>
+#include <mutex>
+#include <set>
 
 #include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
@@ -10,11 +13,14 @@
 #include "crypto/base64.h"
 #include "crypto/commitment.h"
 #include "crypto/random.h"
-#include "node/api/api.h"
+#include "node/api/api_fields.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
 #include "node/base/attested_consents.h"
+#include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/corrected_reports.h"
+#include "node/records/delivery_receiver.h"
 #include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
@@ -308,26 +314,23 @@ Result<Hash> read_registration(const Services& services, const DischargeReporter
 Result<void> refuse_unrecorded(const Services& services, const contracts::MemberState& member,
                                const RecordRef& record) {
   if (services.access.records_denials()) return ok();
-  TRY(api::require_role(member, {ledger::Role::clinician, ledger::Role::claims_adjuster,
-                                 ledger::Role::data_officer, ledger::Role::compliance}));
+  TRY(Roles({Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance})
+          .require(member));
   if (!record_facts(services.state(), record) || !services.records.contains(record)) {
     return fail(Errc::not_found, "this vault does not hold that record; use request");
   }
   return ok();
 }
 
-}  // namespace
-
-Result<std::string> Api::put_record(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::clinician, ledger::Role::data_officer}));
+Result<std::string> put_record(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
-  TRY(const std::string person, api::person_number(services_, body));
+  TRY(const std::string person, api::person_number(call.services, body));
   TRY(const RequestId id, api::request_id(call, body));
   TRY(std::optional<api::Written<contracts::RecordsRegister>> written,
-      api::written_before<contracts::RecordsRegister>(services_, id));
+      api::written_before<contracts::RecordsRegister>(call.services, id));
   if (!written) {
-    TRY(written, register_record(services_, body, person, id));
+    TRY(written, register_record(call.services, body, person, id));
   }
   json out = api::write_fields(*written, watch.ms());
   out["record"] = written->content.record.record.hex();
@@ -336,16 +339,16 @@ Result<std::string> Api::put_record(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> Api::read_record(const ApiCall& call) {
+Result<std::string> read_record(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   contracts::RecordsRead content;
   TRY(content.purpose, read_purpose(body));
-  TRY(const NamedRecord named, read_ref(services_, call, body));
+  TRY(const NamedRecord named, read_ref(call.services, call, body));
   content.record = named.record;
   TRY(const RequestId id, api::request_id(call, body));
   TRY(const std::optional<api::Written<contracts::RecordsRead>> before,
-      api::written_before<contracts::RecordsRead>(services_, id));
+      api::written_before<contracts::RecordsRead>(call.services, id));
   if (before) {
     TRY(check_same_member(*before, call.member));
     json out = access_fields(*before, watch.ms());
@@ -353,57 +356,65 @@ Result<std::string> Api::read_record(const ApiCall& call) {
     out["advice"] = kRepeatedAdvice;
     return out.dump();
   }
-  TRY(refuse_unrecorded(services_, call.member, content.record));
-  const auto facts = record_facts(services_.state(), content.record);
-  const bool is_own = facts && facts->record.custodian == services_.self;
+  TRY(refuse_unrecorded(call.services, call.member, content.record));
+  const auto facts = record_facts(call.services.state(), content.record);
+  const bool is_own = facts && facts->record.custodian == call.services.self;
   const bool is_by_law = content.purpose == contracts::Purpose::hlegal &&
                          (!is_own || call.member.has(ledger::Role::lawful_access));
   std::string advice;
-  if (const auto order = is_by_law ? find_order(services_, content.record) : std::nullopt) {
+  if (const auto order = is_by_law ? find_order(call.services, content.record) : std::nullopt) {
     content.basis = *order;
     content.trigger = contracts::Trigger::audit;
     if (is_own) {  // the chain takes an order only for records of others
       content.basis.kind = contracts::BasisKind::care;
       content.purpose = contracts::Purpose::hoperat;
     }
-  } else if (is_own && is_paper_of_claim(services_.state(), content.record)) {
-    const ClaimId claim = claim_of_record(services_, named, is_not_over).value_or(ClaimId{});
+  } else if (is_own && is_paper_of_claim(call.services.state(), content.record)) {
+    const ClaimId claim = claim_of_record(call.services, named, is_not_over).value_or(ClaimId{});
     content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
   } else if (is_own) {
-    TRY(const Hash registration,
-        read_registration(services_, discharges_, call.member, body, content.record.record, id));
+    TRY(const Hash registration, read_registration(call.services, call.node.discharges, call.member,
+                                                   body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
-    content.basis = basis_of(services_, named, content.purpose, is_not_over);
-    advice = check_consent_basis(services_, content.record, /*is_copy=*/true, content.basis);
+    content.basis = basis_of(call.services, named, content.purpose, is_not_over);
+    advice = check_consent_basis(call.services, content.record, /*is_copy=*/true, content.basis);
   }
   content.mode = mode_of(call.member);
-  content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
-  content.vault = services_.vault_member;
-  TRY(const RecordReading reading, services_.access.read(content, id));
+  content.originator = {call.services.self, call.member.member.id,
+                        contracts::SignedBy::institution};
+  content.vault = call.services.vault_member;
+  TRY(const RecordReading reading, call.services.access.read(content, id));
   json out =
       access_fields(api::Written<contracts::RecordsRead>{reading.outcome, content}, watch.ms());
   if (!advice.empty()) out["advice"] = advice;
   if (!reading.content) return out.dump();
   out["outcome"] = "read";
-  if (named.claim) out["papers"] = papers_of(services_, *named.claim);
+  if (named.claim) out["papers"] = papers_of(call.services, *named.claim);
   return with_content(std::move(out), *reading.content).dump();
 }
 
-/// Whether this call may return the record of an earlier request that was granted.
-bool Api::begin_opening(const RequestId& id) {
-  const std::lock_guard lock(arriving_mutex_);
-  return arriving_.erase(id) > 0;
-}
+/// Granted requests whose record was not returned yet. Only these may be repeated for the record.
+class ArrivingRequests {
+ public:
+  void add(const RequestId& id) {
+    const std::lock_guard lock(mutex_);
+    if (ids_.size() >= kArrivingMax) ids_.clear();
+    ids_.insert(id);
+  }
+  bool take(const RequestId& id) {
+    const std::lock_guard lock(mutex_);
+    return ids_.erase(id) > 0;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::set<RequestId> ids_;
+};
 
 /// Errc::busy while parts arrive: the client sends the same request again.
-Error Api::still_arrives(const RequestId& id, const GrantId& grant) {
-  {
-    const std::lock_guard lock(arriving_mutex_);
-    if (arriving_.size() >= kArrivingMax) arriving_.clear();
-    arriving_.insert(id);
-  }
-  const auto now = reading_.progress(grant);
+Error still_arrives(const ApiCall& call, const GrantId& grant) {
+  const auto now = call.node.reading.progress(grant);
   if (now.count == 0 || now.moved_at_ms + kStandStillMs < steady_ms()) {
     return fail(
         Errc::timed_out,
@@ -415,25 +426,27 @@ Error Api::still_arrives(const RequestId& id, const GrantId& grant) {
                               std::to_string(now.count) + std::string(kPartsArrived));
 }
 
-Result<std::string> Api::request_record(const ApiCall& call) {
+Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arriving,
+                                   const ApiCall& call) {
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
-  if (!services_.access.records_denials()) {
-    TRY(api::require_role(call.member, {ledger::Role::clinician, ledger::Role::claims_adjuster}));
+  if (!call.services.access.records_denials()) {
+    TRY(Roles({Role::clinician, Role::claims_adjuster}).require(call.member));
   }
   contracts::RecordsRequest content;
   TRY(content.purpose, read_purpose(body));
-  TRY(const NamedRecord named, read_ref(services_, call, body));
+  TRY(const NamedRecord named, read_ref(call.services, call, body));
   content.record = named.record;
-  content.basis = basis_of(services_, named, content.purpose, contracts::is_readable);
+  content.basis = basis_of(call.services, named, content.purpose, contracts::is_readable);
   const std::string advice =
-      check_consent_basis(services_, content.record, /*is_copy=*/false, content.basis);
+      check_consent_basis(call.services, content.record, /*is_copy=*/false, content.basis);
   content.mode = mode_of(call.member);
-  content.recipient = services_.vault_member;
-  content.originator = {services_.self, call.member.member.id, contracts::SignedBy::institution};
+  content.recipient = call.services.vault_member;
+  content.originator = {call.services.self, call.member.member.id,
+                        contracts::SignedBy::institution};
   TRY(const RequestId id, api::request_id(call, body));
   TRY(const api::Written<contracts::RecordsRequest> written,
-      api::write_once(services_, content, id));
+      api::write_once(call.services, content, id));
   TRY(check_same_member(written, call.member));
   json out = access_fields(written, watch.ms());
   if (!advice.empty()) out["advice"] = advice;
@@ -443,26 +456,25 @@ Result<std::string> Api::request_record(const ApiCall& call) {
   out["outcome"] = "granted";
   out["grant"] = granted->grant.hex();
   out["stages_ms"] = {{"granted", watch.ms()}};
-  if (written.repeated && !begin_opening(id)) {
+  if (written.repeated && !arriving->take(id)) {
     out["advice"] = kRepeatedAdvice;
     return out.dump();
   }
   const std::uint64_t patience_ms = written.repeated ? kReceiveAgainMs : kReceiveTimeoutMs;
-  if (!reading_.wait_received(granted->grant, patience_ms)) {
-    return still_arrives(id, granted->grant);
+  if (!call.node.reading.wait_received(granted->grant, patience_ms)) {
+    arriving->add(id);
+    return still_arrives(call, granted->grant);
   }
   out["stages_ms"]["received"] = watch.ms();
-  TRY(const crypto::Secret plain,
-      services_.access.open_received(granted->grant, content.record, written.outcome.block_time));
+  TRY(const crypto::Secret plain, call.services.access.open_received(granted->grant, content.record,
+                                                                     written.outcome.block_time));
   return with_content(std::move(out), plain).dump();
 }
 
-Result<std::string> Api::list_records(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::clinician, ledger::Role::claims_adjuster,
-                                      ledger::Role::data_officer, ledger::Role::compliance}));
+Result<std::string> list_records(const ApiCall& call) {
   json records = json::array();
-  for (const auto& ref : services_.records.list()) {
-    const auto facts = record_facts(services_.state(), ref);
+  for (const auto& ref : call.services.records.list()) {
+    const auto facts = record_facts(call.services.state(), ref);
     if (!facts) continue;  // sealed but not registered
     records.push_back(
         {{"record", ref.record.hex()},
@@ -470,10 +482,42 @@ Result<std::string> Api::list_records(const ApiCall& call) {
          {"class", std::string(enum_name(facts->record.record_class))},
          {"level", static_cast<unsigned>(facts->version.level)},
          {"custodian", facts->record.custodian.hex()},
-         {"custodian_name", institution_name(services_.state(), facts->record.custodian)},
-         {"held_as", facts->record.custodian == services_.self ? "own" : "received"}});
+         {"custodian_name", institution_name(call.services.state(), facts->record.custodian)},
+         {"held_as", facts->record.custodian == call.services.self ? "own" : "received"}});
   }
   return json{{"records", records}}.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> record_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/records",
+       .summary = "Seals a medical record and registers it.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = {api::person_field(), {"class"}, {"level", Field::number}, {"content_base64"}},
+       .handler = put_record},
+      {.method = "GET",
+       .path = "/v1/records",
+       .summary = "The records in the vault of this node.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .handler = list_records},
+      {.method = "POST",
+       .path = "/v1/records/*/read",
+       .summary = "Opens a record of this vault.",
+       .roles = kAnyMember,
+       .members = {{"purpose"}, {"version", Field::number}, {"registration"}},
+       .records_access = true,
+       .handler = read_record},
+      {.method = "POST",
+       .path = "/v1/records/*/request",
+       .summary = "Fetches a record from its custodian.",
+       .roles = kAnyMember,
+       .members = {{"purpose"}, {"version", Field::number}},
+       .records_access = true,
+       .handler = std::bind_front(request_record, std::make_shared<ArrivingRequests>())},
+  };
 }
 
 }  // namespace baolian::node

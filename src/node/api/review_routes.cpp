@@ -15,7 +15,6 @@ namespace baolian::node {
 namespace {
 
 using api::json;
-using ledger::Role;
 
 /// Reads the caller's own signature on a decision.
 Result<ledger::Cosignature> approval_of(const ApiCall& call, const json& body, const char* name) {
@@ -31,7 +30,6 @@ Result<ledger::Cosignature> approval_of(const ApiCall& call, const json& body, c
 }
 
 Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster}));
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const json body, api::body_object(call.http));
   TRY(const bool with_bill, api::flag_or(body, "with_bill", false));
@@ -72,7 +70,6 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
 }
 
 Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster}));
   const Stopwatch watch;
   TRY(const json body, api::body_object(call.http));
   TRY(const std::string name, api::text(body, "content_hash"));
@@ -101,7 +98,6 @@ Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) 
 }
 
 Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall& call) {
-  TRY(api::require_role(call.member, {Role::claims_adjuster}));
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(api::log_action(adjudicator.services(), call.member, "claim to-person",
                       contracts::id_cast<Hash>(id)));
@@ -120,17 +116,34 @@ Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall&
 }  // namespace
 
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
-  using Handler = Result<std::string> (*)(ClaimAdjudicator&, const ApiCall&);
-  const auto route = [&adjudicator](const char* name, Handler handler,
-                                    bool records_access = false) {
-    return ApiRoute{
-        "POST",
-        {"v1", "claims", "*", name},
-        [&adjudicator, handler](const ApiCall& call) { return handler(adjudicator, call); },
-        records_access};
+  return {
+      {.method = "POST",
+       .path = "/v1/claims/*/proposal",
+       .summary = "The decision that would follow from a ruling.",
+       .roles = {Role::claims_adjuster},
+       .members = {{"content_hash"},
+                   {"verdict"},
+                   {"reason"},
+                   {"with_bill", Field::flag},
+                   {"item_classes", Field::objects, {{"item", Field::number}, {"class"}}},
+                   {"refused_items", Field::objects, {{"item", Field::number}, {"reason"}}},
+                   {"expenses",
+                    Field::objects,
+                    {{"liability", Field::number}, {"amount_fen", Field::number}}}},
+       .records_access = true,
+       .handler = std::bind_front(propose, std::ref(adjudicator))},
+      {.method = "POST",
+       .path = "/v1/claims/*/decision",
+       .summary = "Signs a proposed decision.",
+       .roles = {Role::claims_adjuster},
+       .members = {{"content_hash"}, {"cosignature"}, {"cosignature_alone"}},
+       .handler = std::bind_front(approve, std::ref(adjudicator))},
+      {.method = "POST",
+       .path = "/v1/claims/*/to-person",
+       .summary = "Takes a claim from the program.",
+       .roles = {Role::claims_adjuster},
+       .handler = std::bind_front(pass_to_person, std::ref(adjudicator))},
   };
-  return {route("proposal", propose, /*records_access=*/true), route("decision", approve),
-          route("to-person", pass_to_person)};
 }
 
 }  // namespace baolian::node

@@ -3,10 +3,13 @@
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
 #include "ledger/json.h"
-#include "node/api/api.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
 #include "node/base/version.h"
+#include "node/discharges/discharge_reporter.h"
 #include "node/founding/pseudonym_keys.h"
+#include "node/monitoring/monitor.h"
+#include "replica/replica.h"
 
 namespace baolian::node {
 
@@ -121,83 +124,83 @@ json machine_of(const NodeFacts& facts) {
            facts.certificate ? json(facts.certificate->last.value) : json(nullptr)}};
 }
 
-}  // namespace
-
-Result<std::string> Api::status(const ApiCall&) {
-  const Replica::Status replica = replica_.status();
-  const NodeFacts facts = monitor_.facts();
+Result<std::string> show_status(const ApiCall& call) {
+  const Replica::Status replica = call.node.replica.status();
+  const NodeFacts facts = call.node.monitor.facts();
   const consensus::Status& status = replica.consensus;
-  const auto header = services_.chain.header(services_.chain.height());
+  const auto header = call.services.chain.header(call.services.chain.height());
   json warnings = json::array();
-  if (services_.genesis.subject_id_scheme == 0) {
+  if (call.services.genesis.subject_id_scheme == 0) {
     warnings.push_back(
         "subject ids are of scheme 0: anyone who has a key file can derive pseudonyms of that "
         "audience");
   }
   if (facts.is_stopped) warnings.push_back("this node has stopped voting; see its log");
-  for (std::string& text : services_.submitter.warnings()) warnings.push_back(std::move(text));
-  if (const auto own = services_.members().institution(services_.self)) {
-    for (std::string& text : missing_key_warnings(services_.genesis, *own, services_.subjects)) {
+  for (std::string& text : call.services.submitter.warnings()) warnings.push_back(std::move(text));
+  if (const auto own = call.services.members().institution(call.services.self)) {
+    for (std::string& text :
+         missing_key_warnings(call.services.genesis, *own, call.services.subjects)) {
       warnings.push_back(std::move(text));
     }
-    for (std::string& text :
-         joined_key_warnings(services_.genesis, services_.members(), *own, services_.subjects)) {
+    for (std::string& text : joined_key_warnings(call.services.genesis, call.services.members(),
+                                                 *own, call.services.subjects)) {
       warnings.push_back(std::move(text));
     }
   }
-  for (std::string& text : monitor_.approaching()) warnings.push_back(std::move(text));
-  json out = {{"name", services_.config.name},
-              {"institution", services_.self.hex()},
-              {"institution_name", institution_name(services_.state(), services_.self)},
-              {"chain_id", services_.chain.chain_id().hex()},
-              {"height", services_.chain.height().value},
-              {"certified_height", services_.chain.certified_height().value},
-              {"durable_height", services_.chain.durable_height().value},
+  for (std::string& text : call.node.monitor.approaching()) warnings.push_back(std::move(text));
+  json out = {{"name", call.services.config.name},
+              {"institution", call.services.self.hex()},
+              {"institution_name", institution_name(call.services.state(), call.services.self)},
+              {"chain_id", call.services.chain.chain_id().hex()},
+              {"height", call.services.chain.height().value},
+              {"certified_height", call.services.chain.certified_height().value},
+              {"durable_height", call.services.chain.durable_height().value},
               {"stable_height", status.certified.value},
-              {"first_block", services_.chain.first_block().value},
+              {"first_block", call.services.chain.first_block().value},
               {"active", status.active},
               {"role", facts.is_validator ? "validator" : "observer"},
               {"stopped", facts.is_stopped},
               {"state_root", header->state_root.hex()},
               {"header_hash", ledger::header_hash(*header).hex()},
               {"peers", peers_of(facts)},
-              {"base_height", services_.chain.base().value},
+              {"base_height", call.services.chain.base().value},
               {"snapshot_transfer", transfer_of(replica.transfer)},
-              {"pending_stays", discharges_.pending_count()},
+              {"pending_stays", call.node.discharges.pending_count()},
               {"log_syncs", replica.log_syncs},
-              {"executor_us", executor_us_of(services_.chain.stage_times())},
+              {"executor_us", executor_us_of(call.services.chain.stage_times())},
               {"consensus_events", rare_branches_of(replica.coverage_counters)},
               {"pushes_refused", replica.figures.pushes_refused},
               {"warnings", warnings}};
-  out.update(consensus_of(services_, status));
+  out.update(consensus_of(call.services, status));
   out.update(machine_of(facts));
   return out.dump();
 }
 
-Result<std::string> Api::header(const ApiCall& call) {
+Result<std::string> show_header(const ApiCall& call) {
   std::uint64_t height = 0;
   const std::string& digits = call.path[2];
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), height);
   if (error != std::errc{} || end != digits.data() + digits.size()) {
     return api::bad_body("the height must be a number");
   }
-  const auto found = services_.chain.header(Height{height});
+  const auto found = call.services.chain.header(Height{height});
   if (!found) return fail(Errc::not_found, "this height is not executed here yet");
   return json{{"height", height},
               {"header_hash", ledger::header_hash(*found).hex()},
               {"state_root", found->state_root.hex()},
               {"operations_root", found->operations_root.hex()},
               {"timestamp_ms", found->timestamp.value},
-              {"certified", height <= services_.chain.certified_height().value}}
+              {"certified", height <= call.services.chain.certified_height().value}}
       .dump();
 }
 
 /// Validators that signed two contradictory messages. The response includes bodies and signatures,
 /// so that anyone with the genesis can verify them.
-Result<std::string> Api::contradictions(const ApiCall&) {
+Result<std::string> list_contradictions(const ApiCall& call) {
   json out = json::array();
-  for (const consensus::Equivocation& one : replica_.status().evidence) {
-    const auto epoch = services_.chain.epoch(one.epoch).value_or(services_.members().epoch());
+  for (const consensus::Equivocation& one : call.node.replica.status().evidence) {
+    const auto epoch =
+        call.services.chain.epoch(one.epoch).value_or(call.services.members().epoch());
     const auto& keys = epoch.validators;
     const bool is_known = one.signer < keys.size();
     out.push_back(
@@ -212,14 +215,41 @@ Result<std::string> Api::contradictions(const ApiCall&) {
   return json{{"contradictions", out}}.dump();
 }
 
-Result<std::string> Api::checkpoint(const ApiCall&) {
-  const Height height = services_.chain.certified_height();
-  const auto found = services_.chain.header(height);
-  const auto certificate = services_.chain.certificate(height);
+Result<std::string> show_checkpoint(const ApiCall& call) {
+  const Height height = call.services.chain.certified_height();
+  const auto found = call.services.chain.header(height);
+  const auto certificate = call.services.chain.certificate(height);
   if (!found || !certificate) return fail(Errc::not_certified, "no block is certified here yet");
   return json{{"header", ledger::to_json_form(*found)},
               {"certificate", ledger::to_json_form(*certificate)}}
       .dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> status_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/status",
+       .summary = "The state of this node.",
+       .roles = kAnyMember,
+       .handler = show_status},
+      {.method = "GET",
+       .path = "/v1/headers/*",
+       .summary = "The header of a block.",
+       .roles = kAnyMember,
+       .handler = show_header},
+      {.method = "GET",
+       .path = "/v1/checkpoint",
+       .summary = "The newest certified header with its certificate.",
+       .roles = kAnyMember,
+       .handler = show_checkpoint},
+      {.method = "GET",
+       .path = "/v1/contradictions",
+       .summary = "Validators that signed conflicting messages.",
+       .roles = kAnyMember,
+       .handler = list_contradictions},
+  };
 }
 
 }  // namespace baolian::node

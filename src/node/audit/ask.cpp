@@ -10,7 +10,6 @@ namespace baolian::node::audit {
 namespace {
 
 using ledger::InstitutionKind;
-using ledger::Role;
 
 constexpr std::size_t kShortIdDigitsMin = 8;
 
@@ -75,11 +74,6 @@ void add_window(json& answer, const Window& window) {
   answer["to_ms"] = window.to.value == UINT64_MAX ? json(nullptr) : json(window.to.value);
 }
 
-Result<void> require_auditor(const contracts::MemberState& member) {
-  return api::require_role(member, {Role::auditor, Role::compliance, Role::audit_admin,
-                                    Role::data_officer, Role::lawful_access});
-}
-
 std::optional<contracts::InstitutionState> own_institution(const Services& services) {
   return ledger::read_as<contracts::InstitutionState>(services.state(),
                                                       contracts::keys::institution(services.self));
@@ -96,7 +90,7 @@ bool is_authority(const Services& services) { return is_authority(services, serv
 
 Result<contracts::Purpose> purpose_of_person_question(const Services& services,
                                                       const contracts::MemberState& member) {
-  if (is_authority(services) && require_auditor(member)) return contracts::Purpose::hoperat;
+  if (is_authority(services) && kAuditRoles.allow(member)) return contracts::Purpose::hoperat;
   const auto own = own_institution(services);
   if (own && own->is(InstitutionKind::hospital) && member.has(Role::data_officer)) {
     return contracts::Purpose::patrqt;

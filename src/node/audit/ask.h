@@ -32,8 +32,6 @@ json left_out_row(const Services& services, const char* what, const InstitutionI
 void add_letter_readers(const Services& services, json& left_out);
 void add_window(json& answer, const Window& window);
 
-/// Returns: Errc::not_authorized unless the member may see complete logs.
-Result<void> require_auditor(const contracts::MemberState& member);
 /// This node's institution; nullopt if it is not on the chain.
 std::optional<contracts::InstitutionState> own_institution(const Services& services);
 /// Whether an institution is a bureau or regulator; without `id`, this one.

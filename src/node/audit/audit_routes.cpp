@@ -1,5 +1,7 @@
 #include "node/audit/audit_routes.h"
 
+#include "node/audit/staff_log_routes.h"
+
 namespace baolian::node {
 
 AuditRoutes::AuditRoutes(const Services& services, DeliveryReceiver& reading,
@@ -11,11 +13,7 @@ AuditRoutes::AuditRoutes(const Services& services, DeliveryReceiver& reading,
       claims_(services, {contents, escrows_, reading}) {}
 
 std::vector<ApiRoute> AuditRoutes::routes() {
-  std::vector<ApiRoute> out = lists_.routes();
-  for (const auto& more : {persons_.routes(), claims_.routes()}) {
-    out.insert(out.end(), more.begin(), more.end());
-  }
-  return out;
+  return joined({lists_.routes(), persons_.routes(), claims_.routes(), staff_log_routes()});
 }
 
 }  // namespace baolian::node

@@ -17,15 +17,14 @@ using audit::json;
 using contracts::ClaimsDecide;
 using ledger::LogId;
 using ledger::LogKind;
-using ledger::Role;
 
-Result<void> require_escrow_reader(const Services& services, const contracts::MemberState& member) {
+Result<void> require_escrow_reader(const Services& services) {
   if (!reads_escrows(services.members(), services.self)) {
     return fail(Errc::not_authorized,
                 "only the regulator opens escrows; the insurer's staff asks `baolian claim "
                 "explain`");
   }
-  return api::require_role(member, {Role::auditor, Role::compliance, Role::lawful_access});
+  return ok();
 }
 
 /// The chain records this as a question, which names no person. `audit person` at this institution
@@ -109,25 +108,43 @@ Result<json> recompute_decision(const PublicContents& contents, CaseFile& file,
 }  // namespace
 
 std::vector<ApiRoute> ClaimQuestions::routes() {
-  const auto route = [this](std::vector<std::string> path,
-                            Result<std::string> (ClaimQuestions::*handler)(const ApiCall&),
-                            bool records_access = false) {
-    return ApiRoute{"POST", std::move(path),
-                    [this, handler](const ApiCall& call) { return (this->*handler)(call); },
-                    records_access};
+  return {
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/escrow",
+       .summary = "Opens the decisions on a claim for the regulator.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"reason"}, {"openings", Field::flag}},
+       .records_access = true,
+       .handler = std::bind_front(&ClaimQuestions::escrow, this)},
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/recompute",
+       .summary = "Computes the payout again from the ordered bill.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"opened", Field::object}, {"openings", Field::flag}},
+       .records_access = true,
+       .handler = std::bind_front(&ClaimQuestions::recompute, this)},
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/order",
+       .summary = "Prepares an order for the bill of a claim.",
+       .roles = {Role::lawful_access},
+       .members = {{"order"}},
+       .handler = std::bind_front(&ClaimQuestions::prepare_order, this)},
+      {.method = "POST",
+       .path = "/v1/audit/orders",
+       .summary = "Sends an order that two persons have signed.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"claim"},
+                   {"requests",
+                    Field::objects,
+                    {{"record"}, {"content"}, {"cosignatures", Field::texts}}}},
+       .handler = std::bind_front(&ClaimQuestions::approve_order, this)},
   };
-  return {route({"v1", "audit", "claims", "*", "escrow"}, &ClaimQuestions::escrow,
-                /*records_access=*/true),
-          route({"v1", "audit", "claims", "*", "recompute"}, &ClaimQuestions::recompute,
-                /*records_access=*/true),
-          route({"v1", "audit", "claims", "*", "order"}, &ClaimQuestions::prepare_order),
-          route({"v1", "audit", "orders"}, &ClaimQuestions::approve_order)};
 }
 
 /// Returns an escrow sealed if this node's key does not open it: on older chains it is sealed to a
 /// person.
 Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
-  TRY(require_escrow_reader(services_, call.member));
+  TRY(require_escrow_reader(services_));
   TRY(const json body, api::body_object(call.http));
   TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
   TRY(const auto decided, payable_decisions(services_.chain, id));
@@ -166,7 +183,7 @@ Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
 }
 
 Result<std::string> ClaimQuestions::recompute(const ApiCall& call) {
-  TRY(require_escrow_reader(services_, call.member));
+  TRY(require_escrow_reader(services_));
   TRY(const json body, api::body_object(call.http));
   TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
   TRY(const auto decided, payable_decisions(services_.chain, id));

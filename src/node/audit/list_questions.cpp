@@ -8,9 +8,11 @@
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
 #include "ledger/json.h"
+#include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/deadline_rows.h"
+#include "node/audit/staff_log_routes.h"
 #include "node/base/audit_log_page.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -21,7 +23,6 @@ namespace {
 using audit::json;
 using ledger::LogId;
 using ledger::LogKind;
-using ledger::Role;
 
 constexpr std::size_t kPayoutPageMax = 1000;
 constexpr std::uint64_t kMemberPageMax = 10'000;
@@ -58,7 +59,7 @@ json listed_accesses(const Services& services, const std::vector<LogId>& logs,
 bool sees_amounts(const Services& services, const contracts::MemberState& member,
                   const InstitutionId& insurer) {
   return insurer == services.self &&
-         api::require_role(member, {Role::claims_adjuster, Role::compliance, Role::auditor});
+         Roles({Role::claims_adjuster, Role::compliance, Role::auditor}).allow(member);
 }
 
 /// Finds the payout for a row of the payouts' log and adds claim, decision and hospital to the row.
@@ -229,23 +230,49 @@ AccessList refused_accesses(const Services& services, const RecordId& record,
 }  // namespace
 
 std::vector<ApiRoute> ListQuestions::routes() {
-  const auto route = [this](std::vector<std::string> path,
-                            Result<std::string> (ListQuestions::*handler)(const ApiCall&),
-                            bool records_access = false) {
-    return ApiRoute{"GET", std::move(path),
-                    [this, handler](const ApiCall& call) { return (this->*handler)(call); },
-                    records_access};
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/records/*",
+       .summary = "The accesses to a record.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields(),
+       .handler = with_staff(std::bind_front(&ListQuestions::record, this))},
+      {.method = "GET",
+       .path = "/v1/audit/denials",
+       .summary = "Accesses that the chain denied.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
+       .handler = std::bind_front(&ListQuestions::denials, this)},
+      {.method = "GET",
+       .path = "/v1/audit/overdue",
+       .summary = "Deadlines that were missed.",
+       .roles = kAuditRoles | Role::claims_adjuster,
+       .parameters = api::window_fields() + Fields{{"after", Field::number}},
+       .handler = std::bind_front(&ListQuestions::overdue, this)},
+      {.method = "GET",
+       .path = "/v1/audit/payouts",
+       .summary = "The payouts of an insurer.",
+       .roles = kAuditRoles | Role::claims_adjuster,
+       .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
+       .records_access = true,
+       .handler = std::bind_front(&ListQuestions::payouts, this)},
+      {.method = "GET",
+       .path = "/v1/audit/members",
+       .summary = "The members that were valid in a period.",
+       .roles = kAnyMember,
+       .parameters =
+           api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
+       .handler = std::bind_front(&ListQuestions::members, this)},
+      {.method = "GET",
+       .path = "/v1/audit/checkpoint",
+       .summary = "The newest certified header, and proof of an older one.",
+       .roles = kAnyMember,
+       .parameters = {{"height", Field::number}},
+       .handler = std::bind_front(&ListQuestions::checkpoint, this)},
   };
-  return {route({"v1", "audit", "records", "*"}, &ListQuestions::record),
-          route({"v1", "audit", "denials"}, &ListQuestions::denials),
-          route({"v1", "audit", "overdue"}, &ListQuestions::overdue),
-          route({"v1", "audit", "payouts"}, &ListQuestions::payouts, /*records_access=*/true),
-          route({"v1", "audit", "members"}, &ListQuestions::members),
-          route({"v1", "audit", "checkpoint"}, &ListQuestions::checkpoint)};
 }
 
 Result<std::string> ListQuestions::record(const ApiCall& call) {
-  TRY(audit::require_auditor(call.member));
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const RecordId id, audit::find_record_id(services_.state(), call.path[3]));
   const std::vector<LogId> logs = {{LogKind::reads_of_record, contracts::id_cast<Hash>(id)}};
@@ -269,7 +296,6 @@ Result<std::string> ListQuestions::record(const ApiCall& call) {
 /// Denials for the members of one institution, or of all whose denials the member may see, or for
 /// one record.
 Result<std::string> ListQuestions::denials(const ApiCall& call) {
-  TRY(audit::require_auditor(call.member));
   TRY(const audit::Window window, audit::read_window(call.http));
   std::vector<LogId> logs;
   const auto add = [&logs](const InstitutionId& id) {
@@ -311,9 +337,6 @@ Result<std::string> ListQuestions::denials(const ApiCall& call) {
 }
 
 Result<std::string> ListQuestions::overdue(const ApiCall& call) {
-  TRY(api::require_role(call.member,
-                        {Role::auditor, Role::compliance, Role::audit_admin, Role::data_officer,
-                         Role::lawful_access, Role::claims_adjuster}));
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   json out = missed_deadlines(services_, window.from, window.to, after);
@@ -322,9 +345,6 @@ Result<std::string> ListQuestions::overdue(const ApiCall& call) {
 }
 
 Result<std::string> ListQuestions::payouts(const ApiCall& call) {
-  TRY(api::require_role(call.member,
-                        {Role::auditor, Role::compliance, Role::audit_admin, Role::data_officer,
-                         Role::lawful_access, Role::claims_adjuster}));
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const InstitutionId insurer, read_institution(services_, call.http, "insurer"));

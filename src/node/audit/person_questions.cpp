@@ -6,9 +6,11 @@
 
 #include "contracts/operations.h"
 #include "ledger/evidence/person_statement.h"
+#include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/invoice_search.h"
+#include "node/audit/staff_log_routes.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/record_access.h"
 #include "vault/subject_keys.h"
@@ -164,15 +166,33 @@ Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const 
 }
 
 std::vector<ApiRoute> PersonQuestions::routes() {
-  const auto route = [this](const char* method, std::vector<std::string> path,
-                            Result<std::string> (PersonQuestions::*handler)(const ApiCall&)) {
-    return ApiRoute{method, std::move(path),
-                    [this, handler](const ApiCall& call) { return (this->*handler)(call); }};
+  return {
+      {.method = "POST",
+       .path = "/v1/audit/person",
+       .summary = "The accesses to the records of a person.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() +
+                  Fields{api::person_field(), {"statement", Field::flag}, {"reason"}},
+       .handler = with_staff(std::bind_front(&PersonQuestions::accesses, this))},
+      {.method = "POST",
+       .path = "/v1/audit/after-revocation",
+       .summary = "Accesses after a consent of a person ended.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() +
+                  Fields{api::person_field(), {"statement", Field::flag}, {"reason"}},
+       .handler = std::bind_front(&PersonQuestions::after_revocation, this)},
+      {.method = "POST",
+       .path = "/v1/audit/invoice",
+       .summary = "Who reported an invoice, and who tried to.",
+       .roles = kAuditRoles,
+       .members = {{"code"}, {"number"}, {"reason"}, {"after", Field::number}},
+       .handler = std::bind_front(&PersonQuestions::invoice, this)},
+      {.method = "GET",
+       .path = "/v1/audit/questions/*/*",
+       .summary = "What a recorded question was about.",
+       .roles = {Role::audit_admin, Role::data_officer},
+       .handler = std::bind_front(&PersonQuestions::asked, this)},
   };
-  return {route("POST", {"v1", "audit", "person"}, &PersonQuestions::accesses),
-          route("POST", {"v1", "audit", "after-revocation"}, &PersonQuestions::after_revocation),
-          route("POST", {"v1", "audit", "invoice"}, &PersonQuestions::invoice),
-          route("GET", {"v1", "audit", "questions", "*", "*"}, &PersonQuestions::asked)};
 }
 
 void PersonQuestions::add_lists(json& answer, const std::vector<LogId>& lists) const {
@@ -272,7 +292,6 @@ Result<std::string> PersonQuestions::invoice(const ApiCall& call) {
 
 /// Returns the content of a recorded question, for the institution's supervisors.
 Result<std::string> PersonQuestions::asked(const ApiCall& call) {
-  TRY(api::require_role(call.member, {ledger::Role::audit_admin, ledger::Role::data_officer}));
   const auto number = [](const std::string& text) -> Result<std::uint64_t> {
     std::uint64_t out = 0;
     const char* const end = text.data() + text.size();

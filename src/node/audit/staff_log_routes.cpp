@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "contracts/claims/state.h"
+#include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/records/record_access.h"
@@ -100,8 +101,8 @@ Result<void> add_lost(const Services& services, const json& window, json& left_o
 }
 
 /// The list has persons' numbers, so each look at it is recorded like a question about a person.
-Result<std::string> list_entries(const Services& services, const ApiCall& call) {
-  TRY(audit::require_auditor(call.member));
+Result<std::string> list_entries(const ApiCall& call) {
+  const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const std::uint64_t asked, api::query_number(call.http, "limit", api::kPageMax));
@@ -130,24 +131,28 @@ Result<std::string> list_entries(const Services& services, const ApiCall& call) 
 
 }  // namespace
 
-ApiRoute with_staff(const Services& services, ApiRoute route) {
-  route.handler = [&services,
-                   ask = std::move(route.handler)](const ApiCall& call) -> Result<std::string> {
+ApiHandler with_staff(ApiHandler ask) {
+  return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
     TRY(std::string text, ask(call));
-    if (!audit::is_authority(services)) return text;
+    if (!audit::is_authority(call.services)) return text;
     json answer = json::parse(text);
-    TRY(add_staff(services, call, answer));
-    TRY(add_lost(services, answer, answer["left_out"]));
+    TRY(add_staff(call.services, call, answer));
+    TRY(add_lost(call.services, answer, answer["left_out"]));
     return answer.dump();
   };
-  return route;
 }
 
-std::vector<ApiRoute> staff_log_routes(const Services& services) {
-  return {{"GET",
-           {"v1", "audit", "staff"},
-           [&services](const ApiCall& call) { return list_entries(services, call); },
-           /*records_access=*/true}};
+std::vector<ApiRoute> staff_log_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/staff",
+       .summary = "The staff log of this institution.",
+       .roles = kAuditRoles,
+       .parameters =
+           api::window_fields() + Fields{{"limit", Field::count}, {"after", Field::number}},
+       .records_access = true,
+       .handler = list_entries},
+  };
 }
 
 }  // namespace baolian::node

@@ -21,7 +21,6 @@ namespace {
 using api::json;
 using contracts::NodeState;
 using contracts::ProposalState;
-using ledger::Role;
 namespace keys = contracts::keys;
 
 using Connected = std::function<std::set<InstitutionId>()>;
@@ -271,25 +270,32 @@ Result<std::string> own_members(const Services& services) {
   return json{{"members", std::move(rows)}}.dump();
 }
 
+Result<std::string> show_network_card(const ApiCall& call) {
+  TRY(const NetworkCard card, make_network_card(call.services.chain));
+  return network_card_to_json(card);
+}
+
 }  // namespace
 
 std::vector<ApiRoute> governance_routes(const Services& services, Connected connected) {
-  const auto route = [&](std::vector<std::string> path, auto handler) {
-    return ApiRoute{"GET", std::move(path), std::move(handler)};
+  return {
+      {.method = "GET",
+       .path = "/v1/governance",
+       .summary = "Proposals, votes and the nodes of the network.",
+       .roles = kAnyMember,
+       .handler = [&services, connected](const ApiCall&) { return overview(services, connected); }},
+      {.method = "GET",
+       .path = "/v1/members",
+       .summary = "The members of this institution.",
+       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
+                 Role::auditor},
+       .handler = [](const ApiCall& call) { return own_members(call.services); }},
+      {.method = "GET",
+       .path = "/v1/network/card",
+       .summary = "The present nodes with proofs, for a node that joins.",
+       .roles = kAnyMember,
+       .handler = show_network_card},
   };
-  return {route({"v1", "governance"},
-                [&services, connected](const ApiCall&) { return overview(services, connected); }),
-          route({"v1", "members"},
-                [&services](const ApiCall& call) -> Result<std::string> {
-                  TRY(api::require_role(
-                      call.member, {Role::security_admin, Role::system_admin, Role::audit_admin,
-                                    Role::compliance, Role::auditor}));
-                  return own_members(services);
-                }),
-          route({"v1", "network", "card"}, [&services](const ApiCall&) -> Result<std::string> {
-            TRY(const NetworkCard card, make_network_card(services.chain));
-            return network_card_to_json(card);
-          })};
 }
 
 bool is_governance(const ledger::TransactionBody& body) {

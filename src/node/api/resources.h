@@ -1,0 +1,47 @@
+/// The routes of the API whose handlers need only ApiParts. Each file has those of one resource.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "ledger/evidence/evidence.h"
+#include "node/api/api_route.h"
+
+namespace baolian::node {
+
+class AttestationClient;
+class ClaimAdjudicator;
+class DeliveryReceiver;
+class DischargeReporter;
+class Monitor;
+class PaymentOutbox;
+class PublicContents;
+class Replica;
+
+/// The parts of the node that handlers use besides Services. They must outlive the API.
+struct ApiParts {
+  DischargeReporter& discharges;
+  DeliveryReceiver& reading;
+  AttestationClient& attestation;
+  ClaimAdjudicator& adjudication;
+  PaymentOutbox& payments;
+  PublicContents& contents;
+  const Replica& replica;
+  const Monitor& monitor;
+  /// Refuse lists and operations that the member may not see (node/audit/list_rights.h).
+  std::function<Result<void>(const ApiCall&, const ledger::LogId&)> admit_list;
+  std::function<Result<void>(const std::vector<ledger::FactGroup>&)> admit_operation;
+};
+
+std::vector<ApiRoute> status_routes();
+std::vector<ApiRoute> product_routes();
+std::vector<ApiRoute> policy_routes();
+std::vector<ApiRoute> consent_routes();
+std::vector<ApiRoute> person_key_routes();
+std::vector<ApiRoute> record_routes();
+std::vector<ApiRoute> discharge_routes();
+std::vector<ApiRoute> claim_routes();
+std::vector<ApiRoute> payment_routes();
+std::vector<ApiRoute> evidence_routes();
+
+}  // namespace baolian::node
