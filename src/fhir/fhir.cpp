@@ -286,6 +286,8 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
     if (!discharge.has_value()) {
       const auto number = encounter_number(*stay.encounter);
       out.skipped.push_back({number ? *number : std::string(), discharge.error(), stay.has_bill});
+      if (auto all = identifiers_of(*stay.encounter))
+        out.skipped.back().identifiers = *std::move(all);
       continue;
     }
     source_bytes += discharge->source_bundle.size();

@@ -65,6 +65,7 @@ struct SkippedStay {
   std::string encounter_number;  ///< empty if it cannot be read
   Error error;
   bool has_bill = false;
+  std::vector<std::string> identifiers = {};  ///< as those of a Discharge, if they can be read
 };
 
 struct DischargeFile {

@@ -503,20 +503,51 @@ TEST_CASE("a stay that may have been reported under another identifier is skippe
   CHECK(with_file_number(unclear).value().outcomes.at(0).is_repeated);
 }
 
-TEST_CASE("versions in one file are found by any identifier", "[node][discharges]") {
-  Hospital hospital;
-  json file = json::parse(file_of({{.stay = "MR7"},
-                                   {.stay = "8", .invoice = "2", .amount = 90},
-                                   {.stay = "9", .invoice = "3", .day = "2025-12-18"}}));
+/// Reports the bills in one file. Each Encounter has "mr7" as a further identifier.
+Result<DischargeReport> report_with_identifier(Hospital& hospital, const std::vector<Bill>& bills) {
+  json file = json::parse(file_of(bills));
   for (json& entry : file["entry"]) {
     json& resource = entry["resource"];
     if (resource["resourceType"] == "Encounter") resource["identifier"] += {{"value", "mr7"}};
   }
-  const auto report = hospital.reporter.report(file.dump(), fhir::BaseCostItem::leave_out);
+  return hospital.reporter.report(file.dump(), fhir::BaseCostItem::leave_out);
+}
+
+TEST_CASE("versions in one file are found by any identifier", "[node][discharges]") {
+  Hospital hospital;
+  const Bill later{.stay = "9", .invoice = "3", .day = "2025-12-18"};
+  const auto report = report_with_identifier(
+      hospital,
+      {{.stay = GENERATE("MR7", "6")}, {.stay = "8", .invoice = "2", .amount = 90}, later});
   REQUIRE(report.has_value());
   CHECK(report->skipped.size() == 2);
   REQUIRE(report->outcomes.size() == 1);
   CHECK(report->outcomes.front().encounter_number == "9");
+}
+
+TEST_CASE("an unreadable version is found by any identifier", "[node][discharges]") {
+  Hospital hospital;
+  CHECK_FALSE(report_with_identifier(hospital, {{.stay = "MR7"}, {.stay = "8", .amount = 1.005}}));
+  CHECK_FALSE(report_with_identifier(hospital, {{.stay = "MR7", .amount = 1.005}, {.stay = "8"}}));
+  CHECK(hospital.stays.size() == 0);
+  CHECK(report_with_identifier(hospital, {{.stay = "6", .amount = 1.005}, {.stay = "8"}}));
+}
+
+TEST_CASE("a stay is skipped if a reported one had its identifier", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(report_with_identifier(hospital, {{.stay = "8"}}));
+  const Bill older{.stay = "MR7", .invoice = "2", .amount = 90};
+  const Bill third{.stay = "6", .invoice = "3", .amount = 70};
+  for (const auto& skipped : {hospital.reporter.report(older.text(), fhir::BaseCostItem::leave_out),
+                              report_with_identifier(hospital, {third})}) {
+    REQUIRE_FALSE(skipped.has_value());
+    CHECK(skipped.error().context.find("reported as stay 8:") != std::string::npos);
+  }
+  CHECK(report_with_identifier(hospital, {{.stay = "9", .invoice = "4", .day = "2025-12-18"}}));
+  CHECK(report_with_identifier(hospital, {{.stay = "5", .person = kWang, .invoice = "5"}}));
+  // Both ways out that the message names.
+  CHECK(hospital.result_of({.stay = "8", .invoice = "2", .amount = 90}) == "unfiled corrected");
+  CHECK(hospital.result_of(third) == "unfiled");
 }
 
 TEST_CASE("two versions of a stay in one file are both skipped", "[node][discharges]") {

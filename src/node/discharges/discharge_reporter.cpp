@@ -125,7 +125,8 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
     if (const Result<void> checked = check(one)) {
       out.push_back(std::move(one));
     } else {
-      report.skipped.push_back({one.payload.encounter_number, checked.error(), one.has_bill});
+      report.skipped.push_back(
+          {one.payload.encounter_number, checked.error(), one.has_bill, one.identifiers});
     }
   }
   return out;
@@ -397,6 +398,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
                         "its person, days and invoice number");
     return out;
   }
+  stores_.reported.keep_identifiers(discharge, place.tag);
   const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
   if (earlier && (earlier->bill == hashes.bill || is_newer)) {
     // Yet older files may share more with this version than with the newest one.
@@ -461,22 +463,19 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
                    [&](fhir::Discharge& one) { return check_reportable(one.payload, named); });
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
   const std::set<std::size_t> versions = find_versions(services_, valid);
-  std::set<std::string> unread;
-  for (const fhir::SkippedStay& one : out.skipped) {
-    if (one.has_bill) unread.insert(normalized(one.encounter_number));
-  }
+  const std::set<std::size_t> unread = find_unread_versions(valid, out.skipped);
   std::vector<fhir::Discharge> reportable;
   for (std::size_t i = 0; i < valid.size(); ++i) {
     const std::string& number = valid[i].payload.encounter_number;
     if (versions.contains(i)) {
       out.skipped.push_back(
           {number, fail(Errc::fhir_invalid,
-                        "the file has this stay in two versions; send the right one "
-                        "alone")});
-    } else if (unread.contains(normalized(number))) {
+                        "the file has this stay in two versions; send the right one alone. Two "
+                        "stays of one person at one time must not share an identifier")});
+    } else if (unread.contains(i)) {
       out.skipped.push_back(
           {number, fail(Errc::fhir_invalid,
-                        "a skipped stay with this number may be another version of this "
+                        "a skipped stay with one of its identifiers may be another version of this "
                         "one; correct that stay, or send this one alone")});
     } else {
       reportable.push_back(std::move(valid[i]));
@@ -513,10 +512,8 @@ class DischargeReporter::Turn {
     for (const fhir::Discharge& discharge : discharges) {
       tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
       // check_number() sees finished reports only.
-      const std::string person = vault::normalize_person_id(discharge.payload.person.value);
-      for (const std::string& identifier : discharge.identifiers) {
-        const std::string text = person + "\n" + normalized(identifier);
-        tags_.insert(crypto::sha256(as_bytes(text)));
+      for (const std::string& key : identifier_keys(discharge)) {
+        tags_.insert(crypto::sha256(as_bytes(key)));
       }
       // The chain would take a copy under another number, and two spellings of one invoice.
       const Hash stripped = hashes_of(discharge.payload).stripped;
@@ -662,7 +659,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
     return fail(Errc::busy, "another request reports the same stay and waits for the network");
   }
   discharges = skip_refused(std::move(discharges), out, [&](const fhir::Discharge& one) {
-    return stores_.reported.check_number(one.payload, one.identifiers);
+    return stores_.reported.check_number(one);
   });
   if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(std::move(discharges), named, source));

@@ -28,6 +28,10 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
+Salt identifier_name(const Services& services, const std::string& key) {
+  return name_of(services, "", "identifier\n" + key);
+}
+
 /// One spelling of each invoice that has a code.
 std::vector<InvoiceTag> coded_invoices(const Services& services,
                                        const contracts::ClaimPayload& bill) {
@@ -419,10 +423,42 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   return out;
 }
 
-Result<void> ReportedStays::check_number(const contracts::ClaimPayload& bill,
-                                         const std::vector<std::string>& identifiers) const {
+void ReportedStays::keep_identifiers(const fhir::Discharge& discharge,
+                                     const EncounterTag& stay) const {
+  std::set<std::string> further = identifier_keys(discharge);
+  further.erase(identifier_key(discharge.payload, discharge.payload.encounter_number));
+  if (further.empty()) return;
+  Changes changes;
+  for (const std::string& key : further) {
+    changes.put(kStaysOfSigns, {identifier_name(services_, key), stay}, Mark());
+  }
+  services_.store.commit(std::move(changes));
+}
+
+/// The report of a stay of the same time that had one of these identifiers as a further one.
+std::optional<EarlierReport> ReportedStays::find_by_identifier(
+    const fhir::Discharge& discharge) const {
+  for (const std::string& key : identifier_keys(discharge)) {
+    for (const EncounterTag& tag : stays_named(services_, identifier_name(services_, key))) {
+      auto earlier = report_of(tag);
+      if (!earlier) continue;
+      const StayFacts facts = facts_of(services_, discharge.payload);
+      const StayFacts other = facts_of_report(earlier->encounter, earlier->state);
+      // find_copy() has the better message for an equal bill.
+      if (has_same_time(facts, other) && facts.stripped != other.stripped) return earlier;
+    }
+  }
+  return std::nullopt;
+}
+
+Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
   const TimeMs now = services_.clock();
-  for (const std::string& number : identifiers) {
+  const auto to_correct = [&](const EarlierReport& earlier, const std::string& how) {
+    return "To correct it, " +
+           (takes_corrections(services_, earlier) ? how : "speak with the insurer");
+  };
+  for (const std::string& number : discharge.identifiers) {
     if (same_normalized(number, bill.encounter_number) || !reported_stay(services_, number))
       continue;
     contracts::ClaimPayload renamed = bill;
@@ -431,14 +467,22 @@ Result<void> ReportedStays::check_number(const contracts::ClaimPayload& bill,
     // Of an old report only the months may be known. It cannot be of a stay that began after it.
     if (!earlier || earlier->state.reported_at < bill.admitted) continue;
     if (place_of(bill, {}, now).earlier) return ok();
-    const bool can_correct = takes_corrections(services_, *earlier);
     return fail(Errc::fhir_invalid,
                 "this stay may have been reported under another identifier of its Encounter, " +
-                    number + ". If it is another stay, leave that identifier out. To correct it, " +
-                    (can_correct ? "send that identifier with the type VN and no other"
-                                 : "speak with the insurer"));
+                    number + ". If it is another stay, leave that identifier out. " +
+                    to_correct(*earlier, "send that identifier with the type VN and no other"));
   }
-  return ok();
+  const auto earlier = find_by_identifier(discharge);
+  if (!earlier || place_of(bill, {}, now).earlier) return ok();
+  const Hash stripped = facts_of_report(earlier->encounter, earlier->state).stripped;
+  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
+  const bool is_named = kept && *kept && (*kept)->encounter == earlier->encounter;
+  return fail(Errc::fhir_invalid,
+              "this stay may have been reported " +
+                  (is_named ? "as stay " + (*kept)->number : "under another number") +
+                  ": both have one person, overlap in time and share an identifier. If it is "
+                  "another stay, send it with a number of its own and no other identifier. " +
+                  to_correct(*earlier, "send it under that number"));
 }
 
 InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,

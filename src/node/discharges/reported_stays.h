@@ -67,9 +67,10 @@ class ReportedStays {
   Place place_of(const contracts::ClaimPayload& bill, const StaysOfFile& file,
                  TimeMs arrived) const;
   /// Returns: Errc::fhir_invalid if the stay is new under its number, but may have been reported
-  /// under another of its identifiers. Earlier releases took the first one, whatever its type.
-  Result<void> check_number(const contracts::ClaimPayload& bill,
-                            const std::vector<std::string>& identifiers) const;
+  /// under another one (identifier_key()).
+  Result<void> check_number(const fhir::Discharge& discharge) const;
+  /// Keeps the further identifiers of a stay for check_number().
+  void keep_identifiers(const fhir::Discharge& discharge, const EncounterTag& stay) const;
   /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
   /// hospital may have the same one. `is_id`: the number is the id of the Claim.
   InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
@@ -109,6 +110,7 @@ class ReportedStays {
   std::optional<Position> position_of(const EarlierReport& report) const;
 
  private:
+  std::optional<EarlierReport> find_by_identifier(const fhir::Discharge& discharge) const;
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,

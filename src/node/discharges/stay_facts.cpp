@@ -37,26 +37,23 @@ Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
 
-using PositionsByNumber = std::map<std::string, std::vector<std::size_t>>;
-
 /// The versions of a stay whose numbers differ. An equal bill is a copy, and one of the two counts.
 std::set<std::size_t> find_renumbered(const Services& services,
-                                      const std::vector<fhir::Discharge>& bills,
-                                      const PositionsByNumber& by_number) {
-  std::map<std::size_t, StayFacts> known;
-  const auto facts = [&](std::size_t i) -> const StayFacts& {
-    if (!known.contains(i)) known.emplace(i, facts_of(services, bills[i].payload));
-    return known.at(i);
-  };
-  std::set<std::size_t> out;
+                                      const std::vector<fhir::Discharge>& bills) {
+  std::map<std::string, std::vector<std::size_t>> by_identifier;
   for (std::size_t i = 0; i < bills.size(); ++i) {
-    for (const std::string& identifier : bills[i].identifiers) {
-      if (same_normalized(identifier, bills[i].payload.encounter_number)) continue;
-      const auto others = by_number.find(normalized(identifier));
-      if (others == by_number.end()) continue;
-      for (const std::size_t other : others->second) {
-        if (has_same_time(facts(i), facts(other)) && facts(i).stripped != facts(other).stripped) {
-          out.insert({i, other});
+    for (const std::string& key : identifier_keys(bills[i])) by_identifier[key].push_back(i);
+  }
+  std::set<std::size_t> out;
+  for (const auto& [key, positions] : by_identifier) {
+    if (positions.size() == 1) continue;
+    std::vector<StayFacts> facts;
+    for (const std::size_t position : positions) {
+      const contracts::ClaimPayload& bill = bills[position].payload;
+      facts.push_back(facts_of(services, bill));
+      for (std::size_t i = 0; i + 1 < facts.size(); ++i) {
+        if (has_same_time(facts.back(), facts[i]) && facts.back().stripped != facts[i].stripped) {
+          out.insert({positions[i], position});
         }
       }
     }
@@ -118,13 +115,48 @@ Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
   return is_same ? Likeness::one_sign : Likeness::none;
 }
 
+std::string identifier_key(const contracts::ClaimPayload& bill, std::string_view identifier) {
+  return vault::normalize_person_id(bill.person.value) + "\n" + normalized(identifier);
+}
+
+std::set<std::string> identifier_keys(const fhir::Discharge& discharge) {
+  std::set<std::string> out = {
+      identifier_key(discharge.payload, discharge.payload.encounter_number)};
+  for (const std::string& identifier : discharge.identifiers) {
+    out.insert(identifier_key(discharge.payload, identifier));
+  }
+  return out;
+}
+
+std::set<std::size_t> find_unread_versions(const std::vector<fhir::Discharge>& bills,
+                                           const std::vector<fhir::SkippedStay>& skipped) {
+  std::set<std::string> numbers;
+  std::set<std::string> identifiers;
+  for (const fhir::SkippedStay& one : skipped) {
+    if (!one.has_bill) continue;
+    numbers.insert(normalized(one.encounter_number));
+    for (const std::string& identifier : one.identifiers)
+      identifiers.insert(normalized(identifier));
+  }
+  const auto is_number = [&](const std::string& one) { return numbers.contains(normalized(one)); };
+  std::set<std::size_t> out;
+  for (std::size_t i = 0; i < bills.size() && !numbers.empty(); ++i) {
+    const std::string& number = bills[i].payload.encounter_number;
+    if (is_number(number) || identifiers.contains(normalized(number)) ||
+        std::ranges::any_of(bills[i].identifiers, is_number)) {
+      out.insert(i);
+    }
+  }
+  return out;
+}
+
 std::set<std::size_t> find_versions(const Services& services,
                                     const std::vector<fhir::Discharge>& bills) {
-  PositionsByNumber by_number;
+  std::map<std::string, std::vector<std::size_t>> by_number;
   for (std::size_t i = 0; i < bills.size(); ++i) {
     by_number[normalized(bills[i].payload.encounter_number)].push_back(i);
   }
-  std::set<std::size_t> out = find_renumbered(services, bills, by_number);
+  std::set<std::size_t> out = find_renumbered(services, bills);
   for (const auto& [number, positions] : by_number) {
     if (positions.size() == 1) continue;
     std::vector<StayFacts> facts;

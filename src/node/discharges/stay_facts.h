@@ -44,8 +44,19 @@ enum class Likeness : std::uint8_t {
 Likeness likeness(const contracts::ClaimPayload& bill, const StayFacts& facts,
                   const StayFacts& other);
 
+/// Two stays with one key that overlap in time are taken for versions of one stay: a hospital may
+/// give a stay another number when it issues the bill again.
+std::string identifier_key(const contracts::ClaimPayload& bill, std::string_view identifier);
+/// The keys of the encounter number and of all further identifiers.
+std::set<std::string> identifier_keys(const fhir::Discharge& discharge);
+
+/// The positions of the bills of which a skipped stay may be a version: the number of one is an
+/// identifier of the other. Person and time of a skipped stay are not known.
+std::set<std::size_t> find_unread_versions(const std::vector<fhir::Discharge>& bills,
+                                           const std::vector<fhir::SkippedStay>& skipped);
+
 /// The positions of the bills whose stay is among `bills` in another version too, and of their
-/// copies under other numbers. A version may have the other one's number as a further identifier.
+/// copies under other numbers.
 std::set<std::size_t> find_versions(const Services& services,
                                     const std::vector<fhir::Discharge>& bills);
 
