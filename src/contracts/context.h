@@ -11,6 +11,7 @@
 #include "contracts/membership/security_admins.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "contracts/rules.h"
 #include "contracts/state.h"
 #include "ledger/log.h"
 
@@ -47,8 +48,7 @@ struct OperationContext {
   std::vector<ledger::LogAppend> appends;
 
   TimeMs now() const { return block.time; }
-  /// Whether the chain runs this protocol version or a later one.
-  bool has_rules(std::uint16_t version) const { return block.epoch.protocol_version >= version; }
+  Rules rules() const { return {block.epoch.protocol_version}; }
   std::uint64_t parameter(ParameterId id) const { return contracts::parameter(block.epoch, id); }
   TimeMs after(ParameterId duration) const { return now() + parameter(duration); }
 

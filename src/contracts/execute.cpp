@@ -11,6 +11,7 @@
 #include "contracts/policies/policies.h"
 #include "contracts/products/products.h"
 #include "contracts/records/records.h"
+#include "contracts/rules.h"
 #include "contracts/system/system.h"
 #include "core/assertion_scope.h"
 #include "core/seeded_bug.h"
@@ -33,7 +34,8 @@ Code check_sender(const BlockContext& block, const ledger::TransactionBody& body
                   const std::optional<MemberState>& member, const ledger::StateReader& state) {
   if (!member) return Code::sender_unknown;
   if (!member->is_valid_at(block.time)) return Code::sender_not_valid;
-  if (block.epoch.protocol_version >= 2 && !may_act(standing_of(state, member->institution))) {
+  if (Rules{block.epoch.protocol_version}.has_governance &&
+      !may_act(standing_of(state, member->institution))) {
     return Code::sender_institution_suspended;
   }
   const bool is_person = member->member.kind == ledger::MemberKind::person;

@@ -194,7 +194,7 @@ TEST_CASE("a stay and an invoice of version 1 are recognised in every spelling a
 
   for (const bool is_upgraded : {false, true}) {
     if (is_upgraded) hospital.upgrade();
-    REQUIRE(hospital.services().has_rules(2) == is_upgraded);
+    REQUIRE(hospital.services().rules().has_corrections == is_upgraded);
     for (const char* number : {"ZY-8401", " zy-8401", "ＺＹ-8401"}) {
       CHECK(hospital.result_of({.stay = number}) == "rejected encounter_already_reported");
     }

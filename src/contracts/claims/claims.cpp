@@ -54,10 +54,10 @@ void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
 void payload_granted(OperationContext& context, const ClaimId& id, const RecordRef& record) {
   auto claim = find_claim(context.state, id);
   ASSERT(claim.has_value());
-  // A second request does not extend the reporter's time. Since version 2 a request after a missed
+  // A second request does not extend the reporter's time. A request after a missed
   // deadline starts a new one.
   const bool is_next = claim->due_kind == DeadlineKind::insurer_request ||
-                       (context.has_rules(2) && context.now() > claim->due);
+                       (context.rules().tracks_deliveries && context.now() > claim->due);
   const bool starts_release =
       claim->phase == ClaimPhase::filed && claim->payload == record && is_next;
   if (!starts_release) return;
@@ -66,7 +66,7 @@ void payload_granted(OperationContext& context, const ClaimId& id, const RecordR
 }
 
 void payload_released(OperationContext& context, const ClaimId& id, const RecordRef& record) {
-  if (!context.has_rules(2)) return;
+  if (!context.rules().tracks_deliveries) return;
   auto claim = find_claim(context.state, id);
   ASSERT(claim.has_value());
   if (claim->phase != ClaimPhase::filed || claim->payload != record) return;
@@ -91,7 +91,7 @@ void payload_received(OperationContext& context, const ClaimId& id, const Record
                            .payload_version = record.version,
                            .due = due});
   context.state.erase(keys::consent_claim(claim->consent, id));
-  if (context.has_rules(2)) context.state.erase(keys::missing_delivery(id));
+  if (context.rules().tracks_deliveries) context.state.erase(keys::missing_delivery(id));
   claim->phase = ClaimPhase::opened;
   claim->opened_at = context.now();
   write_claim(context, id, std::move(*claim), DeadlineKind::insurer_decide, due);

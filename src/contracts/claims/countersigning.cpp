@@ -47,7 +47,7 @@ Code check_silence(const OperationContext& context, const ClaimsDecide& content,
 Code check_alone(const OperationContext& context, const ClaimState& claim,
                  const ClaimsDecide& content) {
   const std::uint64_t silence = context.parameter(ParameterId::countersign_silence_ms);
-  if (context.has_rules(2)) {
+  if (context.rules().asks_on_chain) {
     return check_silence(context, content,
                          silence + context.parameter(ParameterId::regulator_silence_ms));
   }
@@ -148,7 +148,8 @@ Code check_countersignature(const OperationContext& context, const ClaimState& c
     return has_countersigner(context) ? Code::decision_form : check_alone(context, claim, content);
   }
   if (!has_countersigner(context)) return Code::countersignature_missing;
-  const Cosigner* const regulator = context.has_rules(2) ? find_regulator(context) : nullptr;
+  const Cosigner* const regulator =
+      context.rules().regulator_countersigns ? find_regulator(context) : nullptr;
   // A countersignature is recorded as agreement to the decision, so no other institution may give
   // one.
   const bool is_allowed =

@@ -57,25 +57,26 @@ bool is_second_paper(const ClaimState& claim, const ClaimsDecide& content) {
   return content.outcome == Outcome::needs_paper && !claim.supplements.empty();
 }
 
-/// Whether a decision can be made in this state of the claim. Since version 2 an insurer may pass a
+/// Whether a decision can be made in this state of the claim. An insurer may pass a
 /// claim that waits for paper to a person, for example if it got the information by telephone.
 bool may_decide(const OperationContext& context, const ClaimState& claim,
                 const ClaimsDecide& content) {
   if (is_decidable(claim.phase)) return true;
-  return context.has_rules(2) && claim.phase == ClaimPhase::waiting_paper &&
+  return context.rules().adjusters_handle_papers && claim.phase == ClaimPhase::waiting_paper &&
          content.outcome == Outcome::needs_person;
 }
 
 Code check_persons(const OperationContext& context, const ClaimState& claim,
                    const ClaimsDecide& content) {
   // Otherwise a program could ask for papers again and again and never decide.
-  if (context.has_rules(2) && is_second_paper(claim, content) && count_persons(context) == 0) {
+  if (context.rules().adjusters_handle_papers && is_second_paper(claim, content) &&
+      count_persons(context) == 0) {
     return Code::persons_needed;
   }
   if (claim.phase != ClaimPhase::in_review) return Code::applied;
   // A program may decide once the paper was brought. After a requested review only persons may
   // decide, so then no paper can be asked for.
-  const bool may_ask = context.has_rules(2) && claim.reviews == 0;
+  const bool may_ask = context.rules().adjusters_handle_papers && claim.reviews == 0;
   if (content.outcome == Outcome::needs_paper && may_ask) {
     return count_persons(context) >= 1 ? Code::applied : Code::persons_needed;
   }
@@ -182,7 +183,7 @@ TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDe
         Marker{});
   }
   bool is_silent = content.countersigning == Countersigning::uncountersigned;
-  if (context.has_rules(2)) {
+  if (context.rules().asks_on_chain) {
     context.state.erase(keys::question(content.claim));
     is_silent = settle_countersigning(context, claim, content);
   }
@@ -216,7 +217,8 @@ TimeMs decide_due(const OperationContext& context, const ClaimState& claim) {
 }
 
 /// store_waiting() since protocol version 2.
-TimeMs store_waiting_2(OperationContext& context, ClaimState claim, const ClaimsDecide& content) {
+TimeMs store_waiting_with_limit(OperationContext& context, ClaimState claim,
+                                const ClaimsDecide& content) {
   const TimeMs decide = decide_due(context, claim);
   if (content.outcome == Outcome::needs_person) {
     const TimeMs due = review_due(context, decide);
@@ -240,9 +242,9 @@ TimeMs store_waiting_2(OperationContext& context, ClaimState claim, const Claims
 /// Sets the claim to wait for paper or for a person. Returns: the new deadline.
 TimeMs store_waiting(OperationContext& context, ClaimState claim, const ClaimsDecide& content) {
   ++claim.next_decision;
-  if (context.has_rules(2)) {
+  if (context.rules().adjusters_handle_papers) {
     context.state.erase(keys::question(content.claim));
-    return store_waiting_2(context, std::move(claim), content);
+    return store_waiting_with_limit(context, std::move(claim), content);
   }
   if (content.outcome == Outcome::needs_paper) {
     const TimeMs due = context.after(ParameterId::person_paper_ms);

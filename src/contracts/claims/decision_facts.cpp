@@ -1,5 +1,6 @@
 /// Facts of the operations from the decision to the closing of a claim.
 #include "contracts/facts_writer.h"
+#include "contracts/rules.h"
 
 namespace baolian::contracts {
 namespace {
@@ -217,8 +218,8 @@ Result<void> write_sweep(FactWriter& facts) {
       facts.enforced("overdue", name_text(alarm.kind));
       facts.enforced("was_due", facts.time(alarm.due));
       if (!alarm.debtor.is_zero()) facts.enforced("debtor", alarm.debtor.hex());
-      // Since protocol version 2 a person decides if the paper was not brought.
-      const bool goes_on = facts.has_texts(2) && facts.form().protocol_version >= 2 &&
+      const bool goes_on = facts.has_texts(2) &&
+                           Rules{facts.form().protocol_version}.adjusters_handle_papers &&
                            alarm.kind == DeadlineKind::person_paper;
       if (goes_on) facts.enforced("next_step", name_text(DeadlineKind::insurer_review));
     }

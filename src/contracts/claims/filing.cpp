@@ -43,7 +43,7 @@ struct Matches {
 bool is_filed(const OperationContext& context, const EncounterId& tag, const PolicyId& policy) {
   const auto pointer = context.state.read_as<ClaimPointer>(keys::encounter_claim(tag, policy));
   if (!pointer) return false;
-  if (!context.has_rules(2)) return true;
+  if (!context.rules().has_corrections) return true;
   // A withdrawn or void claim can be filed again, since it may have been withdrawn by mistake.
   const auto claim = find_claim(context.state, pointer->claim);
   return claim && !is_over(claim->phase);
@@ -59,7 +59,7 @@ Matches find_policies(const OperationContext& context, const EncounterId& tag,
   const auto entries =
       context.state.scan(keys::subject_policies(subject),
                          keys::subject_policies_from(subject, first_day), kPoliciesScannedMax + 1);
-  const bool in_parts = context.has_rules(2);
+  const bool in_parts = context.rules().handles_claims_in_parts;
   if (entries.size() > kPoliciesScannedMax && !in_parts) {
     out.none = Code::too_many_policies;
     return out;
@@ -164,7 +164,7 @@ Code file_for_insurer(OperationContext& context, const EncounterId& tag,
   TRY_CODE(check_filing_consent(context, tag, encounter, filing, consent));
   const Matches matches = find_policies(context, tag, encounter, filing.subject, *consent);
   if (matches.policies.empty()) return matches.none;
-  if (!context.has_rules(2)) {
+  if (!context.rules().handles_claims_in_parts) {
     const Bytes prefix = keys::consent_claims(filing.consent);
     const std::size_t open = context.state.scan(prefix, prefix, kClaimsPerConsentMax).size();
     if (open + matches.policies.size() > kClaimsPerConsentMax) return Code::too_many_claims;

@@ -235,8 +235,8 @@ Code countersign_late(OperationContext& context, const ClaimsLateCountersign& co
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
   const auto claim = find_claim(context.state, content.claim);
   if (!claim) return Code::claim_unknown;
-  const bool is_regulator =
-      context.has_rules(2) && is_escrow_agent(context.sender, context.sender_institution);
+  const bool is_regulator = context.rules().regulator_countersigns &&
+                            is_escrow_agent(context.sender, context.sender_institution);
   if (claim->reporter != context.sender.institution && !is_regulator) return Code::not_the_reporter;
   if (!may_settle(*claim)) return Code::claim_state;
   const Bytes key = keys::decision(content.claim, content.number);
@@ -253,7 +253,7 @@ Code countersign_late(OperationContext& context, const ClaimsLateCountersign& co
     invoice->frozen.reset();
     context.state.write_as(keys::invoice(tag), *invoice);
   }
-  if (context.has_rules(2)) end_challenge(context, content.claim, content.number);
+  if (context.rules().asks_on_chain) end_challenge(context, content.claim, content.number);
   context.log(LogKind::claim, content.claim);
   context.emit(LateCountersigned{.version = {},
                                  .claim = content.claim,

@@ -27,7 +27,7 @@ bool takes(const OperationContext& context, Capacity capacity) {
       return capacity == Capacity::attestor || capacity == Capacity::person;
     case OperationKind::records_request:
       // Two persons sign a request that is based on a legal order.
-      if (capacity == Capacity::second_approver) return context.has_rules(2);
+      if (capacity == Capacity::second_approver) return context.rules().has_legal_orders;
       return capacity == Capacity::originator;
     case OperationKind::records_read:
     case OperationKind::records_list:
@@ -116,7 +116,7 @@ Code check_one(OperationContext& context, const Cosignature& cosignature) {
   auto member = find_member(context.state, cosignature.key);
   if (!member) return Code::cosigner_unknown;
   const bool is_suspended =
-      context.has_rules(2) && !may_act(standing_of(context.state, member->institution));
+      context.rules().has_governance && !may_act(standing_of(context.state, member->institution));
   if (!member->is_valid_at(context.now()) || is_suspended) return Code::cosigner_not_valid;
   auto institution = find_institution(context.state, member->institution);
   ASSERT(institution.has_value());

@@ -1,5 +1,6 @@
 /// What happens at the first block of an epoch, before its transactions.
 #include "contracts/membership/governance.h"
+#include "contracts/rules.h"
 #include "ledger/members.h"
 
 namespace baolian::contracts {
@@ -34,7 +35,9 @@ void end_finished_nodes(ledger::StateOverlay& state) {
 }  // namespace
 
 void begin_block(const BlockContext& block, ledger::StateOverlay& state) {
-  if (block.epoch.protocol_version < 2 || block.height != block.epoch.first_height) return;
+  if (!Rules{block.epoch.protocol_version}.has_governance ||
+      block.height != block.epoch.first_height)
+    return;
   if (state.read(keys::governance())) {
     end_finished_nodes(state);
   } else {

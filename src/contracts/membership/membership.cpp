@@ -55,7 +55,8 @@ const MemberState* find_vault(const OperationContext& context, const Institution
   const MemberState* const member = context.roster.find(context.state, institution, vault);
   const bool is_one = member != nullptr && member->has(Role::vault);
   // The sender's own institution was checked with the transaction.
-  const bool may_be_suspended = context.has_rules(2) && institution != context.sender.institution;
+  const bool may_be_suspended =
+      context.rules().has_governance && institution != context.sender.institution;
   if (may_be_suspended && !may_act(standing_of(context.state, institution))) return nullptr;
   return is_one && member->is_valid_at(context.now()) ? member : nullptr;
 }
@@ -84,7 +85,7 @@ bool is_escrow_agent(const MemberState& member, const InstitutionState& institut
 
 bool may_attest(const OperationContext& context, const InstitutionState& institution) {
   std::vector<InstitutionKind> attesting = context.block.genesis.attestor_kinds;
-  if (context.has_rules(2)) {
+  if (context.rules().has_governance) {
     const auto rules = context.state.read_as<ChainRules>(keys::rules());
     ASSERT(rules.has_value());
     attesting = rules->attestor_kinds;

@@ -49,7 +49,7 @@ Code check_count(const OperationContext& context, const Batch& batch, const Enro
 Code check_line(const OperationContext& context, const Batch& batch, const EnrolLine& line) {
   if (line.subject.audience != batch.insurer) return Code::audience_wrong;
   if (line.from_day > line.to_day) return Code::cover_period_empty;
-  if (context.has_rules(2)) {
+  if (context.rules().checks_cover) {
     TRY_CODE(check_cover(context, batch, line));
   }
   if (line.from_day < batch.product.from_day || line.from_day > batch.product.to_day) {
@@ -143,7 +143,7 @@ ConsentState consent_of(const PolicyId& id, const PolicyState& policy) {
 Code enrol_policies(OperationContext& context, const PoliciesEnrol& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
   TRY_CODE(require_kind(context, {InstitutionKind::insurer}));
-  if (context.has_rules(2) &&
+  if (context.rules().has_governance &&
       standing_of(context.state, context.sender.institution) == Standing::leaving) {
     return Code::institution_leaving;
   }
@@ -162,16 +162,15 @@ Code enrol_policies(OperationContext& context, const PoliciesEnrol& content) {
              (attestor.is_person || !as_person);
     });
   };
-  const Batch batch{
-      .content = content,
-      .product = *product,
-      .insurer = insurer,
-      // Since version 2 a signature on the whole enrolment does not attest consents.
-      // consent.confirm attests each of them.
-      .attested = context.has_rules(2) ? AttestedBy{} : attestation_for(context, insurer),
-      .has_bureau = has_bureau(/*as_person=*/false),
-      .has_officer = has_bureau(/*as_person=*/true),
-      .today = civil_day(context.now(), context.block.genesis.utc_offset_minutes)};
+  const Batch batch{.content = content,
+                    .product = *product,
+                    .insurer = insurer,
+                    .attested = context.rules().confirms_each_consent
+                                    ? AttestedBy{}
+                                    : attestation_for(context, insurer),
+                    .has_bureau = has_bureau(/*as_person=*/false),
+                    .has_officer = has_bureau(/*as_person=*/true),
+                    .today = civil_day(context.now(), context.block.genesis.utc_offset_minutes)};
   for (std::size_t i = 0; i < content.lines.size(); ++i) {
     TRY_CODE(enrol_line(context, batch, content.lines[i], i));
   }

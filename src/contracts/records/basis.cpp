@@ -22,7 +22,7 @@ BasisAnswer judge_claim_basis(const OperationContext& context, const Reading& re
   // The consent's period is checked at the time of filing, so a consent that expired later still
   // allows the reading. A revoked one does not.
   std::optional<TimeMs> judged_at;
-  if (context.has_rules(2)) judged_at = claim->filed_at;
+  if (context.rules().judges_consent_at_filing) judged_at = claim->filed_at;
   auto consent = find_consent(context.state, claim->consent);
   const Code code = check_consent(context, consent,
                                   ConsentUse{.grantee = reading.reader,
@@ -39,7 +39,7 @@ BasisAnswer judge_claim_basis(const OperationContext& context, const Reading& re
 
 /// A legal order is a basis only for a regulator or a medical-insurance bureau.
 Code judge_order(const OperationContext& context, const Reading& reading) {
-  if (!context.has_rules(2)) return Code::basis_not_allowed;
+  if (!context.rules().has_legal_orders) return Code::basis_not_allowed;
   const auto reader = find_institution(context.state, reading.reader);
   const bool may_order = reader && (reader->is(ledger::InstitutionKind::regulator) ||
                                     reader->is(ledger::InstitutionKind::medical_insurance));
@@ -126,7 +126,8 @@ Code require_reader_role(const OperationContext& context) {
 }
 
 bool may_read_for(const OperationContext& context, const MemberState& member, Purpose purpose) {
-  if (purpose == Purpose::hlegal && context.has_rules(2)) return member.has(Role::lawful_access);
+  if (purpose == Purpose::hlegal && context.rules().has_legal_orders)
+    return member.has(Role::lawful_access);
   return std::any_of(member.member.roles.begin(), member.member.roles.end(),
                      [&](Role role) { return role_serves(role, purpose); });
 }

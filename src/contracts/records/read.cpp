@@ -32,7 +32,7 @@ Code judge_local_basis(const OperationContext& context, const Reading& reading) 
       return judge_local_claim(context, reading);
     case BasisKind::legal:
       // Copies received by a legal order can only be read under an order.
-      if (!context.has_rules(2)) return Code::basis_reserved;
+      if (!context.rules().has_legal_orders) return Code::basis_reserved;
       return is_custodian || reading.basis.id.is_zero() ? Code::basis_not_allowed
                                                         : judge_basis(context, reading).code;
     case BasisKind::break_glass:
@@ -74,7 +74,7 @@ Code read_record(OperationContext& context, const RecordsRead& content) {
   std::optional<RecordState> record;
   const Code code = judge_reading(context, content, *originator, record);
   if (code != Code::applied) {
-    if (!context.has_rules(2)) return code;
+    if (!context.rules().records_denials) return code;
     // The attempt is recorded, because auditors look for staff who read records without need.
     deny_reading(context,
                  {content.record, reader, content.basis, record ? record->subject : std::nullopt},

@@ -35,7 +35,8 @@ Code register_record(OperationContext& context, const RecordsRegister& content) 
                                            InstitutionKind::medical_insurance});
   // An insurer registers papers that claimants bring to it.
   const bool is_insurer = context.sender_institution.is(InstitutionKind::insurer);
-  if (code != Code::applied && !(is_insurer && context.has_rules(2))) return code;
+  if (code != Code::applied && !(is_insurer && context.rules().insurers_register_records))
+    return code;
   if (!content.subject.is_care()) return Code::subject_audience_not_care;
   TRY_CODE(check_vault(context, context.sender.institution, content.vault, content.journal));
 

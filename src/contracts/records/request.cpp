@@ -12,7 +12,7 @@ void deny(OperationContext& context, const RecordsRequest& content,
           const std::optional<SubjectId>& subject, Code code) {
   deny_reading(context, {content.record, content.originator.institution, content.basis, subject},
                code);
-  if (context.has_rules(2) && content.basis.kind == BasisKind::claim) {
+  if (context.rules().handles_claims_in_parts && content.basis.kind == BasisKind::claim) {
     withdraw_if_revoked(context, id_cast<ClaimId>(content.basis.id));
   }
 }
@@ -20,7 +20,7 @@ void deny(OperationContext& context, const RecordsRequest& content,
 /// Checks a request based on a legal order: the reader's own institution sends it, the originator
 /// and a second person sign it, and it names the order.
 Code check_order(const OperationContext& context, const RecordsRequest& content) {
-  if (!context.has_rules(2)) return Code::basis_reserved;
+  if (!context.rules().has_legal_orders) return Code::basis_reserved;
   if (content.originator.institution != context.sender.institution) {
     return Code::not_your_institution;
   }

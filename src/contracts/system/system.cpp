@@ -15,7 +15,7 @@ using ledger::Role;
 
 /// Whether a node of the sender's institution is a validator in this epoch.
 bool has_validator(const OperationContext& context) {
-  if (context.has_rules(2)) {
+  if (context.rules().has_governance) {
     const auto voters = voting_institutions(context.block, context.state);
     return std::binary_search(voters.begin(), voters.end(), context.sender.institution);
   }
@@ -87,7 +87,8 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
     context.state.erase(entry.key);
     const bool waits = claim->phase == ClaimPhase::waiting_paper &&
                        due->kind == DeadlineKind::person_paper && claim->due == due->time;
-    if (context.has_rules(2) && waits) end_waiting(context, due->claim, std::move(*claim));
+    if (context.rules().adjusters_handle_papers && waits)
+      end_waiting(context, due->claim, std::move(*claim));
   }
   emit_alarms(context, alarms);
   return Code::applied;

@@ -141,8 +141,7 @@ Result<std::string> find_next(const Services& services, const std::string& after
 /// consents and a revocation in the meantime would be ignored.
 std::uint64_t officer_signature_ms(const Services& services) {
   constexpr std::uint64_t kHourMs = 3600ULL * 1000;
-  const Height next = services.chain.height().next();
-  return services.chain.epoch_at(next).protocol_version >= 2 ? 7 * 24 * kHourMs : kHourMs;
+  return services.rules().confirms_each_consent ? 7 * 24 * kHourMs : kHourMs;
 }
 
 }  // namespace

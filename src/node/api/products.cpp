@@ -44,7 +44,8 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call,
   TRY(const std::string encoded, api::text(body, "content_base64"));
   TRY(const Bytes bytes, crypto::base64_decode(encoded));
   TRY(const contracts::Product product, contracts::decode_product(bytes));
-  if (product.additions != contracts::ProductAdditions{} && !call.services.has_rules(2)) {
+  if (product.additions != contracts::ProductAdditions{} &&
+      !call.services.rules().has_second_formats) {
     return api::bad_body(
         "the rules of this chain (protocol version 1) know no product with person_above; publish "
         "it without");

@@ -274,8 +274,7 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
       return line_error(i, AttestationState::no_person_number);
     }
   }
-  const Height next = services_.chain.height().next();
-  if (services_.chain.epoch_at(next).protocol_version >= 2) return out;
+  if (services_.rules().confirms_each_consent) return out;
   TRY(check_operation(insurer, contracts::make_operation(out.content, RequestId{}), out.forms));
   return out;
 }

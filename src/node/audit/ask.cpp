@@ -46,8 +46,11 @@ Result<Window> read_window(const json& body) {
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out) {
   Epoch number;
   auto epoch = chain.epoch(number);
-  if (epoch && epoch->protocol_version >= 2) return;
-  while (epoch && epoch->protocol_version < 2) epoch = chain.epoch(number = number.next());
+  const auto records_denials = [&] {
+    return contracts::Rules{epoch->protocol_version}.records_denials;
+  };
+  if (epoch && records_denials()) return;
+  while (epoch && !records_denials()) epoch = chain.epoch(number = number.next());
   const auto first = epoch ? chain.header(epoch->first_height) : std::nullopt;
   if (first && first->timestamp <= window.from) return;
   left_out.push_back({{"what", "own_denials_of_version_1"},
@@ -100,9 +103,7 @@ Result<contracts::Purpose> purpose_of_person_question(const Services& services,
               "hospital's data officer for a person at the counter");
 }
 
-bool can_record(const Services& services) {
-  return services.chain.epoch_at(services.chain.height().next()).protocol_version >= 2;
-}
+bool can_record(const Services& services) { return services.rules().records_questions; }
 
 Result<RecordedQuestion> record_question(const Services& services, const ApiCall& call,
                                          const json& body, AuditQuestion question,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "contracts/claims/decision_operations.h"
+#include "contracts/rules.h"
 #include "contracts/state.h"
 #include "crypto/signing.h"
 #include "ledger/chain/chain.h"
@@ -64,9 +65,9 @@ struct Services {
   ledger::Members members() const { return directory.members(); }
   const ledger::StateReader& state() const { return chain.state(); }
   vault::TrustRoot trust() const { return trust_root(chain); }
-  /// Whether the next block is executed under this protocol version or a later one.
-  bool has_rules(std::uint16_t version) const {
-    return chain.epoch_at(chain.height().next()).protocol_version >= version;
+  /// Those of the next block.
+  contracts::Rules rules() const {
+    return {chain.epoch_at(chain.height().next()).protocol_version};
   }
   const crypto::Signer& gateway_key() const { return keys.member(key_name::kGateway); }
   const crypto::Signer& agent_key() const { return keys.member(key_name::kAgent); }

@@ -592,8 +592,8 @@ void ClaimAdjudicator::keep_from_program(Draft& draft) const {
     return leave_to_person(draft.decision, ReasonCode::supplement_to_read);
   }
   if (is_stay_held(draft.file.id, claim)) return leave_to_person(draft.decision);
-  // From protocol version 2 on the program asks for papers only once. A person reviews the answer.
-  const bool asks_again = services_.has_rules(2) &&
+  // The program asks for papers only once. A person reviews the answer.
+  const bool asks_again = services_.rules().adjusters_handle_papers &&
                           draft.decision.outcome == Outcome::needs_paper &&
                           !claim.supplements.empty();
   if (asks_again) leave_to_person(draft.decision);
@@ -717,7 +717,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
     return fail(Errc::not_found, "this insurer has no such claim");
   }
   const bool is_waiting = claim->phase == ClaimPhase::waiting_paper;
-  if (is_waiting && !services_.has_rules(2)) {
+  if (is_waiting && !services_.rules().adjusters_handle_papers) {
     return fail(
         Errc::bad_argument,
         "the rules of this chain (protocol version 1) let a claim that waits for a paper go "

@@ -47,7 +47,7 @@ TimeMs Countersignatures::now() const {
 /// When the hospital was asked about the next decision; nullopt if it was not asked.
 std::optional<TimeMs> Countersignatures::asked_at(const ClaimId& id,
                                                   const ClaimState& claim) const {
-  if (!services_.has_rules(2)) return pending_.asked(id, claim.next_decision);
+  if (!services_.rules().asks_on_chain) return pending_.asked(id, claim.next_decision);
   const auto question =
       ledger::read_as<contracts::QuestionState>(services_.state(), keys::question(id));
   if (!question || question->number != claim.next_decision) return std::nullopt;
@@ -60,7 +60,8 @@ Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
     return contracts::parameter(services_.members().epoch(), id);
   };
   const std::uint64_t first = span(ParameterId::countersign_silence_ms) + kBlockTimeMarginMs;
-  if (!services_.has_rules(2)) return {std::nullopt, std::max(asked, claim.opened_at) + first};
+  if (!services_.rules().asks_on_chain)
+    return {std::nullopt, std::max(asked, claim.opened_at) + first};
   return {asked + first, asked + first + span(ParameterId::regulator_silence_ms)};
 }
 
@@ -69,7 +70,7 @@ Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
 std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const ClaimState& claim,
                                                       const Commitment& decision) {
   if (const auto asked = asked_at(id, claim)) return asked;
-  if (services_.has_rules(2)) {
+  if (services_.rules().asks_on_chain) {
     post_question(id, claim.next_decision, decision);
   } else {
     pending_.keep_question(id, claim.next_decision, services_.clock());
@@ -249,8 +250,9 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
   if (answer && has_balances(claim)) return ok();
   if (answer) answer = fail(Errc::busy, "what it opened is not current");
   // A regulator's node has them from its own countersignature, or from the escrow.
-  const auto regulator =
-      services_.has_rules(2) ? escrow_institution_of(services_.members()) : std::nullopt;
+  const auto regulator = services_.rules().regulator_countersigns
+                             ? escrow_institution_of(services_.members())
+                             : std::nullopt;
   if (regulator && ask_balances_of(*regulator, id, height)) return ok();
   return fail(answer.error().code,
               "the reporter has not opened its balances: " + answer.error().context);
@@ -265,7 +267,7 @@ bool Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
   if (!kept) return true;
   const Height height = services_.chain.certified_height();
   const bool is_open = decision->countersigning == Countersigning::uncountersigned;
-  if (is_open && services_.has_rules(2)) {
+  if (is_open && services_.rules().regulator_countersigns) {
     // Ask the regulator first: its late signature lets other insurers continue.
     if (const auto regulator = escrow_institution_of(services_.members())) {
       (void)ask_one(*regulator, *kept, height);

@@ -34,7 +34,7 @@ Result<void> check_expressible(const Services& services, const contracts::ClaimS
                 "by letter or telephone");
   }
   const bool is_new = asks_paper || ruling.entries != contracts::RulingEntries{};
-  if (!is_new || services.has_rules(2)) return ok();
+  if (!is_new || services.rules().has_second_formats) return ok();
   return fail(Errc::bad_argument,
               "the rules of this chain (protocol version 1) know only accept and decline, without "
               "classes, expenses, refused items or a question for a paper");

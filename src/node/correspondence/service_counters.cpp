@@ -54,35 +54,33 @@ std::string CounterSet::text(Language language) const {
 
 ServiceCounters service_counters(const Services& services, const InstitutionId& reporter,
                                  const InstitutionId& insurer) {
-  const Height next = services.chain.height().next();
-  return service_counters(
-      {services.members().institutions(),
-       contracts::attestor_kinds(services.genesis, services.state()), services.state(),
-       services.chain.epoch_at(next).protocol_version, services.clock()},
-      reporter, insurer);
+  return service_counters({services.members().institutions(),
+                           contracts::attestor_kinds(services.genesis, services.state()),
+                           services.state(), services.rules().version, services.clock()},
+                          reporter, insurer);
 }
 
 ServiceCounters service_counters(const MembersNow& members, const InstitutionId& reporter,
                                  const InstitutionId& insurer) {
-  const bool is_version_2 = members.protocol_version >= 2;
+  const contracts::Rules rules{members.protocol_version};
   ServiceCounters out;
   for (const ledger::Institution& one : members.institutions) {
     const bool speaks = speaks_for_persons(members, one);
     if (one.id == reporter) {
       out.requests.hospital = speaks;
       out.papers.hospital = true;
-      out.letters.hospital = is_version_2;
+      out.letters.hospital = rules.counters_give_letters;
     }
     if (!is_bureau(one)) continue;
     const std::string name = institution_name(members.state, one.id);
     if (speaks && out.requests.bureau.empty()) out.requests.bureau = name;
     if (!out.papers.bureau.empty()) continue;
     out.papers.bureau = name;
-    if (is_version_2) out.letters.bureau = name;
+    if (rules.counters_give_letters) out.letters.bureau = name;
   }
   if (insurer.is_zero()) return out;
   out.letters.insurer = institution_name(members.state, insurer);
-  if (is_version_2) out.papers.insurer = out.letters.insurer;
+  if (rules.insurers_register_records) out.papers.insurer = out.letters.insurer;
   return out;
 }
 

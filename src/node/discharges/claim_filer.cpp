@@ -100,8 +100,8 @@ ClaimFiler::Unfiled ClaimFiler::find_unfiled(const UnfiledEncounter& stay, const
         ledger::read_as<contracts::ClaimPointer>(state, keys::encounter_claim(stay.encounter, id));
     if (filed) {
       const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(filed->claim));
-      const bool can_be_again =
-          services_.has_rules(2) && claim && (is_correction || contracts::is_over(claim->phase));
+      const bool can_be_again = services_.rules().has_corrections && claim &&
+                                (is_correction || contracts::is_over(claim->phase));
       if (!can_be_again) continue;
       if (claim->phase == contracts::ClaimPhase::withdrawn) {
         out.withdrawn_at =

@@ -172,7 +172,7 @@ Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payloa
     return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
   }
   TRY(settle_person(payload.person));
-  if (services_.has_rules(2)) return ok();
+  if (services_.rules().has_second_formats) return ok();
   // A copy: the hashes by which a report is recognised are those of the bill as it came.
   contracts::ClaimPayload fitted = payload;
   return fhir::fit_version1(fitted, named, version1_.products_of(payload));
@@ -435,7 +435,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
-  if (!services_.has_rules(2)) {
+  if (!services_.rules().has_second_formats) {
     TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
   }
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
@@ -652,7 +652,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   TRY(fhir::DischargeFile read,
       fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
   DischargeReport out;
-  const auto named = services_.has_rules(2) ? fhir::NamedCodes{} : version1_.named_codes();
+  const auto named =
+      services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
   std::vector<fhir::Discharge> discharges = take_reportable(std::move(read), named, out);
   const Turn turn(*this, discharges);
   if (!turn.has_begun()) {

@@ -168,7 +168,7 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
 }
 
 bool takes_corrections(const Services& services, const EarlierReport& report) {
-  return report.bill && services.has_rules(2);
+  return report.bill && services.rules().has_corrections;
 }
 
 /// The name does not show the bill: it depends on a key of this node.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/rules.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "crypto/signing.h"
@@ -97,9 +98,9 @@ Result<void> add_systems(InstitutionKeys& keys, std::uint16_t protocol_version) 
                                      {key_name::kVault, {Role::vault}}};
   // These institutions attest what persons sign at their counters. Insurers under protocol version
   // 1 ask the first attestor in the genesis, which must be the bureau's.
-  const bool has_rules_2 = protocol_version >= 2;
+  const bool hospitals_attest = contracts::Rules{protocol_version}.hospitals_attest;
   if (has_kind(keys.institution, InstitutionKind::medical_insurance) ||
-      (has_rules_2 && has_kind(keys.institution, InstitutionKind::hospital))) {
+      (hospitals_attest && has_kind(keys.institution, InstitutionKind::hospital))) {
     systems.push_back({key_name::kAttestor, {Role::attestor}});
   }
   // The regulator's node opens escrows, because it countersigns when a hospital does not respond.

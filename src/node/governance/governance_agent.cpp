@@ -33,7 +33,8 @@ void GovernanceAgent::on_event(const ledger::Event& event) {
 
 void GovernanceAgent::work(TimeMs now) {
   refresh_members();
-  if (!Backoff::is_due(next_.value, now.value, kEveryMs) || !services_.has_rules(2)) return;
+  if (!Backoff::is_due(next_.value, now.value, kEveryMs) || !services_.rules().has_governance)
+    return;
   next_ = now + kEveryMs;
   if (is_waiting_) return;
   report_synced();

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "contracts/rules.h"
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "node/base/config.h"
@@ -141,7 +142,8 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
                                                              OnProblem on_problem) {
   const std::vector<NetworkNode> nodes = replica.nodes();
   const ledger::Chain& chain = replica.chain();
-  const bool has_fixed_nodes = chain.epoch_at(chain.height().next()).protocol_version < 2;
+  const bool has_fixed_nodes =
+      !contracts::Rules{chain.epoch_at(chain.height().next()).protocol_version}.has_governance;
   for (const auto& one : config.addresses) {
     const bool is_known = std::any_of(nodes.begin(), nodes.end(), [&](const NetworkNode& node) {
       return node.node.consensus_key == one.first;

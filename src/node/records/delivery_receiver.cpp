@@ -56,7 +56,7 @@ void DeliveryReceiver::request_payload(const ClaimId& id) {
       ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
   if (!claim || claim->phase != contracts::ClaimPhase::filed) return;
   request_claim_record(services_, id, claim->payload, [this, id] { request_payload(id); });
-  if (services_.has_rules(2)) report_missing(id, *claim);
+  if (services_.rules().tracks_deliveries) report_missing(id, *claim);
 }
 
 /// Reports a released bill that has not arrived within an hour. The custodian sends it every few

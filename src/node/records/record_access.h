@@ -14,6 +14,7 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
+#include "contracts/rules.h"
 #include "contracts/state.h"
 #include "crypto/secret.h"
 #include "ledger/chain/chain.h"
@@ -104,7 +105,8 @@ class RecordAccess {
 
   /// Whether this chain records refused accesses.
   bool records_denials() const {
-    return parts_.chain.epoch_at(parts_.chain.height().next()).protocol_version >= 2;
+    return contracts::Rules{parts_.chain.epoch_at(parts_.chain.height().next()).protocol_version}
+        .records_denials;
   }
 
  private:

@@ -1,0 +1,53 @@
+/// What differs between protocol versions. Code asks for a rule by its name, never for a version.
+/// docs/contracts.md says for each operation what the earlier version does instead.
+#pragma once
+
+#include <cstdint>
+
+namespace baolian::contracts {
+
+/// `Rules{epoch.protocol_version}`. The rules of a released version never change.
+struct Rules {
+  std::uint16_t version = 1;
+
+  /// Members, nodes and parameters are in the state and change by vote. So an institution can be
+  /// suspended or leave. Without this rule the genesis names them for good.
+  bool has_governance = version >= 2;
+
+  /// consent.confirm attests each consent; a signature on a whole enrolment attests none.
+  bool confirms_each_consent = version >= 2;
+  /// Hospitals attest what persons sign at their counters.
+  bool hospitals_attest = version >= 2;
+  /// Hospitals and bureaus hand out the letters of insurers.
+  bool counters_give_letters = version >= 2;
+  /// A cover has a least and a greatest length. One that starts in the past needs an officer.
+  bool checks_cover = version >= 2;
+
+  /// A refused access and an auditor's question get an entry.
+  bool records_denials = version >= 2;
+  bool records_questions = version >= 2;
+  /// Two persons of an authority can order a record.
+  bool has_legal_orders = version >= 2;
+  /// An insurer registers the papers that claimants bring to it.
+  bool insurers_register_records = version >= 2;
+
+  /// Bills and products may have the fields of their format 2, and rulings have entries.
+  bool has_second_formats = version >= 2;
+  /// A hospital can replace a report, and file a withdrawn or void claim again.
+  bool has_corrections = version >= 2;
+  /// Many policies of a person and many claims of a consent are handled in parts, not refused.
+  bool handles_claims_in_parts = version >= 2;
+  /// The consent of a claim must be in its period when the claim is filed, not when it is read.
+  bool judges_consent_at_filing = version >= 2;
+  /// Release and receipt of a bill each have a deadline, and a missing bill can be reported.
+  bool tracks_deliveries = version >= 2;
+  /// A program asks for papers once. After that, or if they do not come, an adjuster goes on.
+  bool adjusters_handle_papers = version >= 2;
+  /// The hospital's time to countersign starts with claims.ask, not with the opening of the claim.
+  /// A decision without its signature can be challenged.
+  bool asks_on_chain = version >= 2;
+  /// The regulator's node countersigns if the hospital is silent.
+  bool regulator_countersigns = version >= 2;
+};
+
+}  // namespace baolian::contracts
