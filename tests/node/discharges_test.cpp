@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <future>
 #include <nlohmann/json.hpp>
 #include <regex>
@@ -442,6 +443,15 @@ TEST_CASE("two stays of one day count both", "[node][discharges]") {
   const Bill night{.invoice = "2", .admitted = "2025-12-14T01:00:00+08:00", .hour = "03"};
   REQUIRE(hospital.result_of(night) == "unfiled");
   CHECK(hospital.result_of({}) == "unfiled");
+}
+
+TEST_CASE("a stay of one day without times overlaps that whole day", "[node][discharges]") {
+  Hospital hospital;
+  std::array versions = {Bill{.admitted = "2025-12-14", .hour = "00"},
+                         Bill{.invoice = "2", .amount = 90}};
+  if (GENERATE(false, true)) std::swap(versions[0], versions[1]);
+  REQUIRE(hospital.result_of(versions[0]) == "unfiled");
+  CHECK(hospital.result_of(versions[1]) == "unfiled corrected");
 }
 
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {

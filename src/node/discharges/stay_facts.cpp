@@ -22,6 +22,12 @@ bool follows(const StayFacts& earlier, const StayFacts& later) {
     return earlier.discharged_day < later.admitted_day;
   }
   if (!earlier.times || !later.times) return false;
+  // A stay of one day that has only a date may have been at any time of that day.
+  const auto lasts = [](const StayTimes& times) { return times.admitted < times.discharged; };
+  if (earlier.admitted_day == later.admitted_day &&
+      !(lasts(*earlier.times) && lasts(*later.times))) {
+    return false;
+  }
   return earlier.times->discharged <= later.times->admitted &&
          earlier.times->admitted < later.times->admitted &&
          earlier.times->discharged < later.times->discharged;
