@@ -29,9 +29,9 @@ def check(held, what):
         sys.exit(f"FAILED: {what}")
 
 
-def measured(bench, *options):
+def measured(bench, *options, small=SMALL):
     """The JSON of a small run in which everything was applied and a sample of evidence held."""
-    done = subprocess.run([bench, *options, *SMALL], capture_output=True, text=True, timeout=120)
+    done = subprocess.run([bench, *options, *small], capture_output=True, text=True, timeout=120)
     check(done.returncode == 0, f"{options}: {done.stderr}")
     answer = json.loads(done.stdout)
     check(answer["applied"] > 0 and answer["rejected"] == answer["transactions_dropped"] == 0,
@@ -58,7 +58,8 @@ def check_api_workloads(bench):
     """A person each enrolled operation; a request id sent again gives the same outcome."""
     answer = measured(bench, "--workload", "enrolment", "--clients", "2", "--persons-per-call", "50")
     check(answer["applied"] % 50 == 0, f"whole calls: {answer['applied']}")
-    answer = measured(bench, "--workload", "gateway", "--clients", "16")
+    # This workload registers its records one by one, a block each: 2,000 take minutes on a busy machine.
+    answer = measured(bench, "--workload", "gateway", "--clients", "16", small=["--records", "100", *SMALL[2:]])
     check(0 < answer["repeated"]["asked"] == answer["repeated"]["same"], f"idempotent: {answer['repeated']}")
     check(answer["ops_per_tx_reached"] >= 1, f"operations a transaction: {answer}")
     for options in (["--background-rate", "10"], ["--workload", "paid", "--tx-per-call", "2"],

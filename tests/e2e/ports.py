@@ -7,7 +7,7 @@ import tempfile
 
 FIRST = 9600  # below the ports that the system and `network init` choose at random
 PORTS = 40  # of one network, with those of nodes that join it later
-RANGES = 10
+RANGES = 30  # one test holds up to eight
 held = []  # lock files; the system unlocks them when this process ends
 
 
