@@ -9,6 +9,7 @@ target_compile_options(baolian_options INTERFACE
   -Woverloaded-virtual -Wimplicit-fallthrough
   # clang 14 does not count a call through `this` inside a generic lambda, nor what a template may use of a type.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-lambda-capture -Wno-unused-const-variable -Wno-unused-function>
+  $<$<CXX_COMPILER_ID:Clang>:-Werror=thread-safety>  # core/mutex.h
   # GCC 14 takes the empty alternatives of std::variant and std::optional for values that are read.
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,13>>:-Wno-maybe-uninitialized>)
 if(BAOLIAN_WARNINGS_AS_ERRORS)

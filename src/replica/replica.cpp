@@ -4,11 +4,9 @@
 #include <array>
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstring>
 #include <filesystem>
 #include <future>
-#include <mutex>
 #include <thread>
 
 #include "contracts/execute.h"
@@ -17,6 +15,7 @@
 #include "core/clock.h"
 #include "core/fair_queue.h"
 #include "core/file.h"
+#include "core/mutex.h"
 #include "core/thread_name.h"
 #include "crypto/random.h"
 #include "ledger/members.h"
@@ -113,8 +112,8 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   Config config;
   ReplicaId self = 0;
   std::vector<PublicKey> numbered;  // consensus keys by ReplicaId; after start(): executor thread
-  mutable std::mutex nodes_mutex;
-  std::vector<NetworkNode> nodes;  // under nodes_mutex
+  mutable Mutex nodes_mutex;
+  std::vector<NetworkNode> nodes GUARDED_BY(nodes_mutex);
   std::function<void(const std::vector<NetworkNode>&)> nodes_listener;
   bool has_lost_votes = false;
   bool has_ended_votes = false;  // in the epoch of the start
@@ -129,23 +128,23 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   Steady::time_point started_at = Steady::now();
 
   // The core thread's inbox.
-  std::mutex inbox_mutex;
-  std::condition_variable inbox_wake;
-  std::deque<std::function<void()>> inbox;  // work of this node
-  FairQueue<ReplicaId, std::function<void()>, 256, 64> messages;
-  bool closing = false;
+  Mutex inbox_mutex;
+  ConditionVariable inbox_wake;
+  std::deque<std::function<void()>> inbox GUARDED_BY(inbox_mutex);  // work of this node
+  FairQueue<ReplicaId, std::function<void()>, 256, 64> messages GUARDED_BY(inbox_mutex);
+  bool closing GUARDED_BY(inbox_mutex) = false;
   std::thread core;
   std::unique_ptr<SnapshotManager> snapshots;
   std::unique_ptr<WorkQueue> executing;
   std::unique_ptr<WorkQueue> flushing;
   std::unique_ptr<WorkQueue> verifying;
 
-  // Shared with other threads, under view_mutex.
-  mutable std::mutex view_mutex;
-  mutable std::condition_variable view_changed;
-  Status view;
-  Height certified;  // the listener thread follows it
-  bool ended = false;
+  // Shared with other threads.
+  mutable Mutex view_mutex;
+  mutable ConditionVariable view_changed;
+  Status view GUARDED_BY(view_mutex);
+  Height certified GUARDED_BY(view_mutex);  // the listener thread follows it
+  bool ended GUARDED_BY(view_mutex) = false;
   std::thread listening;
   bool stopped = false;
 
@@ -153,13 +152,17 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   Result<void> open_chain();
   void number_nodes();
   std::vector<contracts::NodeState> known_nodes() const;
-  void list_nodes();
+  std::vector<NetworkNode> list_nodes();
   void update_nodes();
   Result<void> open_snapshots();
   Tick now() const {
     const auto since = Steady::now() - started_at;
     return Tick{static_cast<std::uint64_t>(
         std::chrono::duration_cast<std::chrono::milliseconds>(since).count())};
+  }
+  Height certified_height() const {
+    const MutexLock hold(view_mutex);
+    return certified;
   }
   bool post(std::function<void()> job);
   void run_core();
@@ -204,7 +207,7 @@ void Replica::State::number_nodes() {
 }
 
 /// Lists the known nodes with their numbers. A new node gets the next free number.
-void Replica::State::list_nodes() {
+std::vector<NetworkNode> Replica::State::list_nodes() {
   const auto& validators = chain->epoch_at(chain->height().next()).validators;
   std::vector<NetworkNode> list;
   for (contracts::NodeState& one : known_nodes()) {
@@ -221,13 +224,14 @@ void Replica::State::list_nodes() {
     list.push_back({id, one.institution, std::move(one.node), votes});
   }
   std::sort(list.begin(), list.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
-  const std::lock_guard hold(nodes_mutex);
-  nodes = std::move(list);
+  const MutexLock hold(nodes_mutex);
+  nodes = list;
+  return list;
 }
 
 void Replica::State::update_nodes() {
-  list_nodes();
-  if (nodes_listener) nodes_listener(nodes);
+  const std::vector<NetworkNode> list = list_nodes();
+  if (nodes_listener) nodes_listener(list);
 }
 
 Result<void> Replica::State::open_chain() {
@@ -241,7 +245,10 @@ Result<void> Replica::State::open_chain() {
   chain = *std::move(opened);
   chain->use_archive(config.archive);
   executor = std::make_unique<Executor>(*chain, *config.verifier);
-  certified = chain->certified_height();
+  {
+    const MutexLock hold(view_mutex);
+    certified = chain->certified_height();
+  }
   return ok();
 }
 
@@ -282,7 +289,10 @@ Result<void> Replica::State::recover() {
   TRY(EpochEngines made,
       EpochEngines::recover(std::move(of_epochs),
                             EpochEngines::recovered_from(*chain, std::move(replayed.records))));
-  view.consensus = made.engine().status();
+  {
+    const MutexLock hold(view_mutex);
+    view.consensus = made.engine().status();
+  }
   newest_vote_at_start = made.newest_vote();
   engines = std::move(made);
   return open_snapshots();
@@ -339,7 +349,7 @@ void Replica::start(Transport& transport) {
       ReplicaDriver::Ports{transport, *state.log, state, state, state, *state.snapshots},
       *std::move(state.engines));
   state.engines.reset();
-  state.listening = std::thread([&state, next = state.certified.next()] {
+  state.listening = std::thread([&state, next = state.certified_height().next()] {
     name_thread("listener");
     state.run_listeners(next);
   });
@@ -355,7 +365,7 @@ void Replica::stop() {
   if (state.stopped) return;
   state.stopped = true;
   {
-    const std::lock_guard hold(state.inbox_mutex);
+    const MutexLock hold(state.inbox_mutex);
     state.closing = true;
   }
   state.inbox_wake.notify_all();
@@ -367,7 +377,7 @@ void Replica::stop() {
   state.log.reset();
   state.executor->flush();
   {
-    const std::lock_guard hold(state.view_mutex);
+    const MutexLock hold(state.view_mutex);
     state.ended = true;
   }
   state.view_changed.notify_all();
@@ -379,7 +389,7 @@ void Replica::stop() {
 
 bool Replica::State::post(std::function<void()> job) {
   {
-    const std::lock_guard hold(inbox_mutex);
+    const MutexLock hold(inbox_mutex);
     if (closing) return false;
     inbox.push_back(std::move(job));
   }
@@ -403,9 +413,11 @@ void Replica::State::run_core() {
   for (;;) {
     std::deque<std::function<void()>> jobs;
     {
-      std::unique_lock hold(inbox_mutex);
-      inbox_wake.wait_for(hold, std::chrono::milliseconds(tick_ms),
-                          [this] { return closing || !inbox.empty() || !messages.empty(); });
+      const MutexLock hold(inbox_mutex);
+      const auto deadline = Steady::now() + std::chrono::milliseconds(tick_ms);
+      while (!closing && inbox.empty() && messages.empty() &&
+             inbox_wake.wait_until(inbox_mutex, deadline)) {
+      }
       if (inbox.empty() && closing) break;
       jobs.swap(inbox);
       for (std::size_t i = 0; i < kMessagesAtOnce && !messages.empty(); ++i) {
@@ -423,7 +435,7 @@ void Replica::State::run_core() {
 }
 
 void Replica::State::publish() {
-  const std::lock_guard hold(view_mutex);
+  const MutexLock hold(view_mutex);
   view.consensus = driver->status();
   view.figures = driver->figures();
   view.coverage_counters = driver->coverage_counters();
@@ -436,7 +448,7 @@ void Replica::State::publish() {
 
 void Replica::State::alarm(const std::string& reason) {
   {
-    const std::lock_guard hold(view_mutex);
+    const MutexLock hold(view_mutex);
     if (view.alarm.empty()) view.alarm = reason;
   }
   if (config.on_alarm) config.on_alarm(reason);
@@ -516,7 +528,7 @@ void Replica::State::begin_flush() {
 void Replica::State::publish_certified() {
   const Height now_certified = executor->acknowledged();
   {
-    const std::lock_guard hold(view_mutex);
+    const MutexLock hold(view_mutex);
     if (now_certified <= certified) return;
     certified = now_certified;
   }
@@ -543,8 +555,8 @@ void Replica::State::run_listeners(Height next) {
   for (;;) {
     Height upto;
     {
-      std::unique_lock hold(view_mutex);
-      view_changed.wait(hold, [&] { return ended || certified >= next; });
+      const MutexLock hold(view_mutex);
+      while (!ended && certified < next) view_changed.wait(view_mutex);
       if (certified < next) return;
       upto = certified;
     }
@@ -559,7 +571,7 @@ void Replica::State::run_listeners(Height next) {
 void Replica::receive(ReplicaId from, MessageClass message_class, SharedBytes bytes) {
   State& state = *state_;
   {
-    const std::lock_guard hold(state.inbox_mutex);
+    const MutexLock hold(state.inbox_mutex);
     if (state.closing) return;
     const std::size_t size = bytes->size();
     state.messages.push(from, size, [&state, from, message_class, bytes = std::move(bytes)] {
@@ -605,14 +617,16 @@ void Replica::on_certified(std::function<void(Height)> listener) {
 
 bool Replica::wait_certified(Height height, std::uint64_t timeout_ms) const {
   const State& state = *state_;
-  std::unique_lock hold(state.view_mutex);
-  state.view_changed.wait_for(hold, std::chrono::milliseconds(timeout_ms),
-                              [&] { return state.ended || state.certified >= height; });
+  const MutexLock hold(state.view_mutex);
+  const auto deadline = Steady::now() + std::chrono::milliseconds(timeout_ms);
+  while (!state.ended && state.certified < height &&
+         state.view_changed.wait_until(state.view_mutex, deadline)) {
+  }
   return state.certified >= height;
 }
 
 Replica::Status Replica::status() const {
-  const std::lock_guard hold(state_->view_mutex);
+  const MutexLock hold(state_->view_mutex);
   return state_->view;
 }
 
@@ -636,7 +650,7 @@ bool Replica::is_validator() const {
       .has_value();
 }
 std::vector<NetworkNode> Replica::nodes() const {
-  const std::lock_guard hold(state_->nodes_mutex);
+  const MutexLock hold(state_->nodes_mutex);
   return state_->nodes;
 }
 void Replica::on_nodes_changed(std::function<void(const std::vector<NetworkNode>&)> listener) {

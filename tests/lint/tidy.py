@@ -53,7 +53,7 @@ LIBRARIES = {
 PURE = ["consensus", "contracts"]
 PURE_BANNED = [
     "<chrono>", "<thread>", "<mutex>", "<atomic>", "<random>", "<fstream>", "<iostream>", "<filesystem>",
-    "<unordered_map>", "<unordered_set>", "<ctime>", "<cstdlib>", "crypto/random.h", "core/file.h", "core/clock.h", "float ", "double ", "rand(",
+    "<unordered_map>", "<unordered_set>", "<ctime>", "<cstdlib>", "crypto/random.h", "core/file.h", "core/clock.h", "core/mutex.h", "float ", "double ", "rand(",
     "time(nullptr", "getenv",
 ]
 

@@ -137,13 +137,13 @@ Result<std::unique_ptr<RowStore>> RowStore::open(const std::string& directory, A
 }
 
 Error RowStore::noted(Error error) const {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   problem_ = error.context;
   return error;
 }
 
 std::optional<std::string> RowStore::problem() const {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   return problem_;
 }
 

@@ -7,11 +7,11 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/mutex.h"
 #include "core/result.h"
 #include "ledger/storage/state_view.h"
 
@@ -68,8 +68,8 @@ class RowStore {
 
   std::unique_ptr<rocksdb::DB> database_;
   const Access access_;
-  mutable std::mutex mutex_;  // guards problem_
-  mutable std::optional<std::string> problem_;
+  mutable Mutex mutex_;
+  mutable std::optional<std::string> problem_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::ledger

@@ -112,32 +112,33 @@ class WriteBehindStore::FrozenState {
       : layers_(std::move(layers)), below_(std::move(below)) {}
 
   std::optional<Bytes> read(BytesView key) const {
-    const std::shared_lock lock(mutex_);
+    const ReaderLock lock(mutex_);
     if (const auto* row = find_newest(layers_, Family::state, key)) return copy_of(row->value());
     return below_->read(key);
   }
   std::vector<KeyValue> scan(const KeyRange& range, std::size_t limit) const {
-    const std::shared_lock lock(mutex_);
+    const ReaderLock lock(mutex_);
+    const StateReader& below = *below_;
     return scan_through(
         layers_, Family::state, range, limit,
-        [&](const KeyRange& rest, std::size_t rows) { return below_->scan(rest, rows); });
+        [&](const KeyRange& rest, std::size_t rows) { return below.scan(rest, rows); });
   }
   bool ends_with(const std::shared_ptr<const MemTable>& layer) const {
-    const std::shared_lock lock(mutex_);
+    const ReaderLock lock(mutex_);
     return !layers_.empty() && layers_.back() == layer;
   }
   /// Replaces the layers by `below`. Requires: `below` has their rows and no newer ones.
   void settle(std::unique_ptr<StateReader> below) {
     Layers done;  // freed after the lock is released
-    const std::unique_lock lock(mutex_);
+    const WriterLock lock(mutex_);
     done.swap(layers_);
     below_.swap(below);
   }
 
  private:
-  mutable std::shared_mutex mutex_;
-  Layers layers_;
-  std::unique_ptr<StateReader> below_;
+  mutable SharedMutex mutex_;
+  Layers layers_ GUARDED_BY(mutex_);
+  std::unique_ptr<StateReader> below_ GUARDED_BY(mutex_);
 };
 
 class WriteBehindStore::FrozenStateReader final : public StateReader {
@@ -159,7 +160,6 @@ WriteBehindStore::WriteBehindStore(std::unique_ptr<KeyValueStore> below, std::si
 
 // ------------------------------------------------------------------ reading
 
-/// Requires: mutex_ is held.
 Layers WriteBehindStore::layers() const {
   Layers out = frozen_;
   out.push_back(active_);
@@ -169,7 +169,7 @@ Layers WriteBehindStore::layers() const {
 std::optional<Bytes> WriteBehindStore::read(Family family, BytesView key) const {
   {
     const std::uint64_t hash = row_hash(key);
-    const std::shared_lock lock(mutex_);
+    const ReaderLock lock(mutex_);
     if (const auto* row = active_->find(family, hash, key)) return copy_of(row->value());
     for (auto layer = frozen_.rbegin(); layer != frozen_.rend(); ++layer) {
       if (const auto* row = (*layer)->find(family, hash, key)) return copy_of(row->value());
@@ -185,7 +185,7 @@ std::vector<std::optional<Bytes>> WriteBehindStore::read_many(
   std::vector<std::size_t> places;
   std::vector<Bytes> missing;
   {
-    const std::shared_lock lock(mutex_);
+    const ReaderLock lock(mutex_);
     const Layers all = layers();
     for (std::size_t i = 0; i < keys.size(); ++i) {
       if (const auto* row = find_newest(all, family, keys[i])) {
@@ -205,15 +205,14 @@ std::vector<std::optional<Bytes>> WriteBehindStore::read_many(
 std::vector<KeyValue> WriteBehindStore::scan(Family family, const KeyRange& range,
                                              std::size_t limit) const {
   // Hold the lock to the end, so that the result has no part of a batch applied meanwhile.
-  const std::shared_lock lock(mutex_);
+  const ReaderLock lock(mutex_);
   return scan_through(layers(), family, range, limit, [&](const KeyRange& rest, std::size_t rows) {
     return below_->scan(family, rest, rows);
   });
 }
 
-/// Requires: mutex_ is not held.
 bool WriteBehindStore::is_empty() const {
-  const std::shared_lock lock(mutex_);
+  const ReaderLock lock(mutex_);
   return frozen_.empty() && active_->row_count() == 0;
 }
 
@@ -230,7 +229,7 @@ std::vector<Bytes> WriteBehindStore::split(Family family, std::size_t parts) con
 std::unique_ptr<StateReader> WriteBehindStore::freeze_state() const {
   freeze();
   // Under the lock, so that a layer flushed in between is in the frozen state below.
-  const std::unique_lock lock(mutex_);
+  const WriterLock lock(mutex_);
   auto state = std::make_shared<FrozenState>(frozen_, below_->freeze_state());
   if (!frozen_.empty()) views_.push_back(state);
   return std::make_unique<FrozenStateReader>(std::move(state));
@@ -243,7 +242,7 @@ void WriteBehindStore::apply(const std::vector<StoreWrite>& batch) { apply_rows(
 void WriteBehindStore::apply_rows(const std::vector<RowView>& rows) {
   bool is_full = false;
   {
-    const std::unique_lock lock(mutex_);
+    const WriterLock lock(mutex_);
     active_->apply(rows);
     is_full = gathered_bytes() > 2 * gather_bytes_;
   }
@@ -269,24 +268,24 @@ void WriteBehindStore::reclaim(Family family, BytesView first, BytesView end,
 // ------------------------------------------------------------------ flushing
 
 void WriteBehindStore::freeze() const {
-  const std::unique_lock lock(mutex_);
+  const WriterLock lock(mutex_);
   if (active_->row_count() == 0) return;
   frozen_.push_back(std::exchange(active_, std::make_shared<MemTable>()));
 }
 
 void WriteBehindStore::begin_flush() {
   freeze();
-  const std::unique_lock lock(mutex_);
+  const WriterLock lock(mutex_);
   is_flushing_ = !frozen_.empty();
 }
 
 void WriteBehindStore::finish_flush() {
-  const std::scoped_lock flushing(flushing_);
+  const MutexLock flushing(flushing_);
   bool has_written = false;
   for (;;) {
     std::shared_ptr<const MemTable> oldest;
     {
-      const std::shared_lock lock(mutex_);
+      const ReaderLock lock(mutex_);
       if (frozen_.empty()) break;
       oldest = frozen_.front();
     }
@@ -299,7 +298,7 @@ void WriteBehindStore::finish_flush() {
 
 /// Removes a layer that has been flushed. Returns: the frozen states that may still use it.
 WriteBehindStore::Views WriteBehindStore::forget(const std::shared_ptr<const MemTable>& layer) {
-  const std::unique_lock lock(mutex_);
+  const WriterLock lock(mutex_);
   ASSERT(frozen_.front() == layer);
   frozen_.erase(frozen_.begin());
   if (frozen_.empty()) is_flushing_ = false;
@@ -307,7 +306,7 @@ WriteBehindStore::Views WriteBehindStore::forget(const std::shared_ptr<const Mem
   return views_;
 }
 
-/// Requires: flushing_ is held, so that no newer layer is flushed meanwhile.
+/// The lock ensures that no newer layer is flushed meanwhile.
 void WriteBehindStore::settle_views(const Views& views,
                                     const std::shared_ptr<const MemTable>& layer) {
   for (const auto& one : views) {
@@ -316,7 +315,7 @@ void WriteBehindStore::settle_views(const Views& views,
   }
 }
 
-/// Memory of the writes that wait for the next flush. Requires: mutex_ is held.
+/// Memory of the writes that wait for the next flush.
 std::size_t WriteBehindStore::gathered_bytes() const {
   std::size_t out = active_->memory_bytes();
   if (is_flushing_) return out;
@@ -326,12 +325,12 @@ std::size_t WriteBehindStore::gathered_bytes() const {
 }
 
 std::size_t WriteBehindStore::waiting_bytes() const {
-  const std::shared_lock lock(mutex_);
+  const ReaderLock lock(mutex_);
   return gathered_bytes();
 }
 
 bool WriteBehindStore::wants_flush() const {
-  const std::shared_lock lock(mutex_);
+  const ReaderLock lock(mutex_);
   return !is_flushing_ && gathered_bytes() > gather_bytes_ + gather_bytes_ / 8;
 }
 

@@ -4,13 +4,11 @@
 
 #include <atomic>
 #include <memory>
-#include <mutex>
-#include <shared_mutex>
 #include <vector>
 
+#include "core/mutex.h"
 #include "ledger/storage/memtable.h"
 #include "ledger/storage/store.h"
-#include "ledger/storage/writer_first_mutex.h"
 
 namespace baolian::ledger {
 
@@ -60,24 +58,26 @@ class WriteBehindStore final : public KeyValueStore {
   class FrozenStateReader;
   using Views = std::vector<std::weak_ptr<FrozenState>>;
 
-  void freeze() const;
-  std::size_t gathered_bytes() const;
-  Layers layers() const;
-  bool is_empty() const;
+  void freeze() const EXCLUDES(mutex_);
+  std::size_t gathered_bytes() const REQUIRES_SHARED(mutex_);
+  Layers layers() const REQUIRES_SHARED(mutex_);
+  bool is_empty() const EXCLUDES(mutex_);
   void write_down(const MemTable& layer);
   Views forget(const std::shared_ptr<const MemTable>& layer);
-  void settle_views(const Views& views, const std::shared_ptr<const MemTable>& layer);
+  void settle_views(const Views& views, const std::shared_ptr<const MemTable>& layer)
+      REQUIRES(flushing_);
 
   const std::unique_ptr<KeyValueStore> below_;
   std::atomic<std::size_t> gather_bytes_;
-  std::mutex flushing_;
-  /// Guards the members below. Writers of `active_` hold it exclusively, readers shared.
-  mutable WriterFirstMutex mutex_;
+  Mutex flushing_;
+  mutable SharedMutex mutex_;
   // Mutable, because freezing the active memtable does not change what readers see.
-  mutable std::shared_ptr<MemTable> active_;
-  mutable Layers frozen_;     ///< oldest first; flush() writes them to `below_`
-  bool is_flushing_ = false;  ///< the flush that has begun writes all of `frozen_`
-  mutable Views views_;       ///< frozen states that may still use memtables
+  mutable std::shared_ptr<MemTable> active_
+      GUARDED_BY(mutex_);                     ///< changing its rows takes the writer lock
+  mutable Layers frozen_ GUARDED_BY(mutex_);  ///< oldest first; flush() writes them to `below_`
+  bool is_flushing_ GUARDED_BY(mutex_) =
+      false;                                ///< the flush that has begun writes all of `frozen_`
+  mutable Views views_ GUARDED_BY(mutex_);  ///< frozen states that may still use memtables
 };
 
 }  // namespace baolian::ledger

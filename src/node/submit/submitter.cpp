@@ -112,7 +112,8 @@ Submitter::~Submitter() { stop(); }
 void Submitter::start() {
   const TimeMs now = ports_.clock();
   {
-    const std::scoped_lock lock(outbox_mutex_, mutex_);
+    const MutexLock outbox_lock(outbox_mutex_);
+    const MutexLock lock(mutex_);
     for (auto& record : outbox_->take_unresolved()) {
       if (record.expires_at < now || chain_.find_transaction(record.tx_id)) continue;
       InFlight open;
@@ -136,14 +137,14 @@ void Submitter::start() {
 
 void Submitter::stop() {
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     stopping_ = true;
   }
   wake_.notify_all();
   if (thread_.joinable()) thread_.join();
   std::vector<Answer> answers;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     for (auto& [sender, jobs] : waiting_) {
       for (auto& job : jobs) {
         answers.push_back({std::move(job.done), unsent_error("the node is stopping")});
@@ -174,7 +175,7 @@ void Submitter::submit(const crypto::Signer& signer, std::vector<ledger::Operati
   if (!accepted) return done(std::move(accepted).error());
   bool refused = false;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     refused = stopping_ || waiting_operations_ + job.operations.size() > config_.waiting_max;
     if (refused) {
       for (const auto& operation : job.operations) unsent_.erase(operation.request_id);
@@ -190,7 +191,7 @@ void Submitter::submit(const crypto::Signer& signer, std::vector<ledger::Operati
 }
 
 Result<void> Submitter::begin_request(const RequestId& id, const RequestContent& content) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   const auto [asked, is_new] = asked_.try_emplace(id);
   if (asked->second.callers > 0 && asked->second.content != content) return conflict_error();
   asked->second.content = content;
@@ -199,15 +200,14 @@ Result<void> Submitter::begin_request(const RequestId& id, const RequestContent&
 }
 
 void Submitter::begin_signed_request(const RequestId& id, const RequestContent& content) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   const auto [asked, is_new] = asked_.try_emplace(id);
   if (is_new) asked->second.content = content;
   asked->second.is_signed = true;
   ++asked->second.callers;
 }
 
-/// Whether a caller has declared other content for this id than what was sent under it. Requires:
-/// both locks are held.
+/// Whether a caller has declared other content for this id than what was sent under it.
 bool Submitter::is_conflict(const RequestId& id, const OutboxPlace& earlier) const {
   const auto asked = asked_.find(id);
   return asked != asked_.end() && !asked->second.is_signed && !earlier.content.is_zero() &&
@@ -215,7 +215,7 @@ bool Submitter::is_conflict(const RequestId& id, const OutboxPlace& earlier) con
 }
 
 void Submitter::end_request(const RequestId& id, bool is_prepared) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   const auto asked = asked_.find(id);
   ASSERT(asked != asked_.end() && asked->second.callers > 0);
   if (--asked->second.callers == 0) asked->second.is_signed = false;
@@ -249,7 +249,8 @@ Result<void> Submitter::accept(Job& job) {
   }
   // Hold both locks: an id is removed from `unsent_` only after it is in the outbox, so that one of
   // them always has it.
-  const std::scoped_lock lock(outbox_mutex_, mutex_);
+  const MutexLock outbox_lock(outbox_mutex_);
+  const MutexLock lock(mutex_);
   std::set<RequestId> own;
   for (const auto& operation : job.operations) {
     const RequestId& id = operation.request_id;
@@ -340,22 +341,26 @@ std::vector<Submitter::Job> Submitter::take_jobs(const PublicKey& sender) {
   return jobs;
 }
 
+/// Empty if no sender may sign for a while; nullopt when the node stops.
+std::optional<std::vector<Submitter::Job>> Submitter::wait_for_jobs() {
+  const auto deadline = std::chrono::steady_clock::now() + kPollEvery;
+  const MutexLock lock(mutex_);
+  while (!stopping_ && next_sender() == nullptr && wake_.wait_until(mutex_, deadline)) {
+  }
+  if (stopping_) return std::nullopt;
+  const PublicKey* sender = next_sender();
+  return sender == nullptr ? std::vector<Job>() : take_jobs(PublicKey(*sender));
+}
+
 void Submitter::run() {
-  std::unique_lock lock(mutex_);
-  while (!stopping_) {
-    wake_.wait_for(lock, kPollEvery, [this] { return stopping_ || next_sender() != nullptr; });
-    if (stopping_) return;
-    std::vector<Job> jobs;
-    if (const PublicKey* sender = next_sender()) jobs = take_jobs(PublicKey(*sender));
-    lock.unlock();
-    if (!jobs.empty()) send_jobs(std::move(jobs));
+  while (auto jobs = wait_for_jobs()) {
+    if (!jobs->empty()) send_jobs(*std::move(jobs));
     const TimeMs now = ports_.clock();
     send_due(now.value);
     std::vector<Answer> answers;
     answer_late(now, answers);
     for (auto& answer : answers) answer.done(std::move(answer.result));
     compact_outbox_if_due();
-    lock.lock();
   }
 }
 
@@ -383,7 +388,8 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
     }
   }
   {
-    const std::scoped_lock lock(outbox_mutex_, mutex_);
+    const MutexLock outbox_lock(outbox_mutex_);
+    const MutexLock lock(mutex_);
     body.nonce = next_nonce(body.sender);
     nonces_[body.sender] = body.nonce.next();
   }
@@ -402,10 +408,10 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
   flight.transaction = record.transaction;
   flight.send_after_ms = config_.resend_ms;
   {
-    const std::lock_guard lock(outbox_mutex_);
+    const MutexLock lock(outbox_mutex_);
     outbox_->append({std::move(record)});
   }
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   for (const auto& request : flight.request_ids) unsent_.erase(request);
   unresolved_[flight.sender].insert(flight.nonce);
   in_flight_.emplace(id, std::move(flight));  // due now: send_due() follows
@@ -415,7 +421,7 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
 void Submitter::send_due(std::uint64_t now_ms) {
   std::map<std::pair<PublicKey, Nonce>, std::pair<TxId, Bytes>> due;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     for (auto& [id, flight] : in_flight_) {
       if (flight.send_at_ms > now_ms) continue;
       due.emplace(std::make_pair(flight.sender, flight.nonce),
@@ -428,7 +434,7 @@ void Submitter::send_due(std::uint64_t now_ms) {
     // A refusal by the pool is not final: the bytes are sent again until they execute or expire.
     const auto sent = ports_.send(item.second);
     if (sent || sent.error().code == Errc::already_exists) continue;
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     const auto found = in_flight_.find(item.first);
     if (found != in_flight_.end()) found->second.send_at_ms = now_ms + kSendRefusedMs;
   }
@@ -437,7 +443,7 @@ void Submitter::send_due(std::uint64_t now_ms) {
 /// Answers calls that have waited too long by this machine's clock. Expiry alone is not enough:
 /// without certified blocks, block time does not advance, and the calls would wait for ever.
 void Submitter::answer_late(TimeMs now, std::vector<Answer>& answers) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   for (auto& [sender, jobs] : waiting_) {
     while (!jobs.empty() && jobs.front().give_up_at < now) {
       Job& job = jobs.front();
@@ -457,7 +463,6 @@ void Submitter::answer_late(TimeMs now, std::vector<Answer>& answers) {
   }
 }
 
-/// Requires: mutex_ is held.
 void Submitter::release(const std::vector<Part>& parts) {
   for (const auto& part : parts) waiting_operations_ -= part.count;
 }
@@ -503,7 +508,7 @@ std::vector<TxId> Submitter::executed_up_to(Height height) {
   std::map<TxHash, TxId> open;
   Height next;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     next = reported_.next();
     reported_ = std::max(reported_, height);
     for (const auto& [id, flight] : in_flight_) open.emplace(flight.hash, id);
@@ -556,7 +561,7 @@ void Submitter::on_certified(Height height) {
 void Submitter::resolve(const TxId& id) {
   InFlight flight;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     const auto found = in_flight_.find(id);
     if (found == in_flight_.end()) return;
     flight = std::move(found->second);
@@ -584,7 +589,7 @@ void Submitter::resolve(const TxId& id) {
 
 /// `operations`: of the transaction. One that was rejected as a whole has a single outcome.
 void Submitter::count(const Outcomes& outcomes, std::size_t operations) {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   if (!outcomes) {
     if (outcomes.error().code == Errc::timed_out) counts_.expired += operations;
     return;
@@ -598,14 +603,14 @@ void Submitter::count(const Outcomes& outcomes, std::size_t operations) {
 }
 
 Submitter::Counts Submitter::counts() const {
-  const std::lock_guard lock(mutex_);
+  const MutexLock lock(mutex_);
   return counts_;
 }
 
 void Submitter::expire(TimeMs block_time) {
   std::vector<InFlight> expired;
   {
-    const std::lock_guard lock(mutex_);
+    const MutexLock lock(mutex_);
     for (auto it = in_flight_.begin(); it != in_flight_.end();) {
       // Compare with certified block time: once it has passed the expiry, execution rejects them.
       if (it->second.expires_at < block_time) {
@@ -676,7 +681,7 @@ Error Submitter::never_executed(const OutboxPlace& place) const {
 /// Uses certified block time, which does not depend on this machine's clock.
 void Submitter::compact_outbox_if_due() {
   const auto newest = chain_.header(chain_.certified_height());
-  const std::lock_guard lock(outbox_mutex_);
+  const MutexLock lock(outbox_mutex_);
   if (!newest || !outbox_->is_compaction_due()) return;
   const std::uint64_t now = newest->timestamp.value;
   const TimeMs forgotten{now - std::min(now, config_.request_ids_kept_ms)};
@@ -687,7 +692,8 @@ void Submitter::compact_outbox_if_due() {
 Result<OperationOutcome> Submitter::outcome_of(const RequestId& request) const {
   OutboxPlace place;
   {
-    const std::scoped_lock lock(outbox_mutex_, mutex_);
+    const MutexLock outbox_lock(outbox_mutex_);
+    const MutexLock lock(mutex_);
     const std::optional<OutboxPlace> found = outbox_->find(request);
     if (!found && unsent_.contains(request)) {
       return fail(Errc::not_certified, "waiting to be sent; ask again shortly");

@@ -9,18 +9,17 @@
 /// certified block time has passed its expiry.
 #pragma once
 
-#include <condition_variable>
 #include <deque>
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <set>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "core/ids.h"
+#include "core/mutex.h"
 #include "core/result.h"
 #include "crypto/signing.h"
 #include "ledger/chain/chain.h"
@@ -166,20 +165,21 @@ class Submitter {
     Result<std::vector<OperationOutcome>> result;
   };
 
-  Result<void> accept(Job& job);
-  bool is_conflict(const RequestId& id, const OutboxPlace& earlier) const;
+  Result<void> accept(Job& job) EXCLUDES(mutex_);
+  bool is_conflict(const RequestId& id, const OutboxPlace& earlier) const REQUIRES(mutex_);
   void run();
-  const PublicKey* next_sender();
-  bool may_sign(const PublicKey& sender);
-  std::vector<Job> take_jobs(const PublicKey& sender);
-  void send_jobs(std::vector<Job> jobs);
+  std::optional<std::vector<Job>> wait_for_jobs();
+  const PublicKey* next_sender() REQUIRES(mutex_);
+  bool may_sign(const PublicKey& sender) REQUIRES(mutex_);
+  std::vector<Job> take_jobs(const PublicKey& sender) REQUIRES(mutex_);
+  void send_jobs(std::vector<Job> jobs) EXCLUDES(mutex_);
   void send_due(std::uint64_t now_ms);
   void answer_late(TimeMs now, std::vector<Answer>& answers);
-  Nonce next_nonce(const PublicKey& sender);
+  Nonce next_nonce(const PublicKey& sender) REQUIRES(outbox_mutex_, mutex_);
   std::vector<TxId> executed_up_to(Height height);
   void resolve(const TxId& id);
   void expire(TimeMs block_time);
-  void release(const std::vector<Part>& parts);
+  void release(const std::vector<Part>& parts) REQUIRES(mutex_);
   void count(const Result<std::vector<OperationOutcome>>& outcomes, std::size_t operations);
   ChainClock::Reading read_clocks() const { return {ports_.clock(), ports_.steady_ms()}; }
   void compare_clocks(const ledger::Header& header);
@@ -188,30 +188,32 @@ class Submitter {
   std::optional<Error> refused_for_clock(const ledger::Receipt& receipt) const;
   Result<std::vector<OperationOutcome>> read_outcomes(const TxId& id) const;
   Error never_executed(const OutboxPlace& place) const;
-  void compact_outbox_if_due();
+  void compact_outbox_if_due() EXCLUDES(mutex_);
 
   Config config_;
   Ports ports_;
   const ledger::Chain& chain_;
-  mutable std::mutex outbox_mutex_;  // held during fsync: never wait for it with mutex_ held
-  std::unique_ptr<Outbox> outbox_;
-  mutable std::mutex mutex_;
-  std::condition_variable wake_;
-  std::map<PublicKey, std::deque<Job>> waiting_;
-  std::set<RequestId> unsent_;  // of jobs that are not in the outbox yet
-  std::map<RequestId, Asked> asked_;
-  std::deque<RequestId> prepared_;      // ids in asked_ that were prepared, oldest first
-  std::size_t waiting_operations_ = 0;  // queued, or in flight with a caller that waits
-  std::uint64_t next_arrival_ = 0;
-  std::map<TxId, InFlight> in_flight_;
-  std::map<PublicKey, std::set<Nonce>> unresolved_;
-  std::map<PublicKey, Nonce> nonces_;
-  Counts counts_;
-  Height reported_;  // outcomes up to this height are reported
+  mutable Mutex outbox_mutex_;  // held during fsync: never wait for it with mutex_ held
+  std::unique_ptr<Outbox> outbox_ PT_GUARDED_BY(outbox_mutex_);
+  mutable Mutex mutex_;
+  ConditionVariable wake_;
+  std::map<PublicKey, std::deque<Job>> waiting_ GUARDED_BY(mutex_);
+  std::set<RequestId> unsent_ GUARDED_BY(mutex_);  // of jobs that are not in the outbox yet
+  std::map<RequestId, Asked> asked_ GUARDED_BY(mutex_);
+  std::deque<RequestId> prepared_
+      GUARDED_BY(mutex_);  // ids in asked_ that were prepared, oldest first
+  std::size_t waiting_operations_ GUARDED_BY(mutex_) =
+      0;  // queued, or in flight with a caller that waits
+  std::uint64_t next_arrival_ GUARDED_BY(mutex_) = 0;
+  std::map<TxId, InFlight> in_flight_ GUARDED_BY(mutex_);
+  std::map<PublicKey, std::set<Nonce>> unresolved_ GUARDED_BY(mutex_);
+  std::map<PublicKey, Nonce> nonces_ GUARDED_BY(mutex_);
+  Counts counts_ GUARDED_BY(mutex_);
+  Height reported_ GUARDED_BY(mutex_);  // outcomes up to this height are reported
   ChainClock chain_clock_;
   TimeMs newest_time_;               // of the newest certified block; reporting thread only
   std::uint64_t batch_read_ms_ = 0;  // by steady_ms; reporting thread only
-  bool stopping_ = false;
+  bool stopping_ GUARDED_BY(mutex_) = false;
   std::thread thread_;
 };
 
