@@ -454,6 +454,33 @@ TEST_CASE("a stay of one day without times overlaps that whole day", "[node][dis
   CHECK(hospital.result_of(versions[1]) == "unfiled corrected");
 }
 
+TEST_CASE("a readmission with only a date follows a discharge with a time", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({.admitted = "2025-12-12T08:00:00+08:00"}) == "unfiled");
+  CHECK(hospital.result_of({.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14"}) ==
+        "unfiled");
+}
+
+TEST_CASE("a readmission that was taken for a correction can be sent again", "[node][discharges]") {
+  Hospital hospital;
+  Bill first{.admitted = GENERATE("2025-12-10", "2025-12-14"), .hour = "00"};
+  Bill next{.invoice = "2", .amount = 90, .admitted = "2025-12-14", .hour = "00"};
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  REQUIRE(hospital.result_of(next) == "unfiled corrected");
+  if (first.admitted == next.admitted) {
+    next.admitted = "2025-12-14T15:00:00+08:00";
+    next.hour = "18";
+    REQUIRE(hospital.result_of(next) == "unfiled corrected");
+    first.admitted = "2025-12-14T09:00:00+08:00";
+    first.hour = "11";
+  } else {
+    first.stay = "9";
+  }
+  CHECK(hospital.result_of(first) == "unfiled");
+  CHECK(hospital.result_of(first) == "unfiled repeated");
+  CHECK(hospital.result_of(next) == "unfiled repeated");
+}
+
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
   Hospital hospital;
   const std::vector<Bill> versions = {

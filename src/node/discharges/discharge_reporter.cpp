@@ -356,7 +356,7 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
                                             const StaysOfFile& others) const {
   if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, stay, others)) {
     return "the same bill was reported as stay " + *copy +
-           ": person, times, items, amounts and invoices are equal. It counts under that number "
+           ": person, days, items, amounts and invoices are equal. It counts under that number "
            "only";
   }
   if (!is_old_copy(services_, stores_.stays, bill, stay)) return "";

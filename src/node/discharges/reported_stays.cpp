@@ -87,21 +87,21 @@ OtherVersion row_of(const StayFacts& facts, TimeMs until) {
           facts.stripped};
 }
 
-StayFacts facts_of_row(const OtherVersion& row) {
-  const bool has_times = row.times.discharged != TimeMs{};
-  return {row.person,
-          row.admitted_day,
-          row.discharged_day,
-          has_times ? std::optional(row.times) : std::nullopt,
-          {row.invoices.begin(), row.invoices.end()},
-          std::nullopt,
-          row.stripped};
+StayFacts facts_of_row(const Services& services, const OtherVersion& row) {
+  StayFacts out;
+  out.person = row.person;
+  out.admitted_day = row.admitted_day;
+  out.discharged_day = row.discharged_day;
+  set_times(services, row.times, out);  // zeros count as a date
+  out.invoices = {row.invoices.begin(), row.invoices.end()};
+  out.stripped = row.stripped;
+  return out;
 }
 
 /// The report of a stay that its last correction was to replace. Of a void stay, its last report.
 std::optional<StayFacts> last_corrected(const Services& services, const EncounterId& stay) {
   const auto row = services.store.get(kCorrectedReports, stay);
-  return row && *row ? std::optional(facts_of_row(**row)) : std::nullopt;
+  return row && *row ? std::optional(facts_of_row(services, **row)) : std::nullopt;
 }
 
 /// Whether an outdated version comes again. If a correction gave the stay to another person, the
@@ -276,6 +276,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
     return is_own ? std::nullopt : std::optional(stay.number);
   }
   const StayFacts facts = facts_of(services_, bill);
+  if (present->stripped != stripped && may_be_readmission(facts, *present)) return std::nullopt;
   // A stay that got another person and another bill leaves its first bill to the first person.
   const bool is_outdated =
       was_version && (facts.person == present->person ||
@@ -344,7 +345,9 @@ std::optional<Hash> ReportedStays::kept_bill(const Commitment& record_list) cons
 StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
                                          const contracts::EncounterState& reported) const {
   StayFacts out;
-  out.times = times_of(services_, reported.record_list);
+  if (const auto times = times_of(services_, reported.record_list)) {
+    set_times(services_, *times, out);
+  }
   out.invoices = {reported.invoices.begin(), reported.invoices.end()};
   if (const auto kept = services_.store.get(kBills, reported.record_list); kept && *kept) {
     out.bill = (*kept)->bill;
@@ -377,7 +380,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
   if (!versions) return out;
   for (const auto& [key, one] : *versions) {
     if (arrived >= one.until) continue;
-    StayFacts other = facts_of_row(one);
+    StayFacts other = facts_of_row(services_, one);
     other.bill = key.second;
     out = std::max(out, likeness(bill, facts, other));
   }

@@ -16,18 +16,15 @@ Hash bill_hash(const contracts::ClaimPayload& bill) {
   return crypto::sha256(as_bytes(text));
 }
 
+bool is_one_day(const StayFacts& stay) { return stay.admitted_day == stay.discharged_day; }
+
 /// Whether `later` is a readmission. On the day of the discharge the times decide.
 bool follows(const StayFacts& earlier, const StayFacts& later) {
   if (earlier.discharged_day != later.admitted_day) {
     return earlier.discharged_day < later.admitted_day;
   }
   if (!earlier.times || !later.times) return false;
-  // A stay of one day that has only a date may have been at any time of that day.
-  const auto lasts = [](const StayTimes& times) { return times.admitted < times.discharged; };
-  if (earlier.admitted_day == later.admitted_day &&
-      !(lasts(*earlier.times) && lasts(*later.times))) {
-    return false;
-  }
+  if (later.begins_with_date && !is_one_day(earlier) && !is_one_day(later)) return true;
   return earlier.times->discharged <= later.times->admitted &&
          earlier.times->admitted < later.times->admitted &&
          earlier.times->discharged < later.times->discharged;
@@ -91,12 +88,32 @@ BillHashes hashes_for(contracts::ClaimPayload bill, std::string person) {
   return hashes_of(bill);
 }
 
+void set_times(const Services& services, const StayTimes& times, StayFacts& facts) {
+  const auto is_date = [&](TimeMs time) {
+    constexpr std::int64_t kDayMs = 86'400'000;
+    const auto utc = static_cast<std::int64_t>(time.value);
+    // Some programs write a date as midnight in UTC.
+    return utc % kDayMs == 0 || (utc + services.genesis.utc_offset_minutes * 60'000) % kDayMs == 0;
+  };
+  facts.begins_with_date = is_date(times.admitted);
+  if (times.admitted < times.discharged || !is_date(times.discharged)) facts.times = times;
+}
+
+bool may_be_readmission(const StayFacts& a, const StayFacts& b) {
+  if (a.person != b.person) return false;
+  if (a.admitted_day != b.discharged_day && b.admitted_day != a.discharged_day) return false;
+  if (!is_one_day(a) && !is_one_day(b)) return false;
+  const auto has_times = [](const StayFacts& one) { return one.times && !one.begins_with_date; };
+  if (has_times(a) && has_times(b)) return !has_same_time(a, b);
+  return is_one_day(a) != is_one_day(b);
+}
+
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
   StayFacts out;
   out.person = vault::normalize_person_id(bill.person.value);
   out.admitted_day = bill.admitted_day;
   out.discharged_day = bill.discharged_day;
-  out.times = StayTimes{{}, bill.admitted, bill.discharged};
+  set_times(services, {{}, bill.admitted, bill.discharged}, out);
   const BillHashes hashes = hashes_of(bill);
   out.bill = hashes.bill;
   out.stripped = hashes.stripped;

@@ -25,11 +25,18 @@ struct StayFacts {
   std::set<InvoiceTag> invoices;  ///< of a new bill: those with a code, in all spellings
   std::optional<Hash> bill;       ///< BillHashes::bill
   Hash stripped;                  ///< BillHashes::stripped
+  bool begins_with_date = false;  ///< the time of the admission is not known
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
+/// A stay of one day that has only a date gets no times: it may have been at any time of that day.
+void set_times(const Services& services, const StayTimes& times, StayFacts& facts);
 
 /// Whether both are of one person, and overlap in time.
 bool has_same_time(const StayFacts& a, const StayFacts& b);
+
+/// Whether one lasts a day and may lie before or after the other. For lack of times, the node may
+/// have taken them for versions of one stay.
+bool may_be_readmission(const StayFacts& a, const StayFacts& b);
 
 /// What a bill shares with another one. Each value is a stronger sign than those before it.
 enum class Likeness : std::uint8_t {
