@@ -31,11 +31,15 @@ def check(held, what):
 
 def measured(bench, *options, small=SMALL):
     """The JSON of a small run in which everything was applied and a sample of evidence held."""
-    done = subprocess.run([bench, *options, *small], capture_output=True, text=True, timeout=120)
-    check(done.returncode == 0, f"{options}: {done.stderr}")
-    answer = json.loads(done.stdout)
-    check(answer["applied"] > 0 and answer["rejected"] == answer["transactions_dropped"] == 0,
-          f"{options}: all applied: {answer}")
+    # One fsync can outlast the two measured seconds while other programs write much.
+    for _ in range(3):
+        done = subprocess.run([bench, *options, *small], capture_output=True, text=True, timeout=120)
+        check(done.returncode == 0, f"{options}: {done.stderr}")
+        answer = json.loads(done.stdout)
+        check(answer["applied"] > 0 and answer["rejected"] == answer["transactions_dropped"] == 0,
+              f"{options}: all applied: {answer}")
+        if answer["ops_per_s"] > 0:
+            break
     check(answer["ops_per_s"] > 0 and 0 < answer["p50_ms"] <= answer["p99_ms"], f"{options}: figures: {answer}")
     evidence = answer["evidence_verified_offline"]
     check(evidence["asked"] == evidence["held"] == 5, f"{options}: evidence: {evidence}")

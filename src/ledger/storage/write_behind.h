@@ -72,11 +72,11 @@ class WriteBehindStore final : public KeyValueStore {
   Mutex flushing_;
   mutable SharedMutex mutex_;
   // Mutable, because freezing the active memtable does not change what readers see.
-  mutable std::shared_ptr<MemTable> active_
-      GUARDED_BY(mutex_);                     ///< changing its rows takes the writer lock
+  /// Changing its rows takes the writer lock.
+  mutable std::shared_ptr<MemTable> active_ GUARDED_BY(mutex_);
   mutable Layers frozen_ GUARDED_BY(mutex_);  ///< oldest first; flush() writes them to `below_`
-  bool is_flushing_ GUARDED_BY(mutex_) =
-      false;                                ///< the flush that has begun writes all of `frozen_`
+  /// The flush that has begun writes all of `frozen_`.
+  bool is_flushing_ GUARDED_BY(mutex_) = false;
   mutable Views views_ GUARDED_BY(mutex_);  ///< frozen states that may still use memtables
 };
 
