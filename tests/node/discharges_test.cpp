@@ -481,6 +481,28 @@ TEST_CASE("a readmission that was taken for a correction can be sent again", "[n
   CHECK(hospital.result_of(next) == "unfiled repeated");
 }
 
+TEST_CASE("corrected days that share one day with the first are no readmission",
+          "[node][discharges]") {
+  Hospital hospital;
+  const bool is_reversed = GENERATE(false, true);
+  Bill first{.code = "", .admitted = "2025-12-13T08:00:00+08:00"};
+  Bill next{
+      .invoice = "2", .code = "", .day = "2025-12-15", .admitted = "2025-12-14T08:00:00+08:00"};
+  SECTION("the times overlap, from midnight in UTC on") {}
+  SECTION("the first has no time of discharge, and the second lasts one day") {
+    first.hour = "00";
+    next.day = "2025-12-14";
+  }
+  SECTION("the invoice number is the same") {
+    next.admitted = "2025-12-14T15:00:00+08:00";
+    next.invoice = first.invoice;
+  }
+  if (is_reversed) std::swap(first, next);
+  CHECK_FALSE(hospital.reporter.report(file_of({first, next}), fhir::BaseCostItem::leave_out));
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  CHECK(hospital.result_of(next) == "unfiled corrected");
+}
+
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
   Hospital hospital;
   const std::vector<Bill> versions = {

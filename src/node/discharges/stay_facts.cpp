@@ -18,13 +18,23 @@ Hash bill_hash(const contracts::ClaimPayload& bill) {
 
 bool is_one_day(const StayFacts& stay) { return stay.admitted_day == stay.discharged_day; }
 
+/// Whether both are of one person, and one begins on the day on which the other ends.
+bool touch(const StayFacts& a, const StayFacts& b) {
+  return a.person == b.person &&
+         (a.admitted_day == b.discharged_day || b.admitted_day == a.discharged_day);
+}
+
+bool know_times(const StayFacts& earlier, const StayFacts& later) {
+  return earlier.times && later.times && !earlier.ends_with_date && !later.begins_with_date;
+}
+
 /// Whether `later` is a readmission. On the day of the discharge the times decide.
 bool follows(const StayFacts& earlier, const StayFacts& later) {
   if (earlier.discharged_day != later.admitted_day) {
     return earlier.discharged_day < later.admitted_day;
   }
   if (!earlier.times || !later.times) return false;
-  if (later.begins_with_date && !is_one_day(earlier) && !is_one_day(later)) return true;
+  if (!know_times(earlier, later)) return !is_one_day(earlier) && !is_one_day(later);
   return earlier.times->discharged <= later.times->admitted &&
          earlier.times->admitted < later.times->admitted &&
          earlier.times->discharged < later.times->discharged;
@@ -35,7 +45,12 @@ Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   if (facts.bill == other.bill) return Likeness::all;
   const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
   const bool has_invoice = std::any_of(other.invoices.begin(), other.invoices.end(), is_shared);
-  const bool has_time = other.person.empty() || has_same_time(facts, other);
+  // A number without a code proves less, but a readmission does not get the same one.
+  const auto is_other = [&](const InvoiceTag& tag) {
+    return other.invoices.contains(tag) || other.local_invoices.contains(tag);
+  };
+  const bool is_moved = touch(facts, other) && std::ranges::any_of(facts.local_invoices, is_other);
+  const bool has_time = other.person.empty() || has_same_time(facts, other) || is_moved;
   if (has_invoice && has_time) return Likeness::invoice_person_and_time;
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
@@ -89,23 +104,22 @@ BillHashes hashes_for(contracts::ClaimPayload bill, std::string person) {
 }
 
 void set_times(const Services& services, const StayTimes& times, StayFacts& facts) {
-  const auto is_date = [&](TimeMs time) {
-    constexpr std::int64_t kDayMs = 86'400'000;
-    const auto utc = static_cast<std::int64_t>(time.value);
-    // Some programs write a date as midnight in UTC.
-    return utc % kDayMs == 0 || (utc + services.genesis.utc_offset_minutes * 60'000) % kDayMs == 0;
+  const auto is_midnight = [](TimeMs time, std::int64_t offset_minutes) {
+    return (static_cast<std::int64_t>(time.value) + offset_minutes * 60'000) % 86'400'000 == 0;
   };
-  facts.begins_with_date = is_date(times.admitted);
-  if (times.admitted < times.discharged || !is_date(times.discharged)) facts.times = times;
+  // Some programs write a date as midnight in UTC. That is 08:00 in China, a usual time of
+  // admission, so it counts as a date only if the stay has no length.
+  if (times.admitted == times.discharged && is_midnight(times.admitted, 0)) return;
+  facts.times = times;
+  facts.begins_with_date = is_midnight(times.admitted, services.genesis.utc_offset_minutes);
+  facts.ends_with_date = is_midnight(times.discharged, services.genesis.utc_offset_minutes);
 }
 
 bool may_be_readmission(const StayFacts& a, const StayFacts& b) {
-  if (a.person != b.person) return false;
-  if (a.admitted_day != b.discharged_day && b.admitted_day != a.discharged_day) return false;
-  if (!is_one_day(a) && !is_one_day(b)) return false;
-  const auto has_times = [](const StayFacts& one) { return one.times && !one.begins_with_date; };
-  if (has_times(a) && has_times(b)) return !has_same_time(a, b);
-  return is_one_day(a) != is_one_day(b);
+  if (!touch(a, b) || (!is_one_day(a) && !is_one_day(b))) return false;
+  if (!has_same_time(a, b)) return true;
+  const bool is_a_first = a.admitted_day < b.admitted_day;
+  return is_one_day(a) != is_one_day(b) && !(is_a_first ? know_times(a, b) : know_times(b, a));
 }
 
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
@@ -119,7 +133,10 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
   out.stripped = hashes.stripped;
   for (const contracts::Invoice& invoice : bill.invoices) {
     const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
-    if (spellings.empty()) continue;
+    if (spellings.empty()) {
+      out.local_invoices.insert(invoice_tag(services, "", invoice.number));
+      continue;
+    }
     out.invoices.insert(spellings.begin(), spellings.end());
     // A node of version 0.1.0 may have used yet another spelling.
     if (const auto tag = reported_invoice(services, invoice.code, invoice.number)) {

@@ -26,9 +26,11 @@ struct StayFacts {
   std::optional<Hash> bill;       ///< BillHashes::bill
   Hash stripped;                  ///< BillHashes::stripped
   bool begins_with_date = false;  ///< the time of the admission is not known
+  bool ends_with_date = false;
+  std::set<InvoiceTag> local_invoices;  ///< of a new bill: those without a code
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
-/// A stay of one day that has only a date gets no times: it may have been at any time of that day.
+/// A time of midnight stands for a date: it may have been at any time of that day.
 void set_times(const Services& services, const StayTimes& times, StayFacts& facts);
 
 /// Whether both are of one person, and overlap in time.
