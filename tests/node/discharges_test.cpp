@@ -473,9 +473,8 @@ TEST_CASE("a readmission that was taken for a correction can be sent again", "[n
     REQUIRE(hospital.result_of(next) == "unfiled corrected");
     first.admitted = "2025-12-14T09:00:00+08:00";
     first.hour = "11";
-  } else {
-    first.stay = "9";
   }
+  first.stay = "9";
   CHECK(hospital.result_of(first) == "unfiled");
   CHECK(hospital.result_of(first) == "unfiled repeated");
   CHECK(hospital.result_of(next) == "unfiled repeated");
@@ -497,10 +496,29 @@ TEST_CASE("corrected days that share one day with the first are no readmission",
     next.admitted = "2025-12-14T15:00:00+08:00";
     next.invoice = first.invoice;
   }
+  SECTION("the invoice number has got its code and lost its zero") {
+    next.admitted = "2025-12-14T15:00:00+08:00";
+    next.invoice = first.invoice.substr(1);
+    next.code = Bill().code;
+  }
   if (is_reversed) std::swap(first, next);
   CHECK_FALSE(hospital.reporter.report(file_of({first, next}), fhir::BaseCostItem::leave_out));
   REQUIRE(hospital.result_of(first) == "unfiled");
   CHECK(hospital.result_of(next) == "unfiled corrected");
+}
+
+TEST_CASE("a readmission with a wrong time can be sent under its own number",
+          "[node][discharges]") {
+  Hospital hospital;
+  Bill first{.admitted = "2025-12-10T08:00:00+08:00"};
+  const Bill next{.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14T08:00:00+08:00"};
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  REQUIRE(hospital.result_of(next) == "unfiled corrected");
+  first.stay = "9";
+  CHECK(hospital.result_of(first) == "unfiled");
+  CHECK(hospital.result_of(next) == "unfiled repeated");
+  first.stay = "10";
+  CHECK(hospital.result_of(first).starts_with("rejected"));
 }
 
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {

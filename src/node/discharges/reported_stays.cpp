@@ -28,6 +28,11 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
+Salt invoice_name(const Services& services, const contracts::ClaimPayload& bill,
+                  const std::string& bare_number) {
+  return name_of(services, bill.encounter_number, "invoice\n" + bare_number);
+}
+
 Salt identifier_name(const Services& services, const std::string& key) {
   return name_of(services, "", "identifier\n" + key);
 }
@@ -104,15 +109,20 @@ std::optional<StayFacts> last_corrected(const Services& services, const Encounte
   return row && *row ? std::optional(facts_of_row(services, **row)) : std::nullopt;
 }
 
-/// Whether an outdated version comes again. If a correction gave the stay to another person, the
-/// first one may really have had such a stay.
+/// Whether an outdated version comes again, or one whose days have moved. If a correction gave the
+/// stay to another person, the first one may really have had such a stay.
 Likeness likeness_by_name(const Services& services, const EncounterTag& tag,
                           const contracts::ClaimPayload& bill, const StayFacts& facts,
                           const StayFacts& present) {
   const Salt replaced = name_of(services, bill.encounter_number, facts.bill->hex());
-  return facts.person == present.person && services.store.has(kStaysOfSigns, {replaced, tag})
-             ? Likeness::invoice_person_and_time
-             : Likeness::none;
+  if (facts.person == present.person && services.store.has(kStaysOfSigns, {replaced, tag})) {
+    return Likeness::invoice_person_and_time;
+  }
+  const auto had_invoice = [&](const std::string& number) {
+    return services.store.has(kStaysOfSigns, {invoice_name(services, bill, number), tag});
+  };
+  const bool is_moved = touch(facts, present) && std::ranges::any_of(facts.numbers, had_invoice);
+  return is_moved ? Likeness::one_sign : Likeness::none;
 }
 
 /// A void stay keeps its tag for its next bill. Another stay would inherit its versions.
@@ -186,6 +196,9 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   changes.put(kBills, record_list, hashes);
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
   put_names(services_, bill, stay, changes);
+  for (const std::string& number : bare_numbers(bill)) {
+    changes.put(kStaysOfSigns, {invoice_name(services_, bill, number), stay}, Mark());
+  }
   for (std::size_t i = 0; i < invoices.size(); ++i) {
     const contracts::Invoice& invoice = bill.invoices[i];
     const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);

@@ -18,10 +18,10 @@ Hash bill_hash(const contracts::ClaimPayload& bill) {
 
 bool is_one_day(const StayFacts& stay) { return stay.admitted_day == stay.discharged_day; }
 
-/// Whether both are of one person, and one begins on the day on which the other ends.
-bool touch(const StayFacts& a, const StayFacts& b) {
-  return a.person == b.person &&
-         (a.admitted_day == b.discharged_day || b.admitted_day == a.discharged_day);
+/// Without the leading zeros that programs add and lose.
+std::string bare_number(const contracts::Invoice& invoice) {
+  const std::string number = normalized(invoice.number);
+  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
 }
 
 bool know_times(const StayFacts& earlier, const StayFacts& later) {
@@ -45,11 +45,8 @@ Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   if (facts.bill == other.bill) return Likeness::all;
   const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
   const bool has_invoice = std::any_of(other.invoices.begin(), other.invoices.end(), is_shared);
-  // A number without a code proves less, but a readmission does not get the same one.
-  const auto is_other = [&](const InvoiceTag& tag) {
-    return other.invoices.contains(tag) || other.local_invoices.contains(tag);
-  };
-  const bool is_moved = touch(facts, other) && std::ranges::any_of(facts.local_invoices, is_other);
+  const auto is_other = [&](const std::string& one) { return other.numbers.contains(one); };
+  const bool is_moved = touch(facts, other) && std::ranges::any_of(facts.numbers, is_other);
   const bool has_time = other.person.empty() || has_same_time(facts, other) || is_moved;
   if (has_invoice && has_time) return Likeness::invoice_person_and_time;
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
@@ -92,8 +89,7 @@ BillHashes hashes_of(const contracts::ClaimPayload& bill) {
   stripped.discharged = TimeMs{bill.discharged_day};
   for (contracts::Invoice& invoice : stripped.invoices) {
     invoice.code.clear();
-    const std::string number = normalized(invoice.number);
-    invoice.number = number.substr(std::min(number.find_first_not_of('0'), number.size()));
+    invoice.number = bare_number(invoice);
   }
   return {{}, bill_hash(bill), bill_hash(stripped)};
 }
@@ -115,11 +111,19 @@ void set_times(const Services& services, const StayTimes& times, StayFacts& fact
   facts.ends_with_date = is_midnight(times.discharged, services.genesis.utc_offset_minutes);
 }
 
+bool touch(const StayFacts& a, const StayFacts& b) {
+  return a.person == b.person &&
+         (a.admitted_day == b.discharged_day || b.admitted_day == a.discharged_day);
+}
+
 bool may_be_readmission(const StayFacts& a, const StayFacts& b) {
-  if (!touch(a, b) || (!is_one_day(a) && !is_one_day(b))) return false;
-  if (!has_same_time(a, b)) return true;
-  const bool is_a_first = a.admitted_day < b.admitted_day;
-  return is_one_day(a) != is_one_day(b) && !(is_a_first ? know_times(a, b) : know_times(b, a));
+  return touch(a, b) && (!is_one_day(a) || !is_one_day(b) || !has_same_time(a, b));
+}
+
+std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill) {
+  std::set<std::string> out;
+  for (const contracts::Invoice& invoice : bill.invoices) out.insert(bare_number(invoice));
+  return out;
 }
 
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
@@ -131,12 +135,10 @@ StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill
   const BillHashes hashes = hashes_of(bill);
   out.bill = hashes.bill;
   out.stripped = hashes.stripped;
+  out.numbers = bare_numbers(bill);
   for (const contracts::Invoice& invoice : bill.invoices) {
     const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
-    if (spellings.empty()) {
-      out.local_invoices.insert(invoice_tag(services, "", invoice.number));
-      continue;
-    }
+    if (spellings.empty()) continue;
     out.invoices.insert(spellings.begin(), spellings.end());
     // A node of version 0.1.0 may have used yet another spelling.
     if (const auto tag = reported_invoice(services, invoice.code, invoice.number)) {

@@ -16,6 +16,10 @@ namespace baolian::node {
 
 BillHashes hashes_of(const contracts::ClaimPayload& bill);
 
+/// The invoice numbers without codes and leading zeros. They prove little, but a readmission does
+/// not get the number of the stay before it.
+std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill);
+
 /// What is known of the bill of a stay.
 struct StayFacts {
   std::string person;  ///< normalized id; empty: person and days are not known
@@ -27,7 +31,7 @@ struct StayFacts {
   Hash stripped;                  ///< BillHashes::stripped
   bool begins_with_date = false;  ///< the time of the admission is not known
   bool ends_with_date = false;
-  std::set<InvoiceTag> local_invoices;  ///< of a new bill: those without a code
+  std::set<std::string> numbers;  ///< of a new bill: bare_numbers()
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
 /// A time of midnight stands for a date: it may have been at any time of that day.
@@ -36,8 +40,9 @@ void set_times(const Services& services, const StayTimes& times, StayFacts& fact
 /// Whether both are of one person, and overlap in time.
 bool has_same_time(const StayFacts& a, const StayFacts& b);
 
-/// Whether one lasts a day and may lie before or after the other. For lack of times, the node may
-/// have taken them for versions of one stay.
+/// Whether both are of one person, and one begins on the day on which the other ends.
+bool touch(const StayFacts& a, const StayFacts& b);
+/// Whether both may be stays of their own, although the node took them for versions of one.
 bool may_be_readmission(const StayFacts& a, const StayFacts& b);
 
 /// What a bill shares with another one. Each value is a stronger sign than those before it.
