@@ -521,6 +521,17 @@ TEST_CASE("a readmission with a wrong time can be sent under its own number",
   CHECK(hospital.result_of(first).starts_with("rejected"));
 }
 
+TEST_CASE("a readmission may have an invoice that the first stay has lost", "[node][discharges]") {
+  Hospital hospital;
+  Bill first{.invoice = "2", .admitted = "2025-12-10T08:00:00+08:00"};
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  first.invoice = "1";
+  REQUIRE(hospital.result_of(first) == "unfiled corrected");
+  CHECK(hospital.result_of(
+            {.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14T15:00:00+08:00"}) ==
+        "unfiled");
+}
+
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
   Hospital hospital;
   const std::vector<Bill> versions = {
@@ -600,6 +611,16 @@ TEST_CASE("versions in one file are found by any identifier", "[node][discharges
   CHECK(report->skipped.size() == 2);
   REQUIRE(report->outcomes.size() == 1);
   CHECK(report->outcomes.front().encounter_number == "9");
+}
+
+TEST_CASE("a moved stay is found by any identifier", "[node][discharges]") {
+  Hospital hospital;
+  const Bill first{.stay = "6", .code = "", .admitted = "2025-12-13T08:00:00+08:00"};
+  const Bill moved{
+      .stay = "8", .code = "", .day = "2025-12-15", .admitted = "2025-12-14T15:00:00+08:00"};
+  CHECK_FALSE(report_with_identifier(hospital, {first, moved}));
+  REQUIRE(report_with_identifier(hospital, {first}));
+  CHECK_FALSE(report_with_identifier(hospital, {moved}));
 }
 
 TEST_CASE("an unreadable version is found by any identifier", "[node][discharges]") {

@@ -28,9 +28,18 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
-Salt invoice_name(const Services& services, const contracts::ClaimPayload& bill,
-                  const std::string& bare_number) {
-  return name_of(services, bill.encounter_number, "invoice\n" + bare_number);
+Salt invoice_name(const Services& services, const Hash& bill, const std::string& bare_number) {
+  return name_of(services, "", "invoice\n" + bill.hex() + bare_number);
+}
+
+/// Whether a new bill has an invoice number of the present one, and days that only touch its days.
+bool has_moved(const Services& services, const EncounterTag& tag, const StayFacts& facts,
+               const StayFacts& present) {
+  return present.bill && touch(facts, present) &&
+         std::ranges::any_of(facts.numbers, [&](const std::string& number) {
+           return services.store.has(kStaysOfSigns,
+                                     {invoice_name(services, *present.bill, number), tag});
+         });
 }
 
 Salt identifier_name(const Services& services, const std::string& key) {
@@ -118,11 +127,7 @@ Likeness likeness_by_name(const Services& services, const EncounterTag& tag,
   if (facts.person == present.person && services.store.has(kStaysOfSigns, {replaced, tag})) {
     return Likeness::invoice_person_and_time;
   }
-  const auto had_invoice = [&](const std::string& number) {
-    return services.store.has(kStaysOfSigns, {invoice_name(services, bill, number), tag});
-  };
-  const bool is_moved = touch(facts, present) && std::ranges::any_of(facts.numbers, had_invoice);
-  return is_moved ? Likeness::one_sign : Likeness::none;
+  return has_moved(services, tag, facts, present) ? Likeness::one_sign : Likeness::none;
 }
 
 /// A void stay keeps its tag for its next bill. Another stay would inherit its versions.
@@ -197,7 +202,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
   put_names(services_, bill, stay, changes);
   for (const std::string& number : bare_numbers(bill)) {
-    changes.put(kStaysOfSigns, {invoice_name(services_, bill, number), stay}, Mark());
+    changes.put(kStaysOfSigns, {invoice_name(services_, hashes.bill, number), stay}, Mark());
   }
   for (std::size_t i = 0; i < invoices.size(); ++i) {
     const contracts::Invoice& invoice = bill.invoices[i];
@@ -366,7 +371,9 @@ StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
     out.bill = (*kept)->bill;
     out.stripped = (*kept)->stripped;
   }
-  if (const auto stay = stays_.find(reported.record_list, encounter, reported.lapses_at)) {
+  const auto stay = stays_.find(reported.record_list, encounter, reported.lapses_at);
+  out.has_days = stay.has_value() || out.times.has_value();
+  if (stay) {
     out.person = stay->person;
     out.admitted_day = stay->admitted_day;
     out.discharged_day = stay->discharged_day;
@@ -461,7 +468,8 @@ std::optional<EarlierReport> ReportedStays::find_by_identifier(
       const StayFacts facts = facts_of(services_, discharge.payload);
       const StayFacts other = facts_of_report(earlier->encounter, earlier->state);
       // find_copy() has the better message for an equal bill.
-      if (has_same_time(facts, other) && facts.stripped != other.stripped) return earlier;
+      const bool is_one = has_same_time(facts, other) || has_moved(services_, tag, facts, other);
+      if (is_one && facts.stripped != other.stripped) return earlier;
     }
   }
   return std::nullopt;

@@ -40,14 +40,19 @@ bool follows(const StayFacts& earlier, const StayFacts& later) {
          earlier.times->discharged < later.times->discharged;
 }
 
+/// Whether a correction has moved the days. It sees the numbers of new bills only.
+bool is_moved(const StayFacts& facts, const StayFacts& other) {
+  const auto is_shared = [&](const std::string& one) { return other.numbers.contains(one); };
+  return touch(facts, other) && std::ranges::any_of(facts.numbers, is_shared);
+}
+
 /// Without the comparison that needs a hash of the bill.
 Likeness plain_likeness(const StayFacts& facts, const StayFacts& other) {
   if (facts.bill == other.bill) return Likeness::all;
   const auto is_shared = [&](const InvoiceTag& tag) { return facts.invoices.contains(tag); };
   const bool has_invoice = std::any_of(other.invoices.begin(), other.invoices.end(), is_shared);
-  const auto is_other = [&](const std::string& one) { return other.numbers.contains(one); };
-  const bool is_moved = touch(facts, other) && std::ranges::any_of(facts.numbers, is_other);
-  const bool has_time = other.person.empty() || has_same_time(facts, other) || is_moved;
+  const bool has_time =
+      other.person.empty() || has_same_time(facts, other) || is_moved(facts, other);
   if (has_invoice && has_time) return Likeness::invoice_person_and_time;
   return has_invoice || has_time ? Likeness::one_sign : Likeness::none;
 }
@@ -67,7 +72,9 @@ std::set<std::size_t> find_renumbered(const Services& services,
       const contracts::ClaimPayload& bill = bills[position].payload;
       facts.push_back(facts_of(services, bill));
       for (std::size_t i = 0; i + 1 < facts.size(); ++i) {
-        if (has_same_time(facts.back(), facts[i]) && facts.back().stripped != facts[i].stripped) {
+        const bool is_one =
+            has_same_time(facts.back(), facts[i]) || is_moved(facts.back(), facts[i]);
+        if (is_one && facts.back().stripped != facts[i].stripped) {
           out.insert({positions[i], position});
         }
       }
@@ -117,6 +124,7 @@ bool touch(const StayFacts& a, const StayFacts& b) {
 }
 
 bool may_be_readmission(const StayFacts& a, const StayFacts& b) {
+  if (!a.has_days || !b.has_days) return true;
   return touch(a, b) && (!is_one_day(a) || !is_one_day(b) || !has_same_time(a, b));
 }
 

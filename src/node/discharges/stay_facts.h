@@ -31,6 +31,7 @@ struct StayFacts {
   Hash stripped;                  ///< BillHashes::stripped
   bool begins_with_date = false;  ///< the time of the admission is not known
   bool ends_with_date = false;
+  bool has_days = true;           ///< false: of an old report only the months are known, or nothing
   std::set<std::string> numbers;  ///< of a new bill: bare_numbers()
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
