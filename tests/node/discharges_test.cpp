@@ -521,6 +521,17 @@ TEST_CASE("a readmission with a wrong time can be sent under its own number",
   CHECK(hospital.result_of(first).starts_with("rejected"));
 }
 
+TEST_CASE("a refused correction is followed when its days move", "[node][discharges]") {
+  Hospital hospital(1);
+  Bill bill{.code = "", .admitted = "2025-12-13T15:00:00+08:00"};
+  REQUIRE(hospital.result_of(bill) == "unfiled");
+  bill.invoice = "2";
+  REQUIRE(hospital.result_of(bill) == "rejected encounter_already_reported");
+  bill.admitted = "2025-12-14T15:00:00+08:00";
+  bill.day = "2025-12-15";
+  CHECK(hospital.result_of(bill) == "rejected encounter_already_reported");
+}
+
 TEST_CASE("a readmission may have an invoice that the first stay has lost", "[node][discharges]") {
   Hospital hospital;
   Bill first{.invoice = "2", .admitted = "2025-12-10T08:00:00+08:00"};

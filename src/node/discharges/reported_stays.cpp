@@ -32,7 +32,7 @@ Salt invoice_name(const Services& services, const Hash& bill, const std::string&
   return name_of(services, "", "invoice\n" + bill.hex() + bare_number);
 }
 
-/// Whether a new bill has an invoice number of the present one, and days that only touch its days.
+/// Whether a new bill has an invoice number of a kept version, and days that only touch its days.
 bool has_moved(const Services& services, const EncounterTag& tag, const StayFacts& facts,
                const StayFacts& present) {
   return present.bill && touch(facts, present) &&
@@ -68,9 +68,12 @@ std::vector<Salt> names_of(const Services& services, const contracts::ClaimPaylo
   return out;
 }
 
-/// The first stay of a number is found by that number.
-void put_names(const Services& services, const contracts::ClaimPayload& bill,
+void put_names(const Services& services, const contracts::ClaimPayload& bill, const Hash& hash,
                const EncounterTag& stay, Changes& changes) {
+  for (const std::string& number : bare_numbers(bill)) {
+    changes.put(kStaysOfSigns, {invoice_name(services, hash, number), stay}, Mark());
+  }
+  // The first stay of a number is found by that number.
   if (stay == stay_tag(services, bill.encounter_number)) return;
   for (const Salt& name : names_of(services, bill))
     changes.put(kStaysOfSigns, {name, stay}, Mark());
@@ -200,10 +203,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   changes.put(kArrivals, record_list, arrived);
   changes.put(kBills, record_list, hashes);
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
-  put_names(services_, bill, stay, changes);
-  for (const std::string& number : bare_numbers(bill)) {
-    changes.put(kStaysOfSigns, {invoice_name(services_, hashes.bill, number), stay}, Mark());
-  }
+  put_names(services_, bill, hashes.bill, stay, changes);
   for (std::size_t i = 0; i < invoices.size(); ++i) {
     const contracts::Invoice& invoice = bill.invoices[i];
     const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);
@@ -244,7 +244,7 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
   kept.invoices = {invoices.begin(), invoices.end()};
   const StayFacts present = facts_of_report(place.earlier->encounter, place.earlier->state);
   changes.put(kOtherVersions, {place.earlier->state.record_list, *facts.bill}, row_of(kept, until));
-  put_names(services_, bill, place.tag, changes);
+  put_names(services_, bill, *facts.bill, place.tag, changes);
   put_copy_name(bill, facts.stripped, place.tag, changes);
   // Either of the two may remain valid, or neither.
   for (const StayFacts& one : {facts, present}) {
@@ -403,6 +403,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
     StayFacts other = facts_of_row(services_, one);
     other.bill = key.second;
     out = std::max(out, likeness(bill, facts, other));
+    if (has_moved(services_, tag, facts, other)) out = std::max(out, Likeness::one_sign);
   }
   return out;
 }
@@ -504,7 +505,7 @@ Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const
   return fail(Errc::fhir_invalid,
               "this stay may have been reported " +
                   (is_named ? "as stay " + (*kept)->number : "under another number") +
-                  ": both have one person, overlap in time and share an identifier. If it is "
+                  ": both share the person, a day and an identifier. If it is "
                   "another stay, send it with a number of its own and no other identifier. " +
                   to_correct(*earlier, "send it under that number"));
 }
