@@ -1,5 +1,5 @@
-/// What differs between protocol versions. Code asks for a rule by its name, never for a version.
-/// docs/contracts.md says for each operation what the earlier version does instead.
+/// What differs between protocol versions, by name. For each operation, docs/contracts.md says what
+/// a chain of version 1 does without the rule.
 #pragma once
 
 #include <cstdint>

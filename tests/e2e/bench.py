@@ -31,7 +31,7 @@ def check(held, what):
 
 def measured(bench, *options, small=SMALL):
     """The JSON of a small run in which everything was applied and a sample of evidence held."""
-    # One fsync can outlast the two measured seconds while other programs write much.
+    # On a busy machine the two measured seconds may pass without a certified block.
     for _ in range(3):
         done = subprocess.run([bench, *options, *small], capture_output=True, text=True, timeout=120)
         check(done.returncode == 0, f"{options}: {done.stderr}")

@@ -216,7 +216,7 @@ TimeMs decide_due(const OperationContext& context, const ClaimState& claim) {
   return TimeMs{claim.due.value + decide > review ? claim.due.value + decide - review : 0};
 }
 
-/// store_waiting() since protocol version 2.
+/// store_waiting() under the rule adjusters_handle_papers.
 TimeMs store_waiting_with_limit(OperationContext& context, ClaimState claim,
                                 const ClaimsDecide& content) {
   const TimeMs decide = decide_due(context, claim);
