@@ -1,7 +1,8 @@
 """After kill -9 a node has lost the newest blocks from its store and reads them again from its log. Requests that come in
 the meantime wait: none is judged by the old state, in which the record does not exist."""
 
-import threading
+import concurrent.futures
+import json
 import time
 
 import network
@@ -27,6 +28,17 @@ def read_at_once(net, record):
     raise network.Failed("the node never answered")
 
 
+def list_at_once(net):
+    """The records in the first list of a node that has just been started."""
+    command = [net.programs.cli, "--profile", net.profile(DOCTOR), "--json", "record", "list"]
+
+    def answer():
+        done = net.run(*command, fine=None)
+        return json.loads(done.stdout) if done.returncode == 0 else None
+
+    return [one["record"] for one in network.wait_for("the node lists its records", 60, answer, every=0)["records"]]
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -36,13 +48,12 @@ def test(make, _):
         record = net.cli(DOCTOR, "record", "put", file, "--person", "999999198001010018")["record"]
         net.finish_load(net.load("--clients", 8, "--count", READINGS), 60)  # without a pause in which the store is flushed
         net.kill(*network.NODES)
-        answers = []
-        reader = threading.Thread(target=lambda: answers.append(read_at_once(net, record)))  # noqa: B023  joined below
-        reader.start()
-        net.start()
-        reader.join()
-        network.check(answers and answers[0]["outcome"] == "read", f"round {turn}: {answers}")
-    print(f"{ROUNDS} readings right after a start, all by the newest state")
+        with concurrent.futures.ThreadPoolExecutor() as clients:
+            read, listed = clients.submit(read_at_once, net, record), clients.submit(list_at_once, net)
+            net.start()
+            network.check(read.result()["outcome"] == "read", f"round {turn}: {read.result()}")
+            network.check(record in listed.result(), f"round {turn}: the list lacks the newest record")
+    print(f"{ROUNDS} readings and lists right after a start, all by the newest state")
 
 
 network.main(test)

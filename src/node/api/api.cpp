@@ -47,6 +47,12 @@ bool is_person_list(const net::HttpRequest& request) {
   return kind != request.query.end() && kind->second.ends_with("_of_subject");
 }
 
+/// Whether the answer says for which block it holds. Operators need these while a node catches up.
+bool names_its_height(const ApiRoute& route) {
+  return route.path == "/v1/status" || route.path == "/v1/checkpoint" ||
+         route.path == "/v1/headers/*";
+}
+
 bool is_transactions(const net::HttpRequest& request) {
   return request.method == "POST" && request.path == "/v1/transactions";
 }
@@ -305,7 +311,8 @@ Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patie
 }
 
 /// After a crash the store lacks the newest blocks, and the node executes them again from its log.
-/// A write that is judged by the older state would be refused for what the chain already has.
+/// The older state would refuse a write for what the chain already has, and would show a paid claim
+/// as open again.
 Result<void> Api::reach_recovered() {
   if (reach_certified(recovered_at_, kHeightWait)) return ok();
   return fail(Errc::busy, "this node has just started and is at certified height " +
@@ -380,7 +387,7 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
     out.status = 415;
     return out;
   }
-  if (route->method != "GET" || route->records_access || is_person_list(request)) {
+  if (!names_its_height(*route)) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
   return answer_route(*route, {services_, parts_, request, std::move(*member), path});
