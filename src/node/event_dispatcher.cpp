@@ -4,6 +4,7 @@
 #include <chrono>
 #include <fstream>
 
+#include "contracts/claims/claims.h"
 #include "contracts/events.h"
 #include "contracts/membership/membership.h"
 #include "core/file.h"
@@ -11,7 +12,6 @@
 #include "node/claims/claim_messages.h"
 #include "node/mesh/institution_messages.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 
 namespace baolian::node {
 namespace {
@@ -26,7 +26,7 @@ constexpr std::size_t kRequestThreads = 8;
 /// waits for a round of turns at each of its six steps.
 constexpr auto kTurn = std::chrono::milliseconds(10);
 
-/// Requests that need none of the parts that only the agents' thread may use.
+/// Requests that need none of the parts that only the dispatcher's thread may use.
 bool is_request(std::uint8_t kind) {
   return kind == kAttestRequest || kind == kConfirmRequest || kind == kCountersignRequest ||
          kind == kBalanceRequest || kind == kEscrowRequest || kind == kContentRequest ||
@@ -68,10 +68,17 @@ Height EventDispatcher::load_cursor() const {
   return in >> value ? Height{value} : Height{0};
 }
 
+/// The events of all blocks up to this one were acted on.
+Height EventDispatcher::done() const {
+  std::uint64_t out = claims_.done.value;
+  events_.for_each_first([&](const Occurred& one) { out = std::min(out, one.height.value - 1); });
+  return Height{out};
+}
+
 void EventDispatcher::save_cursor() const {
-  std::uint64_t done = claims_.done.value;
-  events_.for_each_first([&](const Occurred& one) { done = std::min(done, one.height.value - 1); });
-  const std::uint64_t behind = done > kReplayHeights ? done - kReplayHeights : 0;
+  parts_.index.reach(done());
+  parts_.index.save();
+  const std::uint64_t behind = std::max(done().value, kReplayHeights) - kReplayHeights;
   const Height height = std::min(Height{behind}, parts_.release.oldest_open());
   // A failed write is harmless: after a restart more heights are processed again.
   (void)files::replace_file(services_.config.data_directory + "/agents.cursor",
@@ -118,17 +125,18 @@ void EventDispatcher::run(Height known_certified) {
   requests_.start(kRequestThreads);
   records_.done = claims_.done = load_cursor();
   parts_.contents.start();
-  parts_.reading.start();
-  parts_.claims.start();
+  parts_.claims.start(claims_.done);
+  bool has_more = true;
   auto next_resend = Steady::now();
   std::unique_lock lock(mutex_);
   while (!stopping_) {
-    wake_.wait_for(lock, kResendEvery,
-                   [&] { return stopping_ || certified_ > claims_.done || !messages_.empty(); });
+    wake_.wait_for(lock, kResendEvery, [&] {
+      return stopping_ || has_more || certified_ > claims_.done || !messages_.empty();
+    });
     if (stopping_) break;
     const Height target = certified_;
     lock.unlock();
-    take_turn(target);
+    has_more = take_turn(target);
     if (Steady::now() >= next_resend) {
       parts_.release.resend();
       next_resend = Steady::now() + kResendEvery;
@@ -139,7 +147,8 @@ void EventDispatcher::run(Height known_certified) {
   save_cursor();
 }
 
-void EventDispatcher::take_turn(Height target) {
+/// Returns whether work is left that is due.
+bool EventDispatcher::take_turn(Height target) {
   take_messages(Steady::now() + kTurn);
   read_events(records_, target, Steady::now() + kTurn, [this](const std::vector<Occurred>& events) {
     for (const Occurred& one : events) act_on_reading(one.event, one.height, one.index);
@@ -148,18 +157,21 @@ void EventDispatcher::take_turn(Height target) {
   read_events(claims_, records_.done, Steady::now() + kTurn,
               [this](std::vector<Occurred> events) { return queue(std::move(events)); });
   act_on_queue(Steady::now() + kTurn);
+  parts_.index.reach(done());
   const TimeMs now = services_.clock();
+  services_.readiness.work(now);
   parts_.reading.work();
+  // A node that lost its blocks would act on a state that is older than its own rows.
+  const bool has_state = services_.chain.height() >= claims_.done;
+  const bool has_more = has_state && parts_.claims.work(Steady::now() + kTurn);
   deliver_notices();
-  parts_.letters.work(now);
   parts_.contents.work(now);
-  parts_.claims.work(now);
+  parts_.discharges.work(now);
   parts_.filings.work(now);
   parts_.deposits.work(now);
-  parts_.challenges.work(now);
   parts_.governance.work(now);
-  services_.readiness.work(now);
-  services_.retries.run_due(now.value);
+  sweeper_.work(now);
+  return has_more || !events_.empty();
 }
 
 /// On a thread of its own, because the channel may block.
@@ -272,41 +284,16 @@ void EventDispatcher::act_on_queue(Steady::time_point end) {
   while (Steady::now() < end) {
     const auto next = events_.take();
     if (!next) return;
-    const Occurred& one = next->second;
-    act_on_claim(one.event, one.height);
-    parts_.filings.on_event(one.event, (*one.leaves)[one.index]);
-    parts_.governance.on_event(one.event);
+    act_on(next->second);
   }
 }
-
-namespace {
-
-template <typename... Events>
-std::optional<ClaimId> claim_in(const ledger::Event& event) {
-  std::optional<ClaimId> out;
-  const auto look = [&](const auto& found) {
-    if (found) out = found->claim;
-    return found.has_value();
-  };
-  (void)(look(contracts::event_as<Events>(event)) || ...);
-  return out;
-}
-
-}  // namespace
 
 /// The hospital whose claim an event is about; zeros for other events.
 InstitutionId EventDispatcher::hospital_of(const ledger::Event& event) const {
-  auto claim =
-      claim_in<contracts::ClaimOpened, contracts::ClaimSupplemented, contracts::ClaimDecided,
-               contracts::RegulatorCountersigned, contracts::ClaimPaid, contracts::ClaimExplained,
-               contracts::ClaimWithdrawn, contracts::ReviewRequested>(event);
-  if (const auto filed = contracts::event_as<contracts::Filed>(event)) {
-    claim = filed->claims.front().claim;
-  }
-  const auto state = claim ? ledger::read_as<contracts::ClaimState>(services_.state(),
-                                                                    contracts::keys::claim(*claim))
-                           : std::nullopt;
-  return state ? state->reporter : InstitutionId{};
+  const std::vector<ClaimId> ids = claims::claims_of(services_.state(), event);
+  const auto claim =
+      ids.empty() ? std::nullopt : contracts::find_claim(services_.state(), ids.front());
+  return claim ? claim->reporter : InstitutionId{};
 }
 
 void EventDispatcher::act_on_reading(const ledger::Event& event, Height height,
@@ -315,43 +302,20 @@ void EventDispatcher::act_on_reading(const ledger::Event& event, Height height,
     parts_.release.on_granted(*granted);
   } else if (const auto released = contracts::event_as<contracts::Released>(event)) {
     parts_.release.on_released(*released, height, index);
-    parts_.claims.on_released(*released);
+    parts_.claim_notices.on_released(*released);
   } else if (const auto received = contracts::event_as<contracts::Received>(event)) {
     parts_.release.on_received(*received);
     parts_.reading.on_received(*received);
-    parts_.claims.on_received(*received);
   }
 }
 
-void EventDispatcher::act_on_claim(const ledger::Event& event, Height height) {
-  if (const auto filed = contracts::event_as<contracts::Filed>(event)) {
-    parts_.reading.on_filed(*filed);
-    parts_.claims.on_filed(*filed);
-  } else if (const auto opened = contracts::event_as<contracts::ClaimOpened>(event)) {
-    parts_.claims.on_opened(*opened);
-  } else if (const auto supplemented = contracts::event_as<contracts::ClaimSupplemented>(event)) {
-    parts_.claims.on_supplemented(*supplemented);
-  } else if (const auto decided = contracts::event_as<contracts::ClaimDecided>(event)) {
-    parts_.claims.on_decided(*decided);
-  } else if (const auto replaced = contracts::event_as<contracts::RegulatorCountersigned>(event)) {
-    parts_.adjudication.send_openings(replaced->claim, replaced->number);
-  } else if (const auto voided = contracts::event_as<contracts::DecisionVoided>(event)) {
-    parts_.adjudication.on_voided(*voided);
-  } else if (const auto paid = contracts::event_as<contracts::ClaimPaid>(event)) {
-    parts_.claims.on_paid(*paid);
-  } else if (const auto explained = contracts::event_as<contracts::ClaimExplained>(event)) {
-    parts_.claims.on_explained(*explained);
-  } else if (const auto withdrawn = contracts::event_as<contracts::ClaimWithdrawn>(event)) {
-    parts_.claims.on_withdrawn(*withdrawn, height);
-  } else if (const auto amended = contracts::event_as<contracts::DischargeAmended>(event)) {
-    parts_.claims.on_amended(*amended);
-  } else if (const auto revoked = contracts::event_as<contracts::ConsentRevoked>(event)) {
-    parts_.claims.on_consent_revoked(*revoked);
-  } else if (const auto alarms = contracts::event_as<contracts::AlarmsRaised>(event)) {
-    parts_.claims.on_alarms(*alarms);
-  } else if (const auto review = contracts::event_as<contracts::ReviewRequested>(event)) {
-    parts_.claims.on_review_requested(*review, height);
-  } else if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
+void EventDispatcher::act_on(const Occurred& one) {
+  const ledger::Event& event = one.event;
+  parts_.claims.on_event(event);
+  parts_.claim_notices.on_event(event, one.height);
+  parts_.filings.on_event(event, (*one.leaves)[one.index]);
+  parts_.governance.on_event(event);
+  if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
     parts_.contents.on_product(*product);
   } else if (const auto catalog = contracts::event_as<contracts::CatalogPublished>(event)) {
     parts_.contents.on_catalog(*catalog);

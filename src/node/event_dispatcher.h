@@ -1,6 +1,6 @@
 /// Reads the events of certified blocks in order and calls the parts of the node that act on them.
 ///
-/// Threads:     one thread ("agents") calls the parts. Replies to requests are passed on by the
+/// Threads:     one thread ("dispatcher") calls the parts. Replies to requests are passed on by the
 ///              thread that receives them. Requests of other institutions are answered by threads
 ///              of their own (mesh/institution_requests.h).
 /// Persistence: a cursor, saved every 64 blocks and behind the last processed one. Processing a
@@ -19,13 +19,15 @@
 #include "node/attestation/attestation_client.h"
 #include "node/audit/escrow_exchange.h"
 #include "node/base/services.h"
-#include "node/claims/challenges.h"
 #include "node/claims/claim_agent.h"
+#include "node/claims/claim_notices.h"
 #include "node/claims/content_exchange.h"
 #include "node/claims/decision_countersigner.h"
 #include "node/claims/openings_recovery.h"
 #include "node/correspondence/letter_counter.h"
 #include "node/discharges/claim_filer.h"
+#include "node/discharges/discharge_reporter.h"
+#include "node/governance/deadline_sweeper.h"
 #include "node/governance/governance_agent.h"
 #include "node/mesh/institution_requests.h"
 #include "node/records/bill_deposits.h"
@@ -39,15 +41,17 @@ class EventDispatcher {
  public:
   /// All members outlive the dispatcher.
   struct Parts {
+    DischargeReporter& discharges;
     ClaimFiler& filings;
     RecordSender& release;
     DeliveryReceiver& reading;
     AttestationClient& attestation;
     ClaimAgent& claims;
+    ClaimIndex& index;
+    ClaimNotices& claim_notices;
     DecisionCountersigner& countersign;
     ClaimAdjudicator& adjudication;
     BillDeposits& deposits;
-    Challenges& challenges;
     ContentExchange& contents;
     NotificationOutbox& notices;
     LetterOutbox& letters;
@@ -86,7 +90,7 @@ class EventDispatcher {
   /// Returns false to get the operation's events again later.
   using Act = std::function<bool(std::vector<Occurred> events)>;
   void run(Height known_certified);
-  void take_turn(Height target);
+  bool take_turn(Height target);
   void read_events(Position& at, Height target, Steady::time_point end, const Act& act);
   bool queue(std::vector<Occurred> events);
   void act_on_queue(Steady::time_point end);
@@ -96,12 +100,14 @@ class EventDispatcher {
   void take_message(const InstitutionId& from, Bytes message);
   std::optional<Height> answer(const InstitutionId& from, BytesView message, bool is_last);
   void act_on_reading(const ledger::Event& event, Height height, std::uint32_t index);
-  void act_on_claim(const ledger::Event& event, Height height);
+  void act_on(const Occurred& one);
+  Height done() const;
   Height load_cursor() const;
   void save_cursor() const;
 
   const Services& services_;
   Parts parts_;
+  DeadlineSweeper sweeper_{services_};
   std::mutex mutex_;
   std::condition_variable wake_;
   Height certified_;

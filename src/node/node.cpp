@@ -41,7 +41,6 @@
 #include "node/store/store_copy.h"
 #include "node/submit/outbox.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 #include "node/submit/submission_queue.h"
 #include "replica/pruner.h"
 #include "replica/replica.h"
@@ -92,7 +91,6 @@ struct Node::State {
   std::unique_ptr<MeshTransport> mesh;
   std::unique_ptr<Monitor> monitor;
   std::unique_ptr<Submitter> submitter;
-  Retries retries;
   std::optional<Readiness> readiness;
   std::optional<Services> services;
   std::optional<FileChannel> notice_channel;
@@ -112,13 +110,15 @@ struct Node::State {
   std::unique_ptr<DeliveryReceiver> reading;
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
+  std::optional<ClaimWork> work;
+  std::optional<ClaimIndex> index;
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   std::unique_ptr<BillDeposits> deposits;
-  std::optional<Challenges> challenges;
   std::unique_ptr<ContentExchange> content_exchange;
   std::unique_ptr<OpeningsRecovery> recovery;
   std::unique_ptr<ClaimAgent> claims;
+  std::optional<ClaimNotices> claim_notices;
   std::unique_ptr<AuditRoutes> audit;
   std::optional<GovernanceAgent> governance;
   std::unique_ptr<EventDispatcher> agents;
@@ -364,7 +364,7 @@ Result<void> Node::State::open_services() {
                                      [this] { return replica->chain().certified_height(); }});
   services.emplace(Services{config, genesis, config.institution, vault_member, *keys, *subjects,
                             replica->chain(), *submitter, *records, *access, *local, *forms,
-                            *openings, retries, *readiness,
+                            *openings, *readiness,
                             [this](const InstitutionId& to, Bytes bytes) {
                               mesh->send_to_institution(to, std::move(bytes));
                             },
@@ -421,12 +421,14 @@ Result<void> Node::State::open_claims() {
     return is_unpaid(services->state(), one.claim, one.number) && monitor->has_caught_up();
   };
   TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
+  work.emplace(wall_clock, [this](const InstitutionId& id) { return readiness->since(id); });
+  index.emplace(*services);
   adjudication = std::make_unique<ClaimAdjudicator>(
-      *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions},
+      *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions, *work},
       kAdjudicationThreads);
   TRY(deposits, BillDeposits::open(*services, *release, data + "/deposits"));
-  challenges.emplace(*services);
-  countersign = std::make_unique<DecisionCountersigner>(*services);
+  countersign = std::make_unique<DecisionCountersigner>(
+      *services, [this](const ClaimId& claim) { work->look_at(claim); });
   content_exchange = std::make_unique<ContentExchange>(
       *services, *contents, [this](std::optional<std::string> problem) {
         monitor->set_problem("contents", std::move(problem));
@@ -443,15 +445,17 @@ Result<void> Node::State::open_claims() {
         monitor->set_problem("openings", std::move(problem));
       });
   claims = std::make_unique<ClaimAgent>(
-      *services,
-      ClaimAgent::Parts{*adjudication, *payments, *notices, *claimants, *letters, *recovery});
+      *services, ClaimAgent::Parts{*work, *index, *adjudication, *pending_decisions, *payments,
+                                   *claimants, *letters, *recovery});
+  claim_notices.emplace(*services, *claimants, *notices);
   audit = std::make_unique<AuditRoutes>(*services, *reading, *contents, *claimants);
   governance.emplace(*services);
   agents = std::make_unique<EventDispatcher>(
       *services,
-      EventDispatcher::Parts{*filings, *release, *reading, *attestation, *claims, *countersign,
-                             *adjudication, *deposits, *challenges, *content_exchange, *notices,
-                             *letters, *letter_counter, audit->escrows(), *governance, *recovery});
+      EventDispatcher::Parts{*discharges, *filings, *release, *reading, *attestation, *claims,
+                             *index, *claim_notices, *countersign, *adjudication, *deposits,
+                             *content_exchange, *notices, *letters, *letter_counter,
+                             audit->escrows(), *governance, *recovery});
   return ok();
 }
 
@@ -464,6 +468,7 @@ Result<void> Node::State::open_api() {
       *reading,
       *attestation,
       *adjudication,
+      *index,
       *payments,
       *contents,
       *replica,
@@ -473,7 +478,7 @@ Result<void> Node::State::open_api() {
   const std::vector<ApiRoute> routes =
       joined({attestation_api->routes(), attestation_api->enrolment_routes(),
               letter_routes->routes(), review_routes(*adjudication),
-              case_routes(*services, *contents, *pending_decisions), audit->routes(),
+              case_routes(*services, *contents, *pending_decisions, *work), audit->routes(),
               governance_routes(*services, [this] { return mesh->connected_institutions(); })});
   api = std::make_unique<Api>(*services, std::move(parts), *transactions, known_certified,
                               net::certificate_fingerprint(certificate->view()), Api::Threads{},
@@ -689,7 +694,7 @@ void Node::stop() {
   if (state_->adjudication) state_->adjudication->stop();
   if (state_->attestor) state_->attestor->stop();
   if (state_->letters) state_->letters->stop();
-  if (state_->recovery) state_->recovery->stop();
+  if (state_->claims) state_->claims->stop();
   if (state_->agents) state_->agents->stop();
   if (state_->pruner) state_->pruner->stop();
   if (state_->transactions) state_->transactions->stop();

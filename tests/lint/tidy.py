@@ -21,9 +21,10 @@ LAYERS = {
     "replica": ["core", "crypto", "consensus", "ledger", "contracts"],
     "fhir": ["core", "crypto", "ledger", "contracts", "vault"],
     "attestation": ["core", "ledger", "contracts", "vault", "fhir"],
+    "claims": ["core", "crypto", "ledger", "contracts"],
     "input": ["core", "ledger", "contracts", "vault", "fhir"],
-    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation"],
-    "sim": ["core", "crypto", "consensus", "ledger", "contracts", "vault", "replica", "attestation"],
+    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims"],
+    "sim": ["core", "crypto", "consensus", "ledger", "contracts", "vault", "replica", "attestation", "claims"],
 }
 
 # Subfolders in the order of their layers: each may include those before it. "" is the folder itself.
@@ -50,7 +51,7 @@ LIBRARIES = {
 }
 
 # The pure core knows no clock, thread, socket, file, randomness, float or unordered iteration.
-PURE = ["consensus", "contracts"]
+PURE = ["consensus", "contracts", "claims"]
 PURE_BANNED = [
     "<chrono>", "<thread>", "<mutex>", "<atomic>", "<random>", "<fstream>", "<iostream>", "<filesystem>",
     "<unordered_map>", "<unordered_set>", "<ctime>", "<cstdlib>", "crypto/random.h", "core/file.h", "core/clock.h", "core/mutex.h", "float ", "double ", "rand(",

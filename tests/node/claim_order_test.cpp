@@ -1,9 +1,9 @@
 /// In which order an insurer decides claims.
+#include "claims/claim_rows.h"
 #include "contracts/claims/state.h"
 #include "contracts/policies/state.h"
 #include "contracts/state_keys.h"
 #include "node/claims/claim_queue.h"
-#include "node/claims/earlier_payers.h"
 #include "node/hospital_node.h"
 
 namespace baolian::node {
@@ -36,9 +36,9 @@ TEST_CASE("a claim does not wait for another hospital's bulk", "[node][claims]")
 struct Stay : test::HospitalNode {
   EncounterId encounter = numbered<EncounterId>(1);
 
-  contracts::ClaimState add(std::uint64_t number, std::uint16_t rank, std::uint32_t first_day,
-                            contracts::ClaimPhase phase = contracts::ClaimPhase::opened,
-                            std::optional<InstitutionId> at = std::nullopt) {
+  ClaimId add(std::uint64_t number, std::uint16_t rank, std::uint32_t first_day,
+              contracts::ClaimPhase phase = contracts::ClaimPhase::opened,
+              std::optional<InstitutionId> at = std::nullopt) {
     contracts::ProductState product;
     product.payer_rank = rank;
     product.content = numbered<Hash>(number);
@@ -60,10 +60,11 @@ struct Stay : test::HospitalNode {
     write(keys::claim(numbered<ClaimId>(number)), claim);
     write(keys::encounter_claim(encounter, claim.policy),
           contracts::ClaimPointer{{}, numbered<ClaimId>(number)});
-    return claim;
+    return numbered<ClaimId>(number);
   }
-  bool waits(const contracts::ClaimState& claim) const {
-    return earlier_payer_until(services(), claim).has_value();
+  bool waits(const ClaimId& id) const {
+    const auto rows = claims::read_claim(services().state(), services().epoch(), id);
+    return clock() < rows->earlier_payer_until;
   }
 };
 

@@ -84,7 +84,7 @@ TEST_CASE("openings: what a decision leaves is found by the commitments it leave
     const auto accumulator = book.accumulator(made.content.accumulators[0].after);
     REQUIRE(accumulator.has_value());
     CHECK(accumulator->amount == 60'000);
-    CHECK(book.has(made.content.decision));
+    CHECK(book.payout(made.content.decision).has_value());
     const auto kept = book.find(made.content.decision);
     REQUIRE(kept.has_value());
     CHECK(encode(*kept) == encode(made.kept));
@@ -106,7 +106,7 @@ TEST_CASE("openings: a forgotten decision leaves what others need", "[openings]"
   CHECK(book.sum(honest.balance_after()).has_value());
   CHECK(book.accumulator(honest.content.accumulators[0].after).has_value());
   book.forget(honest.content.decision, honest.content.claim);
-  CHECK_FALSE(book.has(honest.content.decision));
+  CHECK_FALSE(book.payout(honest.content.decision).has_value());
   CHECK_FALSE(book.sum(honest.balance_after()).has_value());
   CHECK_FALSE(book.sum(honest.total_after()).has_value());
   CHECK_FALSE(book.accumulator(honest.content.accumulators[0].after).has_value());

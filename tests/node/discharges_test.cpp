@@ -137,8 +137,9 @@ struct Hospital : test::HospitalNode {
         for (const auto& event : receipt.events) filings.on_event(event, leaf);
       }
     }
-    run_retries();
+    filings.look_at_due(clock() + 60'000);
   }
+  void send_kept_files() { reporter.work(clock() + 60'000); }
 };
 
 TEST_CASE("a stay that was lost with the disk is reported again", "[node][discharges]") {
@@ -291,7 +292,7 @@ TEST_CASE("a discharge that meets a cut line is reported when the line is back",
   }
   CHECK(hospital.unsent.files().size() == 2);
   hospital.cut_line(false);
-  hospital.run_retries();
+  hospital.send_kept_files();
   hospital.reporter.stop();  // ends when everything that waits was tried
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(corrected) == "unfiled repeated");
@@ -308,7 +309,7 @@ TEST_CASE("a kept file does not replace a bill that was sent again after it",
                     .has_value());
   CHECK(hospital.result_of(right) == "unfiled repeated");
   hospital.cut_line(false);
-  hospital.run_retries();
+  hospital.send_kept_files();
   hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(right) == "unfiled repeated");
@@ -555,7 +556,7 @@ TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][disch
             is_cut);
   }
   hospital.cut_line(false);
-  hospital.run_retries();
+  hospital.send_kept_files();
   hospital.reporter.stop();
   CHECK(hospital.result_of(versions.back()) == "unfiled repeated");
   CHECK(hospital.result_of(versions.front()) == "unfiled corrected");
@@ -708,7 +709,7 @@ TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][dis
     REQUIRE_FALSE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value());
   }
   hospital.cut_line(false);
-  hospital.run_retries();
+  hospital.send_kept_files();
   hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(owner) == "unfiled repeated");

@@ -26,7 +26,6 @@
 #include "node/store/local_store.h"
 #include "node/submit/outbox.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 #include "node/submit/submitter.h"
 #include "support/catch.h"
 
@@ -102,7 +101,6 @@ class HospitalNode {
                   *store_,
                   forms_,
                   openings_,
-                  retries_,
                   readiness_,
                   [this](const InstitutionId& to, const Bytes& message) {
                     if (on_sent) on_sent(to, message);
@@ -125,10 +123,8 @@ class HospitalNode {
   void move_clock(std::uint64_t ms) { ahead_ms_ += ms; }
   /// While the line is cut, nothing is executed and nothing is answered.
   void cut_line(bool is_cut) { is_cut_ = is_cut; }
-  /// Runs the steps that are due within the next minute.
   /// write() adds no log entries, by which the node learns of new consents.
   void read_consents_again() { consents_.emplace(*chain_); }
-  void run_retries() { retries_.run_due(clock().value + 60'000); }
 
   /// Gets messages to other institutions.
   std::function<void(const InstitutionId& to, const Bytes&)> on_sent;
@@ -211,7 +207,6 @@ class HospitalNode {
   std::unique_ptr<LocalStore> store_;
   ConsentForms forms_;
   CommitmentOpenings openings_;
-  Retries retries_;
   Readiness readiness_;
   Services services_;
 };

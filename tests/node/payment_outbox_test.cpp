@@ -280,13 +280,13 @@ TEST_CASE("payment: what the chain shows as paid is not sent, and a backup bring
   const Hash decision = numbered<Hash>(1);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   PaymentOrder backed_up = insurer.found(1);
-  CHECK_FALSE(insurer.outbox->knows_payment(decision));
+  CHECK(insurer.outbox->state_of(decision) == PaymentState::ordered);
   insurer.outbox->rebuild(order_of(1));
   insurer.store->put(kOpenPayments, decision, backed_up);
   insurer.restart();
   insurer.work_at(0);
   CHECK(bank.instructions == 0);
-  CHECK(insurer.outbox->knows_payment(decision));
+  CHECK(insurer.outbox->state_of(decision) == PaymentState::posted);
   CHECK(insurer.found(1).state == PaymentState::posted);
   backed_up.answer = PaymentAnswer{PaymentOutcome::paid, "BANK-1", "", kStart};
   insurer.store->put(kPostedPayments, decision, backed_up);

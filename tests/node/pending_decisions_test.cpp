@@ -54,10 +54,10 @@ TEST_CASE("a signature outlives a restart, a proposal without one does not", "[n
   REQUIRE(found.has_value());
   CHECK(found->content_alone == Bytes(21, 1));
   CHECK(found->approvals == std::vector{signature_of(7)});
-  CHECK(desk.pending->signed_names() == std::vector{signed_one});
+  CHECK(desk.pending->signed_claims().size() == 1);
   desk.pending->forget(signed_one);
   desk.restart();
-  CHECK(desk.pending->signed_names().empty());
+  CHECK(desk.pending->signed_claims().empty());
 }
 
 TEST_CASE("two persons are two keys, not two signatures of one", "[node][review]") {

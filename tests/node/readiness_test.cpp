@@ -15,7 +15,6 @@ const auto kHospital = numbered<InstitutionId>(2);
 struct Insurer {
   std::set<InstitutionId> connected;
   std::size_t questions = 0;
-  std::string ran;
   Readiness readiness{kSelf,
                       {[this] { return connected; },
                        [this](const InstitutionId& to, const Bytes& message) {
@@ -28,17 +27,12 @@ struct Insurer {
   void answer(std::uint64_t height, TimeMs now) {
     readiness.on_answer(kHospital, encode(ReadinessAnswer{{}, Height{height}}), now);
   }
-  void wait(const std::string& name, TimeMs after = {}) {
-    readiness.when_ready(kHospital, after, name, [this, name] { ran += name; });
-  }
 };
 
 TEST_CASE("a node is ready when it is connected and has read the missed blocks",
           "[node][readiness]") {
   Insurer insurer;
   CHECK(insurer.readiness.since(kSelf) == TimeMs{});
-  insurer.wait("a");
-  insurer.wait("a");
   insurer.readiness.work(TimeMs{10'000});
   CHECK_FALSE(insurer.readiness.since(kHospital).has_value());
   CHECK(insurer.questions == 0);
@@ -49,23 +43,19 @@ TEST_CASE("a node is ready when it is connected and has read the missed blocks",
   insurer.answer(17, TimeMs{20'100});  // days behind
   insurer.readiness.work(TimeMs{21'000});
   CHECK(insurer.questions == 2);
-  CHECK(insurer.ran.empty());
+  CHECK_FALSE(insurer.readiness.since(kHospital).has_value());
   insurer.answer(990, TimeMs{21'200});
   CHECK(insurer.readiness.since(kHospital) == TimeMs{21'200});
   insurer.readiness.work(TimeMs{22'000});
-  CHECK(insurer.ran == "a");
   CHECK(insurer.questions == 2);
 }
 
-TEST_CASE("what waits for a return does not run while the node stays", "[node][readiness]") {
+TEST_CASE("a node that was away is ready since its return", "[node][readiness]") {
   Insurer insurer;
   insurer.connected = {kHospital};
   insurer.readiness.work(TimeMs{1'000});
   insurer.answer(1'000, TimeMs{1'100});
-  insurer.wait("b", TimeMs{1'100});
-  insurer.wait("c");
   insurer.readiness.work(TimeMs{2'000});
-  CHECK(insurer.ran == "c");
   insurer.connected.clear();
   insurer.readiness.work(TimeMs{3'000});
   CHECK_FALSE(insurer.readiness.since(kHospital).has_value());
@@ -73,7 +63,7 @@ TEST_CASE("what waits for a return does not run while the node stays", "[node][r
   insurer.readiness.work(TimeMs{4'000});
   insurer.answer(1'000, TimeMs{4'100});
   insurer.readiness.work(TimeMs{5'000});
-  CHECK(insurer.ran == "cb");
+  CHECK(insurer.readiness.since(kHospital) == TimeMs{4'100});
 }
 
 TEST_CASE("a node of an earlier version is ready a minute after it connected",
@@ -91,7 +81,6 @@ TEST_CASE("a node whose link is broken is ready while it writes on the chain",
           "[node][readiness]") {
   constexpr std::uint64_t kMinute = 60'000;
   Insurer insurer;
-  insurer.wait("a");
   insurer.readiness.work(TimeMs{2 * kMinute});
   insurer.readiness.on_written(kHospital, TimeMs{3 * kMinute});  // just before it was lost
   insurer.readiness.work(TimeMs{4 * kMinute});
@@ -99,7 +88,6 @@ TEST_CASE("a node whose link is broken is ready while it writes on the chain",
   insurer.readiness.on_written(kHospital, TimeMs{10 * kMinute});
   insurer.readiness.work(TimeMs{10 * kMinute});
   CHECK(insurer.readiness.since(kHospital) == TimeMs{10 * kMinute});
-  CHECK(insurer.ran == "a");
   insurer.readiness.work(TimeMs{20 * kMinute});  // it writes no more
   CHECK_FALSE(insurer.readiness.since(kHospital).has_value());
 }
@@ -111,24 +99,6 @@ TEST_CASE("a node that never connected is away since this one started", "[node][
   insurer.readiness.on_written(kHospital, TimeMs{11 * kMinute});
   insurer.readiness.work(TimeMs{11 * kMinute});
   CHECK(insurer.readiness.since(kHospital) == TimeMs{11 * kMinute});
-}
-
-TEST_CASE("thousands of claims that wait go on a hundred at a time", "[node][readiness]") {
-  Insurer insurer;
-  for (int i = 0; i < 250; ++i) {
-    insurer.readiness.when_ready(kHospital, {}, std::to_string(i),
-                                 [&insurer] { insurer.ran += "x"; });
-  }
-  insurer.connected = {kHospital};
-  insurer.readiness.work(TimeMs{1'000});
-  insurer.answer(1'000, TimeMs{1'100});
-  insurer.readiness.work(TimeMs{2'000});
-  CHECK(insurer.ran.size() == 100);
-  insurer.readiness.work(TimeMs{2'100});
-  CHECK(insurer.ran.size() == 100);
-  insurer.readiness.work(TimeMs{2'500});
-  insurer.readiness.work(TimeMs{3'000});
-  CHECK(insurer.ran.size() == 250);
 }
 
 }  // namespace

@@ -22,9 +22,13 @@ void print_claims(const json& answer) {
   fmt::print("{}", table.text());
 }
 
-/// Pages are in the order of ids.
-Result<json> list_claims(ApiClient& client, const std::string& target) {
-  TRY(json out, client.request_list(target, "claims"));
+/// `limit`: only the newest so many; 0: all, whose pages are in the order of ids.
+Result<json> list_claims(ApiClient& client, const std::string& state, std::size_t limit) {
+  std::string target =
+      limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
+  if (!state.empty()) target += "&state=" + state;
+  TRY(json out,
+      limit == 0 ? client.request_list(target, "claims") : client.request_json("GET", target));
   std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
     return number_at(a, "filed_ms") < number_at(b, "filed_ms");
   });
@@ -103,14 +107,15 @@ void add_claim_commands(CLI::App& app, Context& context) {
   add_review_commands(*group, context);
 
   auto* list = group->add_subcommand("list", "All claims, newest last");
-  list->footer("Example:\n  baolian claim list --state opened");
+  list->footer("Example:\n  baolian claim list --state opened --limit 20");
   auto state = std::make_shared<std::string>();
   list->add_option("--state", *state, "only claims in this state");
-  list->callback([state, &context] {
+  auto limit = std::make_shared<std::size_t>(0);
+  list->add_option("--limit", *limit, "only the newest so many")->check(CLI::Range(1, 1000));
+  list->callback([state, limit, &context] {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
-    const std::string target = state->empty() ? "/v1/claims" : "/v1/claims?state=" + *state;
-    show(context, list_claims(*client, target), print_claims);
+    show(context, list_claims(*client, *state, *limit), print_claims);
   });
 
   auto id = std::make_shared<std::string>();

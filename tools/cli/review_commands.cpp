@@ -319,11 +319,15 @@ void print_cases(const json& answer) {
 
 void add_cases(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("cases", "Claims that wait for a person, most urgent first");
-  list->footer("Example:\n  baolian claim cases");
-  list->callback([&context] {
+  list->footer("Example:\n  baolian claim cases --limit 20");
+  auto limit = std::make_shared<std::size_t>(0);
+  list->add_option("--limit", *limit, "only the most urgent so many claims")
+      ->check(CLI::PositiveNumber);
+  list->callback([limit, &context] {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/cases"), print_cases);
+    const std::string query = *limit == 0 ? "" : fmt::format("?limit={}", *limit);
+    show(context, client->request_json("GET", "/v1/cases" + query), print_cases);
   });
 
   auto* close = group.add_subcommand("close-case", "You have looked at a corrected bill");

@@ -1,8 +1,12 @@
 #include "node/api/case_routes.h"
 
+#include <charconv>
+
 #include "contracts/claims/state.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/claims/claim_index.h"
 #include "node/correspondence/corrected_cases.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
@@ -11,8 +15,8 @@ namespace baolian::node {
 namespace {
 
 using api::json;
-using contracts::ClaimPhase;
 using contracts::ClaimState;
+using CaseKey = std::pair<TimeMs, ClaimId>;
 namespace keys = contracts::keys;
 
 constexpr std::size_t kPoliciesMax = 1'000;
@@ -21,24 +25,18 @@ struct Staff {
   const Services& services;
   const PublicContents& contents;
   const PendingDecisions& pending;
+  ClaimWork& work;
 };
 
-/// True if the bill of a decided claim was corrected and the insurer's staff has not closed the
-/// case.
-bool is_corrected(const Staff& staff, const ClaimId& id, const ClaimState& claim) {
-  return !contracts::is_over(claim.phase) &&
-         is_corrected_too_late(staff.services.state(), claim.encounter) &&
-         !is_case_closed(staff.services, id);
+/// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
+std::vector<claims::Step> cases_of(const Staff& staff, const claims::ClaimRows& rows) {
+  return claims::staff_steps(rows,
+                             rows.is_corrected_too_late && is_case_closed(staff.services, rows.id));
 }
 
-/// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
-std::vector<const char*> cases_of(const Staff& staff, const ClaimId& id, const ClaimState& claim) {
-  std::vector<const char*> out;
-  if (is_corrected(staff, id, claim)) out.push_back("bill_corrected");
-  if (claim.phase == ClaimPhase::in_review) {
-    out.push_back(claim.reviews > 0 ? "review_requested" : "decision");
-  }
-  return out;
+const char* case_name(const claims::Step& step, const ClaimState& claim) {
+  if (step.kind == claims::StepKind::check_correction) return "bill_corrected";
+  return claim.reviews > 0 ? "review_requested" : "decision";
 }
 
 std::string product_name(const Staff& staff, const ClaimState& claim) {
@@ -49,27 +47,50 @@ std::string product_name(const Staff& staff, const ClaimState& claim) {
   return product ? product->name.zh : "";
 }
 
-Result<std::string> list_cases(const Staff& staff, const ApiCall& /*call*/) {
-  std::vector<std::pair<std::uint64_t, json>> rows;
-  for_each_own_claim(staff.services, [&](const ClaimId& id, const ClaimState& claim) {
-    for (const char* const what : cases_of(staff, id, claim)) {
-      const bool has_due = claim.due_kind != contracts::DeadlineKind::none;
-      json row = {{"claim", id.hex()},
-                  {"case", what},
+/// A cursor is the deadline and the claim, as "MS.ID".
+Result<std::optional<CaseKey>> read_case_cursor(const ApiCall& call) {
+  const auto found = call.http.query.find("after");
+  if (found == call.http.query.end()) return std::optional<CaseKey>();
+  const std::string& text = found->second;
+  CaseKey out;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), out.first.value);
+  if (read.ec != std::errc{} || *read.ptr != '.') {
+    return fail(Errc::bad_argument, "'after' must be the 'next' of the page before");
+  }
+  TRY(out.second, api::id_from<ClaimId>(read.ptr + 1, "'after'"));
+  return std::optional(out);
+}
+
+Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
+  const Services& services = staff.services;
+  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
+  TRY(const std::optional<CaseKey> after, read_case_cursor(call));
+  TRY(call.node.index.wait());
+  json out = {{"cases", json::array()}, {"next", nullptr}};
+  std::set<ClaimId> listed;  // the index can change meanwhile
+  std::map<std::pair<ProductId, std::uint32_t>, std::string> products;
+  TRY(services.store.find_key(kCases, after, [&](const CaseKey& key) {
+    const auto rows = claims::read_claim(services.state(), services.epoch(), key.second);
+    if (!rows || !listed.insert(rows->id).second) return false;
+    const ClaimState& claim = rows->claim;
+    std::string& product = products[{claim.product, claim.product_version}];
+    if (product.empty()) product = product_name(staff, claim);
+    for (const claims::Step& step : cases_of(staff, *rows)) {
+      json row = {{"claim", rows->id.hex()},
+                  {"case", case_name(step, claim)},
                   {"state", std::string(enum_name(claim.phase))},
-                  {"signed", !staff.pending.approved_for(id, claim.next_decision).empty()},
-                  {"product_name", product_name(staff, claim)},
-                  {"reporter_name", institution_name(staff.services.state(), claim.reporter)},
+                  {"signed", !staff.pending.approved_for(rows->id, claim.next_decision).empty()},
+                  {"product_name", product},
+                  {"reporter_name", institution_name(services.state(), claim.reporter)},
                   {"filed_ms", claim.filed_at.value}};
-      if (has_due) row["due_ms"] = claim.due.value;
-      rows.emplace_back(has_due ? claim.due.value : UINT64_MAX, std::move(row));
+      if (step.due != claims::kNever) row["due_ms"] = step.due.value;
+      out["cases"].push_back(std::move(row));
     }
-  });
-  std::stable_sort(rows.begin(), rows.end(),
-                   [](const auto& a, const auto& b) { return a.first < b.first; });
-  json out = json::array();
-  for (auto& [due, row] : rows) out.push_back(std::move(row));
-  return json{{"cases", std::move(out)}}.dump();
+    if (out["cases"].size() < limit) return false;
+    out["next"] = std::to_string(key.first.value) + "." + key.second.hex();
+    return true;
+  }));
+  return out.dump();
 }
 
 Result<StaffNote> note_of(const Staff& staff, const ApiCall& call, const json& body) {
@@ -83,8 +104,8 @@ Result<StaffNote> note_of(const Staff& staff, const ApiCall& call, const json& b
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const json body, api::body_object(call.http));
-  const auto claim = ledger::read_as<ClaimState>(staff.services.state(), keys::claim(id));
-  if (!claim || claim->insurer() != staff.services.self) {
+  const auto rows = claims::read_claim(staff.services.state(), staff.services.epoch(), id);
+  if (!rows || rows->claim.insurer() != staff.services.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
   TRY(const bool is_same_person, api::flag_or(body, "same_person", false));
@@ -92,7 +113,10 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   const LocalStore& store = staff.services.store;
   const bool changes_answer =
       store.has(kClosedCases, id) && (is_same_person || store.has(kSamePersons, id));
-  if (!changes_answer && !is_corrected(staff, id, *claim)) {
+  const bool is_corrected =
+      std::ranges::count(cases_of(staff, *rows), claims::StepKind::check_correction,
+                         &claims::Step::kind) > 0;
+  if (!changes_answer && !is_corrected) {
     return fail(Errc::bad_argument,
                 "the claim has no corrected bill to look at; a claim in review ends with a "
                 "decision");
@@ -106,6 +130,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   changes.put(kClosedCases, id, note);
   is_same_person ? changes.put(kSamePersons, id, Mark()) : changes.erase(kSamePersons, id);
   store.commit(std::move(changes));
+  staff.work.look_at(id);
   return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 
@@ -163,13 +188,14 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
 }  // namespace
 
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending) {
-  const Staff staff{services, contents, pending};
+                                  const PendingDecisions& pending, ClaimWork& work) {
+  const Staff staff{services, contents, pending, work};
   return {
       {.method = "GET",
        .path = "/v1/cases",
        .summary = "The claims that wait for an adjuster.",
        .roles = {Role::claims_adjuster, Role::compliance},
+       .parameters = {{"limit", Field::count}, {"after"}},
        .handler = std::bind_front(list_cases, staff)},
       {.method = "POST",
        .path = "/v1/claims/*/close-case",

@@ -6,6 +6,7 @@
 
 #include "node/api/api_route.h"
 #include "node/base/services.h"
+#include "node/claims/claim_work.h"
 #include "node/claims/pending_decisions.h"
 #include "node/claims/public_contents.h"
 
@@ -14,6 +15,6 @@ namespace baolian::node {
 /// `GET /v1/cases`, `POST /v1/claims/{claim}/close-case`, `GET` and `POST /v1/manual-reviews`. All
 /// parameters must outlive the routes.
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending);
+                                  const PendingDecisions& pending, ClaimWork& work);
 
 }  // namespace baolian::node

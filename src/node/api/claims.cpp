@@ -1,3 +1,5 @@
+#include "contracts/claims/claims.h"
+
 #include <algorithm>
 #include <chrono>
 #include <thread>
@@ -18,16 +20,19 @@
 #include "node/base/decision_id.h"
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
+#include "node/claims/claim_index.h"
 #include "node/claims/payment_outbox.h"
 #include "node/claims/public_contents.h"
 #include "node/claims/recompute.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/tables.h"
 #include "vault/envelope.h"
 
 namespace baolian::node {
 
 using api::json;
+using contracts::ClaimPhase;
 namespace keys = contracts::keys;
 
 namespace {
@@ -49,15 +54,6 @@ json claim_json(const ledger::StateReader& state, const ClaimId& id,
           {"due_ms", claim.due.value},
           {"record", claim.payload.record.hex()},
           {"version", claim.payload.version}};
-}
-
-/// True if this institution may see the claim: its parties, regulators and bureaus.
-bool may_see(const Services& services, const contracts::ClaimState& claim) {
-  if (claim.insurer() == services.self || claim.reporter == services.self) return true;
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services.state(), contracts::keys::institution(services.self));
-  return own && (own->is(ledger::InstitutionKind::regulator) ||
-                 own->is(ledger::InstitutionKind::medical_insurance));
 }
 
 Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
@@ -112,40 +108,48 @@ Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) 
                       "the claim does not wait for a paper; nothing was stored");
 }
 
+/// Visits the claims of this phase after `after`, until `visit` returns true. They come in the
+/// order of their ids, or the newest first.
+Result<void> find_listed(const Services& services, ClaimPhase phase, bool is_newest_first,
+                         const ClaimId& after, const std::function<bool(const ClaimId&)>& visit) {
+  const LocalStore& store = services.store;
+  if (!is_newest_first && phase == kAnyPhase) return store.find_key(kIndexedClaims, after, visit);
+  if (!is_newest_first) {
+    return store.find_key(kClaimsByPhase, std::pair(phase, after),
+                          [&](const auto& key) { return key.first != phase || visit(key.second); });
+  }
+  const auto last = contracts::find_claim(services.state(), after);
+  if (!last && !after.is_zero()) return fail(Errc::bad_argument, "'after' names no claim");
+  const std::pair place(last ? newest_first(last->filed_at) : TimeMs{}, after);
+  return store.find_key(kClaimsByTime, std::pair(phase, place), [&](const auto& key) {
+    return key.first != phase || visit(key.second.second);
+  });
+}
+
 Result<std::string> list_claims(const ApiCall& call) {
   TRY(const std::uint64_t asked, api::query_number(call.http, "limit", api::kPageMax));
   const std::uint64_t limit = std::min<std::uint64_t>(asked, api::kPageMax);
-  std::optional<contracts::ClaimPhase> wanted;
+  TRY(const std::uint64_t newest, api::query_number(call.http, "newest", 0));
+  ClaimPhase phase = kAnyPhase;
   if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
-    TRY(wanted, api::one_of<contracts::ClaimPhase>(state->second, "state"));
+    TRY(phase, api::one_of<ClaimPhase>(state->second, "state"));
   }
-  const auto after = call.http.query.find("after");
-  Bytes from;
-  const Bytes prefix = contracts::keys::claims();
-  if (after != call.http.query.end()) {
-    TRY(const ClaimId id, api::id_from<ClaimId>(after->second, "'after'"));
-    from = contracts::keys::claim(id);
-    from.push_back(0);
+  ClaimId after;
+  if (const auto found = call.http.query.find("after"); found != call.http.query.end()) {
+    TRY(after, api::id_from<ClaimId>(found->second, "'after'"));
   }
+  TRY(call.node.index.wait());
   json claims = json::array();
   json next = nullptr;
-  while (claims.size() < limit) {
-    const auto rows = call.services.state().scan(prefix, from, api::kPageMax);
-    for (const auto& row : rows) {
-      from = row.key;
-      from.push_back(0);
-      const auto claim = decode<contracts::ClaimState>(row.value);
-      if (!claim || !may_see(call.services, *claim)) continue;
-      if (wanted && *wanted != claim->phase) continue;
-      const auto id = contracts::keys::last_id<ClaimId>(row.key);
-      claims.push_back(claim_json(call.services.state(), id, *claim));
-      if (claims.size() >= limit) {
-        next = id.hex();
-        break;
-      }
-    }
-    if (rows.size() < api::kPageMax) break;
-  }
+  TRY(find_listed(call.services, phase, newest == 1, after, [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(call.services.state(), id);
+    const bool is_wanted =
+        claim && may_see(call.services, *claim) && (phase == kAnyPhase || phase == claim->phase);
+    if (!is_wanted || limit == 0) return limit == 0;
+    claims.push_back(claim_json(call.services.state(), id, *claim));
+    if (claims.size() == limit) next = id.hex();
+    return claims.size() == limit;
+  }));
   std::sort(claims.begin(), claims.end(), [](const json& a, const json& b) {
     return a["filed_ms"].get<std::uint64_t>() < b["filed_ms"].get<std::uint64_t>();
   });
@@ -355,7 +359,7 @@ std::vector<ApiRoute> claim_routes() {
        .path = "/v1/claims",
        .summary = "The claims that this institution may see.",
        .roles = kAnyMember,
-       .parameters = {{"state"}, {"limit", Field::count}, {"after"}},
+       .parameters = {{"state"}, {"limit", Field::count}, {"after"}, {"newest", Field::flag}},
        .handler = list_claims},
       {.method = "GET",
        .path = "/v1/claims/*",

@@ -9,8 +9,10 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
+#include "node/claims/claim_index.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -21,13 +23,17 @@ using contracts::PoliciesEnrol;
 namespace {
 
 /// Decided claims of a policy, from which its totals are computed.
-std::vector<ClaimId> decided_claims(const Services& services, const PolicyId& policy) {
+Result<std::vector<ClaimId>> decided_claims(const ApiCall& call, const PolicyId& policy) {
+  TRY(call.node.index.wait());
+  TRY(const auto rows,
+      call.services.store.scan_of(kClaimsOfPolicies, policy, LocalStore::kAllRows));
   std::vector<ClaimId> out;
-  for_each_own_claim(services, [&](const ClaimId& id, const contracts::ClaimState& claim) {
-    const bool is_over = claim.phase == contracts::ClaimPhase::withdrawn ||
-                         claim.phase == contracts::ClaimPhase::void_;
-    if (claim.policy == policy && claim.next_decision > 1 && !is_over) out.push_back(id);
-  });
+  for (const auto& row : rows) {
+    const ClaimId& id = row.key.second;
+    const auto claim =
+        ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(id));
+    if (claim && claim->next_decision > 1 && !contracts::is_over(claim->phase)) out.push_back(id);
+  }
   return out;
 }
 
@@ -131,7 +137,7 @@ Result<std::string> show_policy(const ApiCall& call) {
   }
   // The totals are computed from the bills of these claims. Before the first decision there are
   // none.
-  const std::vector<ClaimId> claims = decided_claims(call.services, id);
+  TRY(const std::vector<ClaimId> claims, decided_claims(call, id));
   if (!claims.empty()) {
     TRY(const ClaimView view,
         call.services.access.view_claims(call.member, claims, "sums of policy " + id.hex()));

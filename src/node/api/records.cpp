@@ -17,6 +17,7 @@
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/base/attested_consents.h"
+#include "node/claims/claim_index.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/corrected_reports.h"
@@ -78,21 +79,24 @@ contracts::ReadMode mode_of(const contracts::MemberState& member) {
 }
 
 /// A claim of this insurer that names the record: preferably one that fits, otherwise any.
-std::optional<ClaimId> claim_of_record(const Services& services, const NamedRecord& named,
-                                       bool (*fits)(const contracts::ClaimState&)) {
+Result<std::optional<ClaimId>> claim_of_record(const ApiCall& call, const NamedRecord& named,
+                                               bool (*fits)(const contracts::ClaimState&)) {
   std::optional<ClaimId> any;
   std::optional<ClaimId> fitting;
-  const auto look_at = [&](const ClaimId& id, const contracts::ClaimState& claim) {
-    if (claim.insurer() != services.self || !contracts::names_record(claim, named.record)) return;
+  const auto look_at = [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(call.services.state(), id);
+    if (!claim || claim->insurer() != call.services.self) return;
+    if (!contracts::names_record(*claim, named.record)) return;
     any = id;
-    if (fits(claim)) fitting = id;
+    if (fits(*claim)) fitting = id;
   };
   if (named.claim) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(),
-                                                              contracts::keys::claim(*named.claim));
-    if (claim) look_at(*named.claim, *claim);
+    look_at(*named.claim);
   } else {
-    for_each_own_claim(services, look_at);
+    TRY(call.node.index.wait());
+    TRY(const auto rows,
+        call.services.store.scan_of(kClaimsOfRecords, named.record.record, LocalStore::kAllRows));
+    for (const auto& row : rows) look_at(row.key.second);
   }
   return fitting ? fitting : any;
 }
@@ -152,15 +156,17 @@ std::optional<ConsentId> consent_for(const Services& services, const RecordRef& 
 
 /// The legal basis on which an insurer accesses another institution's record: its claim for
 /// payments, otherwise a consent.
-contracts::Basis basis_of(const Services& services, const NamedRecord& named,
-                          contracts::Purpose purpose, bool (*fits)(const contracts::ClaimState&)) {
+Result<contracts::Basis> basis_of(const ApiCall& call, const NamedRecord& named,
+                                  contracts::Purpose purpose,
+                                  bool (*fits)(const contracts::ClaimState&)) {
+  using contracts::Basis;
   if (purpose == contracts::Purpose::hpaymt) {
-    if (const auto claim = claim_of_record(services, named, fits)) {
-      return {contracts::BasisKind::claim, contracts::id_cast<Hash>(*claim)};
-    }
+    TRY(const auto claim, claim_of_record(call, named, fits));
+    if (claim) return Basis{contracts::BasisKind::claim, contracts::id_cast<Hash>(*claim)};
   }
-  const auto consent = consent_for(services, named.record, purpose);
-  return {contracts::BasisKind::consent, consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
+  const auto consent = consent_for(call.services, named.record, purpose);
+  return Basis{contracts::BasisKind::consent,
+               consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
 }
 
 /// Why a consent does not open this record although the chain would allow it; empty if it does. The
@@ -370,14 +376,15 @@ Result<std::string> read_record(const ApiCall& call) {
       content.purpose = contracts::Purpose::hoperat;
     }
   } else if (is_own && is_paper_of_claim(call.services.state(), content.record)) {
-    const ClaimId claim = claim_of_record(call.services, named, is_not_over).value_or(ClaimId{});
-    content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
+    TRY(const auto claim, claim_of_record(call, named, is_not_over));
+    content.basis = {contracts::BasisKind::claim,
+                     contracts::id_cast<Hash>(claim.value_or(ClaimId{}))};
   } else if (is_own) {
     TRY(const Hash registration, read_registration(call.services, call.node.discharges, call.member,
                                                    body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
-    content.basis = basis_of(call.services, named, content.purpose, is_not_over);
+    TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
     advice = check_consent_basis(call.services, content.record, /*is_copy=*/true, content.basis);
   }
   content.mode = mode_of(call.member);
@@ -437,7 +444,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   TRY(content.purpose, read_purpose(body));
   TRY(const NamedRecord named, read_ref(call.services, call, body));
   content.record = named.record;
-  content.basis = basis_of(call.services, named, content.purpose, contracts::is_readable);
+  TRY(content.basis, basis_of(call, named, content.purpose, contracts::is_readable));
   const std::string advice =
       check_consent_basis(call.services, content.record, /*is_copy=*/false, content.basis);
   content.mode = mode_of(call.member);

@@ -11,6 +11,7 @@ namespace baolian::node {
 
 class AttestationClient;
 class ClaimAdjudicator;
+class ClaimIndex;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
@@ -24,6 +25,7 @@ struct ApiParts {
   DeliveryReceiver& reading;
   AttestationClient& attestation;
   ClaimAdjudicator& adjudication;
+  const ClaimIndex& index;
   PaymentOutbox& payments;
   PublicContents& contents;
   const Replica& replica;

@@ -58,18 +58,6 @@ const ledger::Member* program_of_node(const ledger::Institution& institution,
   return out;
 }
 
-void for_each_own_claim(
-    const Services& services,
-    const std::function<void(const ClaimId&, const contracts::ClaimState&)>& visit) {
-  const ledger::StateReader& state = services.state();
-  ledger::find_row(state, keys::insurer_claims(services.self), [&](const ledger::KeyValue& row) {
-    const auto id = keys::last_id<ClaimId>(row.key);
-    const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(id));
-    if (claim) visit(id, *claim);
-    return false;
-  });
-}
-
 vault::TrustRoot trust_root(const ledger::Chain& chain) {
   return {chain.chain_id(), [&chain](Epoch epoch) { return chain.epoch(epoch); },
           crypto::ed25519_verifier()};

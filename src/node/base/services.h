@@ -30,7 +30,6 @@ class LocalStore;
 class CommitmentOpenings;
 class Readiness;
 class RecordAccess;
-class Retries;
 class Submitter;
 
 /// Sends a message to every node of an institution. Never blocks and may lose the message: the
@@ -54,7 +53,6 @@ struct Services {
   const LocalStore& store;  ///< the institution's own data
   const ConsentForms& forms;
   const CommitmentOpenings& openings;  ///< of commitments on the chain
-  Retries& retries;
   Readiness& readiness;
   SendToInstitution send;
   std::function<TimeMs()> clock;
@@ -66,9 +64,8 @@ struct Services {
   const ledger::StateReader& state() const { return chain.state(); }
   vault::TrustRoot trust() const { return trust_root(chain); }
   /// Those of the next block.
-  contracts::Rules rules() const {
-    return {chain.epoch_at(chain.height().next()).protocol_version};
-  }
+  const crypto::EpochRecord& epoch() const { return chain.epoch_at(chain.height().next()); }
+  contracts::Rules rules() const { return {epoch().protocol_version}; }
   const crypto::Signer& gateway_key() const { return keys.member(key_name::kGateway); }
   const crypto::Signer& agent_key() const { return keys.member(key_name::kAgent); }
 };
@@ -79,11 +76,6 @@ bool is_regulator(const ledger::Institution& institution);
 /// seal; nullptr if there is none.
 const ledger::Member* program_of_node(const ledger::Institution& institution,
                                       const std::vector<ledger::Role>& roles);
-
-/// Calls `visit` for every claim at this insurer, with its current state.
-void for_each_own_claim(
-    const Services& services,
-    const std::function<void(const ClaimId&, const contracts::ClaimState&)>& visit);
 
 /// The member with this signing key; nullopt if the chain has none.
 std::optional<contracts::MemberState> member_of_key(const ledger::StateReader& state,

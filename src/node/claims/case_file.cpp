@@ -180,10 +180,7 @@ std::uint64_t paid_before(const Services& services, const ClaimId& id, std::uint
   for (std::uint16_t earlier = 1; earlier < number; ++earlier) {
     const auto state =
         ledger::read_as<contracts::DecisionState>(services.state(), keys::decision(id, earlier));
-    const auto kept = state ? services.openings.find(state->decision)
-                            : Result<KeptDecision>(fail(Errc::not_found, "it moved nothing"));
-    if (!kept) continue;
-    for (const auto& payout : kept->file.payouts) out += payout.amount;
+    if (state) out += services.openings.payout(state->decision).value_or(0);
   }
   return out;
 }

@@ -1,28 +1,24 @@
 #include "node/claims/claim_adjudicator.h"
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 
 #include "contracts/adjudication/explain.h"
+#include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
-#include "contracts/consent/consent.h"
 #include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
+#include "node/base/decision_id.h"
 #include "node/base/refusal.h"
-#include "node/claims/earlier_payers.h"
 #include "node/claims/standing_decisions.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/old_files.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
-#include "node/submit/backoff.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 
 namespace baolian::node {
 namespace {
@@ -34,12 +30,8 @@ using contracts::Outcome;
 namespace keys = contracts::keys;
 
 constexpr int kStaleAttemptsMax = 8;
-constexpr Backoff kAttempts{.first_ms = Retries::kPauseMs};
-constexpr std::uint64_t kOpeningsEveryMs = 60'000;
-constexpr std::uint64_t kEarlierPayerEveryMs = 2'000;
 /// A hospital that reports a bulk of stays signs each decision in its turn.
 constexpr std::uint64_t kSignatureMs = 10'000;
-constexpr std::uint64_t kSilenceEveryMs = 1'000;
 /// Decisions that one hospital may have to sign at a time. Its other claims wait.
 constexpr std::size_t kUnsignedMax = 16;
 
@@ -152,13 +144,11 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
       contents_(stores.contents),
       claimants_(stores.claimants),
       pending_(stores.pending),
+      work_(stores.work),
       signatures_(services, stores.pending),
       idle_workers_(threads),
       share_(std::max<std::size_t>(1, threads - threads / 4)),
-      workers_("adjudication", threads) {
-  // Continue with the decisions that persons had signed before the restart.
-  for (const Hash& name : pending_.signed_names()) finish_later(name, 1, Errc::busy);
-}
+      workers_("adjudication", threads) {}
 
 ClaimAdjudicator::~ClaimAdjudicator() { stop(); }
 
@@ -175,7 +165,7 @@ void ClaimAdjudicator::stop() {
 
 void ClaimAdjudicator::consider(const ClaimId& id) {
   const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  if (!claim) return;
+  ASSERT(claim.has_value());  // it has a step, and claims stay in the state
   const std::lock_guard lock(mutex_);
   if (stopping_ || !waiting_.push(claim->reporter, id) || idle_workers_ == 0) return;
   --idle_workers_;
@@ -203,7 +193,7 @@ void ClaimAdjudicator::work_on_next() {
     }
     ++deciding_[next->first];
   }
-  decide(next->second, 0);
+  conclude(next->second, 0, adjudicate(next->second, 0));
   {
     const std::lock_guard lock(mutex_);
     --deciding_[next->first];
@@ -211,98 +201,37 @@ void ClaimAdjudicator::work_on_next() {
   workers_.post([this] { work_on_next(); });
 }
 
-void ClaimAdjudicator::decide(const ClaimId& id, int attempt) {
-  if (!may_read(id)) {
-    // Each further attempt would add a refused access to the person's list.
-    note(id, fail(Errc::not_authorized,
-                  "the person lets no program read the bill; a member of the staff takes the "
-                  "claim over with 'baolian claim to-person'"));
-    return;
-  }
-  conclude(id, attempt, adjudicate(id, attempt));
-}
-
 void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Progress>& progress) {
-  if (!progress) {
-    const bool stale = is_stale(refusal_code(progress.error()).value_or(contracts::Code::applied));
-    if (!stale) return try_later(id, progress.error());
-    if (attempt + 1 < kStaleAttemptsMax) return decide(id, attempt + 1);
-    return try_later(id,
-                     fail(Errc::busy, "others decided on the same balance or policy each time"));
+  const StepId step{id, claims::StepKind::decide};
+  if (progress && *progress == Progress::waits) return;
+  if (progress) return end_attempt(step, ok());
+  if (!is_stale(refusal_code(progress.error()).value_or(contracts::Code::applied))) {
+    return end_attempt(step, progress.error());
   }
-  if (*progress == Progress::waits) return;
-  const std::lock_guard lock(mutex_);
-  notes_.erase(id);
+  if (attempt + 1 < kStaleAttemptsMax)
+    return conclude(id, attempt + 1, adjudicate(id, attempt + 1));
+  end_attempt(step, fail(Errc::busy, "others decided on the same balance or policy each time"));
 }
 
-/// Whether the person's consent lets a program read the bill.
-bool ClaimAdjudicator::may_read(const ClaimId& id) const {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  const auto consent =
-      claim ? contracts::find_consent(services_.state(), claim->consent) : std::nullopt;
-  return !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
-}
-
-std::uint32_t ClaimAdjudicator::note(const ClaimId& id, const Error& error) {
-  std::string reason = std::string(errc_name(error.code)) + ": " + error.context;
-  const std::lock_guard lock(mutex_);
-  AdjudicationNote& note = notes_[id];
-  // A claim may wait for days, and is looked at every few seconds.
-  if (reason != note.reason) spdlog::info("claim {}: {}", id.hex().substr(0, 12), reason);
-  note.reason = std::move(reason);
-  return ++note.attempts;
-}
-
-void ClaimAdjudicator::look_again(const ClaimId& id, TimeMs due, const std::string& name,
-                                  const std::function<void()>& step) {
-  services_.retries.schedule_unique(due.value, name, step);
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  if (!claim) return;
-  const std::optional<TimeMs> ready = services_.readiness.since(claim->reporter);
-  services_.readiness.when_ready(claim->reporter, ready.value_or(TimeMs{}), name, step);
-}
-
-/// Time of the next attempt after this error.
-TimeMs ClaimAdjudicator::next_attempt(const ClaimId& id, std::uint32_t attempts, Errc code) const {
-  const TimeMs soon = services_.clock() + kAttempts.pause_ms(attempts);
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  if (!claim) return soon;
-  if (const auto until = earlier_payer_until(services_, *claim)) {
-    return std::min(*until, services_.clock() + kEarlierPayerEveryMs);
+/// While the hospital's node is away, nothing changes before another one may sign.
+void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& result) {
+  const bool is_unsigned = !result && result.error().code == kNotSignedYet;
+  std::optional<TimeMs> again = is_unsigned ? signatures_.next_step_at(step.claim) : std::nullopt;
+  const auto claim = again ? contracts::find_claim(services_.state(), step.claim) : std::nullopt;
+  if (claim && services_.readiness.since(claim->reporter)) {
+    again = std::min(*again, work_.after_pause(step));
   }
-  if (code != kNotSignedYet) return soon;
-  // No answer. While the hospital's node is away, nothing changes before another one may sign.
-  const std::optional<TimeMs> next = signatures_.next_step_at(id);
-  if (!next) return soon;
-  return services_.readiness.since(claim->reporter) ? std::min(soon, *next) : *next;
-}
-
-void ClaimAdjudicator::try_later(const ClaimId& id, const Error& error) {
-  const std::uint32_t attempts = note(id, error);
-  look_again(id, next_attempt(id, attempts, error.code), "decide/" + id.hex(),
-             [this, id] { consider(id); });
-}
-
-std::optional<AdjudicationNote> ClaimAdjudicator::note_of(const ClaimId& id) const {
-  const std::lock_guard lock(mutex_);
-  const auto found = notes_.find(id);
-  return found == notes_.end() ? std::nullopt : std::optional(found->second);
+  work_.end(step, result, again);
 }
 
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& id, int attempt) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  if (!claim || claim->phase != ClaimPhase::opened || claim->insurer() != services_.self) {
+  // The claim may have waited long for a thread.
+  const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
+  if (!rows || rows->claim.phase != ClaimPhase::opened ||
+      services_.clock() < rows->earlier_payer_until) {
     return Progress::done;
   }
-  const auto product = ledger::read_as<contracts::ProductState>(
-      services_.state(), keys::product(claim->product, claim->product_version));
-  if (!product || product->content.is_zero()) return Progress::done;  // never decided
-  if (earlier_payer_until(services_, *claim)) {
-    return fail(Errc::busy,
-                "another claim for this stay is decided first (payer_rank); this one waits at most "
-                "three days for it");
-  }
-  std::shared_ptr<PolicyTurn> turn = PolicyTurn::if_free(*this, claim->policy, id);
+  std::shared_ptr<PolicyTurn> turn = PolicyTurn::if_free(*this, rows->claim.policy, id);
   if (!turn) return Progress::waits;
   TRY(Draft drafted, draft(id, std::nullopt));
   TRY(check_reported(drafted.file));
@@ -334,14 +263,10 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(
   }
   const Draft& draft = decision->draft;
   const auto sent = signatures_.request(request, decision->reporter, draft.kept, draft.file.height);
-  if (sent) {
-    services_.retries.schedule_unique(services_.clock().value + kSilenceEveryMs, "signatures",
-                                      [this] { end_silence(); });
-    return Progress::waits;
-  }
+  if (sent) return Progress::waits;
   {
     const std::lock_guard lock(mutex_);
-    unsigned_.erase(request);
+    if (unsigned_.erase(request) == 0) return Progress::waits;  // end_silence() has taken it
   }
   // Also a hospital whose key cannot be used counts as silent: its claims must not wait for ever.
   return post_answered(*decision, std::nullopt);
@@ -363,7 +288,6 @@ void ClaimAdjudicator::on_countersign_reply(const InstitutionId& from, BytesView
   workers_.post([this, decision, reply = *std::move(reply)] { on_answer(decision, reply); });
 }
 
-/// Goes on with the decisions whose hospital has not answered in time.
 void ClaimAdjudicator::end_silence() {
   std::vector<UnsignedPtr> silent;
   const TimeMs now = services_.clock();
@@ -379,14 +303,10 @@ void ClaimAdjudicator::end_silence() {
     silent.push_back(std::move(at->second));
     at = unsigned_.erase(at);
   }
-  const bool is_empty = unsigned_.empty();
   lock.unlock();
   for (const UnsignedPtr& decision : silent) {
     workers_.post([this, decision] { on_answer(decision, std::nullopt); });
   }
-  if (is_empty) return;
-  services_.retries.schedule_unique(now.value + kSilenceEveryMs, "signatures",
-                                    [this] { end_silence(); });
 }
 
 void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
@@ -406,30 +326,40 @@ void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
   conclude(id, decision->attempt, progress);
 }
 
+/// Erases the openings of a draft that the chain will never have. The one that claims.ask names
+/// stays: it shows what the hospital was asked.
+void ClaimAdjudicator::forget_unposted(const ClaimsDecide& content) const {
+  const auto asked = services_.store.get(kUnanswered, decision_id(content.claim, content.number));
+  if (asked && *asked != content.decision)
+    services_.openings.forget(content.decision, content.claim);
+}
+
 /// Posts a decision with the hospital's signature, or alone if the hospital was silent too long.
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
     Unsigned& decision, std::optional<CountersignReply> reply) {
   Draft& drafted = decision.draft;
-  TRY(const std::optional<ledger::Cosignature> signature,
-      signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
-                           Countersignatures::answer_of(std::move(reply))));
+  const auto signature = signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
+                                              Countersignatures::answer_of(std::move(reply)));
+  if (!signature || !*signature) forget_unposted(drafted.content);
+  if (!signature) return signature.error();
   std::vector<ledger::Cosignature> cosignatures;
-  if (signature) {
-    cosignatures.push_back(*signature);
+  if (*signature) {
+    cosignatures.push_back(**signature);
   } else {
     TRY(leave_uncountersigned(drafted));
   }
   TRY(const OperationOutcome outcome, post(drafted.content, std::move(cosignatures)));
   if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
+    if (outcome.receipt.status == ledger::ReceiptStatus::rejected) forget_unposted(drafted.content);
     return receipt_error(outcome.receipt);
   }
   pending_.forget_question(drafted.file.id, drafted.content.number);
   return Progress::done;
 }
 
-Result<std::vector<BalanceOpening>> ClaimAdjudicator::balances_of(
-    const CaseFile& file, const std::vector<InvoiceTag>& tags, StateBefore& before) {
-  std::vector<BalanceOpening> out;
+Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
+  const CaseFile& file = draft.file;
+  TRY(const std::vector<InvoiceTag> tags, contracts::match_invoices(file.payload, file.reported));
   for (std::size_t i = 0; i < tags.size(); ++i) {
     const auto invoice =
         ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tags[i]));
@@ -437,20 +367,17 @@ Result<std::vector<BalanceOpening>> ClaimAdjudicator::balances_of(
     if (invoice->frozen && invoice->frozen->claim != file.id) {
       return fail(Errc::busy, "an invoice is held by an uncountersigned decision");
     }
-    before.balances.push_back(invoice->balance);
-    if (invoice->balance == invoice->reported) {
-      out.push_back(file.payload.openings.balances[i]);
-      continue;
-    }
-    auto opening = services_.openings.sum(invoice->balance);
+    auto opening = invoice->balance == invoice->reported ? file.payload.openings.balances[i]
+                                                         : services_.openings.sum(invoice->balance);
     if (!opening) {
       TRY(signatures_.ask_balances(file.id, file.claim, file.height));
       opening = services_.openings.sum(invoice->balance);
     }
     if (!opening) return fail(Errc::busy, "the reporter opened balances that are not current");
-    out.push_back(*opening);
+    draft.before.invoices.push_back({tags[i], {invoice->balance, *opening}});
+    draft.kept.file.standings.push_back({opening->amount});
   }
-  return out;
+  return ok();
 }
 
 /// A decision of this policy was voided after a later one. The chain's rules then leave its amounts
@@ -484,19 +411,21 @@ void ClaimAdjudicator::on_voided(const contracts::DecisionVoided& event) {
   }
 }
 
-Result<contracts::Accumulators> ClaimAdjudicator::accumulators_of(const CaseFile& file,
-                                                                  StateBefore& before) const {
+Result<contracts::Accumulators> ClaimAdjudicator::open_accumulators(Draft& draft) const {
+  const CaseFile& file = draft.file;
+  claims::SumsBefore& before = draft.before;
   contracts::Accumulators out;
-  const PolicyId& policy = file.claim.policy;
+  const PolicyId& policy = before.policy = file.claim.policy;
   const auto total =
       ledger::read_as<contracts::PolicyTotal>(services_.state(), keys::policy_total(policy));
-  before.total = total ? total->total : GroupElement{};
-  auto paid = services_.openings.sum(before.total);
+  before.total.sum = total ? total->total : GroupElement{};
+  auto paid = services_.openings.sum(before.total.sum);
   if (!paid) {
-    paid = open_policy_total(services_, policy, before.total);
+    paid = open_policy_total(services_, policy, before.total.sum);
     if (!paid) return fail(Errc::vault_corrupt, kNotOpened);
     leave_to_staff(policy);
   }
+  before.total.opening = *paid;
   out.total_paid = paid->amount;
   std::vector<std::uint16_t> ids;
   for (const auto& group : file.product.groups)
@@ -527,11 +456,8 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   choose_map(services_, contents_, out.file);
   if (!out.file.differences.empty()) return out;
   claimants_.keep(id, out.file.payload.person.value);
-  TRY(const std::vector<InvoiceTag> tags,
-      contracts::match_invoices(out.file.payload, out.file.reported));
-  TRY(const std::vector<BalanceOpening> balances, balances_of(out.file, tags, out.before));
-  TRY(contracts::Accumulators accumulators, accumulators_of(out.file, out.before));
-  for (const auto& balance : balances) out.kept.file.standings.push_back({balance.amount});
+  TRY(open_balances(out));
+  TRY(contracts::Accumulators accumulators, open_accumulators(out));
   out.kept.file.ruling = ruling;
   const contracts::DecisionInput input =
       out.file.input(out.kept.file.standings, std::move(accumulators), ruling);
@@ -539,12 +465,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   out.decision = contracts::decide(input);
   if (!ruling) keep_from_program(out);
   fill_content(out, contracts::said_by_person(ruling, out.file.payload));
-  ClaimsDecide& content = out.content;
-  if (content.outcome == Outcome::payable) {
-    content.withheld = out.decision.withheld;
-    TRY(add_sums(out, tags, balances));
-    TRY(add_accumulators(out));
-  }
+  if (out.content.outcome == Outcome::payable) TRY(add_sums(out));
   TRY(seal_escrow(out));
   return out;
 }
@@ -627,46 +548,17 @@ void ClaimAdjudicator::commit_decision(Draft& draft) {
   draft.content.decision = decision_commitment(file.decision_salt, file.decision);
 }
 
-Result<void> ClaimAdjudicator::add_sums(Draft& draft, const std::vector<InvoiceTag>& tags,
-                                        const std::vector<BalanceOpening>& balances) const {
-  ClaimsDecide& content = draft.content;
-  content.total_before = draft.before.total;
-  const auto paid_before = services_.openings.sum(content.total_before);
-  if (!paid_before) return fail(Errc::vault_corrupt, "the policy's total does not open");
-  BalanceOpening total = *paid_before;
-
-  std::vector<std::size_t> order(tags.size());
-  for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  std::sort(order.begin(), order.end(),
-            [&](std::size_t a, std::size_t b) { return tags[a] < tags[b]; });
-  for (const std::size_t i : order) {
-    const BalanceOpening payout{draft.decision.invoice_payouts[i], crypto::new_blinding()};
-    TRY(const GroupElement committed, crypto::pedersen_commit(payout.amount, payout.blinding));
-    content.lines.push_back({tags[i], committed, draft.before.balances[i]});
-    draft.kept.file.payouts.push_back(payout);
-    draft.kept.file.balances.push_back({balances[i].amount - payout.amount,
-                                        crypto::subtract(balances[i].blinding, payout.blinding)});
-    total.amount += payout.amount;
-    total.blinding = crypto::add(total.blinding, payout.blinding);
-  }
-  draft.kept.file.total = total;
-  return ok();
-}
-
-Result<void> ClaimAdjudicator::add_accumulators(Draft& draft) const {
-  const PolicyId& policy = draft.file.claim.policy;
-  if (draft.decision.after.values.size() > contracts::kAccumulatorsMax) {
-    return fail(Errc::limit_exceeded,
-                "the decision moves more than 16 sums of the policy year; enter expenses for fewer "
-                "liabilities");
-  }
+Result<void> ClaimAdjudicator::add_sums(Draft& draft) {
+  TRY(claims::SumsAfter after,
+      claims::commit_sums(draft.decision, draft.before, {crypto::new_blinding, crypto::new_salt},
+                          draft.content));
+  DecisionFile& file = draft.kept.file;
+  file.payouts = std::move(after.payouts);
+  file.balances = std::move(after.balances);
+  file.total = after.total;
   for (const auto& value : draft.decision.after.values) {
-    const auto stood = draft.before.accumulators.find(value.id);
-    const AccumulatorOpening opening{value.id, value.amount, crypto::new_salt()};
-    draft.content.accumulators.push_back(
-        {value.id, stood != draft.before.accumulators.end() ? stood->second : Commitment{},
-         accumulator_commitment(policy, opening)});
-    draft.kept.file.accumulators.push_back(opening);
+    file.accumulators.push_back(
+        {value.id, value.amount, after.accumulator_salts[file.accumulators.size()]});
   }
   return ok();
 }
@@ -749,21 +641,6 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
     return receipt_error(outcome.receipt);
   }
   return outcome;
-}
-
-void ClaimAdjudicator::send_openings(const ClaimId& id, std::uint16_t number) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
-  if (!claim || claim->flags == 0) return;  // the hospital signed every decision
-  workers_.post([this, id, number] {
-    {
-      const std::lock_guard lock(mutex_);
-      if (stopping_) return;
-    }
-    if (signatures_.send_openings(id, number)) return;
-    look_again(id, services_.clock() + kOpeningsEveryMs,
-               "openings/" + id.hex() + "/" + std::to_string(number),
-               [this, id, number] { send_openings(id, number); });
-  });
 }
 
 }  // namespace baolian::node

@@ -20,8 +20,10 @@
 #include <set>
 #include <string>
 
+#include "claims/decision_sums.h"
 #include "node/claims/case_file.h"
 #include "node/claims/claim_queue.h"
+#include "node/claims/claim_work.h"
 #include "node/claims/countersignatures.h"
 #include "node/claims/pending_decisions.h"
 #include "node/correspondence/claimant_index.h"
@@ -55,12 +57,6 @@ struct Approval {
   std::string waits_for;                    ///< why it is not posted yet, as text
 };
 
-/// Progress of a claim, as text for persons.
-struct AdjudicationNote {
-  std::uint32_t attempts = 0;
-  std::string reason;  ///< of the last failed attempt; no personal data
-};
-
 class ClaimAdjudicator {
  public:
   /// All members outlive this object.
@@ -68,14 +64,20 @@ class ClaimAdjudicator {
     const PublicContents& contents;
     const ClaimantIndex& claimants;
     PendingDecisions& pending;
+    ClaimWork& work;
   };
   ClaimAdjudicator(const Services& services, const Stores& stores, std::size_t threads);
   ~ClaimAdjudicator();
   void stop();
   const Services& services() const { return services_; }
 
-  /// Queues a claim for a decision. Does nothing if it is not open at this insurer.
+  // Attempts of the steps `decide` and `post_signed`. Each ends with ClaimWork::end().
+  /// Queues a claim for a decision.
   void consider(const ClaimId& id);
+  /// Posts a decision that adjusters have signed. Waits for the hospital.
+  void post_signed(const ClaimId& id);
+  /// Goes on with the decisions whose hospital has not answered in time. Call it often.
+  void end_silence();
 
   /// Opens a claim in review and computes the decision for this ruling, without posting it. The
   /// access to the bill is recorded in the name of `adjuster`. Takes some block times. Returns:
@@ -107,25 +109,18 @@ class ClaimAdjudicator {
   void on_balance_reply(const InstitutionId& from, BytesView message) {
     signatures_.on_balance_reply(from, message);
   }
-  /// Sends the openings of a decision that the hospital did not sign to the hospital and to the
-  /// regulator, who may sign late. Repeats it until they have them.
-  void send_openings(const ClaimId& id, std::uint16_t number);
+  Result<void> send_openings(const ClaimId& id, std::uint16_t number) {
+    return signatures_.send_openings(id, number);
+  }
   /// Leaves the policy to staff if the voided decision's sums still stand in its accumulators.
   void on_voided(const contracts::DecisionVoided& event);
 
-  std::optional<AdjudicationNote> note_of(const ClaimId& id) const;
+  std::optional<AdjudicationNote> note_of(const ClaimId& id) const { return work_.note_of(id); }
 
  private:
-  /// The commitments on the chain on which a decision is based. If one of them changes, the chain
-  /// refuses the decision.
-  struct StateBefore {
-    std::vector<GroupElement> balances;  ///< of the payload's invoices
-    GroupElement total;
-    std::map<std::uint16_t, Commitment> accumulators;
-  };
   struct Draft {
     CaseFile file;
-    StateBefore before;
+    claims::SumsBefore before;
     contracts::Decision decision;
     contracts::ClaimsDecide content;
     KeptDecision kept;
@@ -160,28 +155,22 @@ class ClaimAdjudicator {
   using UnsignedPtr = std::shared_ptr<Unsigned>;
   enum class Progress { done, waits };
 
-  bool may_read(const ClaimId& id) const;
   std::optional<std::pair<InstitutionId, ClaimId>> take_next();
   void work_on_next();
-  void decide(const ClaimId& id, int attempt);
   void conclude(const ClaimId& id, int attempt, const Result<Progress>& progress);
   Result<Progress> adjudicate(const ClaimId& id, int attempt);
   Result<Progress> request_signature(Draft drafted, std::shared_ptr<PolicyTurn> turn, int attempt);
   void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
+  void forget_unposted(const contracts::ClaimsDecide& content) const;
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
-  void end_silence();
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
                       const contracts::MemberState* person = nullptr);
-  Result<std::vector<BalanceOpening>> balances_of(const CaseFile& file,
-                                                  const std::vector<InvoiceTag>& tags,
-                                                  StateBefore& before);
+  Result<void> open_balances(Draft& draft);
   bool has_person_asked(const ClaimId& claim) const;
   void leave_to_staff(const PolicyId& policy) const;
-  Result<contracts::Accumulators> accumulators_of(const CaseFile& file, StateBefore& before) const;
-  Result<void> add_sums(Draft& draft, const std::vector<InvoiceTag>& tags,
-                        const std::vector<BalanceOpening>& balances) const;
+  Result<contracts::Accumulators> open_accumulators(Draft& draft) const;
+  static Result<void> add_sums(Draft& draft);
   static void commit_decision(Draft& draft);
-  Result<void> add_accumulators(Draft& draft) const;
   Result<void> seal_escrow(Draft& draft) const;
   Result<void> leave_uncountersigned(Draft& draft) const;
   /// An adjuster has acted on this claim, so staff also decides one that replaces it after a
@@ -192,12 +181,7 @@ class ClaimAdjudicator {
   void fill_content(Draft& draft, const std::string& reason) const;
   Result<OperationOutcome> post(const contracts::ClaimsDecide& content,
                                 std::vector<ledger::Cosignature> cosignatures);
-  void try_later(const ClaimId& id, const Error& error);
-  std::uint32_t note(const ClaimId& id, const Error& error);
-  /// Runs `step` on the agents' thread at `due`, and also when the hospital's node is back.
-  void look_again(const ClaimId& id, TimeMs due, const std::string& name,
-                  const std::function<void()>& step);
-  TimeMs next_attempt(const ClaimId& id, std::uint32_t attempts, Errc code) const;
+  void end_attempt(const StepId& step, const Result<void>& result);
 
   // review_decisions.cpp
   Result<void> check_decider(const contracts::ClaimState& claim, const PublicKey& adjuster) const;
@@ -205,24 +189,19 @@ class ClaimAdjudicator {
   Result<Proposal> propose_draft(Draft drafted);
   Result<void> check_unchanged(const contracts::ClaimState& claim,
                                const contracts::ClaimsDecide& content) const;
-  struct Finish {
-    std::optional<OperationOutcome> outcome;
-    Errc waits_for{};  ///< without outcome: the error that must pass first
-  };
-  Result<Finish> finish(const Hash& name);
-  Result<OperationOutcome> try_to_post(const SignedProposal& proposal,
-                                       const contracts::ClaimsDecide& content);
+  Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
+  Result<OperationOutcome> try_to_post(const Hash& name);
   static bool will_pass(const Error& error);
-  Result<OperationOutcome> post_signed(const SignedProposal& proposal,
-                                       const std::optional<ledger::Cosignature>& countersignature);
+  Result<OperationOutcome> post_proposal(
+      const SignedProposal& proposal, const std::optional<ledger::Cosignature>& countersignature);
   Result<OperationOutcome> post_applied(const contracts::ClaimsDecide& content,
                                         std::vector<ledger::Cosignature> cosignatures);
-  void finish_later(const Hash& name, std::uint32_t attempts, Errc waits_for);
 
   const Services& services_;
   const PublicContents& contents_;
   const ClaimantIndex& claimants_;
   PendingDecisions& pending_;
+  ClaimWork& work_;
   Countersignatures signatures_;
   mutable std::mutex mutex_;
   std::condition_variable turn_;
@@ -233,7 +212,6 @@ class ClaimAdjudicator {
   const std::size_t share_;  ///< threads that may decide claims of one hospital at a time
   std::map<InstitutionId, std::size_t> deciding_;  ///< claims by hospital
   std::map<RequestId, UnsignedPtr> unsigned_;
-  std::map<ClaimId, AdjudicationNote> notes_;
   bool stopping_ = false;
   WorkQueue workers_;  // last member: its threads use the others
 };

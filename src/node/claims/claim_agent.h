@@ -1,17 +1,21 @@
-/// Performs the steps that follow from events of a claim. The insurer decides, orders the payment,
-/// posts it once the payment service has paid, and writes the letter to the person
-/// (correspondence/letter_outbox.h). Insurer and hospital notify the person. Every step checks the
-/// state first, so processing a block twice is harmless.
+/// Does what this institution owes for claims. It asks claims::next_steps() whenever an event names
+/// a claim, an attempt has ended, a time has come or a node is back. claim_steps.cpp has the facts
+/// for that question, and a handler for each step.
+///
+/// Threads: the dispatcher's thread. Steps that wait for others run on threads of their own.
 #pragma once
 
-#include "contracts/events.h"
-#include "node/base/decision_id.h"
+#include <atomic>
+#include <chrono>
+
 #include "node/base/services.h"
 #include "node/claims/claim_adjudicator.h"
+#include "node/claims/claim_index.h"
+#include "node/claims/claim_work.h"
 #include "node/claims/openings_recovery.h"
 #include "node/claims/payment_outbox.h"
 #include "node/correspondence/letter_outbox.h"
-#include "node/correspondence/notification_outbox.h"
+#include "replica/work_queue.h"
 
 namespace baolian::node {
 
@@ -19,62 +23,58 @@ class ClaimAgent {
  public:
   /// All members outlive this object.
   struct Parts {
+    ClaimWork& work;
+    ClaimIndex& index;
     ClaimAdjudicator& adjudication;
+    const PendingDecisions& pending;
     PaymentOutbox& payments;
-    NotificationOutbox& notices;
     const ClaimantIndex& claimants;
     LetterOutbox& letters;
     OpeningsRecovery& recovery;
   };
-  ClaimAgent(const Services& services, const Parts& parts) : services_(services), parts_(parts) {}
+  ClaimAgent(const Services& services, const Parts& parts);
+  ~ClaimAgent() { stop(); }
+  /// Any thread.
+  void stop();
 
-  // All of the following are called on the agents' thread.
-  /// Continues the work of an earlier run: opened claims and payments that are owed.
-  void start();
-  void on_filed(const contracts::Filed& event);
-  void on_opened(const contracts::ClaimOpened& event);
-  void on_supplemented(const contracts::ClaimSupplemented& event);
-  void on_withdrawn(const contracts::ClaimWithdrawn& event, Height height);
-  void on_amended(const contracts::DischargeAmended& event);
-  void on_consent_revoked(const contracts::ConsentRevoked& event);
-  void on_received(const contracts::Received& event);
-  void on_released(const contracts::Released& event);
-  void on_decided(const contracts::ClaimDecided& event);
-  void on_paid(const contracts::ClaimPaid& event);
-  void on_explained(const contracts::ClaimExplained& event);
-  void on_alarms(const contracts::AlarmsRaised& event);
-  void on_review_requested(const contracts::ReviewRequested& event, Height height);
-
-  /// Works on open payments and posts claims.pay for those that were paid. Sweeps deadlines that
-  /// have passed, about every 30 s: only a sweep makes a missed deadline visible on the chain, and
-  /// it must also happen when no other operation comes.
-  void work(TimeMs now);
+  /// Continues the open work of an earlier run. The events after `cursor` will follow.
+  void start(Height cursor);
+  void on_event(const ledger::Event& event);
+  /// Does what is due, but not longer than until `end`. Returns whether more is due.
+  bool work(std::chrono::steady_clock::time_point end);
 
  private:
-  void work_on_payments(TimeMs now);
-  void post_payment(const PaymentOrder& order);
-  void resume(const ClaimId& claim, std::uint16_t number);
-  void settle(const ClaimId& claim, std::uint16_t number);
-  void notify_decided(const ClaimId& claim, std::uint16_t number);
-  void order_payment(const ClaimId& claim, std::uint16_t number, const KeptDecision& kept);
-  void rebuild_payment(const ClaimId& claim, std::uint16_t number, TimeMs decided_at);
-  void post_nothing_due(const ClaimId& claim, std::uint16_t number);
-  void submit_payment(const ClaimId& claim, std::uint16_t number, const Commitment& reference);
-  void request_records(const ClaimId& claim);
-  void end_question(const ClaimId& claim);
-  std::uint64_t sweep_delay_ms() const;
-  void sweep(TimeMs up_to);
-  std::optional<std::uint64_t> payout_of(const ClaimId& claim, std::uint16_t number) const;
-  /// `insurer` adds its counter to those named in the notice; zeros: none.
-  template <typename Id>
-  void notify(NoticeKind kind, const Id& of, std::uint32_t number, const InstitutionId& reporter,
-              const InstitutionId& insurer);
-  void post(const Notice& notice);
-  void notify_of_claim(NoticeKind kind, const ClaimId& claim, std::uint32_t number);
+  /// A claim at one moment.
+  struct Look {
+    claims::ClaimRows rows;
+    claims::LocalFacts facts;
+    std::vector<claims::Step> steps;
+  };
+  std::optional<Look> update(const ClaimId& id) const;
+  void advance(const Look& look);
+  void work_on_payments();
+  bool go_round(std::chrono::steady_clock::time_point end);
+
+  // claim_steps.cpp
+  claims::LocalFacts facts_of(const claims::ClaimRows& rows) const;
+  void add_insurer_facts(const claims::ClaimRows& rows, claims::LocalFacts& facts) const;
+  void perform(const Look& look, const claims::Step& step);
+  void run_on(WorkQueue& threads, const StepId& step, std::function<Result<void>()> attempt);
+  PaymentOrder order_of(const Look& look, std::uint16_t number) const;
+  Result<void> order_payment(const Look& look, std::uint16_t number);
+  Result<TimeMs> post_payment(const Look& look, std::uint16_t number);
+  Result<void> close_payment(const Look& look, std::uint16_t number);
 
   const Services& services_;
-  Parts parts_;
-  TimeMs next_sweep_;
+  const Parts parts_;
+  std::optional<Bytes> round_;  ///< the state's key at which go_round() goes on; none: it has ended
+  std::chrono::steady_clock::time_point round_at_;
+  std::size_t lost_decisions_ = 0;  ///< as reported last
+  std::atomic<bool> stopping_{false};
+  // Last members: their threads use the others.
+  WorkQueue signatures_;
+  WorkQueue deliveries_;
+  WorkQueue recovery_;
 };
 
 }  // namespace baolian::node

@@ -2,7 +2,7 @@
 /// that published them. Sends own ones to nodes that ask.
 ///
 /// Bounds:  kShareBytes on the disk for the contents of one institution.
-/// Threads: only the agents' thread, except for on_request().
+/// Threads: only the dispatcher's thread, except for on_request().
 #pragma once
 
 #include <functional>

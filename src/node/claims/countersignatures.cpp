@@ -10,8 +10,9 @@
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
+#include "node/base/decision_id.h"
 #include "node/store/commitment_openings.h"
-#include "node/submit/idempotent_submission.h"
+#include "node/store/tables.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -29,11 +30,6 @@ constexpr std::uint64_t kBlockTimeMarginMs = 1'000;
 
 std::optional<ClaimState> claim_of(const Services& services, const ClaimId& id) {
   return ledger::read_as<ClaimState>(services.state(), keys::claim(id));
-}
-
-bool was_silent(const ClaimState& claim) {
-  constexpr auto kBit = static_cast<unsigned>(contracts::FlagRule::silent_countersigner);
-  return (claim.flags & (1U << kBit)) != 0;
 }
 
 }  // namespace
@@ -71,24 +67,12 @@ std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const C
                                                       const Commitment& decision) {
   if (const auto asked = asked_at(id, claim)) return asked;
   if (services_.rules().asks_on_chain) {
-    post_question(id, claim.next_decision, decision);
+    // The step ask_reporter posts it.
+    services_.store.put(kUnanswered, decision_id(id, claim.next_decision), decision);
   } else {
     pending_.keep_question(id, claim.next_decision, services_.clock());
   }
   return std::nullopt;
-}
-
-void Countersignatures::post_question(const ClaimId& id, std::uint16_t number,
-                                      const Commitment& decision) {
-  const auto claim = claim_of(services_, id);
-  const bool is_owed = claim && contracts::is_decidable(claim->phase) &&
-                       claim->next_decision == number && !asked_at(id, *claim);
-  if (!is_owed) return;
-  const contracts::ClaimsAsk question{{}, id, number, decision};
-  submit_once(
-      services_, {"ask", crypto::hash_in_domain("step", {id.view(), encode(number)})},
-      [&](const RequestId& request) { return contracts::make_operation(question, request); },
-      [this, id, number, decision] { post_question(id, number, decision); });
 }
 
 std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
@@ -258,26 +242,27 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
               "the reporter has not opened its balances: " + answer.error().context);
 }
 
-bool Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
+Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
   const auto claim = claim_of(services_, id);
   const auto decision =
       ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(id, number));
-  if (!claim || !decision || !was_silent(*claim)) return true;
-  const auto kept = services_.openings.find(decision->decision);
-  if (!kept) return true;
+  if (!claim || !decision) return ok();
+  TRY(const KeptDecision kept, services_.openings.find(decision->decision));
   const Height height = services_.chain.certified_height();
   const bool is_open = decision->countersigning == Countersigning::uncountersigned;
   if (is_open && services_.rules().regulator_countersigns) {
     // Ask the regulator first: its late signature lets other insurers continue.
     if (const auto regulator = escrow_institution_of(services_.members())) {
-      (void)ask_one(*regulator, *kept, height);
+      (void)ask_one(*regulator, kept, height);
     }
   }
-  // Even if a regulator has signed, the hospital needs the openings for later decisions.
-  const auto answer = ask_one(claim->reporter, *kept, height);
-  return !answer && answer.error().code == Errc::not_authorized &&
-         (answer.error().context.starts_with(kOpeningsKept) ||
-          answer.error().context.starts_with(kOpeningsKeptBefore));
+  const auto answer = ask_one(claim->reporter, kept, height);
+  const std::string said = answer ? "" : answer.error().context;
+  if (!said.starts_with(kOpeningsKept) && !said.starts_with(kOpeningsKeptBefore)) {
+    return fail(Errc::timed_out, "the reporter has not confirmed the openings: " + said);
+  }
+  services_.store.put(kConfirmedDecisions, decision_id(id, number), Mark());
+  return ok();
 }
 
 void Countersignatures::on_countersign_reply(const InstitutionId& from, BytesView message) {

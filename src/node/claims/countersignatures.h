@@ -49,9 +49,9 @@ class Countersignatures {
   /// both times have passed.
   std::optional<TimeMs> next_step_at(const ClaimId& id) const;
 
-  /// Sends the openings of a decision that the hospital has not signed. Blocks like ask(). Returns
-  /// false if the hospital has not confirmed them and the call must be repeated.
-  bool send_openings(const ClaimId& id, std::uint16_t number);
+  /// Sends the openings of a decision that the hospital has not signed. Blocks like ask(). Returns:
+  /// Errc::timed_out if the hospital has not confirmed them.
+  Result<void> send_openings(const ClaimId& id, std::uint16_t number);
 
   void on_countersign_reply(const InstitutionId& from, BytesView message);
   void on_balance_reply(const InstitutionId& from, BytesView message);
@@ -70,7 +70,6 @@ class Countersignatures {
   Silence silence_from(TimeMs asked, const contracts::ClaimState& claim) const;
   std::optional<TimeMs> ask_on_chain(const ClaimId& id, const contracts::ClaimState& claim,
                                      const Commitment& decision);
-  void post_question(const ClaimId& id, std::uint16_t number, const Commitment& decision);
   Result<ledger::Cosignature> ask_one(const InstitutionId& whom, const KeptDecision& decision,
                                       Height height);
   Result<void> ask_balances_of(const InstitutionId& whom, const ClaimId& id, Height height);

@@ -9,11 +9,11 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "crypto/sealed_box.h"
+#include "node/base/decision_id.h"
 #include "node/base/refusal.h"
 #include "node/claims/standing_decisions.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
-#include "node/submit/idempotent_submission.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -96,7 +96,8 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
 }
 
 /// What was countersigned before a restart may still reach the chain.
-DecisionCountersigner::DecisionCountersigner(const Services& services) : services_(services) {
+DecisionCountersigner::DecisionCountersigner(const Services& services, OnChecked on_checked)
+    : services_(services), on_checked_(std::move(on_checked)) {
   const auto kept = services.store.scan(kCountersigned, std::nullopt, SIZE_MAX);
   if (!kept) {
     spdlog::error("local/ {}: {}", kCountersigned.name, kept.error().context);
@@ -309,8 +310,11 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(kept.file, claim.reporter == services_.self ? open_by_balances(content, body)
                                                   : open_escrow(content, body));
   if (is_on_chain) {
-    services_.openings.keep(kept);  // later decisions on these invoices need them
-    countersign_late(content);
+    Changes changes;
+    put_openings(changes, kept);  // later decisions on these invoices need them
+    changes.put(kCheckedDecisions, decision_id(content.claim, content.number), Mark());
+    services_.store.commit(std::move(changes));
+    if (on_checked_) on_checked_(content.claim);
     return fail(Errc::already_exists, std::string(kOpeningsKept));
   }
   const TimeMs not_after = expiry_base(services_.chain, services_.clock()) + kCosignatureLifeMs;
@@ -359,19 +363,6 @@ void DecisionCountersigner::forget_unused() {
     const bool is_on_chain = decided && decided->decision == old.decision;
     if (!is_on_chain) services_.openings.forget(old.decision, old.claim);
   }
-}
-
-void DecisionCountersigner::countersign_late(const ClaimsDecide& content) {
-  const auto decision = ledger::read_as<contracts::DecisionState>(
-      services_.state(), keys::decision(content.claim, content.number));
-  const bool owes = decision && decision->decision == content.decision &&
-                    decision->countersigning == Countersigning::uncountersigned;
-  if (!owes) return;
-  const contracts::ClaimsLateCountersign late{{}, content.claim, content.number};
-  submit_once(
-      services_, {"late_countersign", contracts::id_cast<Hash>(content.decision)},
-      [&](const RequestId& id) { return contracts::make_operation(late, id); },
-      [this, content] { countersign_late(content); });
 }
 
 std::optional<Height> DecisionCountersigner::on_balance_request(const InstitutionId& from,

@@ -7,6 +7,7 @@
 /// Threads: safe for concurrent use.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -45,7 +46,9 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
 
 class DecisionCountersigner {
  public:
-  explicit DecisionCountersigner(const Services& services);
+  /// Gets the claim of a decision on the chain whose openings have arrived and are right.
+  using OnChecked = std::function<void(const ClaimId&)>;
+  explicit DecisionCountersigner(const Services& services, OnChecked on_checked = nullptr);
 
   // Answer requests of a node of `from`, or return the height that this node must reach first. The
   // insurer asks again if no answer comes.
@@ -74,7 +77,6 @@ class DecisionCountersigner {
                                                const FetchEscrow& fetch) const;
   Result<SumOpenings> known_balances(const contracts::EncounterState& encounter,
                                      const FetchEscrow& fetch) const;
-  void countersign_late(const contracts::ClaimsDecide& content);
   Result<Bytes> open_balances(const InstitutionId& from, const ClaimId& claim,
                               const FetchEscrow& fetch) const;
 
@@ -86,6 +88,7 @@ class DecisionCountersigner {
   void forget_unused();
 
   const Services& services_;
+  const OnChecked on_checked_;
   std::mutex mutex_;
   std::map<SignedKey, CountersignedDecision> signed_;
   std::map<std::pair<Commitment, ClaimId>, std::size_t> signatures_;  ///< entries of signed_

@@ -4,20 +4,15 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"
-#include "core/clock.h"
-#include "core/thread_name.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "fhir/money.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
-#include "node/submit/backoff.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 
 namespace baolian::node {
 namespace {
@@ -26,7 +21,6 @@ namespace keys = contracts::keys;
 
 /// The regulator's node may have to ask two others.
 constexpr std::uint64_t kRegulatorMs = 30'000;
-constexpr Backoff kFetchAttempts{.first_ms = 30'000, .max_ms = 600'000};
 
 /// The decision as it was posted.
 Result<contracts::ClaimsDecide> posted_decision(const Services& services, const ClaimId& claim,
@@ -41,43 +35,11 @@ Result<contracts::ClaimsDecide> posted_decision(const Services& services, const 
 
 }  // namespace
 
-OpeningsRecovery::OpeningsRecovery(const Services& services, const PublicContents& contents,
-                                   const ClaimantIndex& claimants, Report report)
-    : services_(services), contents_(contents), claimants_(claimants), report_(std::move(report)) {
-  thread_ = std::thread([this] {
-    name_thread("openings");
-    run();
-  });
-}
-
-void OpeningsRecovery::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
-}
-
-bool OpeningsRecovery::fetch_missing(const ClaimId& claim, std::uint16_t number,
-                                     std::function<void()> next) {
-  const auto state =
-      ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(claim, number));
-  if (!state) return false;
-  const bool is_over = state->paid_at != TimeMs{} && state->explained_at != TimeMs{};
-  if (services_.openings.has(state->decision) && (is_over || claimants_.find(claim))) return false;
-  const std::lock_guard lock(mutex_);
-  const auto [place, is_new] = missing_.insert_or_assign({claim, number}, std::move(next));
-  if (is_new) {
-    due_[place->first] = {};
-    report_missing(missing_.size());
-  }
-  wake_.notify_all();
-  return true;
-}
-
 void OpeningsRecovery::report_missing(std::size_t count) const {
-  if (count == 0) return report_(std::nullopt);
+  if (count == 0) {
+    spdlog::info("the openings of all decisions are here again");
+    return report_(std::nullopt);
+  }
   // On older chains the escrow is sealed to a person, whose node cannot open it.
   const bool can_ask = escrow_institution_of(services_.members()).has_value();
   report_(
@@ -89,43 +51,12 @@ void OpeningsRecovery::report_missing(std::size_t count) const {
                           : "Restore local/ from a newer backup"));
 }
 
-std::optional<OpeningsRecovery::Decision> OpeningsRecovery::wait_for_next() {
-  std::unique_lock lock(mutex_);
-  while (!stopping_) {
-    const auto next = std::min_element(due_.begin(), due_.end(), [](const auto& a, const auto& b) {
-      return a.second.due_ms < b.second.due_ms;
-    });
-    const std::uint64_t now = steady_ms();
-    if (next == due_.end()) {
-      wake_.wait(lock);
-    } else if (next->second.due_ms > now) {
-      wake_.wait_for(lock, std::chrono::milliseconds(next->second.due_ms - now));
-    } else {
-      next->second.due_ms = now + kFetchAttempts.pause_ms(++next->second.attempts);
-      return next->first;
-    }
-  }
-  return std::nullopt;
-}
-
-void OpeningsRecovery::run() {
-  while (const auto decision = wait_for_next()) {
-    if (!fetch(*decision)) continue;
-    const std::lock_guard lock(mutex_);
-    services_.retries.schedule(services_.clock().value, std::move(missing_[*decision]));
-    missing_.erase(*decision);
-    due_.erase(*decision);
-    report_missing(missing_.size());
-    if (missing_.empty()) spdlog::info("the openings of all decisions are here again");
-  }
-}
-
-Result<void> OpeningsRecovery::fetch(const Decision& decision) {
-  const auto& [id, number] = decision;
+Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
+  const Decision decision{id, number};
   const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
-  if (!services_.openings.has(content.decision)) {
+  if (!services_.openings.payout(content.decision)) {
     TRY(fetch_openings(decision, *claim, content));
   }
   const auto state =

@@ -5,13 +5,9 @@
 /// All that arrives is checked against the commitments on the chain.
 #pragma once
 
-#include <condition_variable>
 #include <functional>
-#include <map>
-#include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 #include <utility>
 
 #include "node/base/services.h"
@@ -22,7 +18,7 @@
 
 namespace baolian::node {
 
-/// Threads: one of its own, which sleeps while nothing is missing. All functions: any thread.
+/// Threads: any.
 class OpeningsRecovery {
  public:
   /// Gets a warning for the operator, or nothing once all openings are here.
@@ -30,44 +26,32 @@ class OpeningsRecovery {
 
   /// All but `report` outlive this object.
   OpeningsRecovery(const Services& services, const PublicContents& contents,
-                   const ClaimantIndex& claimants, Report report);
-  ~OpeningsRecovery() { stop(); }
-  void stop();
+                   const ClaimantIndex& claimants, Report report)
+      : services_(services),
+        contents_(contents),
+        claimants_(claimants),
+        report_(std::move(report)) {}
 
-  /// Returns false if everything is here that the steps after this payable decision need: its
-  /// openings, and the person until it is paid and explained. Otherwise fetches it and then runs
-  /// `next` on the agents' thread.
-  bool fetch_missing(const ClaimId& claim, std::uint16_t number, std::function<void()> next);
+  /// Fetches what the steps after this payable decision need: its openings, and the person until it
+  /// is paid and explained. Waits for the regulator's node.
+  Result<void> fetch(const ClaimId& id, std::uint16_t number);
+  /// Tells the operator for how many decisions that is still to be done.
+  void report_missing(std::size_t count) const;
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
   using Decision = std::pair<ClaimId, std::uint16_t>;
-  void run();
-  /// Takes the next decision that is due; nullopt: stopped.
-  std::optional<Decision> wait_for_next();
-  Result<void> fetch(const Decision& decision);
   Result<void> fetch_openings(const Decision& decision, const contracts::ClaimState& claim,
                               const contracts::ClaimsDecide& content);
   Result<void> find_person(const Decision& decision, const contracts::ClaimState& claim,
                            const contracts::ClaimsDecide& content);
   Result<void> write_explanation(const CaseFile& file, const contracts::ClaimsDecide& content);
-  void report_missing(std::size_t count) const;
 
   const Services& services_;
   const PublicContents& contents_;
   const ClaimantIndex& claimants_;
   const Report report_;
   PendingReplies<OpeningsReply> asking_;
-  std::mutex mutex_;
-  std::condition_variable wake_;
-  std::map<Decision, std::function<void()>> missing_;
-  struct Next {
-    std::uint64_t due_ms = 0;  ///< monotonic time
-    std::uint32_t attempts = 0;
-  };
-  std::map<Decision, Next> due_;
-  bool stopping_ = false;
-  std::thread thread_;
 };
 
 /// The answer of a regulator's node to an insurer that asks for the openings of its own decision.

@@ -12,6 +12,9 @@
 namespace baolian::node {
 namespace {
 
+/// After this time an order that was not owed is looked at again.
+constexpr std::uint64_t kNotOwedMs = 200;
+
 // Answers come from an external service, so they are checked before they are stored.
 bool is_keepable_reference(std::string_view reference) {
   return !reference.empty() && reference.size() <= PaymentAnswer::kReferenceBytesMax &&
@@ -44,6 +47,7 @@ Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& sto
       continue;
     }
     if (is_paid(order)) out->unannounced_.push_back(decision);
+    out->sends_.add(decision, TimeMs{});
     out->open_.emplace(decision, std::move(order));
   }
   store.commit_later(std::move(finished));
@@ -72,6 +76,7 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order) {
   changes.put(kPaymentsByTime, {newest_first(fresh.ordered_at), decision}, Mark());
   store_.commit(std::move(changes));
   open_.emplace(decision, std::move(fresh));
+  sends_.add(decision, TimeMs{});
   return ok();
 }
 
@@ -134,6 +139,7 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
     next.state = PaymentState::refused;
     next.last_reason = is_keepable_reason(answer.reason) ? answer.reason : "refused";
     next.next_attempt = now + config_.backoff.pause_ms(next.attempts);
+    sends_.add(answered.decision, next.next_attempt);
     spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
                  next.attempts);
   }
@@ -145,15 +151,22 @@ void PaymentOutbox::send_due(TimeMs now) {
   std::vector<PaymentInstruction> due;
   {
     const std::lock_guard lock(mutex_);
-    for (auto& [decision, order] : open_) {
-      if (due.size() >= config_.sends_at_once) break;
+    while (due.size() < config_.sends_at_once) {
+      const std::optional<Hash> decision = sends_.take_due(now);
+      if (!decision) break;
+      const auto found = open_.find(*decision);
+      if (found == open_.end() || is_paid(found->second)) continue;
+      PaymentOrder& order = found->second;
       const std::uint64_t longest =
           std::max(config_.backoff.max_ms, pause_without_answer_ms(order.attempts));
       const bool is_due = Backoff::is_due(order.next_attempt.value, now.value, longest);
-      if (is_paid(order) || !is_due || (config_.is_owed && !config_.is_owed(order))) continue;
-      if (order.attempts < std::numeric_limits<std::uint32_t>::max()) ++order.attempts;
-      order.next_attempt = now + pause_without_answer_ms(order.attempts);
-      due.push_back(order.instruction);
+      const bool is_sent = is_due && (!config_.is_owed || config_.is_owed(order));
+      if (is_sent) {
+        if (order.attempts < std::numeric_limits<std::uint32_t>::max()) ++order.attempts;
+        order.next_attempt = now + pause_without_answer_ms(order.attempts);
+        due.push_back(order.instruction);
+      }
+      sends_.add(*decision, is_due && !is_sent ? now + kNotOwedMs : order.next_attempt);
     }
   }
   for (const auto& instruction : due) {
@@ -189,10 +202,12 @@ Result<void> PaymentOutbox::posted(const Hash& decision) {
   return ok();
 }
 
-bool PaymentOutbox::knows_payment(const Hash& decision) const {
+std::optional<PaymentState> PaymentOutbox::state_of(const Hash& decision) const {
   const std::lock_guard lock(mutex_);
-  if (const auto found = open_.find(decision); found != open_.end()) return is_paid(found->second);
-  return store_.has(kPostedPayments, decision) || store_.has(kRebuiltPayments, decision);
+  if (const auto found = open_.find(decision); found != open_.end()) return found->second.state;
+  const bool is_posted =
+      store_.has(kPostedPayments, decision) || store_.has(kRebuiltPayments, decision);
+  return is_posted ? std::optional(PaymentState::posted) : std::nullopt;
 }
 
 void PaymentOutbox::rebuild(PaymentOrder order) {

@@ -20,6 +20,7 @@
 #include "core/result.h"
 #include "node/claims/payment_service.h"
 #include "node/submit/backoff.h"
+#include "node/submit/schedule.h"
 
 namespace baolian::node {
 
@@ -63,8 +64,8 @@ class PaymentOutbox {
   /// Returns: Errc::not_found; Errc::bad_argument if it is not paid.
   Result<void> posted(const Hash& decision);
 
-  /// Whether this outbox has the service's answer to a decision's order, or has rebuilt the order.
-  bool knows_payment(const Hash& decision) const;
+  /// nullopt: the decision has no order here. One that was rebuilt is posted.
+  std::optional<PaymentState> state_of(const Hash& decision) const;
   /// Stores as posted what the chain shows as paid, so that lists stay complete after a loss. Ends
   /// an open order of the decision.
   void rebuild(PaymentOrder order);
@@ -108,6 +109,7 @@ class PaymentOutbox {
   const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
   mutable std::mutex mutex_;
   std::map<Hash, PaymentOrder> open_;  ///< not posted
+  Schedule<Hash> sends_;               ///< of those that are not paid
   std::deque<Hash> unannounced_;       ///< paid; on_paid not called since the start
 };
 

@@ -40,8 +40,12 @@ void PendingDecisions::drop_oldest_unsigned() {
 
 Hash PendingDecisions::propose(SignedProposal proposal) {
   const Hash name = crypto::sha256(proposal.content);
+  const auto decoded = decode<contracts::ClaimsDecide>(proposal.content);
+  const contracts::ClaimsDecide content = decoded ? *decoded : contracts::ClaimsDecide();
   const std::lock_guard lock(mutex_);
-  proposals_.insert_or_assign(name, Entry{std::move(proposal), next_order_++});
+  if (!proposal.approvals.empty()) signed_.emplace(content.claim, name);
+  proposals_.insert_or_assign(
+      name, Entry{std::move(proposal), content.claim, content.number, next_order_++});
   drop_oldest_unsigned();
   return name;
 }
@@ -59,6 +63,7 @@ Result<SignedProposal> PendingDecisions::sign(const Hash& name, const ledger::Co
   if (alone) put_approval(next.approvals_alone, *alone, other_keys);
   store_.put(kSignedProposals, name, next);
   found->second.proposal = next;
+  signed_.emplace(found->second.claim, name);
   return next;
 }
 
@@ -68,22 +73,22 @@ std::optional<SignedProposal> PendingDecisions::find(const Hash& name) const {
   return found == proposals_.end() ? std::nullopt : std::optional(found->second.proposal);
 }
 
-std::vector<Hash> PendingDecisions::signed_names() const {
-  std::vector<Hash> out;
+std::set<ClaimId> PendingDecisions::signed_claims() const {
+  std::set<ClaimId> out;
   const std::lock_guard lock(mutex_);
-  for (const auto& [name, entry] : proposals_) {
-    if (!entry.proposal.approvals.empty()) out.push_back(name);
-  }
+  for (const auto& [claim, name] : signed_) out.insert(claim);
   return out;
 }
 
-std::vector<Hash> PendingDecisions::approved_for(const ClaimId& claim, std::uint16_t number) const {
+std::vector<Hash> PendingDecisions::approved_for(const ClaimId& claim,
+                                                 std::optional<std::uint16_t> number) const {
   std::vector<Hash> out;
   const std::lock_guard lock(mutex_);
-  for (const auto& [name, entry] : proposals_) {
-    if (!entry.proposal.is_approved()) continue;
-    const auto content = decode<contracts::ClaimsDecide>(entry.proposal.content);
-    if (content && content->claim == claim && content->number == number) out.push_back(name);
+  for (auto at = signed_.lower_bound({claim, {}}); at != signed_.end() && at->first == claim;
+       ++at) {
+    const Entry& entry = proposals_.at(at->second);
+    const bool is_wanted = entry.number == number.value_or(entry.number);
+    if (is_wanted && entry.proposal.is_approved()) out.push_back(at->second);
   }
   return out;
 }
@@ -91,7 +96,7 @@ std::vector<Hash> PendingDecisions::approved_for(const ClaimId& claim, std::uint
 void PendingDecisions::forget(const Hash& name) {
   const std::lock_guard lock(mutex_);
   store_.erase(kSignedProposals, name);
-  proposals_.erase(name);
+  if (const auto entry = proposals_.extract(name)) signed_.erase({entry.mapped().claim, name});
 }
 
 void PendingDecisions::keep_question(const ClaimId& claim, std::uint16_t number, TimeMs asked_at) {
@@ -104,7 +109,9 @@ std::optional<TimeMs> PendingDecisions::asked(const ClaimId& claim, std::uint16_
 }
 
 void PendingDecisions::forget_question(const ClaimId& claim, std::uint16_t number) {
-  store_.erase(kAskedReporters, decision_id(claim, number));
+  const Hash decision = decision_id(claim, number);
+  if (store_.has(kAskedReporters, decision)) store_.erase(kAskedReporters, decision);
+  if (store_.has(kUnanswered, decision)) store_.erase(kUnanswered, decision);
 }
 
 }  // namespace baolian::node

@@ -62,10 +62,11 @@ class PendingDecisions {
                               const std::optional<ledger::Cosignature>& alone,
                               const std::set<PublicKey>& other_keys = {});
   std::optional<SignedProposal> find(const Hash& name) const;
-  /// Names of all proposals with at least one signature.
-  std::vector<Hash> signed_names() const;
-  /// Names of the proposals for this decision of the claim that have all signatures they need.
-  std::vector<Hash> approved_for(const ClaimId& claim, std::uint16_t number) const;
+  /// The claims that have a proposal with at least one signature.
+  std::set<ClaimId> signed_claims() const;
+  /// Names of the claim's proposals that have all signatures they need. `number`: of one decision.
+  std::vector<Hash> approved_for(const ClaimId& claim,
+                                 std::optional<std::uint16_t> number = std::nullopt) const;
   void forget(const Hash& name);
 
   /// Stores when the hospital was asked about a decision. Durable when this returns.
@@ -76,6 +77,8 @@ class PendingDecisions {
  private:
   struct Entry {
     SignedProposal proposal;
+    ClaimId claim;
+    std::uint16_t number = 0;
     std::uint64_t order = 0;  ///< order of the proposals, ascending
   };
   static constexpr std::size_t kUnsignedMax = 1'000;
@@ -86,6 +89,7 @@ class PendingDecisions {
   const LocalStore& store_;
   mutable std::mutex mutex_;  // guards the members below
   std::map<Hash, Entry> proposals_;
+  std::set<std::pair<ClaimId, Hash>> signed_;  ///< those with a signature
   std::uint64_t next_order_ = 0;
 };
 

@@ -1,12 +1,10 @@
 /// ClaimAdjudicator: decisions by persons. Signed ones are stored and posted once countersigned.
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 
 #include "contracts/adjudication/rules.h"
+#include "contracts/claims/claims.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
-#include "crypto/hash.h"
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/store/commitment_openings.h"
@@ -225,30 +223,42 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
   const auto proposed = pending_.find(content_hash);
   const auto decided = proposed ? decode<ClaimsDecide>(proposed->content)
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
-  const auto claim = decided ? ledger::read_as<contracts::ClaimState>(services_.state(),
-                                                                      keys::claim(decided->claim))
-                             : std::nullopt;
+  if (!decided) return fail(Errc::not_found, "no such proposal is open; propose again");
+  const ClaimId& id = decided->claim;
+  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
   if (claim) TRY(check_decider(*claim, cosignature.key));
   std::set<PublicKey> own_keys;
-  const auto earlier = proposed ? proposed->approvals : std::vector<ledger::Cosignature>();
-  for (const ledger::Cosignature& one : earlier) {
+  for (const ledger::Cosignature& one : proposed->approvals) {
     if (is_same_member(services_.state(), one.key, cosignature.key)) own_keys.insert(one.key);
   }
-  TRY(const SignedProposal proposal, pending_.sign(content_hash, cosignature, alone, own_keys));
+  // The node must not post the decision by itself while the adjuster waits for the outcome.
+  const StepId step{id, claims::StepKind::post_signed};
+  work_.begin(step);
+  const auto proposal = pending_.sign(content_hash, cosignature, alone, own_keys);
   // Store this before others learn of the verdict. A paper or a corrected bill may arrive
   // immediately, and a person must decide on it.
-  if (claim) hold_stay(decided->claim, *claim);
-  if (!proposal.is_approved()) return Approval{std::nullopt, /*needs_person=*/true, {}};
+  if (proposal && claim) hold_stay(id, *claim);
+  if (!proposal || !proposal->is_approved()) {
+    end_attempt(step, ok());
+    if (!proposal) return proposal.error();
+    return Approval{std::nullopt, /*needs_person=*/true, {}};
+  }
   // The last verdict counts. An earlier one may still wait for the hospital's signature.
-  for (const Hash& other : pending_.approved_for(decided->claim, decided->number)) {
+  for (const Hash& other : pending_.approved_for(id, decided->number)) {
     if (other != content_hash) pending_.forget(other);
   }
-  TRY(Finish finished, finish(content_hash));
-  if (finished.outcome) return Approval{std::move(finished.outcome), /*needs_person=*/false, {}};
-  finish_later(content_hash, 1, finished.waits_for);
-  TRY(const ClaimsDecide content, decode<ClaimsDecide>(proposal.content));
-  const auto why = note_of(content.claim);
-  return Approval{std::nullopt, /*needs_person=*/false, why ? why->reason : std::string()};
+  auto outcome = finish(id, content_hash);
+  if (outcome) return Approval{*std::move(outcome), /*needs_person=*/false, {}};
+  const Error& error = outcome.error();
+  if (!will_pass(error)) return error;
+  return Approval{std::nullopt, /*needs_person=*/false,
+                  std::string(errc_name(error.code)) + ": " + error.context};
+}
+
+void ClaimAdjudicator::post_signed(const ClaimId& id) {
+  const std::vector<Hash> names = pending_.approved_for(id);
+  if (names.empty()) return end_attempt({id, claims::StepKind::post_signed}, ok());
+  (void)finish(id, names.front());
 }
 
 /// Whether an error is temporary, so that the decision can be posted later. After any other refusal
@@ -260,35 +270,25 @@ bool ClaimAdjudicator::will_pass(const Error& error) {
          code == contracts::Code::uncountersigned_too_early;
 }
 
-/// Posts a decision that has enough signatures. After an error the proposal is dropped, and the
-/// claim returns to the adjusters. A result without outcome means: try again later.
-Result<ClaimAdjudicator::Finish> ClaimAdjudicator::finish(const Hash& name) {
-  const auto proposal = pending_.find(name);
-  if (!proposal) return fail(Errc::not_found, "the proposal is not open any more");
-  TRY(const ClaimsDecide content, decode<ClaimsDecide>(proposal->content));
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
-  if (!claim) return Finish{{}, Errc::busy};  // this node is still reading missed blocks
-  const PolicyTurn turn(*this, claim->policy);
-  auto outcome = try_to_post(*proposal, content);
-  if (!outcome) {
-    note(content.claim, outcome.error());
-    if (will_pass(outcome.error())) return Finish{{}, outcome.error().code};
-    pending_.forget(name);
-    return std::move(outcome).error();
-  }
-  pending_.forget(name);
-  pending_.forget_question(content.claim, content.number);
-  const std::lock_guard lock(mutex_);
-  notes_.erase(content.claim);
-  return Finish{*std::move(outcome), {}};
+/// Ends an attempt of the step. After an error that will not pass the proposal is dropped, and the
+/// claim returns to the adjusters.
+Result<OperationOutcome> ClaimAdjudicator::finish(const ClaimId& id, const Hash& name) {
+  auto outcome = try_to_post(name);
+  if (outcome || !will_pass(outcome.error())) pending_.forget(name);
+  end_attempt({id, claims::StepKind::post_signed}, outcome ? ok() : Result<void>(outcome.error()));
+  return outcome;
 }
 
-Result<OperationOutcome> ClaimAdjudicator::try_to_post(const SignedProposal& proposal,
-                                                       const ClaimsDecide& content) {
-  // Read the claim again under the policy's turn: another decision may have been made.
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
+Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
+  const auto found = pending_.find(name);
+  if (!found) return fail(Errc::request_conflict, "another verdict was signed since");
+  const SignedProposal& proposal = *found;
+  TRY(const ClaimsDecide content, decode<ClaimsDecide>(proposal.content));
+  auto claim = contracts::find_claim(services_.state(), content.claim);
+  if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
+  const PolicyTurn turn(*this, claim->policy);
+  claim =
+      contracts::find_claim(services_.state(), content.claim);  // another one may be decided now
   const bool is_open =
       claim && claim->phase == ClaimPhase::in_review && claim->next_decision == content.number;
   if (!is_open) return fail(Errc::request_conflict, "the claim was decided meanwhile");
@@ -297,13 +297,15 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const SignedProposal& pro
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
   TRY(const std::optional<ledger::Cosignature> signature,
       signatures_.ask(content.claim, kept, proposal.height));
-  if (!pending_.find(crypto::sha256(proposal.content))) {
+  if (!pending_.find(name)) {
     return fail(Errc::request_conflict, "another verdict was signed since");
   }
-  return post_signed(proposal, signature);
+  TRY(OperationOutcome outcome, post_proposal(proposal, signature));
+  pending_.forget_question(content.claim, content.number);
+  return outcome;
 }
 
-Result<OperationOutcome> ClaimAdjudicator::post_signed(
+Result<OperationOutcome> ClaimAdjudicator::post_proposal(
     const SignedProposal& proposal, const std::optional<ledger::Cosignature>& countersignature) {
   std::vector<ledger::Cosignature> cosignatures = proposal.approvals;
   Bytes content = proposal.content;
@@ -329,26 +331,6 @@ Result<OperationOutcome> ClaimAdjudicator::post_applied(
     return receipt_error(outcome.receipt);
   }
   return outcome;
-}
-
-void ClaimAdjudicator::finish_later(const Hash& name, std::uint32_t attempts, Errc waits_for) {
-  const auto proposal = pending_.find(name);
-  if (!proposal || !proposal->is_approved()) return;
-  const auto content = decode<ClaimsDecide>(proposal->content);
-  if (!content) return;
-  look_again(content->claim, next_attempt(content->claim, attempts, waits_for),
-             "finish/" + name.hex(), [this, name, attempts] {
-               workers_.post([this, name, attempts] {
-                 {
-                   const std::lock_guard lock(mutex_);
-                   if (stopping_) return;
-                 }
-                 const auto finished = finish(name);
-                 if (finished && !finished->outcome) {
-                   finish_later(name, attempts + 1, finished->waits_for);
-                 }
-               });
-             });
 }
 
 }  // namespace baolian::node

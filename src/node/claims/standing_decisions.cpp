@@ -44,12 +44,17 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
                                                 const GroupElement& total) {
   BalanceOpening out;
   bool is_whole = true;
-  for_each_own_claim(services, [&](const ClaimId& id, const contracts::ClaimState& claim) {
-    if (claim.policy != policy || !is_whole) return;
-    is_whole = for_each_payout(services, id, claim, [&](const auto&, const BalanceOpening& payout) {
-      out.amount += payout.amount;
-      out.blinding = crypto::add(out.blinding, payout.blinding);
-    });
+  // Not by the index: this is rare, and a decision cannot wait for the index to be complete.
+  ledger::find_row(services.state(), keys::insurer_claims(services.self), [&](const auto& row) {
+    const auto id = keys::last_id<ClaimId>(row.key);
+    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    if (!claim || claim->policy != policy) return false;
+    is_whole =
+        for_each_payout(services, id, *claim, [&](const auto&, const BalanceOpening& payout) {
+          out.amount += payout.amount;
+          out.blinding = crypto::add(out.blinding, payout.blinding);
+        });
+    return !is_whole;
   });
   return is_whole ? keep(services, total, out) : std::nullopt;
 }

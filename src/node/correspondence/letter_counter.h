@@ -23,7 +23,7 @@ struct LetterVisit {
   std::function<Result<Height>()> record;
 };
 
-/// Threads: safe for concurrent use. hand_over() blocks; do not call it on the agents' thread.
+/// Threads: safe for concurrent use. hand_over() blocks; do not call it on the dispatcher's thread.
 class LetterCounter {
  public:
   LetterCounter(const Services& services, LetterOutbox& letters)

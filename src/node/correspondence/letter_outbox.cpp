@@ -1,7 +1,5 @@
 #include "node/correspondence/letter_outbox.h"
 
-#include <spdlog/spdlog.h>
-
 #include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
@@ -19,7 +17,6 @@
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
 #include "node/submit/idempotent_submission.h"
-#include "node/submit/retries.h"
 #include "node/submit/submitter.h"
 
 namespace baolian::node {
@@ -33,11 +30,8 @@ using contracts::Language;
 namespace keys = contracts::keys;
 
 constexpr std::size_t kCounterThreads = 4;
-constexpr std::size_t kDeliveryThreads = 4;
 /// Of one institution, at the same time.
 constexpr std::size_t kQuestionsMax = 8;
-constexpr std::uint64_t kLookEveryMs = 1'000;
-constexpr std::size_t kLookPage = 1'000;
 
 Result<ClaimState> claim_here(const Services& services, const ClaimId& id) {
   auto claim = ledger::read_as<ClaimState>(services.state(), keys::claim(id));
@@ -104,15 +98,13 @@ LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claima
       claimants_(claimants),
       letters_(services.store),
       config_(std::move(config)),
-      counters_("letters", kCounterThreads),
-      deliveries_("delivery", config_.program.empty() ? 1 : kDeliveryThreads) {}
+      counters_("letters", kCounterThreads) {}
 
 LetterOutbox::~LetterOutbox() { stop(); }
 
 void LetterOutbox::stop() {
   stopping_ = true;
   counters_.close();
-  deliveries_.close();
 }
 
 // ------------------------------------------------------------------------------------- letters
@@ -138,9 +130,8 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   facts.insurer = institution_name(services_.state(), services_.self);
   facts.day = contracts::civil_day(source.asked_at, zone);
   if (asks_for_papers) facts.paper_day = contracts::civil_day(claim.due, zone);
-  const Height next = services_.chain.height().next();
-  facts.review_ms = contracts::parameter(services_.chain.epoch_at(next),
-                                         contracts::ParameterId::second_review_ms);
+  facts.review_ms =
+      contracts::parameter(services_.epoch(), contracts::ParameterId::second_review_ms);
   facts.counters = service_counters(services_, claim.reporter, services_.self);
   Letter out;
   out.claim = id;
@@ -177,36 +168,18 @@ Result<std::uint16_t> LetterOutbox::choose(const ClaimId& id, const ClaimState& 
   return fail(Errc::not_found, "the claim has no letter: nothing is decided yet");
 }
 
-void LetterOutbox::settle(const ClaimId& id, std::uint16_t number, bool is_new,
-                          std::uint32_t attempts) {
-  const auto claim = claim_here(services_, id);
-  if (!claim) return;
-  const Hash decision = decision_id(id, number);
-  const auto state = payable_decision(services_, id, number);
-  const bool owes = state && state->owes_explanation();
-  const bool asks = !state && waits_for_papers(*claim, number);
-  if (letters_.is_given(decision) || letters_.is_waiting(decision)) {
-    const auto letter = letters_.find(decision);
-    if (!letter) return;
-    const bool is_sent = letter->handover && letter->handover->by == HandoverBy::program;
-    if (is_sent && owes) return post_program_receipt(id, number, *letter);
-    const bool is_explained = state && state->explained_at != TimeMs{};
-    if (is_sent || is_explained) {
-      letters_.give(decision, *letter);
-    } else if (letter->asks_for_papers && !asks) {
-      letters_.drop(decision, *letter);
-    }
-    return;
-  }
-  const bool is_for_program = is_new && state && !config_.program.empty();
-  if (!owes && !asks && !is_for_program) return;
-  const auto letter = write(id, number);
-  if (letter) return letters_.keep(decision, *letter);
-  spdlog::warn("the letter about claim {} waits: {}", id.hex().substr(0, 12),
-               letter.error().context);
-  services_.retries.schedule(
-      services_.clock().value + Backoff{}.pause_ms(attempts + 1) - Retries::kPauseMs,
-      [=, this] { settle(id, number, is_new, attempts + 1); });
+Result<void> LetterOutbox::keep(const ClaimId& claim, std::uint16_t number) {
+  TRY(const Letter letter, write(claim, number));
+  letters_.keep(decision_id(claim, number), letter);
+  return ok();
+}
+
+Result<void> LetterOutbox::close(const ClaimId& claim, std::uint16_t number) {
+  const Hash decision = decision_id(claim, number);
+  TRY(const Letter letter, letters_.find(decision));
+  const bool was_given = letter.is_sent() || payable_decision(services_, claim, number);
+  was_given ? letters_.give(decision, letter) : letters_.drop(decision, letter);
+  return ok();
 }
 
 // -------------------------------------------------------------------------------- at a counter
@@ -324,55 +297,13 @@ Result<Height> LetterOutbox::post_receipt(Letter letter, Handover handover) {
 
 // ------------------------------------------------------------------------- by the program
 
-void LetterOutbox::work(TimeMs now) {
-  if (config_.program.empty()) return;
-  if (!Backoff::is_due(next_look_.value, now.value, kLookEveryMs)) return;
-  next_look_ = now + kLookEveryMs;
-  Hash after;
-  while (true) {
-    const auto page = letters_.decisions_waiting(after, kLookPage);
-    if (!page) return;  // the store reports its problem
-    for (const Hash& decision : *page) {
-      const std::lock_guard lock(mutex_);
-      Attempt& attempt = attempts_[decision];
-      const bool is_due = Backoff::is_due(attempt.next.value, now.value, config_.backoff.max_ms);
-      if (attempt.is_running || !is_due) continue;
-      attempt.is_running = true;
-      deliveries_.post([this, decision] { send(decision); });
-    }
-    if (page->size() < kLookPage) return;
-    after = page->back();
-  }
-}
-
-/// Runs on a thread of deliveries_.
-void LetterOutbox::send(const Hash& decision) {
-  if (stopping_) return;
-  const auto letter = letters_.find(decision);
-  const auto sent = letter ? run(decision, *letter) : Result<void>(letter.error());
-  const std::lock_guard lock(mutex_);
-  if (sent) {
-    attempts_.erase(decision);
-    services_.retries.schedule(
-        services_.clock().value,
-        [this, claim = letter->claim, number = letter->number] { settle(claim, number, false); });
-    return;
-  }
-  Attempt& attempt = attempts_[decision];
-  ++attempt.count;
-  attempt.next = services_.clock() + config_.backoff.pause_ms(attempt.count);
-  attempt.is_running = false;
-  const std::string about = letter ? "claim " + letter->claim.hex().substr(0, 12) : "a decision";
-  spdlog::warn("the letter about {} was not delivered: {}; tried again", about,
-               sent.error().context);
-}
-
-Result<void> LetterOutbox::run(const Hash& decision, Letter letter) {
-  if (letter.handover && letter.handover->by == HandoverBy::program) return ok();
-  if (!letters_.is_waiting(decision)) return ok();  // handed over at a counter
-  TRY(const ClaimState claim, claim_here(services_, letter.claim));
-  // settle() removes it.
-  if (letter.asks_for_papers && !waits_for_papers(claim, letter.number)) return ok();
+Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
+  const Hash decision = decision_id(id, number);
+  // The letter may have waited long for a thread.
+  if (!letters_.is_waiting(decision)) return ok();
+  TRY(Letter letter, letters_.find(decision));
+  TRY(const ClaimState claim, claim_here(services_, id));
+  if (!payable_decision(services_, id, number) && !waits_for_papers(claim, number)) return ok();
   TRY(check_person_stands(services_, letter.claim));
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");
@@ -398,15 +329,11 @@ Result<void> LetterOutbox::run(const Hash& decision, Letter letter) {
   return ok();
 }
 
-/// The request id is derived from the decision, so the outbox recognizes it after a restart.
-void LetterOutbox::post_program_receipt(const ClaimId& claim, std::uint16_t number,
-                                        const Letter& letter) {
-  submit_once(
-      services_, {"explained", decision_id(claim, number)},
-      [&](const RequestId& request) {
-        return contracts::make_operation(explained(letter, letter.handover->language), request);
-      },
-      [this, claim, number] { settle(claim, number, false); });
+Result<TimeMs> LetterOutbox::post_sent(const ClaimId& claim, std::uint16_t number) {
+  const Hash decision = decision_id(claim, number);
+  TRY(const Letter letter, letters_.find(decision));
+  return submit_once(services_, {"explained", decision},
+                     explained(letter, letter.handover->language));
 }
 
 // ------------------------------------------------------------ for other institutions' counters

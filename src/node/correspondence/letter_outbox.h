@@ -8,13 +8,11 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <set>
 #include <string>
 
 #include "node/base/services.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/correspondence/letter_messages.h"
-#include "node/submit/backoff.h"
 #include "replica/work_queue.h"
 
 namespace baolian::node {
@@ -38,27 +36,30 @@ struct LetterGiven {
   InstitutionId place;  ///< institution of the counter
 };
 
-/// Threads: settle(), work() and on_request() on the agents' thread; the rest on any thread. Own
-///          threads run the program and answer counters of other institutions.
+/// Threads: any. Own threads answer counters of other institutions.
 class LetterOutbox {
  public:
   struct Config {
     std::vector<std::string> program;         ///< a program and its arguments; empty: counters only
     std::uint64_t program_limit_ms = 60'000;  ///< per letter
-    Backoff backoff{.first_ms = 10'000};      ///< after a failed delivery
   };
   /// `services` outlives this object.
   LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config);
   ~LetterOutbox();
   void stop();
 
-  /// Updates the letter of a decision that the chain has. Writes one if it is owed, posts the
-  /// receipt of one that the program delivered, and closes one that is no longer needed. `is_new`:
-  /// if a program is configured, a letter is also written for a decision that requires none.
-  /// `attempts` before this one.
-  void settle(const ClaimId& claim, std::uint16_t number, bool is_new, std::uint32_t attempts = 0);
-  /// Starts the program for the letters that are due.
-  void work(TimeMs now);
+  bool has_program() const { return !config_.program.empty(); }
+
+  // Steps for the letter of a decision (claims/next_steps.h).
+  /// Writes the letter and puts it on the list of those that wait.
+  Result<void> keep(const ClaimId& claim, std::uint16_t number);
+  /// Runs the program, and waits for its end.
+  Result<void> send(const ClaimId& id, std::uint16_t number);
+  /// Posts claims.explained for a letter that the program sent. Returns: as submit_once().
+  Result<TimeMs> post_sent(const ClaimId& claim, std::uint16_t number);
+  /// Takes the letter from the list. It is kept only if the person got it.
+  Result<void> close(const ClaimId& claim, std::uint16_t number);
+
   /// Answers a request of another institution's counter.
   void on_request(const InstitutionId& from, Bytes message);
 
@@ -75,11 +76,6 @@ class LetterOutbox {
   const LetterStore& letters() const { return letters_; }
 
  private:
-  struct Attempt {
-    std::uint32_t count = 0;
-    TimeMs next;
-    bool is_running = false;
-  };
   Result<Letter> letter_of(const ClaimId& claim, std::uint16_t number) const;
   Result<Letter> write(const ClaimId& claim, std::uint16_t number) const;
   Result<std::uint16_t> choose(const ClaimId& id, const contracts::ClaimState& claim) const;
@@ -88,10 +84,7 @@ class LetterOutbox {
                                const LetterReader& reader);
   bool has_open_receipt(const Letter& letter) const;
   Result<Height> post_receipt(Letter letter, Handover handover);
-  void post_program_receipt(const ClaimId& claim, std::uint16_t number, const Letter& letter);
   contracts::ClaimsExplained explained(const Letter& letter, contracts::Language language) const;
-  void send(const Hash& decision);
-  Result<void> run(const Hash& decision, Letter letter);
   LetterReply answer(const InstitutionId& from, const LetterRequest& request);
   Result<LetterAnswer> answer(const InstitutionId& from, const LetterQuestion& question);
 
@@ -102,11 +95,7 @@ class LetterOutbox {
   std::atomic<bool> stopping_{false};
   std::mutex questions_mutex_;
   std::map<InstitutionId, std::size_t> questions_;  // of other counters, in progress
-  TimeMs next_look_;
-  std::mutex mutex_;
-  std::map<Hash, Attempt> attempts_;  ///< runs of the program since the start
   WorkQueue counters_;
-  WorkQueue deliveries_;
 };
 
 }  // namespace baolian::node

@@ -15,7 +15,6 @@
 #include "node/correspondence/service_counters.h"
 #include "node/founding/pseudonym_keys.h"
 #include "node/submit/backoff.h"
-#include "node/submit/retries.h"
 
 namespace baolian::node {
 namespace {
@@ -26,6 +25,7 @@ using contracts::SubjectId;
 constexpr std::uint64_t kMinuteMs = 60'000;
 constexpr std::uint64_t kTurnEveryMs = 10'000;
 constexpr std::uint64_t kLookPauseMs = 200;
+constexpr std::uint64_t kAfterFilingMs = 1'000;
 constexpr std::size_t kStaysATurn = 1'000;  // about 40 ms
 constexpr std::uint64_t kClearEveryMs = 86'400'000;
 
@@ -326,8 +326,7 @@ void ClaimFiler::end(const UnfiledEncounter& stay, const Fileable& fileable,
     if (until) refused_[list] = {fileable, *until};
   }
   // Look again: the stay may be complete, or a consent may have arrived in the meantime.
-  services_.retries.schedule_unique(now.value + Retries::kPauseMs, "file/" + list.hex(),
-                                    [this, stay] { look_at(stay); });
+  looks_.add(list, now + kAfterFilingMs);
 }
 
 /// A notice is posted once, so processing the event again is harmless.
@@ -358,14 +357,19 @@ void ClaimFiler::on_event(const ledger::Event& event, const ledger::OperationLea
   for (const SubjectId& subject : subjects_of(services_.state(), event, leaf)) {
     for (const UnfiledEncounter& stay : stays_.of_subject(subject)) {
       // Once for many events: each look reads all consents of the person.
-      services_.retries.schedule_unique(services_.clock().value + kLookPauseMs,
-                                        "look/" + stay.list().hex(),
-                                        [this, stay] { look_at(stay); });
+      looks_.add(stay.list(), services_.clock() + kLookPauseMs);
     }
   }
 }
 
+void ClaimFiler::look_at_due(TimeMs now) {
+  while (const auto list = looks_.take_due(now)) {
+    if (const auto stay = stays_.waiting(*list)) look_at(*stay);
+  }
+}
+
 void ClaimFiler::work(TimeMs now) {
+  look_at_due(now);
   if (Backoff::is_due(next_clearing_.value, now.value, kClearEveryMs)) {
     next_clearing_ = now + kClearEveryMs;
     // Not by this machine's clock, which may be years ahead.

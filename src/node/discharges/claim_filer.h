@@ -16,6 +16,7 @@
 #include "node/correspondence/claimant_index.h"
 #include "node/correspondence/notification_outbox.h"
 #include "node/discharges/unfiled_encounters.h"
+#include "node/submit/schedule.h"
 #include "node/submit/submitter.h"
 
 namespace baolian::node {
@@ -54,12 +55,14 @@ class ClaimFiler {
   /// its claim or the report has lapsed. Threads: any.
   void look_at(const UnfiledEncounter& stay);
 
-  // On the agents' thread.
+  // On the dispatcher's thread.
   /// Processes an event of a certified block: looks at the stays of persons whose policies or
   /// consents it changed, and invites the person of a reported stay if a consent is missing.
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
-  /// Looks at all stays in turn. This finds what no event shows: a consent whose period begins, a
-  /// report that lapses, or a block that was missed.
+  /// Looks at the stays that an event or the end of a filing has named.
+  void look_at_due(TimeMs now);
+  /// Also looks at all stays in turn. This finds what no event shows: a consent whose period
+  /// begins, a report that lapses, or a block that was missed.
   void work(TimeMs now);
 
  private:
@@ -98,6 +101,7 @@ class ClaimFiler {
   const ClaimantIndex& claimants_;
   NotificationOutbox& notices_;
   std::string insurers_without_key_;  // separated by commas
+  Schedule<Commitment> looks_;        ///< by UnfiledEncounter::list()
   TimeMs next_turn_;
   TimeMs next_clearing_;
   Commitment turn_;   ///< the last stay that work() looked at

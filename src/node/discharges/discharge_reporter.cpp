@@ -22,7 +22,6 @@
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/commitment_openings.h"
-#include "node/submit/retries.h"
 #include "vault/envelope.h"
 
 namespace baolian::node {
@@ -593,9 +592,10 @@ Result<DischargeReport> DischargeReporter::report(std::string_view file,
                   out.error().context + ")");
 }
 
-void DischargeReporter::send_unsent_later() {
-  services_.retries.schedule_unique(services_.clock().value + kUnsentEveryMs, "unsent-discharges",
-                                    [this] { sender_.post([this] { send_unsent(); }); });
+void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
+
+void DischargeReporter::work(TimeMs now) {
+  if (sending_.take_due(now)) sender_.post([this] { send_unsent(); });
 }
 
 /// Each attempt seals the bills again. So it waits until there are new blocks, or until the node

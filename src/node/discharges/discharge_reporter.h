@@ -18,6 +18,7 @@
 #include "node/discharges/reported_stays.h"
 #include "node/discharges/unsent_discharges.h"
 #include "node/discharges/version1_bills.h"
+#include "node/submit/schedule.h"
 #include "node/submit/submitter.h"
 #include "replica/work_queue.h"
 
@@ -67,6 +68,8 @@ class DischargeReporter {
   DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings);
   ~DischargeReporter() { stop(); }
   void stop() { sender_.close(); }
+  /// Reports the files that were kept, if that is due. It does not wait for them.
+  void work(TimeMs now);
 
   /// Reports every valid discharge of a file and waits for the receipts, which takes some block
   /// times. Several threads may call it; a stay that another call is reporting waits for it.
@@ -149,6 +152,7 @@ class DischargeReporter {
   std::mutex mutex_;  // guards under_way_
   std::condition_variable ended_;
   std::set<Tag> under_way_;
+  Schedule<int> sending_;  ///< of kept files; one key
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
   TimeMs next_attempt_;  ///< sender_ only
   WorkQueue sender_;     // last member: its thread uses the others

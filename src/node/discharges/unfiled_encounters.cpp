@@ -98,6 +98,11 @@ std::optional<UnfiledEncounter> UnfiledEncounters::find(const Commitment& list,
   return stay ? *std::move(stay) : std::nullopt;
 }
 
+std::optional<UnfiledEncounter> UnfiledEncounters::waiting(const Commitment& list) const {
+  auto stay = store_.get(kStays, list);
+  return stay ? *std::move(stay) : std::nullopt;
+}
+
 std::vector<UnfiledEncounter> UnfiledEncounters::of_subject(
     const contracts::SubjectId& subject) const {
   std::vector<UnfiledEncounter> out;

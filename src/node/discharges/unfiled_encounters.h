@@ -80,6 +80,8 @@ class UnfiledEncounters {
   /// The stay of a valid report, also if it was put aside. nullopt if this node has it no more.
   std::optional<UnfiledEncounter> find(const Commitment& list, const EncounterId& encounter,
                                        TimeMs lapses_at) const;
+  /// Only a stay that was not put aside.
+  std::optional<UnfiledEncounter> waiting(const Commitment& list) const;
 
   std::size_t size() const { return count_; }
   /// Stays of the person with this pseudonym. If a stay was imported, or kept before this node had

@@ -2,14 +2,11 @@
 
 #include <spdlog/spdlog.h>
 
-#include <atomic>
-
 #include "contracts/events.h"
 #include "contracts/membership/governance.h"
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "node/submit/backoff.h"
-#include "node/submit/retries.h"
 #include "node/submit/submitter.h"
 
 namespace baolian::node {
@@ -55,17 +52,17 @@ void GovernanceAgent::refresh_members() {
 template <typename Content>
 void GovernanceAgent::submit(const Content& content) {
   is_waiting_ = true;
-  services_.submitter.submit(
-      services_.agent_key(), {contracts::make_operation(content, crypto::random_id<RequestId>())},
-      [this](const Result<std::vector<OperationOutcome>>& outcomes) {
-        // A rejection, for example while another change is pending, is tried again.
-        services_.retries.schedule(services_.clock().value, [this] { is_waiting_ = false; });
-        if (!outcomes) return;
-        const ledger::Receipt& receipt = outcomes->front().receipt;
-        if (receipt.status != ledger::ReceiptStatus::applied) {
-          spdlog::debug("governance: {}", receipt_error(receipt).context);
-        }
-      });
+  services_.submitter.submit(services_.agent_key(),
+                             {contracts::make_operation(content, crypto::random_id<RequestId>())},
+                             [this](const Result<std::vector<OperationOutcome>>& outcomes) {
+                               // A rejection is tried again: another change may be pending.
+                               is_waiting_ = false;
+                               if (!outcomes) return;
+                               const ledger::Receipt& receipt = outcomes->front().receipt;
+                               if (receipt.status != ledger::ReceiptStatus::applied) {
+                                 spdlog::debug("governance: {}", receipt_error(receipt).context);
+                               }
+                             });
 }
 
 void GovernanceAgent::report_synced() {

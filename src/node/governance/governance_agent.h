@@ -2,12 +2,14 @@
 /// carries out approved proposals that had to wait for another change.
 #pragma once
 
+#include <atomic>
+
 #include "contracts/membership/governance_state.h"
 #include "node/base/services.h"
 
 namespace baolian::node {
 
-/// Threads: the agents' thread.
+/// Threads: the dispatcher's thread.
 class GovernanceAgent {
  public:
   explicit GovernanceAgent(const Services& services) : services_(services) {}
@@ -27,7 +29,7 @@ class GovernanceAgent {
   TimeMs next_;
   bool has_new_members_ = false;
   std::uint64_t next_refresh_ms_ = 0;
-  bool is_waiting_ = false;  ///< an operation of this agent has no outcome yet
+  std::atomic<bool> is_waiting_{false};  ///< an operation of this agent has no outcome yet
   /// An approved proposal may wait. All proposals stay in the state, so they are read only then.
   bool may_apply_ = true;
 };

@@ -243,14 +243,9 @@ void BillDeposits::on_answer(const InstitutionId& from, BytesView message) {
     return;
   }
   // No retry here: the keeper answers again when the custodian sends the parts again.
-  submit_once(
-      services_, {"deposit", contracts::id_cast<Hash>(reply->grant)},
-      [&](const RequestId& id) {
-        ledger::Operation operation = contracts::make_operation(content, id);
-        operation.cosignatures = {*reply->cosignature};
-        return operation;
-      },
-      [] {});
+  signed_one.cosignatures = {*reply->cosignature};
+  submit_once(services_, {"deposit", contracts::id_cast<Hash>(reply->grant)},
+              std::move(signed_one));
 }
 
 }  // namespace baolian::node

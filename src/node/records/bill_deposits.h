@@ -66,7 +66,7 @@ struct DepositAnswer {
   }
 };
 
-/// Threads: only the agents' thread.
+/// Threads: only the dispatcher's thread.
 class BillDeposits {
  public:
   /// `services` and `release` outlive this object. Returns: Errc::io_failed.

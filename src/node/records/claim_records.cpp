@@ -35,10 +35,10 @@ IdempotentSubmission step_of(const Services& services, const ClaimId& claim,
 
 }  // namespace
 
-void request_claim_record(const Services& services, const ClaimId& claim,
-                          const contracts::RecordRef& record, std::function<void()> again) {
+Result<TimeMs> request_claim_record(const Services& services, const ClaimId& claim,
+                                    const contracts::RecordRef& record) {
   const auto agent = member_of_key(services.state(), services.agent_key().public_key());
-  if (!agent) return;
+  if (!agent) return fail(Errc::not_authorized, "the agent's key is no member of the chain");
   contracts::RecordsRequest content;
   content.record = record;
   content.purpose = contracts::Purpose::hpaymt;
@@ -47,10 +47,7 @@ void request_claim_record(const Services& services, const ClaimId& claim,
   content.trigger = contracts::Trigger::claim_filed;
   content.recipient = services.vault_member;
   content.originator = {services.self, agent->member.id, contracts::SignedBy::member};
-  submit_once(
-      services, step_of(services, claim, record),
-      [&](const RequestId& request) { return contracts::make_operation(content, request); },
-      std::move(again));
+  return submit_once(services, step_of(services, claim, record), content);
 }
 
 bool is_claim_record_refused(const Services& services, const ClaimId& claim,

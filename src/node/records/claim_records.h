@@ -1,7 +1,6 @@
 /// Requests the records of a claim for its insurer: the sealed bill and records supplied later.
 #pragma once
 
-#include <functional>
 #include <optional>
 
 #include "node/base/services.h"
@@ -9,9 +8,9 @@
 namespace baolian::node {
 
 /// Requests a record of a claim from its custodian once the custodian's node can answer. Requests
-/// it again if the grant ended without a delivery. `again` as for submit_once().
-void request_claim_record(const Services& services, const ClaimId& claim,
-                          const contracts::RecordRef& record, std::function<void()> again);
+/// it again if the grant ended without a delivery. Returns: as submit_once().
+Result<TimeMs> request_claim_record(const Services& services, const ClaimId& claim,
+                                    const contracts::RecordRef& record);
 
 /// Whether the chain refused the request, so that the record will not come.
 bool is_claim_record_refused(const Services& services, const ClaimId& claim,

@@ -7,18 +7,14 @@
 #include <utility>
 
 #include "contracts/operations.h"
-#include "contracts/parameters.h"
 #include "core/clock.h"
 #include "node/base/disk_space.h"
 #include "node/mesh/institution_messages.h"
-#include "node/records/claim_records.h"
 #include "node/submit/idempotent_submission.h"
-#include "node/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kMissingAfterMs = 3'600'000;
 constexpr std::uint64_t kWarnAgainMs = 3'600'000;
 /// Of one sender. Further early parts are dropped, and sent again after half a second.
 constexpr std::size_t kEarlyPartsMax = 16;
@@ -34,49 +30,6 @@ DeliveryReceiver::DeliveryReceiver(const Services& services, vault::ReleaseGate&
       incoming_([&services](const InstitutionId& from, const PartsWanted& wanted) {
         services.send(from, encode(wanted));
       }) {}
-
-void DeliveryReceiver::start() {
-  for_each_own_claim(services_, [this](const ClaimId& id, const contracts::ClaimState& claim) {
-    if (claim.phase == contracts::ClaimPhase::filed) request_payload(id);
-  });
-}
-
-void DeliveryReceiver::on_filed(const contracts::Filed& event) {
-  for (const auto& filed : event.claims) {
-    if (filed.insurer != services_.self) continue;
-    const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(),
-                                                              contracts::keys::claim(filed.claim));
-    if (claim) services_.readiness.on_written(claim->reporter, claim->filed_at);
-    request_payload(filed.claim);
-  }
-}
-
-void DeliveryReceiver::request_payload(const ClaimId& id) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
-  if (!claim || claim->phase != contracts::ClaimPhase::filed) return;
-  request_claim_record(services_, id, claim->payload, [this, id] { request_payload(id); });
-  if (services_.rules().tracks_deliveries) report_missing(id, *claim);
-}
-
-/// Reports a released bill that has not arrived within an hour. The custodian sends it every few
-/// seconds, so the connection between the two nodes must be broken.
-void DeliveryReceiver::report_missing(const ClaimId& id, const contracts::ClaimState& claim) {
-  const auto grant = granted_claim_record(services_, id, claim.payload);
-  const auto state = grant ? ledger::read_as<contracts::GrantState>(services_.state(),
-                                                                    contracts::keys::grant(*grant))
-                           : std::nullopt;
-  if (!state || state->phase != contracts::GrantPhase::released) return;
-  if (services_.state().read(contracts::keys::missing_delivery(id))) return;
-  const std::uint64_t receive_ms =
-      contracts::parameter(services_.members().epoch(), contracts::ParameterId::release_end_ms);
-  const std::uint64_t patience_ms = std::min(kMissingAfterMs, receive_ms / 2);
-  if (services_.clock() + receive_ms < state->ends_at + patience_ms) return;
-  const contracts::ClaimsNotReceived content{{}, id, *grant};
-  submit_once(
-      services_, {"not_received", contracts::id_cast<Hash>(*grant)},
-      [&](const RequestId& request) { return contracts::make_operation(content, request); }, [] {});
-}
 
 /// Whether this institution expects a delivery under this grant from this sender: the custodian, or
 /// the keeper of a deposited bill.
@@ -194,10 +147,7 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
 
 /// No retry here: the custodian sends the delivery, or its first part, again until it is confirmed.
 void DeliveryReceiver::confirm(const GrantId& grant) {
-  submit_once(
-      services_, {"receive", contracts::id_cast<Hash>(grant)},
-      [&](const RequestId& id) { return contracts::make_operation(accepted_.at(grant), id); },
-      [] {});
+  submit_once(services_, {"receive", contracts::id_cast<Hash>(grant)}, accepted_.at(grant));
 }
 
 void DeliveryReceiver::on_received(const contracts::Received& event) {

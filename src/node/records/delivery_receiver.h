@@ -1,7 +1,5 @@
 /// Receives records for this institution: stores deliveries in its vault and confirms them on the
-/// chain. For an insurer it also requests the bill of every claim that is filed with it. If a
-/// released bill does not arrive, it reports that on the chain, and the bill comes through a keeper
-/// (records/bill_deposits.h).
+/// chain. A bill that does not arrive comes through a keeper (records/bill_deposits.h).
 #pragma once
 
 #include <condition_variable>
@@ -24,17 +22,13 @@ class DeliveryReceiver {
   /// `vault_directory` is on the disk that the records fill.
   DeliveryReceiver(const Services& services, vault::ReleaseGate& gate, std::string vault_directory);
 
-  /// Requests the bills that an earlier run had not received.
-  void start();
-
-  // Events of certified blocks; agents' thread.
-  void on_filed(const contracts::Filed& event);
+  /// An event of a certified block. Dispatcher's thread.
   void on_received(const contracts::Received& event);
 
   /// Collects a part of a delivery from a node of `from`. Stores and confirms a complete delivery.
-  /// Agents' thread.
+  /// Dispatcher's thread.
   void on_delivery_part(const InstitutionId& from, BytesView message);
-  /// Takes early parts, and asks again for parts that did not arrive. Agents' thread.
+  /// Takes early parts, and asks again for parts that did not arrive. Dispatcher's thread.
   void work();
 
   /// Blocks until the chain has the receipt of a delivery. Returns false if its content did not
@@ -48,8 +42,6 @@ class DeliveryReceiver {
  private:
   static constexpr std::size_t kFinishedMax = 10'000;
 
-  void request_payload(const ClaimId& id);
-  void report_missing(const ClaimId& id, const contracts::ClaimState& claim);
   bool is_expected(const GrantId& grant, const InstitutionId& from) const;
   bool is_early(const GrantId& grant, const InstitutionId& from) const;
   bool lacks_new_key() const;
@@ -60,7 +52,7 @@ class DeliveryReceiver {
   const Services& services_;
   vault::ReleaseGate& gate_;
   const std::string vault_directory_;
-  // Agents' thread.
+  // Dispatcher's thread.
   StorageShares shares_;
   std::map<InstitutionId, std::vector<Bytes>> early_;  ///< parts that came before their release
   std::uint64_t warned_at_ms_ = 0;

@@ -44,8 +44,11 @@ bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
 }
 
 void RecordSender::on_granted(const contracts::Granted& event) {
-  if (event.custodian != services_.self) return;
-  const auto view = grant_view(services_.state(), event.grant);
+  if (event.custodian == services_.self) release(event.grant);
+}
+
+void RecordSender::release(const GrantId& grant) {
+  const auto view = grant_view(services_.state(), grant);
   if (!view || view->grant.phase != contracts::GrantPhase::granted) return;
   if (is_withheld(view->grant)) {
     spdlog::warn("record {} is not sent: it is a claim's paper, or of a corrected report",
@@ -55,15 +58,13 @@ void RecordSender::on_granted(const contracts::Granted& event) {
   const auto prepared = gate_.prepare(view->facts);
   if (!prepared) return;  // not in this vault: the chain ends the grant at its deadline
   contracts::RecordsRelease content;
-  content.grant = event.grant;
+  content.grant = grant;
   content.commitment = view->facts.commitment;
   content.wrap_hash = prepared->wrap_hash;
   content.ciphertext_hash = prepared->ciphertext_hash;
   content.vault = services_.vault_member;
-  submit_once(
-      services_, {"release", contracts::id_cast<Hash>(event.grant)},
-      [&](const RequestId& id) { return contracts::make_operation(content, id); },
-      [this, event] { on_granted(event); });
+  releases_.add(grant,
+                submit_once(services_, {"release", contracts::id_cast<Hash>(grant)}, content));
 }
 
 void RecordSender::on_released(const contracts::Released& event, Height height,
@@ -127,6 +128,7 @@ void RecordSender::sweep() {
 
 void RecordSender::resend() {
   const std::uint64_t now = services_.clock().value;
+  while (const auto grant = releases_.take_due(TimeMs{now})) release(*grant);
   // Wait after a start: the chain may still have to execute the blocks in which grants were made.
   if (swept_at_ms_ == 0) swept_at_ms_ = now;
   if (swept_at_ms_ + kSweepEveryMs < now) {

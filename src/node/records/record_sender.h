@@ -11,6 +11,7 @@
 #include "node/base/services.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/records/delivery_parts.h"
+#include "node/submit/schedule.h"
 #include "vault/release_gate.h"
 
 namespace baolian::node {
@@ -20,14 +21,15 @@ class RecordSender {
   /// All must outlive this object.
   RecordSender(const Services& services, vault::ReleaseGate& gate, const ClaimantIndex& claimants);
 
-  // Events of certified blocks; called by the agents' thread.
+  // Events of certified blocks; called by the dispatcher's thread.
   void on_granted(const contracts::Granted& event);
   void on_released(const contracts::Released& event, Height height, std::uint32_t leaf);
   void on_received(const contracts::Received& event);
   void on_parts_wanted(const InstitutionId& from, const PartsWanted& wanted) {
     deliveries_.on_wanted(from, wanted, steady_ms());
   }
-  /// Continues open deliveries and removes prepared keys of ended grants. Call every half second.
+  /// Continues open releases and deliveries, and removes prepared keys of ended grants. Call every
+  /// half second.
   void resend();
   /// The height before the oldest release without confirmation; the largest height if none.
   Height oldest_open() const;
@@ -35,6 +37,7 @@ class RecordSender {
   std::optional<vault::Delivery> delivery_of(const GrantId& grant) const;
 
  private:
+  void release(const GrantId& grant);
   void sweep();
   bool is_withheld(const contracts::GrantState& grant) const;
 
@@ -46,6 +49,7 @@ class RecordSender {
   vault::ReleaseGate& gate_;
   const ClaimantIndex& claimants_;
   std::uint64_t swept_at_ms_ = 0;
+  Schedule<GrantId> releases_;         // submitted
   std::map<GrantId, Place> released_;  // certified, not confirmed yet
   OutgoingDeliveries deliveries_;      // of `released_`
 };

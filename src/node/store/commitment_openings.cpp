@@ -92,8 +92,12 @@ std::optional<AccumulatorOpening> CommitmentOpenings::accumulator(
   return first_of(store_, kAccumulators, commitment);
 }
 
-bool CommitmentOpenings::has(const Commitment& decision) const {
-  return first_of(store_, kDecisionsByCommitment, decision).has_value();
+std::optional<std::uint64_t> CommitmentOpenings::payout(const Commitment& decision) const {
+  const auto kept = find(decision);
+  if (!kept) return std::nullopt;
+  std::uint64_t out = 0;
+  for (const BalanceOpening& one : kept->file.payouts) out += one.amount;
+  return out;
 }
 
 Result<KeptDecision> CommitmentOpenings::find(const Commitment& decision) const {

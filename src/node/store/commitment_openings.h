@@ -38,7 +38,8 @@ class CommitmentOpenings {
   std::optional<BalanceOpening> sum(const GroupElement& commitment) const;
   /// A commitment of zeros opens to 0. nullopt: this store has no opening for it.
   std::optional<AccumulatorOpening> accumulator(const Commitment& commitment) const;
-  bool has(const Commitment& decision) const;
+  /// The sum of a decision's payouts; nullopt if find() fails.
+  std::optional<std::uint64_t> payout(const Commitment& decision) const;
   /// Finds a decision by its commitment on the chain. Returns: Errc::not_found; the errors of
   /// LocalStore::get().
   Result<KeptDecision> find(const Commitment& decision) const;

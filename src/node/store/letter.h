@@ -53,6 +53,7 @@ struct Letter {
   std::string text_en;
   std::optional<Handover> handover;  ///< the latest attempt
 
+  bool is_sent() const { return handover && handover->by == HandoverBy::program; }
   const std::string& text(contracts::Language language) const {
     return language == contracts::Language::en ? text_en : text_zh;
   }

@@ -43,13 +43,17 @@ struct Table {
   std::string_view name;
 };
 
-/// Keys are ids and times, or pairs of them. Their bytes have the order of the keys.
+/// Keys are ids, times and enums of one byte, or pairs of them. Their bytes have the order of the
+/// keys.
 template <typename Key>
 void append_key(Bytes& out, const Key& key) {
   if constexpr (kIsNumber<Key>) {
     append_big_endian(out, key.value, sizeof key.value);
   } else if constexpr (kIsFixedBytes<Key>) {
     append(out, key.view());
+  } else if constexpr (std::is_enum_v<Key>) {
+    static_assert(sizeof key == 1);
+    out.push_back(static_cast<std::uint8_t>(key));
   } else {
     append_key(out, key.first);
     append_key(out, key.second);
@@ -67,6 +71,8 @@ Key take_key(BytesView& in) {
     const BytesView id = in.first(Key::kSize);
     in = in.subspan(id.size());
     return Key::from(id);
+  } else if constexpr (std::is_enum_v<Key>) {
+    return static_cast<Key>(std::exchange(in, in.subspan(1)).front());
   } else {
     auto first = take_key<typename Key::first_type>(in);
     return {std::move(first), take_key<typename Key::second_type>(in)};
@@ -188,6 +194,17 @@ class LocalStore {
       out.push_back(take_key<Key>(key));
     }
     return out;
+  }
+  /// Calls `visit` with each key after `after`, ascending, until it returns true. Returns: as
+  /// keys().
+  template <typename Key, typename Value, typename Visit>
+  Result<void> find_key(const Table<Key, Value>& table,
+                        std::type_identity_t<std::optional<Key>> after, const Visit& visit) const {
+    for (std::size_t limit = 8;; limit = std::min<std::size_t>(4 * limit, 1024)) {
+      TRY(const std::vector<Key> page, keys(table, after, limit));
+      if (std::any_of(page.begin(), page.end(), visit) || page.size() < limit) return ok();
+      after = page.back();
+    }
   }
   /// The rows whose keys begin with `first`. Returns: as get().
   template <typename First, typename Second, typename Value>

@@ -10,7 +10,8 @@
 
 namespace baolian::contracts {
 struct BalanceOpening;
-}
+enum class ClaimPhase : std::uint8_t;
+}  // namespace baolian::contracts
 
 namespace baolian::node {
 
@@ -18,6 +19,7 @@ struct AccumulatorOpening;
 struct Authorization;
 struct BillHashes;
 struct CountersignedDecision;
+struct IndexKeys;
 struct KeptDecision;
 struct KeptForms;
 struct KeptOrder;
@@ -91,6 +93,12 @@ inline constexpr Table<std::pair<TimeMs, Hash>, CountersignedDecision> kCounters
 /// asked about a decision, by decision_id().
 inline constexpr Table<Hash, SignedProposal> kSignedProposals{16, "signed_proposals"};
 inline constexpr Table<Hash, TimeMs> kAskedReporters{17, "asked_reporters"};
+/// By decision_id(). At the insurer: the commitment of a decision that the hospital did not sign
+/// when it was sent; and decisions whose openings the hospital has confirmed. At the hospital or
+/// the regulator: decisions of the chain whose openings it has checked, so that it may sign late.
+inline constexpr Table<Hash, Commitment> kUnanswered{46, "unanswered"};
+inline constexpr Table<Hash, Mark> kConfirmedDecisions{47, "confirmed_decisions"};
+inline constexpr Table<Hash, Mark> kCheckedDecisions{48, "checked_decisions"};
 /// Forms of one operation by the commitment of the first, and that commitment by those of the
 /// others.
 inline constexpr Table<Commitment, KeptForms> kForms{18, "forms"};
@@ -137,6 +145,27 @@ inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
 /// When a member was enrolled. The node computes these rows from its blocks.
 inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,
                                                                                  "members_since"};
+
+/// Indexes of claims (claims/claim_index.cpp). They are not in kTables: their rows are of one
+/// moment, so a restore must not add others.
+///
+/// Claims with steps for the node, by hospital; and with steps for staff, by deadline.
+inline constexpr Table<std::pair<InstitutionId, ClaimId>, Mark> kOpenWork{49, "open_work"};
+inline constexpr Table<std::pair<TimeMs, ClaimId>, Mark> kCases{50, "cases"};
+/// The claims that this institution may see. The time is newest_first() of the filing.
+inline constexpr Table<std::pair<contracts::ClaimPhase, ClaimId>, Mark> kClaimsByPhase{
+    51, "claims_by_phase"};
+inline constexpr Table<std::pair<contracts::ClaimPhase, std::pair<TimeMs, ClaimId>>, Mark>
+    kClaimsByTime{52, "claims_by_time"};
+/// An insurer's own claims.
+inline constexpr Table<std::pair<PolicyId, ClaimId>, Mark> kClaimsOfPolicies{53,
+                                                                             "claims_of_policies"};
+inline constexpr Table<std::pair<RecordId, ClaimId>, Mark> kClaimsOfRecords{54,
+                                                                            "claims_of_records"};
+/// The keys that a claim has in these indexes; and the last block that they cover, by their
+/// version.
+inline constexpr Table<ClaimId, IndexKeys> kIndexedClaims{55, "indexed_claims"};
+inline constexpr Table<Height, Height> kIndexedUpTo{56, "indexed_up_to"};
 
 struct TableInfo {
   std::uint8_t number;
@@ -199,6 +228,9 @@ inline constexpr std::array kTables = {
     info_of(kStaysOfPersons, "pending", false),
     info_of(kFiledStays, "pending-filed", false),
     info_of(kMembersSince, "", false),
+    info_of(kUnanswered, "", false),
+    info_of(kConfirmedDecisions, "", false),
+    info_of(kCheckedDecisions, "", false),
 };
 
 }  // namespace baolian::node

@@ -3,7 +3,6 @@
 #include "crypto/hash.h"
 #include "node/submit/backoff.h"
 #include "node/submit/readiness.h"
-#include "node/submit/retries.h"
 #include "node/submit/submitter.h"
 
 namespace baolian::node {
@@ -13,11 +12,12 @@ namespace {
 constexpr std::uint32_t kByteAttempts = 250;
 /// Pauses after an attempt that expired or was rejected with its whole transaction. A wrong clock
 /// may cause this for a while.
-constexpr Backoff kWithoutEffect{.first_ms = Retries::kPauseMs};
+constexpr Backoff kWithoutEffect{.first_ms = 1'000};
 /// Pauses after an attempt that was executed without the wanted result. They are longer, because an
 /// executed attempt may appear in a person's list of accesses.
 constexpr Backoff kWithoutResult{.first_ms = 60'000};
 constexpr std::uint64_t kStepLookAgainMs = 60'000;
+constexpr TimeMs kNotByTime{UINT64_MAX};
 
 bool had_no_effect(const ledger::Receipt& receipt) {
   return receipt.status == ledger::ReceiptStatus::transaction_rejected;
@@ -60,26 +60,17 @@ Progress progress_of(const Submitter& submitter, const IdempotentSubmission& ste
   }
 }
 
-/// Whether the attempt must wait. If so, `again` is scheduled.
-bool must_wait(const Services& services, const IdempotentSubmission& step, const Attempt& due,
-               const std::string& name, const std::function<void()>& again) {
-  const std::uint64_t now = services.clock().value;
-  std::optional<TimeMs> ready_since = TimeMs{};
-  if (step.answered_by != InstitutionId{}) {
-    ready_since = services.readiness.since(step.answered_by);
-    if (!ready_since) {
-      services.readiness.when_ready(step.answered_by, {}, name, again);
-      return true;
-    }
-  }
-  if (due.executed_before == TimeMs{} || *ready_since > due.executed_before) return false;
+/// The time until which the attempt must wait; nullopt: it need not.
+std::optional<TimeMs> waits_until(const Services& services, const IdempotentSubmission& step,
+                                  const Attempt& due) {
+  const std::optional<TimeMs> ready_since =
+      step.answered_by.is_zero() ? TimeMs{} : services.readiness.since(step.answered_by);
+  if (!ready_since) return kNotByTime;
+  if (due.executed_before == TimeMs{} || *ready_since > due.executed_before) return std::nullopt;
   const std::uint64_t pause = kWithoutResult.pause_ms(due.number);
-  if (Backoff::is_due(due.executed_before.value + pause, now, pause)) return false;
-  services.retries.schedule_unique(due.executed_before.value + pause, name + "/later", again);
-  if (step.answered_by != InstitutionId{}) {
-    services.readiness.when_ready(step.answered_by, *ready_since, name, again);
-  }
-  return true;
+  const TimeMs end = due.executed_before + pause;
+  if (Backoff::is_due(end.value, services.clock().value, pause)) return std::nullopt;
+  return end;
 }
 
 }  // namespace
@@ -93,33 +84,16 @@ RequestId step_request_id(std::string_view name, const Hash& of, std::uint32_t a
   return RequestId::from(hash.view().first(RequestId::kSize));
 }
 
-void submit_once(const Services& services, const IdempotentSubmission& step,
-                 const std::function<ledger::Operation(const RequestId&)>& make,
-                 std::function<void()> again) {
-  // Scheduled by name, because `again` may call submit_once() for several steps.
-  const std::string name = std::string(step.name) + "/" + step.of.hex();
-  const std::uint64_t now = services.clock().value;
-  const bool may_come_to_nothing = step.is_done != nullptr;
+TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
+                   ledger::Operation operation) {
+  const TimeMs now = services.clock();
   const Progress progress = progress_of(services.submitter, step);
-  if (progress.done) {
-    if (may_come_to_nothing)
-      services.retries.schedule_unique(now + kStepLookAgainMs, name + "/look", again);
-    return;
-  }
-  if (progress.is_open)
-    return services.retries.schedule_unique(now + Retries::kPauseMs, name, again);
-  if (must_wait(services, step, *progress.due, name, again)) return;
-  services.submitter.submit(
-      services.agent_key(), {make(progress.due->id)},
-      [&services, name, may_come_to_nothing, number = progress.due->number,
-       again = std::move(again)](const Result<std::vector<OperationOutcome>>& outcomes) {
-        const std::uint64_t then = services.clock().value;
-        if (!outcomes || had_no_effect(outcomes->front().receipt)) {
-          services.retries.schedule_unique(then + kWithoutEffect.pause_ms(number + 1), name, again);
-        } else if (may_come_to_nothing) {
-          services.retries.schedule_unique(then + kStepLookAgainMs, name + "/look", again);
-        }
-      });
+  if (progress.done) return step.is_done ? now + kStepLookAgainMs : kNotByTime;
+  if (progress.is_open) return now + kWithoutEffect.first_ms;
+  if (const auto until = waits_until(services, step, *progress.due)) return *until;
+  operation.request_id = progress.due->id;
+  services.submitter.submit(services.agent_key(), {std::move(operation)}, [](const auto&) {});
+  return now + kWithoutEffect.pause_ms(progress.due->number + 1);
 }
 
 std::optional<ledger::Receipt> step_receipt(const Services& services,

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string_view>
 
+#include "contracts/operations.h"
 #include "ledger/transaction.h"
 #include "node/base/services.h"
 
@@ -23,18 +24,22 @@ struct IdempotentSubmission {
   /// later event can undo the result.
   std::function<bool(const ledger::Receipt&)> is_done = nullptr;
   /// The institution whose node must act on the operation; zeros: none. While it has no node that
-  /// can answer (readiness.h), nothing is sent. It is sent as soon as one is back.
+  /// can answer (readiness.h), nothing is sent. The caller asks again when one is back.
   InstitutionId answered_by = {};
 };
 
-/// Submits the operation that `make` returns for a request id, signed by the agent key. Does
-/// nothing if the step is completed.
+/// Submits the operation under the request id of the next attempt, signed by the agent key. Does
+/// nothing if the step is completed, if an attempt has no outcome yet, or during a pause.
 ///
-/// `again` runs on the agents' thread when the step must be sent, its outcome queried, or its
-/// result checked. It should read the state and call submit_once() again if the step is still owed.
-void submit_once(const Services& services, const IdempotentSubmission& step,
-                 const std::function<ledger::Operation(const RequestId&)>& make,
-                 std::function<void()> again);
+/// Returns when to call it again if the state then says that the step is still owed; the greatest
+/// time: not by time.
+TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
+                   ledger::Operation operation);
+template <typename Content>
+TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
+                   const Content& content) {
+  return submit_once(services, step, contracts::make_operation(content, RequestId{}));
+}
 
 /// The receipt that completed the step; nullopt if there is none yet.
 std::optional<ledger::Receipt> step_receipt(const Services& services,

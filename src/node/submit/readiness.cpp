@@ -12,9 +12,6 @@ constexpr std::uint64_t kWithoutAnswerMs = 60'000;
 constexpr std::uint64_t kBrokenLinkMs = 5 * 60'000;
 /// A node under load is less behind than this; one that is catching up is further behind.
 constexpr std::uint64_t kHeightsBehindMax = 64;
-/// Limits the load on a hospital that was away for days, for which thousands of steps may wait.
-constexpr std::size_t kStepsATurn = 100;
-constexpr std::uint64_t kStepsEveryMs = 500;
 
 /// Whether the span has passed. Also true if the clock was set back after `since`.
 bool has_passed(TimeMs since, std::uint64_t span_ms, TimeMs now) {
@@ -37,30 +34,8 @@ bool Readiness::has_answered(const InstitutionId& institution) const {
   return found != peers_.end() && found->second.has_answered;
 }
 
-void Readiness::when_ready(const InstitutionId& institution, TimeMs after, const std::string& name,
-                           std::function<void()> step) {
-  const std::lock_guard lock(mutex_);
-  if (!names_.insert(name).second) return;
-  const auto found = peers_.find(institution);
-  const bool is_due = found != peers_.end() && found->second.ready_at.value_or(after) > after;
-  if (is_due) {
-    due_.push_back({name, std::move(step)});
-  } else {
-    waiting_[institution].push_back({name, std::move(step)});
-  }
-}
-
 /// Requires: the lock is held.
-void Readiness::set_ready(const InstitutionId& id, Peer& peer, TimeMs now) {
-  peer.ready_at = now;
-  const auto found = waiting_.find(id);
-  if (found == waiting_.end()) return;
-  for (Step& step : found->second) due_.push_back(std::move(step));
-  waiting_.erase(found);
-}
-
-/// Requires: the lock is held.
-void Readiness::look_at_away(const InstitutionId& id, Peer& peer, TimeMs now) {
+void Readiness::look_at_away(Peer& peer, TimeMs now) {
   if (!peer.away_since) {
     const bool was_connected = peer.connected_at.has_value();
     const TimeMs written_at = peer.written_at;
@@ -73,7 +48,7 @@ void Readiness::look_at_away(const InstitutionId& id, Peer& peer, TimeMs now) {
   if (!works) {
     peer.ready_at.reset();
   } else if (!peer.ready_at) {
-    set_ready(id, peer, now);
+    peer.ready_at = now;
   }
 }
 
@@ -89,17 +64,16 @@ std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
   const std::lock_guard lock(mutex_);
   if (!started_at_) started_at_ = now;
   for (const InstitutionId& id : connected) peers_.try_emplace(id);
-  for (const auto& [id, steps] : waiting_) peers_.try_emplace(id);
   for (auto& [id, peer] : peers_) {
     if (!connected.contains(id)) {
-      look_at_away(id, peer, now);
+      look_at_away(peer, now);
       continue;
     }
     peer.away_since.reset();
     if (!peer.connected_at) peer.connected_at = now;
     if (peer.ready_at) continue;
     if (!peer.has_answered && has_passed(*peer.connected_at, kWithoutAnswerMs, now)) {
-      set_ready(id, peer, now);
+      peer.ready_at = now;
     } else if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
       peer.asked_at = now;
       out.push_back(id);
@@ -108,22 +82,8 @@ std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
   return out;
 }
 
-std::vector<Readiness::Step> Readiness::take_due(TimeMs now) {
-  std::vector<Step> out;
-  const std::lock_guard lock(mutex_);
-  if (due_.empty() || !has_passed(last_turn_, kStepsEveryMs, now)) return out;
-  last_turn_ = now;
-  while (!due_.empty() && out.size() < kStepsATurn) {
-    names_.erase(due_.front().name);
-    out.push_back(std::move(due_.front()));
-    due_.pop_front();
-  }
-  return out;
-}
-
 void Readiness::work(TimeMs now) {
   for (const InstitutionId& id : look_at_peers(now)) ports_.send(id, encode(ReadinessQuestion{}));
-  for (const Step& step : take_due(now)) step.run();
 }
 
 void Readiness::on_question(const InstitutionId& from) const {
@@ -138,7 +98,7 @@ void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs n
   const auto found = peers_.find(from);
   if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
   found->second.has_answered = true;
-  if (answer->height.value + kHeightsBehindMax >= here.value) set_ready(from, found->second, now);
+  if (answer->height.value + kHeightsBehindMax >= here.value) found->second.ready_at = now;
 }
 
 }  // namespace baolian::node

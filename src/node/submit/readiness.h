@@ -12,13 +12,11 @@
 /// blocks. Then only the link is broken, and requests reach it through the chain.
 #pragma once
 
-#include <deque>
 #include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <set>
-#include <string>
 #include <vector>
 
 #include "core/codec.h"
@@ -49,7 +47,7 @@ struct ReadinessAnswer {
   }
 };
 
-/// Threads: since() and when_ready() on any thread; the rest on the agents' thread.
+/// Threads: since() on any thread; the rest on the dispatcher's thread.
 class Readiness {
  public:
   struct Ports {
@@ -66,15 +64,10 @@ class Readiness {
   /// Whether a connected node of the institution answers questions. Programs of protocol version 1
   /// do not know them.
   bool has_answered(const InstitutionId& institution) const;
-  /// Runs `step` on the agents' thread once the institution is ready since a time later than
-  /// `after`. Pass zero to run it as soon as the institution is ready. Pass since() to run it after
-  /// the institution was away and came back. Does nothing if a step of this name already waits.
-  void when_ready(const InstitutionId& institution, TimeMs after, const std::string& name,
-                  std::function<void()> step);
 
   /// Reports that a block of this time has an operation of the institution.
   void on_written(const InstitutionId& institution, TimeMs at);
-  /// Updates the peers, asks those that are not known to be ready, and runs the steps that are due.
+  /// Updates the peers, and asks those that are not known to be ready.
   void work(TimeMs now);
   void on_question(const InstitutionId& from) const;
   void on_answer(const InstitutionId& from, BytesView message, TimeMs now);
@@ -88,24 +81,14 @@ class Readiness {
     std::optional<TimeMs> asked_at;
     bool has_answered = false;  ///< since it connected
   };
-  struct Step {
-    std::string name;
-    std::function<void()> run;
-  };
   std::vector<InstitutionId> look_at_peers(TimeMs now);
-  std::vector<Step> take_due(TimeMs now);
-  void set_ready(const InstitutionId& id, Peer& peer, TimeMs now);
-  void look_at_away(const InstitutionId& id, Peer& peer, TimeMs now);
+  void look_at_away(Peer& peer, TimeMs now);
 
   const InstitutionId self_;
   const Ports ports_;
   mutable std::mutex mutex_;          // guards the members below
   std::optional<TimeMs> started_at_;  ///< time of the first call of work()
   std::map<InstitutionId, Peer> peers_;
-  std::map<InstitutionId, std::vector<Step>> waiting_;
-  std::deque<Step> due_;
-  std::set<std::string> names_;  ///< of all steps that wait or are due
-  TimeMs last_turn_;
 };
 
 }  // namespace baolian::node

@@ -1,0 +1,147 @@
+#include "claims/claim_rows.h"
+
+#include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
+#include "contracts/events.h"
+#include "contracts/parameters.h"
+#include "contracts/state.h"
+
+namespace baolian::claims {
+namespace {
+
+namespace keys = contracts::keys;
+using contracts::ClaimPhase;
+using contracts::ClaimState;
+using ledger::read_as;
+using ledger::StateReader;
+
+constexpr std::uint64_t kEarlierPayerMs = 3ULL * 24 * 3'600'000;
+
+struct PayerPlace {
+  std::uint16_t rank = 0;
+  std::uint32_t first_day = 0;
+  PolicyId policy;
+  friend auto operator<=>(const PayerPlace&, const PayerPlace&) = default;
+};
+
+/// nullopt if the claim is never decided, because its product has no content.
+std::optional<PayerPlace> place_of(const StateReader& state, const ClaimState& claim) {
+  const auto product =
+      read_as<contracts::ProductState>(state, keys::product(claim.product, claim.product_version));
+  const auto policy = read_as<contracts::PolicyState>(state, keys::policy(claim.policy));
+  if (!product || product->content.is_zero() || !policy) return std::nullopt;
+  return PayerPlace{product->payer_rank, policy->from_day, claim.policy};
+}
+
+bool pays_before(const StateReader& state, const ClaimState& other, const ClaimState& claim,
+                 const PayerPlace& own) {
+  // In a review that the person requested, the claim has a decision.
+  const bool is_undecided = contracts::is_readable(other) && other.reviews == 0;
+  const auto place = is_undecided ? place_of(state, other) : std::nullopt;
+  if (!place) return false;
+  // Insurers with equal ranks do not wait for each other: a person may take days.
+  return other.insurer() == claim.insurer() ? *place < own : place->rank < own.rank;
+}
+
+void add_stay(const StateReader& state, ClaimRows& rows) {
+  const ClaimState& claim = rows.claim;
+  const auto own = claim.phase == ClaimPhase::opened ? place_of(state, claim) : std::nullopt;
+  rows.has_product = own.has_value();
+  ledger::find_row(state, keys::encounter_claims(claim.encounter), [&](const auto& row) {
+    const auto pointer = decode<contracts::ClaimPointer>(row.value);
+    const auto one = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
+    if (!one) return false;
+    rows.is_corrected_too_late |= one->has_flag(contracts::FlagRule::corrected_too_late);
+    if (pointer->claim == rows.id) return false;
+    rows.other_claims.push_back(pointer->claim);
+    if (contracts::is_decidable(one->phase)) rows.deciding_insurers.insert(one->insurer());
+    if (own && pays_before(state, *one, claim, *own)) {
+      rows.earlier_payer_until = claim.opened_at + kEarlierPayerMs;
+    }
+    return false;
+  });
+}
+
+void add_records(const StateReader& state, ClaimRows& rows) {
+  rows.records.push_back({rows.claim.payload, rows.claim.reporter});
+  for (const contracts::RecordRef& one : rows.claim.supplements) {
+    const auto record = read_as<contracts::RecordState>(state, keys::record(one.record));
+    rows.records.push_back({one, record ? record->custodian : InstitutionId{}});
+  }
+}
+
+void add_decisions(const StateReader& state, ClaimRows& rows) {
+  for (std::uint16_t number = 1; number < rows.claim.next_decision; ++number) {
+    DecisionRow& row = rows.decisions.emplace_back();
+    row.number = number;
+    row.payable = read_as<contracts::DecisionState>(state, keys::decision(rows.id, number));
+    if (!row.payable || row.payable->countersigning == contracts::Countersigning::countersigned) {
+      continue;
+    }
+    row.unopened = read_as<contracts::UnopenedDecision>(state, keys::unopened(rows.id, number));
+  }
+}
+
+template <typename Event>
+void add_claims(const ledger::Event& event, std::vector<ClaimId>& out) {
+  const auto body = contracts::event_as<Event>(event);
+  if (!body) return;
+  if constexpr (requires { body->claim; }) {
+    out.push_back(body->claim);
+  } else if constexpr (requires { body->alarms; }) {
+    for (const auto& one : body->alarms) out.push_back(one.claim);
+  } else {
+    for (const auto& one : body->claims) out.push_back(one.claim);
+  }
+}
+
+template <typename... Events>
+std::vector<ClaimId> claims_named(const ledger::Event& event) {
+  std::vector<ClaimId> out;
+  (add_claims<Events>(event, out), ...);
+  return out;
+}
+
+}  // namespace
+
+std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::EpochRecord& epoch,
+                                    const ClaimId& id) {
+  auto claim = contracts::find_claim(state, id);
+  if (!claim) return std::nullopt;
+  ClaimRows out;
+  out.id = id;
+  out.claim = *std::move(claim);
+  out.rules = {epoch.protocol_version};
+  out.receive_ms = contracts::parameter(epoch, contracts::ParameterId::release_end_ms);
+  add_stay(state, out);
+  add_decisions(state, out);
+  if (contracts::is_readable(out.claim)) add_records(state, out);
+  if (out.claim.phase == ClaimPhase::filed) {
+    out.is_reported_missing = state.read(keys::missing_delivery(id)).has_value();
+  }
+  if (contracts::is_decidable(out.claim.phase)) {
+    const auto question = read_as<contracts::QuestionState>(state, keys::question(id));
+    out.is_asked = question && question->number == out.claim.next_decision;
+  }
+  if (out.claim.phase == ClaimPhase::opened) {
+    const auto consent = contracts::find_consent(state, out.claim.consent);
+    out.may_program_read =
+        !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
+  }
+  return out;
+}
+
+std::vector<ClaimId> claims_of(const StateReader& state, const ledger::Event& event) {
+  using namespace contracts;
+  if (const auto received = event_as<Received>(event)) {
+    const auto grant = read_as<GrantState>(state, keys::grant(received->grant));
+    if (!grant || grant->basis.kind != BasisKind::claim) return {};
+    return {id_cast<ClaimId>(grant->basis.id)};
+  }
+  return claims_named<Filed, ClaimOpened, ClaimSupplemented, ClaimDecided, ClaimPaid,
+                      ClaimExplained, ClaimWithdrawn, ClaimsWithdrawn, DischargeAmended,
+                      ReviewRequested, ReporterAsked, LateCountersigned, RegulatorCountersigned,
+                      DeliveryMissed, DecisionChallenged, DecisionVoided, AlarmsRaised>(event);
+}
+
+}  // namespace baolian::claims

@@ -1,0 +1,61 @@
+/// What the chain's state says about one claim.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "contracts/claims/state.h"
+#include "contracts/rules.h"
+#include "crypto/validator_set.h"
+#include "ledger/storage/state_view.h"
+#include "ledger/transaction.h"
+
+namespace baolian::claims {
+
+struct RecordRow {
+  contracts::RecordRef record;
+  InstitutionId custodian;
+};
+
+struct DecisionRow {
+  std::uint16_t number = 0;
+  /// None if the decision asked for papers or for a person, or if it is void.
+  std::optional<contracts::DecisionState> payable;
+  /// While it lacks a countersignature and can be challenged.
+  std::optional<contracts::UnopenedDecision> unopened;
+};
+
+struct ClaimRows {
+  ClaimId id;
+  contracts::ClaimState claim;
+  contracts::Rules rules;
+  std::uint64_t receive_ms = 0;        ///< from the release of a record to the end of its grant
+  std::vector<RecordRow> records;      ///< the bill, then the supplements; while they may be read
+  std::vector<DecisionRow> decisions;  ///< ascending
+  bool is_reported_missing = false;    ///< the bill
+  bool is_asked = false;               ///< the hospital, on the chain, to sign the next decision
+
+  // Only while the claim is opened.
+  bool has_product = false;      ///< a claim under a product without content is never decided
+  bool may_program_read = true;  ///< the bill, by the person's consent
+  /// The claims of a stay are decided by payer_rank of their products. One insurer's claims with
+  /// equal ranks are decided by first day of cover, then by policy id. A claim waits until this
+  /// time for those before it; 0: all of them are decided.
+  TimeMs earlier_payer_until;
+
+  // Of all claims of the stay.
+  std::vector<ClaimId> other_claims;
+  std::set<InstitutionId> deciding_insurers;  ///< that could decide one of the others now
+  bool is_corrected_too_late = false;         ///< after a payable decision
+};
+
+/// `epoch`: that of the next block. nullopt if the state has no such claim.
+std::optional<ClaimRows> read_claim(const ledger::StateReader& state,
+                                    const crypto::EpochRecord& epoch, const ClaimId& id);
+
+/// The claims for which an event may begin or end a step. It may do so for the other claims of
+/// their stays too.
+std::vector<ClaimId> claims_of(const ledger::StateReader& state, const ledger::Event& event);
+
+}  // namespace baolian::claims

@@ -1,0 +1,47 @@
+/// The arithmetic of a payable decision: its payouts leave the balances of the invoices and join
+/// the total of the policy, all as commitments.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <vector>
+
+#include "contracts/adjudication/decision.h"
+#include "contracts/claims/decision_operations.h"
+#include "contracts/claims/payload.h"
+
+namespace baolian::claims {
+
+/// A Pedersen commitment of the chain with what opens it.
+struct OpenedSum {
+  GroupElement sum;
+  contracts::BalanceOpening opening;
+};
+
+/// What a decision builds on. If one of these commitments changes, the chain refuses the decision.
+struct SumsBefore {
+  PolicyId policy;
+  std::vector<std::pair<InvoiceTag, OpenedSum>> invoices;  ///< in the order of the bill
+  OpenedSum total;
+  std::map<std::uint16_t, Commitment> accumulators;  ///< those that the chain has
+};
+
+/// What opens the new commitments.
+struct SumsAfter {
+  std::vector<contracts::BalanceOpening> payouts;   ///< for each of ClaimsDecide::lines
+  std::vector<contracts::BalanceOpening> balances;  ///< the same
+  contracts::BalanceOpening total;
+  std::vector<Salt> accumulator_salts;  ///< for each of Decision::after
+};
+
+struct Randomness {
+  std::function<crypto::Scalar()> blinding;
+  std::function<Salt()> salt;
+};
+
+/// Fills `withheld`, `lines`, `total_before` and `accumulators` of the operation. Requires: the
+/// engine computed the decision from these openings. Returns: Errc::limit_exceeded.
+Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
+                              const Randomness& random, contracts::ClaimsDecide& content);
+
+}  // namespace baolian::claims

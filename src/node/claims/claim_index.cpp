@@ -1,0 +1,123 @@
+#include "node/claims/claim_index.h"
+
+#include <algorithm>
+#include <set>
+
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+/// Raise it when index_keys() changes. Each node then reads all claims once.
+constexpr Height kIndexVersion{1};
+constexpr auto kLagMax = std::chrono::seconds(2);
+constexpr auto kBuildingMax = std::chrono::seconds(10);
+
+std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& rows,
+                           const std::vector<claims::Step>& steps) {
+  const contracts::ClaimState& claim = rows.claim;
+  const ClaimId& id = rows.id;
+  std::set<Bytes> out;
+  for (const claims::Step& step : steps) {
+    out.insert(claims::is_for_staff(step.kind) ? row_key(kCases, {step.due, id})
+                                               : row_key(kOpenWork, {claim.reporter, id}));
+  }
+  if (!may_see(services, claim)) return out;
+  out.insert(row_key(kClaimsByPhase, {claim.phase, id}));
+  for (const contracts::ClaimPhase phase : {claim.phase, kAnyPhase}) {
+    out.insert(row_key(kClaimsByTime, {phase, {newest_first(claim.filed_at), id}}));
+  }
+  if (claim.insurer() != services.self) return out;
+  out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
+  for (const auto& records : {{claim.payload}, claim.records, claim.supplements}) {
+    for (const auto& one : records) out.insert(row_key(kClaimsOfRecords, {one.record, id}));
+  }
+  return out;
+}
+
+}  // namespace
+
+bool may_see(const Services& services, const contracts::ClaimState& claim) {
+  if (claim.insurer() == services.self || claim.reporter == services.self) return true;
+  const auto own = ledger::read_as<contracts::InstitutionState>(
+      services.state(), contracts::keys::institution(services.self));
+  return own && (own->is(ledger::InstitutionKind::regulator) ||
+                 own->is(ledger::InstitutionKind::medical_insurance));
+}
+
+void ClaimIndex::update(const claims::ClaimRows& rows,
+                        const std::vector<claims::Step>& steps) const {
+  const std::set<Bytes> wanted = index_keys(services_, rows, steps);
+  const IndexKeys keys{{}, {wanted.begin(), wanted.end()}};
+  // If the row cannot be read, keys remain that readers skip.
+  const auto stored = services_.store.get(kIndexedClaims, rows.id);
+  const std::vector<Bytes> before = stored && *stored ? (*stored)->keys : std::vector<Bytes>();
+  if (keys.keys == before) return;
+  Changes changes;
+  for (const Bytes& key : before) {
+    if (!wanted.contains(key)) changes.erase_row(key);
+  }
+  for (const Bytes& key : wanted) {
+    if (!std::ranges::binary_search(before, key)) changes.put_plain(key, {});
+  }
+  wanted.empty() ? changes.erase(kIndexedClaims, rows.id)
+                 : changes.put(kIndexedClaims, rows.id, keys);
+  services_.store.commit_later(std::move(changes));
+}
+
+void ClaimIndex::open(Height cursor) {
+  const auto stored = services_.store.get(kIndexedUpTo, kIndexVersion);
+  // The events before a snapshot and those of pruned blocks may not be here.
+  const ledger::Chain& chain = services_.chain;
+  const Height pruned{std::max<std::uint64_t>(chain.first_block().value, 1) - 1};
+  const Height needed = std::max({cursor, chain.base(), pruned});
+  const bool is_complete = stored && *stored && **stored >= needed;
+  if (!is_complete) services_.store.erase(kIndexedUpTo, kIndexVersion);
+  const MutexLock lock(mutex_);
+  is_complete_ = is_complete;
+  changed_.notify_all();
+}
+
+bool ClaimIndex::is_complete() const {
+  const MutexLock lock(mutex_);
+  return is_complete_;
+}
+
+void ClaimIndex::complete() {
+  const MutexLock lock(mutex_);
+  is_complete_ = true;
+  changed_.notify_all();
+}
+
+void ClaimIndex::reach(Height height) {
+  const MutexLock lock(mutex_);
+  reached_ = height;
+  changed_.notify_all();
+}
+
+void ClaimIndex::save() const {
+  const MutexLock lock(mutex_);
+  if (!is_complete_) return;
+  Changes changes;
+  changes.put(kIndexedUpTo, kIndexVersion, std::max(reached_, services_.chain.base()));
+  services_.store.commit_later(std::move(changes));
+}
+
+Result<void> ClaimIndex::wait() const {
+  const Height wanted = services_.chain.height();
+  const auto start = std::chrono::steady_clock::now();
+  const MutexLock lock(mutex_);
+  while (!is_complete_ && changed_.wait_until(mutex_, start + kBuildingMax)) {
+  }
+  if (!is_complete_) {
+    return fail(Errc::busy,
+                "this node is still building its index of claims, as it does once after an update "
+                "or a restore; try again in a minute");
+  }
+  // A node that is further behind is catching up, and its lists are as old as its other answers.
+  while (reached_ < wanted && changed_.wait_until(mutex_, start + kLagMax)) {
+  }
+  return ok();
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,75 @@
+#include "node/claims/claim_index.h"
+
+#include "node/hospital_node.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::ClaimPhase;
+using ledger::test::numbered;
+
+struct Indexed : test::HospitalNode {
+  claims::ClaimRows rows;
+  ClaimIndex index{services()};
+
+  Indexed() {
+    rows.id = numbered<ClaimId>(1);
+    rows.claim.reporter = numbered<InstitutionId>(1);
+    rows.claim.subject.audience = self();
+  }
+  template <typename Table>
+  auto keys(const Table& table) const {
+    return services().store.keys(table, std::nullopt, 100).value();
+  }
+  bool is_complete_from(std::uint64_t cursor) const {
+    ClaimIndex next(services());
+    next.open(Height{cursor});
+    return next.is_complete();
+  }
+};
+
+TEST_CASE("a claim has the keys of its present state and steps, and no others", "[node][index]") {
+  Indexed node;
+  const ClaimId id = node.rows.id;
+  node.index.update(node.rows, {{.kind = claims::StepKind::request_record}});
+  CHECK(node.keys(kOpenWork) == std::vector{std::pair(node.rows.claim.reporter, id)});
+  CHECK(node.keys(kCases).empty());
+  node.rows.claim.phase = ClaimPhase::in_review;
+  node.rows.claim.supplements = {{numbered<RecordId>(7), 1}};
+  node.index.update(node.rows, {{.kind = claims::StepKind::review, .due = TimeMs{5}}});
+  CHECK(node.keys(kOpenWork).empty());
+  CHECK(node.keys(kCases) == std::vector{std::pair(TimeMs{5}, id)});
+  CHECK(node.keys(kClaimsByPhase) == std::vector{std::pair(ClaimPhase::in_review, id)});
+  CHECK(node.keys(kClaimsByTime).size() == 2);
+  CHECK(node.keys(kClaimsOfRecords).size() == 2);
+}
+
+TEST_CASE("a claim of others has rows only while there is work for it", "[node][index]") {
+  Indexed node;
+  node.rows.claim.subject.audience = node.insurer();
+  node.index.update(node.rows, {{.kind = claims::StepKind::challenge}});
+  CHECK(node.keys(kOpenWork).size() == 1);
+  CHECK(node.keys(kClaimsByTime).empty());
+  node.index.update(node.rows, {});
+  CHECK(node.keys(kOpenWork).empty());
+  CHECK(node.keys(kIndexedClaims).empty());
+}
+
+TEST_CASE("the index is built again unless its rows reach the cursor", "[node][index]") {
+  Indexed node;
+  node.index.open(Height{0});
+  CHECK_FALSE(node.index.is_complete());
+  node.index.reach(Height{100});
+  node.index.save();
+  CHECK_FALSE(node.is_complete_from(0));  // stopped while it was built
+  node.index.complete();
+  node.index.save();
+  CHECK(node.index.wait().has_value());
+  CHECK(node.is_complete_from(100));
+  CHECK_FALSE(node.is_complete_from(101));  // local/ is from an older backup
+  CHECK_FALSE(node.is_complete_from(0));    // stopped while it was built again
+}
+
+}  // namespace
+}  // namespace baolian::node
