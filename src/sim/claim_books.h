@@ -6,16 +6,14 @@
 #include <optional>
 
 #include "contracts/adjudication/decision.h"
+#include "contracts/claims/payload.h"
 #include "core/prng.h"
 #include "crypto/pedersen.h"
 
 namespace baolian::sim {
 
 /// An amount with its blinding factor.
-struct Opening {
-  std::uint64_t amount = 0;
-  crypto::Scalar blinding;
-};
+using Opening = contracts::BalanceOpening;
 Opening operator+(const Opening& a, const Opening& b);
 /// Requires: a.amount >= b.amount.
 Opening operator-(const Opening& a, const Opening& b);

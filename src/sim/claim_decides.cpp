@@ -46,7 +46,6 @@ void Insurer::open(ClaimWork& work) {
     work.query_at = scene_.events.now() + kQueryAgainMs;
     return;
   }
-  work.stage = WorkStage::asking;
   ask(work);
 }
 
@@ -56,9 +55,7 @@ bool Insurer::may_decide(const ClaimWork& work) const {
   if (acts(work, ClaimStrategy::contended_policy)) return true;
   return std::none_of(works_.begin(), works_.end(), [&](const auto& entry) {
     const ClaimWork& other = entry.second;
-    const bool decides =
-        other.stage == WorkStage::asking || other.stage == WorkStage::holding ||
-        (other.stage == WorkStage::submitting && other.attempt && other.number == 1);
+    const bool decides = other.attempt && other.number == 1;
     return other.claim != work.claim && other.policy == work.policy && decides && !other.is_parked;
   });
 }
@@ -91,24 +88,22 @@ std::optional<std::vector<Opening>> Insurer::balances(ClaimWork& work,
   return out;
 }
 
-std::optional<contracts::Accumulators> Insurer::accumulators(const ClaimWork& work,
-                                                             const ledger::StateReader& state,
-                                                             ClaimsDecide& content) const {
+std::optional<contracts::Accumulators> Insurer::accumulators(const ledger::StateReader& state,
+                                                             claims::SumsBefore& before) const {
   contracts::Accumulators out;
   const auto total =
-      ledger::read_as<contracts::PolicyTotal>(state, contracts::keys::policy_total(work.policy));
-  content.total_before = total ? total->total : GroupElement{};
-  const auto paid = book_.totals.find(content.total_before);
+      ledger::read_as<contracts::PolicyTotal>(state, contracts::keys::policy_total(before.policy));
+  const auto paid = book_.totals.find(total ? total->total : GroupElement{});
   if (!paid) return std::nullopt;
+  before.total = {committed(*paid), *paid};
   out.total_paid = paid->amount;
   for (const std::uint16_t id :
        {contracts::group_accumulator(1), contracts::liability_accumulator(1)}) {
     const auto stands = ledger::read_as<contracts::AccumulatorState>(
-        state, contracts::keys::accumulator(work.policy, id));
-    contracts::AccumulatorLine line{id, stands ? stands->amount : Commitment{}, {}};
-    content.accumulators.push_back(line);
+        state, contracts::keys::accumulator(before.policy, id));
     if (!stands) continue;
-    const auto known = book_.accumulators.find(line.before);
+    before.accumulators[id] = stands->amount;
+    const auto known = book_.accumulators.find(stands->amount);
     if (known == book_.accumulators.end()) return std::nullopt;
     out.values.push_back({id, known->second.amount});
   }
@@ -124,7 +119,9 @@ bool Insurer::prepare(ClaimWork& work) {
   if (!standing) return false;
   Attempt attempt;
   attempt.serial = next_serial_++;
-  const auto kept = accumulators(work, *state, attempt.content);
+  claims::SumsBefore before;
+  before.policy = work.policy;
+  const auto kept = accumulators(*state, before);
   if (!kept) {
     scene_.checker.violation("a sum of a policy stands that its insurer cannot open");
     return false;
@@ -133,13 +130,16 @@ bool Insurer::prepare(ClaimWork& work) {
                                  *kept,        work.bill->payload,
                                  {},           {},
                                  nullptr,      {}};
-  for (const Opening& one : *standing) input.invoices.push_back({one.amount});
+  for (const Opening& one : *standing) {
+    before.invoices.push_back({work.bill->tags[input.invoices.size()], {committed(one), one}});
+    input.invoices.push_back({one.amount});
+  }
   const contracts::Decision decision = contracts::decide(input);
   if (decision.outcome != contracts::Outcome::payable) {
     scene_.checker.violation("the engine does not pay a sound bill");
     return false;
   }
-  fill(work, decision, *standing, attempt);
+  fill(work, decision, before, attempt);
   distort(work, attempt);
   attempt.ask_at = scene_.events.now();
   work.attempt = std::move(attempt);
@@ -148,32 +148,19 @@ bool Insurer::prepare(ClaimWork& work) {
 
 /// Stores the openings before any other party sees a commitment to them.
 void Insurer::fill(ClaimWork& work, const contracts::Decision& decision,
-                   const std::vector<Opening>& balances, Attempt& attempt) {
+                   const claims::SumsBefore& before, Attempt& attempt) {
   ClaimsDecide& content = attempt.content;
   content.claim = work.claim;
   content.number = work.number;
   content.outcome = decision.outcome;
-  content.withheld = decision.withheld;
-  std::vector<std::pair<contracts::PayoutLine, Opening>> lines;
-  Opening total = *book_.totals.find(content.total_before);
-  for (std::size_t i = 0; i < balances.size(); ++i) {
-    const Opening payout{decision.invoice_payouts[i], draw_blinding(prng_)};
-    book_.payouts.keep(payout);
-    total = total + payout;
-    lines.push_back({{work.bill->tags[i], committed(payout), committed(balances[i])}, payout});
-  }
-  book_.totals.keep(total);
-  std::sort(lines.begin(), lines.end(),
-            [](const auto& a, const auto& b) { return a.first < b.first; });
-  for (const auto& [line, payout] : lines) {
-    content.lines.push_back(line);
-    attempt.payouts.push_back(payout);
-  }
-  for (contracts::AccumulatorLine& line : content.accumulators) {
-    const contracts::AccumulatorAmount after{
-        {}, work.policy, line.id, decision.after.value(line.id)};
-    line.after = crypto::commit(crypto::domain::kAccumulator, draw_id<Salt>(prng_), encode(after));
-    book_.accumulators[line.after] = after;
+  const claims::Randomness random{[this] { return draw_blinding(prng_); },
+                                  [this] { return draw_id<Salt>(prng_); }};
+  const claims::SumsAfter after = claims::commit_sums(decision, before, random, content).value();
+  attempt.payouts = after.payouts;
+  for (const Opening& payout : after.payouts) book_.payouts.keep(payout);
+  book_.totals.keep(after.total);
+  for (const contracts::AccumulatorLine& line : content.accumulators) {
+    book_.accumulators[line.after] = {{}, work.policy, line.id, decision.after.value(line.id)};
   }
   const Salt salt = draw_id<Salt>(prng_);
   content.decision = crypto::commit(crypto::domain::kDecision, salt, encode(decision));
@@ -224,31 +211,29 @@ void Insurer::on_answer(const ClaimId& claim, std::uint64_t serial,
                         const std::optional<ledger::Cosignature>& signature) {
   ClaimWork& work = works_.at(claim);
   // A repeated or late answer belongs to an attempt that has ended.
-  if (work.stage != WorkStage::asking || work.attempt->serial != serial) return;
+  const bool is_asking =
+      work.attempt && !work.attempt->signature && work.sent == 0 && work.number == 1;
+  if (!is_asking || work.attempt->serial != serial) return;
   if (!signature) {
     if (!acts(work, ClaimStrategy::false_opening)) {
       return scene_.checker.violation("the hospital refused an honest decision");
     }
     scene_.fired(ClaimStrategy::false_opening);
     work.has_acted = true;
-    work.stage = WorkStage::opened;
+    work.attempt.reset();
     return;
   }
   work.attempt->signature = signature;
   if (acts(work, ClaimStrategy::lost_answer) && !work.lost) {
     work.lost = std::move(work.attempt);  // the insurer has not seen the answer, so it asks again
     work.attempt.reset();
-    work.stage = WorkStage::opened;
     return;
   }
   hold_or_decide(work);
 }
 
 void Insurer::hold_or_decide(ClaimWork& work) {
-  if (!barrier_is_open(work)) {
-    work.stage = WorkStage::holding;
-    return;
-  }
+  if (!barrier_is_open(work)) return;
   if (work.lost) return decide_twice(work);
   decide(work);
 }
@@ -270,10 +255,9 @@ bool Insurer::barrier_is_open(ClaimWork& work) {
 // ------------------------------------------------------------------ the decision
 
 void Insurer::submit_decision(ClaimWork& work, const Attempt& attempt, ClaimWire::Done done) {
-  work.stage = WorkStage::submitting;
   std::vector<ledger::Cosignature> cosignatures;
   if (attempt.signature) cosignatures.push_back(*attempt.signature);
-  wire_.submit(attempt.content, std::move(done), std::move(cosignatures));
+  submit(work, attempt.content, std::move(done), std::move(cosignatures));
 }
 
 void Insurer::decide(ClaimWork& work) {
@@ -309,7 +293,6 @@ void Insurer::decide(ClaimWork& work) {
 
 /// The lost answer has arrived late. Both decisions are signed, so both are submitted.
 void Insurer::decide_twice(ClaimWork& work) {
-  work.twins_open = 2;
   work.twins_applied = 0;
   const std::array<Attempt, 2> twins = {*work.lost, *work.attempt};
   const std::size_t first = prng_.below(2);
@@ -327,14 +310,14 @@ void Insurer::on_twin(ClaimWork& work, const Attempt& attempt, const Certified& 
   } else if (entry.code() != Code::claim_state && !is_overtaken(entry.code())) {
     return scene_.checker.violation(refused("one of two signed decisions", entry.code()));
   }
-  if (--work.twins_open > 0) return;
+  if (work.sent > 0) return;
   work.lost.reset();
   work.has_acted = true;
   if (work.twins_applied > 1) {
     return scene_.checker.violation("two decisions of one number were applied");
   }
   if (work.twins_applied == 0) {  // another insurer's decision came before both
-    work.stage = WorkStage::opened;
+    work.attempt.reset();
     return;
   }
   scene_.fired(ClaimStrategy::lost_answer);
@@ -369,7 +352,7 @@ void Insurer::decide_alone(ClaimWork& work) {
 
 void Insurer::on_forbidden(ClaimWork& work, ClaimStrategy strategy, Code expected,
                            const Certified& entry) {
-  work.stage = WorkStage::opened;
+  work.attempt.reset();
   if (entry.code() == expected) {
     work.has_acted = true;
     scene_.fired(strategy);
@@ -388,7 +371,7 @@ void Insurer::on_decided(ClaimWork& work, const Certified& entry) {
   ++work.refusals;
   work.has_acted = work.has_acted || acts(work, ClaimStrategy::contended_invoice) ||
                    acts(work, ClaimStrategy::contended_policy);
-  work.stage = WorkStage::opened;
+  work.attempt.reset();
 }
 
 void Insurer::accept(ClaimWork& work) {
@@ -403,21 +386,17 @@ void Insurer::accept(ClaimWork& work) {
   ++work.number;
   const Commitment& before = work.attempt->content.accumulators[0].before;
   if (!before.is_zero()) old_accumulators_[work.policy] = before;
-  work.stage = WorkStage::decided;
 }
 
 /// Submits the complete signed operation again, and its signature with other content.
 void Insurer::replay(ClaimWork& work) {
-  work.twins_open = 2;
-  work.stage = WorkStage::submitting;
   const auto refuse_both = [this, &work](Code expected, const Certified& entry) {
     if (entry.code() != expected) {
       return scene_.checker.violation(refused("a replayed countersignature", entry.code()));
     }
-    if (--work.twins_open > 0) return;
+    if (work.sent > 0) return;
     work.has_acted = true;
     scene_.fired(ClaimStrategy::replayed_signature);
-    work.stage = WorkStage::decided;
   };
   submit_decision(work, *work.attempt,
                   [refuse_both](const Certified& entry) { refuse_both(Code::claim_state, entry); });

@@ -7,6 +7,7 @@
 
 namespace baolian::sim {
 
+using claims::StepKind;
 using contracts::Code;
 
 namespace {
@@ -94,17 +95,17 @@ bool Insurer::idle() const {
     const ClaimWork& work = entry.second;
     if (work.is_parked) return !work.wakes || *work.wakes > now;
     const bool all_told = !work.bill->alone || work.bill->freed;
-    return (work.stage == WorkStage::ended && all_told) ||
-           (work.stage == WorkStage::opened && waits_for_freeze(work));
+    if (work.read_at && !work.step) return all_told;
+    return work.step == StepKind::decide && waits_for_freeze(work);
   });
 }
 
 std::string Insurer::busy_text() const {
   std::string out = wire_.idle() ? "busy" : "busy sending";
   for (const auto& [id, work] : works_) {
-    if (work.stage == WorkStage::ended || work.is_parked) continue;
+    if (!work.step || work.is_parked) continue;
     out += " " + std::string(strategy_name(work.bill->strategy)) + "@" +
-           std::to_string(static_cast<int>(work.stage));
+           std::string(enum_name(*work.step));
   }
   return out;
 }
@@ -126,11 +127,7 @@ void Insurer::read(const Certified& entry) {
   if (!entry.applied() || entry.whole) return;
   if (const auto filed = contracts::find_event<contracts::Filed>(entry.receipt)) file(*filed);
   if (const auto released = contracts::find_event<contracts::Released>(entry.receipt)) {
-    for (auto& [id, work] : works_) {
-      if (work.grant == released->grant && work.stage == WorkStage::granted) {
-        work.stage = WorkStage::released;
-      }
-    }
+    for (auto& [id, work] : works_) work.is_released |= work.grant == released->grant;
   }
   if (const auto decided = contracts::find_event<contracts::ClaimDecided>(entry.receipt)) {
     const auto found = works_.find(decided->claim);
@@ -152,34 +149,62 @@ void Insurer::file(const contracts::Filed& filed) {
   }
 }
 
+/// Asks the function that nodes ask. Payment service and letter program answer at once here, and no
+/// insurer waits for an earlier payer, so that decisions compete. Returns false while no running
+/// node has all certified operations.
+bool Insurer::find_step(ClaimWork& work) {
+  const auto& certified = scene_.feed.entries();
+  if (work.read_at == certified.size() || (work.read_at && !work.step)) return true;
+  const auto node = std::find_if(scene_.nodes.begin(), scene_.nodes.end(), [&](const auto& one) {
+    return one->is_up() && one->chain().height() >= certified.back().height;
+  });
+  if (node == scene_.nodes.end()) return false;
+  const auto rows =
+      claims::read_claim((*node)->chain().state(), scene_.world.world.genesis.epoch, work.claim);
+  claims::LocalFacts facts;
+  facts.self = own_.seat.institution;
+  facts.has_person = true;
+  facts.records.resize(rows->records.size(), claims::RecordFact::here);
+  for (const claims::DecisionRow& one : rows->decisions) {
+    const bool is_paid = one.payable->paid_at != TimeMs{};
+    facts.decisions[one.number] = {
+        .payout = 1,
+        .payment = is_paid ? claims::PaymentFact::finished : claims::PaymentFact::paid,
+        .letter = one.payable->owes_explanation() ? claims::LetterFact::sent
+                                                  : claims::LetterFact::finished};
+  }
+  work.step.reset();
+  for (const claims::Step& step : claims::next_steps(*rows, facts, scene_.events.wall())) {
+    if (step.kind != StepKind::send_openings) work.step = step.kind;  // the script times those
+  }
+  work.opened_at = rows->claim.opened_at;
+  work.read_at = certified.size();
+  return true;
+}
+
 void Insurer::advance(ClaimWork& work) {
   if (work.is_parked) {
     if (!work.wakes || scene_.events.wall() < *work.wakes) return;
     work.is_parked = false;
   }
   if (work.bill->alone && plays(work, ClaimStrategy::silent_hospital)) send_openings(work);
-  switch (work.stage) {
-    case WorkStage::filed:
-      return request(work);
-    case WorkStage::granted:
-      // The key did not arrive in time. The grant is void, and the claim must be requested again.
-      if (scene_.events.wall() > work.grant_expires + 2000) work.stage = WorkStage::filed;
+  if (work.sent > 0 || !find_step(work) || !work.step) return;
+  switch (*work.step) {
+    case StepKind::request_record:
+      if (work.is_released) return receive(work);
+      // A grant is void if the key does not arrive in time.
+      if (scene_.events.wall() > work.grant_expires + 2000) request(work);
       return;
-    case WorkStage::released:
-      return receive(work);
-    case WorkStage::opened:
-      return open(work);
-    case WorkStage::asking:
-      return ask(work);
-    case WorkStage::holding:
-      return hold_or_decide(work);
-    case WorkStage::decided:
+    case StepKind::decide:
+      if (!work.attempt) return open(work);
+      return work.attempt->signature ? hold_or_decide(work) : ask(work);
+    case StepKind::post_payment:
       return pay(work);
-    case WorkStage::paid:
+    case StepKind::post_letter:
       return explain(work);
-    case WorkStage::submitting:
-    case WorkStage::ended:
-      return;
+    default:
+      return scene_.checker.violation("a step without cause: " +
+                                      std::string(enum_name(*work.step)));
   }
 }
 
@@ -195,13 +220,11 @@ void Insurer::request(ClaimWork& work) {
   content.trigger = contracts::Trigger::claim_filed;
   content.recipient = own_.seat.vault;
   content.originator = {own_.seat.institution, own_.seat.agent_member, contracts::SignedBy::member};
-  work.stage = WorkStage::submitting;
-  wire_.submit(content, [this, &work](const Certified& entry) {
+  submit(work, content, [this, &work](const Certified& entry) {
     const auto granted = contracts::find_event<contracts::Granted>(entry.receipt);
     if (!granted) return scene_.checker.violation("an insurer was denied the payload of its claim");
     work.grant = granted->grant;
     work.grant_expires = granted->expires_at;
-    work.stage = WorkStage::granted;
     if (plays(work, ClaimStrategy::overdue_release)) park(work, ClaimStrategy::overdue_release);
   });
 }
@@ -211,14 +234,11 @@ void Insurer::receive(ClaimWork& work) {
   content.grant = work.grant;
   content.commitment = work.bill->report.payload.commitment;
   content.vault = own_.seat.vault;
-  work.stage = WorkStage::submitting;
-  wire_.submit(content, [this, &work](const Certified& entry) {
+  submit(work, content, [this](const Certified& entry) {
     if (!contracts::find_event<contracts::ClaimOpened>(entry.receipt)) {
       return scene_.checker.violation("a received payload did not open its claim: " +
                                       std::string(contracts::code_name(entry.code())));
     }
-    work.opened_at = entry.time;
-    work.stage = WorkStage::opened;
   });
 }
 
@@ -235,8 +255,7 @@ contracts::ClaimsPay Insurer::payment(const ClaimWork& work) {
 void Insurer::pay_too_early(ClaimWork& work) {
   contracts::ClaimsPay content = payment(work);
   content.number = work.number;
-  work.stage = WorkStage::submitting;
-  wire_.submit(content, [this, &work](const Certified& entry) {
+  submit(work, content, [this, &work](const Certified& entry) {
     on_forbidden(work, ClaimStrategy::paid_early, Code::claim_state, entry);
   });
 }
@@ -247,42 +266,33 @@ void Insurer::pay(ClaimWork& work) {
   }
   if (acts(work, ClaimStrategy::replayed_signature)) return replay(work);
   if (acts(work, ClaimStrategy::paid_twice)) return pay_twice(work);
-  work.stage = WorkStage::submitting;
-  wire_.submit(payment(work), [this, &work](const Certified& entry) {
+  submit(work, payment(work), [this](const Certified& entry) {
     if (!entry.applied()) {
       return scene_.checker.violation("a payment was refused: " +
                                       std::string(contracts::code_name(entry.code())));
     }
-    work.stage = WorkStage::paid;
   });
 }
 
 void Insurer::pay_twice(ClaimWork& work) {
-  work.stage = WorkStage::submitting;
-  work.twins_open = 2;
   work.twins_applied = 0;
   for (int i = 0; i < 2; ++i) {
-    wire_.submit(payment(work), [this, &work](const Certified& entry) {
+    submit(work, payment(work), [this, &work](const Certified& entry) {
       if (entry.applied()) ++work.twins_applied;
       if (!entry.applied() && entry.code() != Code::decision_already_paid) {
         return scene_.checker.violation("a second payment was refused for another reason");
       }
-      if (--work.twins_open > 0) return;
+      if (work.sent > 0) return;
       if (work.twins_applied != 1) {
         return scene_.checker.violation("of two payments of one decision not exactly one counted");
       }
       work.has_acted = true;
       scene_.fired(ClaimStrategy::paid_twice);
-      work.stage = WorkStage::paid;
     });
   }
 }
 
 void Insurer::explain(ClaimWork& work) {
-  if (work.attempt->content.withheld == contracts::Withheld::none) {
-    work.stage = WorkStage::ended;
-    return;
-  }
   if (plays(work, ClaimStrategy::overdue_explanation)) {
     return park(work, ClaimStrategy::overdue_explanation);
   }
@@ -290,10 +300,8 @@ void Insurer::explain(ClaimWork& work) {
   content.claim = work.claim;
   content.number = static_cast<std::uint16_t>(work.number - 1);
   content.explanation = crypto::commit(crypto::domain::kSalted, draw_id<Salt>(prng_), {});
-  work.stage = WorkStage::submitting;
-  wire_.submit(content, [this, &work](const Certified& entry) {
+  submit(work, content, [this](const Certified& entry) {
     if (!entry.applied()) return scene_.checker.violation("an explanation was refused");
-    work.stage = WorkStage::ended;
   });
 }
 

@@ -10,6 +10,8 @@
 #include <optional>
 #include <vector>
 
+#include "claims/decision_sums.h"
+#include "claims/next_steps.h"
 #include "contracts/consent/state.h"
 #include "contracts/events.h"
 #include "sim/claim_wire.h"
@@ -73,37 +75,26 @@ struct Attempt {
   Tick ask_at;
 };
 
-enum class WorkStage : std::uint8_t {
-  filed,
-  granted,
-  released,
-  opened,
-  asking,   ///< asks for the countersignature
-  holding,  ///< signed; waits for the competing decision
-  decided,
-  paid,
-  ended,
-  submitting,  ///< waits for the outcome of a transaction
-};
-
 /// State of an insurer's work on one claim.
 struct ClaimWork {
   ClaimId claim;
   Bill* bill = nullptr;
   PolicyId policy;
-  WorkStage stage{WorkStage::filed};
-  bool is_parked = false;       ///< deliberately inactive
-  std::optional<TimeMs> wakes;  ///< when it continues nevertheless
-  bool has_acted = false;       ///< the forbidden act was done and its outcome is known
-  std::uint16_t number = 1;     ///< of the next decision
-  std::uint16_t refusals = 0;   ///< honest attempts refused because another decision came first
+  std::optional<claims::StepKind> step;  ///< as next_steps() named it last; none: all is done
+  std::optional<std::size_t> read_at;    ///< the number of certified operations then
+  std::uint16_t sent = 0;                ///< transactions without an outcome
+  bool is_parked = false;                ///< deliberately inactive
+  std::optional<TimeMs> wakes;           ///< when it continues nevertheless
+  bool has_acted = false;                ///< the forbidden act was done and its outcome is known
+  std::uint16_t number = 1;              ///< of the next decision
+  std::uint16_t refusals = 0;  ///< honest attempts refused because another decision came first
   GrantId grant;
   TimeMs grant_expires;
+  bool is_released = false;
   TimeMs opened_at;
   Tick query_at;
-  std::optional<Attempt> attempt;
-  std::optional<Attempt> lost;  ///< an attempt whose answer was delayed
-  std::uint16_t twins_open = 0;
+  std::optional<Attempt> attempt;  ///< in progress, or the one that the chain took
+  std::optional<Attempt> lost;     ///< an attempt whose answer was delayed
   std::uint16_t twins_applied = 0;
 };
 
@@ -135,7 +126,19 @@ class Insurer {
   void enrol();
   void read(const Certified& entry);
   void file(const contracts::Filed& filed);
+  bool find_step(ClaimWork& work);
   void advance(ClaimWork& work);
+  /// Nothing else is done for the claim until `done` has run.
+  template <typename Content>
+  void submit(ClaimWork& work, const Content& content, ClaimWire::Done done,
+              std::vector<ledger::Cosignature> cosignatures = {}) {
+    ++work.sent;
+    const auto end = [&work, done = std::move(done)](const Certified& entry) {
+      --work.sent;
+      done(entry);
+    };
+    wire_.submit(content, end, std::move(cosignatures));
+  }
   void request(ClaimWork& work);
   void receive(ClaimWork& work);
   void open(ClaimWork& work);
@@ -146,11 +149,10 @@ class Insurer {
   bool prepare(ClaimWork& work);
   /// Openings of the current balances; nullopt if one is not available yet.
   std::optional<std::vector<Opening>> balances(ClaimWork& work, const ledger::StateReader& state);
-  std::optional<contracts::Accumulators> accumulators(const ClaimWork& work,
-                                                      const ledger::StateReader& state,
-                                                      contracts::ClaimsDecide& content) const;
-  void fill(ClaimWork& work, const contracts::Decision& decision,
-            const std::vector<Opening>& balances, Attempt& attempt);
+  std::optional<contracts::Accumulators> accumulators(const ledger::StateReader& state,
+                                                      claims::SumsBefore& before) const;
+  void fill(ClaimWork& work, const contracts::Decision& decision, const claims::SumsBefore& before,
+            Attempt& attempt);
   void distort(ClaimWork& work, Attempt& attempt);
   void ask(ClaimWork& work);
   void on_answer(const ClaimId& claim, std::uint64_t serial,
