@@ -134,7 +134,7 @@ void countersign_late(const DecisionRow& d, const LocalFacts& f, Steps& out) {
 
 /// A decision without a countersignature blocks the hospital, which needs the balances of its
 /// invoices, and each other insurer that could decide a claim for the stay. The first challenge
-/// asks for the openings. If nobody provides them in time, the second one voids the decision.
+/// asks for the openings. The second one voids a decision that is still not countersigned in time.
 void challenge(const ClaimRows& c, const DecisionRow& d, const LocalFacts& f, Steps& out) {
   const bool is_held_up = c.claim.reporter == f.self ||
                           (c.claim.insurer() != f.self && c.deciding_insurers.contains(f.self));

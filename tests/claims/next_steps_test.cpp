@@ -212,7 +212,7 @@ TEST_CASE("a letter asks for papers only while the claim waits for them", "[clai
   CHECK(claim.steps() == "close_letter");
 }
 
-TEST_CASE("openings are sent until the hospital has them and somebody has signed", "[claims]") {
+TEST_CASE("the insurer sends openings until they are confirmed and countersigned", "[claims]") {
   Claim claim(ClaimPhase::decided);
   claim.pay();
   claim.decide_alone();
