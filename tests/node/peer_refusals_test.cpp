@@ -59,5 +59,14 @@ TEST_CASE("node: only peers that say so ignore this node's votes", "[mesh]") {
   CHECK(refusals.ignored_by().empty());
 }
 
+TEST_CASE("node: a second HELLO of a peer whose votes are ignored changes nothing", "[mesh]") {
+  PeerRefusals refusals;
+  refusals.on_ignored(1, "its consensus log is a new one", 1'000);
+  refusals.on_recognized(1, 1'001);
+  CHECK(refusals.refused(1'002).contains(1));
+  refusals.on_connected(1);
+  CHECK(refusals.refused(1'003).empty());
+}
+
 }  // namespace
 }  // namespace baolian::node

@@ -227,7 +227,8 @@ net::MeshCallbacks MeshTransport::callbacks(const Config&, Replica& replica,
   out.on_connected = [this, &replica, &memory](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
     replica.on_peer_epoch(peer, hello.last_vote.epoch);
-    const std::string reason = std::exchange(judged_[peer], {});
+    // The reason stays: two connections of a peer can both be judged before either is made.
+    const std::string reason = judged_[peer];
     links_[peer] = {hello.process_id, steady_ms(), reason};
     if (!reason.empty()) {
       refusals_.on_ignored(peer, reason, steady_ms());

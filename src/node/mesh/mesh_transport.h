@@ -128,7 +128,7 @@ class MeshTransport final : public Transport {
   VotePermission permission_;
   PeerRefusals refusals_;
   std::map<ReplicaId, Link> links_;          // mesh thread
-  std::map<ReplicaId, std::string> judged_;  // reasons of HELLOs that are not connected yet
+  std::map<ReplicaId, std::string> judged_;  // why the newest HELLO of a peer is ignored
   OnInstitutionMessage on_message_;          // set before the mesh receives anything
   OnNodeMessage on_node_message_;            // the same; may be empty
   std::atomic<std::uint64_t> next_long_message_{0};

@@ -23,7 +23,7 @@ void PeerRefusals::on_recognized(ReplicaId peer, std::uint64_t now_ms) {
   const std::lock_guard lock(mutex_);
   Peer& known = peers_[peer];
   known.recognized_at_ms = now_ms;
-  known.reason.clear();
+  if (!known.is_ignored) known.reason.clear();  // a second connection may never be made
 }
 
 void PeerRefusals::on_connected(ReplicaId peer) {
