@@ -1,4 +1,4 @@
-/// Cost of the state tree per key: rebuild at start, then blocks of updates at a given size.
+/// Cost of the state tree per key, in memory: building it, then blocks of updates at a given size.
 /// Usage: baolian_state_tree_bench [keys] [keys per block] [blocks]
 #include <chrono>
 #include <cstdio>
@@ -43,7 +43,10 @@ int main(int argc, char** argv) {
   tree.update(std::move(changes));
   std::printf("build    %8.2f us per key (%llu keys)\n",
               microseconds_since(start) / static_cast<double>(keys),
-              static_cast<unsigned long long>(tree.leaf_count()));
+              static_cast<unsigned long long>(keys));
+
+  std::printf("memory   %8.1f bytes per key\n",
+              static_cast<double>(tree.memory_bytes()) / static_cast<double>(keys));
 
   // Random keys, one in ten new, so that leaves split too. Making the hashes is not measured here:
   // H(key) and H(value) are computed outside of the tree.
@@ -67,9 +70,6 @@ int main(int argc, char** argv) {
   std::printf("update   %8.2f us per key (%llu blocks of %llu)\n",
               total_us / static_cast<double>(updated), static_cast<unsigned long long>(blocks),
               static_cast<unsigned long long>(block_keys));
-
-  std::printf("memory   %8.1f bytes per key\n",
-              static_cast<double>(tree.memory_bytes()) / static_cast<double>(tree.leaf_count()));
 
   constexpr std::uint64_t kProofs = 20'000;
   std::size_t siblings = 0;

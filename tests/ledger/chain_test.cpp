@@ -226,6 +226,35 @@ TEST_CASE("chain: reopened it is the same chain, in memory and on disk", "[chain
   }
 }
 
+TEST_CASE("chain: a start takes the stored tree of a large state, and builds an outdated one",
+          "[chain]") {
+  const auto disk = std::make_shared<MemoryDisk>();
+  const auto grow = [&](std::uint64_t rows, bool flushes) {
+    const auto chain = open_chain(make_memory_store(disk));
+    ExecutedBlock block;
+    block.height = chain->height().next();
+    block.timestamp = chain->header(chain->height())->timestamp;
+    for (std::uint64_t i = 0; i < rows; ++i)
+      block.writes[to_bytes(std::to_string(i))] = encode(rows);
+    const Hash root = chain->append(std::move(block)).state_root;
+    if (flushes) chain->flush();
+    return root;
+  };
+  const auto proves = [&](const Hash& root) {
+    const auto answer = open_chain(make_memory_store(disk))->prove_state(as_bytes("7"));
+    return check_state_proof(root, as_bytes("7"), answer.value, answer.proof).has_value();
+  };
+  CHECK(proves(grow(50'100, true)));
+  CHECK(proves(grow(10, false)));
+  make_memory_store(disk)->erase_range(Family::meta, Bytes{kTreeJournalTag},
+                                       Bytes{kTreeJournalTag + 1}, {});
+  const Hash root = grow(20, false);
+  CHECK(proves(root));
+  // The start does not read the rows, so only the proof shows a changed one.
+  make_memory_store(disk)->apply({{Family::state, to_bytes("7"), to_bytes("changed")}});
+  CHECK_FALSE(proves(root));
+}
+
 TEST_CASE("chain: another genesis or another block 0 is refused", "[chain]") {
   const auto disk = std::make_shared<MemoryDisk>();
   open_chain(make_memory_store(disk));

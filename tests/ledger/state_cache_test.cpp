@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/prng.h"
+#include "ledger/storage/key_filter.h"
 #include "ledger/storage/memory_store.h"
 #include "ledger/storage/row_batch.h"
 #include "support/catch.h"
@@ -32,7 +33,6 @@ TEST_CASE("hot state: whatever is read, written and erased, it says what the sto
   const std::size_t bytes_max = GENERATE(0U, 600'000U, 1'200'000U, 100'000'000U);
   const auto store = make_memory_store();
   StateCache hot(*store, bytes_max);
-  hot.use_filter(KeyFilter());
   Prng prng(bytes_max + 1);
   for (int step = 0; step < 2'000; ++step) {
     const Bytes key = key_of(prng.below(200));
@@ -72,21 +72,6 @@ TEST_CASE("hot state: whatever is read, written and erased, it says what the sto
       }
     }
   }
-}
-
-TEST_CASE("hot state: a filter of long erased keys goes before it takes too much") {
-  const auto store = make_memory_store();
-  StateCache hot(*store, 1'000'000);
-  hot.use_filter(KeyFilter());
-  hot.set_filter_limit(100'000);
-  for (std::uint64_t number = 0; number < 100'000; ++number) {
-    write(*store, hot, {{key_of(number), to_bytes("short-lived")}});
-    write(*store, hot, {{key_of(number), std::nullopt}});
-  }
-  write(*store, hot, {{key_of(7), to_bytes("lives")}});
-  CHECK(hot.read(key_of(7)) == to_bytes("lives"));
-  CHECK_FALSE(hot.read(key_of(8)).has_value());
-  CHECK(hot.filter_bytes() == 0);
 }
 
 TEST_CASE("hot state: what is asked for stays, what is not goes") {
@@ -133,7 +118,7 @@ TEST_CASE("hot state: what nobody asks for any more goes though there is room") 
   CHECK(hot.row_count() < kInUse + 5);
 }
 
-TEST_CASE("key filter: knows keys and prefixes that were added, and little else, as it grows") {
+TEST_CASE("key filter: knows the prefixes that were added, and little else, as it grows") {
   KeyFilter filter;
   const auto key_at = [](std::uint64_t number) {
     Bytes key(kStatePrefixBytes, 0x2F);
@@ -141,20 +126,20 @@ TEST_CASE("key filter: knows keys and prefixes that were added, and little else,
     std::swap_ranges(key.begin(), key.begin() + 8, key.end() - 8);
     return key;
   };
-  CHECK_FALSE(filter.may_have(KeyFilter::of_key(key_at(1))));
+  const auto prefix_at = [&](std::uint64_t number) {
+    return *KeyFilter::of_prefix(key_at(number));
+  };
+  CHECK_FALSE(filter.may_have(prefix_at(1)));
   CHECK_FALSE(KeyFilter::of_prefix(Bytes(kStatePrefixBytes - 1, 0x2F)).has_value());
   constexpr std::uint64_t kCount = 60'000;
   for (std::uint64_t number = 0; number < kCount; ++number) {
-    filter.add_key(key_at(number));
-    filter.add_key(key_at(number));  // twice is once
-    REQUIRE(filter.may_have(KeyFilter::of_key(key_at(number))));
+    filter.add(prefix_at(number));
+    filter.add(prefix_at(number));  // twice is once
   }
   std::size_t wrong = 0;
   for (std::uint64_t number = 0; number < kCount; ++number) {
-    REQUIRE(filter.may_have(KeyFilter::of_key(key_at(number))));
-    REQUIRE(filter.may_have(KeyFilter::of_prefix(key_at(number)).value()));
-    if (filter.may_have(KeyFilter::of_key(key_at(kCount + number)))) ++wrong;
-    if (filter.may_have(KeyFilter::of_prefix(key_at(kCount + number)).value())) ++wrong;
+    REQUIRE(filter.may_have(prefix_at(number)));
+    if (filter.may_have(prefix_at(kCount + number))) ++wrong;
   }
   CHECK(wrong < kCount / 20);
   CHECK(filter.memory_bytes() < 500'000);

@@ -6,6 +6,7 @@
 #include "core/prng.h"
 #include "crypto/hash.h"
 #include "ledger/merkle.h"
+#include "ledger/storage/row_batch.h"
 #include "support/catch.h"
 
 namespace baolian::ledger {
@@ -71,7 +72,6 @@ std::optional<Bytes> value_of(const KeyValues& state, const Bytes& key) {
 TEST_CASE("state tree: the empty tree is 32 zero bytes and proves absence", "[state_tree]") {
   StateTree tree;
   CHECK(tree.root().is_zero());
-  CHECK(tree.leaf_count() == 0);
   const auto proof = tree.prove(to_bytes("nothing"));
   CHECK(proof.siblings.empty());
   CHECK(check_state_proof(tree.root(), to_bytes("nothing"), std::nullopt, proof).has_value());
@@ -108,13 +108,11 @@ TEST_CASE("state tree: random inserts, overwrites and erasures equal the definit
       }
       tree.update(std::move(changes));
       REQUIRE(tree.root() == naive_root(state));
-      REQUIRE(tree.leaf_count() == state.size());
     }
     std::vector<StateTree::Change> changes;
     for (const auto& [key, value] : state) changes.push_back(erase(key));
     tree.update(std::move(changes));
     CHECK(tree.root().is_zero());
-    CHECK(tree.leaf_count() == 0);
   }
 }
 
@@ -156,7 +154,6 @@ TEST_CASE("state tree: threads change nothing, and what was erased is taken agai
     alone.update(sets);
     shared.update(std::move(sets));
     REQUIRE(shared.root() == alone.root());
-    REQUIRE(shared.leaf_count() == 10'000);
     if (round == 0) memory_full = shared.memory_bytes();
     CHECK(shared.memory_bytes() < memory_full + memory_full / 4);
     shared.update(erasures);
@@ -167,45 +164,97 @@ TEST_CASE("state tree: threads change nothing, and what was erased is taken agai
   CHECK(memory_full < 10'000 * 140);
 }
 
-TEST_CASE("state tree: made at once it is the tree that grew", "[state_tree]") {
-  Prng prng(77);
-  const auto random_hash = [&prng] {
-    Hash out;
-    for (std::uint8_t& byte : out.bytes) byte = static_cast<std::uint8_t>(prng.next());
-    return out;
-  };
-  for (const std::size_t count : {0UL, 1UL, 2UL, 5UL, 40UL, 9'000UL}) {
-    for (const unsigned threads : {1U, 3U}) {
-      INFO(count << " keys, " << threads << " threads");
-      std::vector<StateTree::Change> changes;
-      StateLeaves first;
-      StateLeaves second;
-      for (std::size_t i = 0; i < count; ++i) {
-        StateLeaf leaf{random_hash(), random_hash()};
-        // Some keys part from their neighbour late.
-        if (i % 5 == 4) {
-          std::copy_n(changes.back().key_hash.bytes.begin(), 20, leaf.key_hash.bytes.begin());
-        }
-        changes.push_back({leaf.key_hash, leaf.value_hash});
-        (i % 3 == 0 ? first : second).add(leaf);
-      }
-      first.join(std::move(second));
-      StateTree grown;
-      grown.update(changes);
-      StateTree made(threads);
-      made.build(std::move(first));
-      CHECK(made.root() == grown.root());
-      CHECK(made.leaf_count() == count);
-      // It goes on as the other does.
-      std::vector<StateTree::Change> later;
-      for (std::size_t i = 0; i < changes.size(); i += 2)
-        later.push_back({changes[i].key_hash, {}});
-      for (int i = 0; i < 50; ++i) later.push_back({random_hash(), random_hash()});
-      grown.update(later);
-      made.update(later);
-      CHECK(made.root() == grown.root());
+std::vector<KeyValue> pages_in(const KeyValueStore& store) {
+  return store.scan(Family::meta, Bytes{kTreePageTag}, {}, SIZE_MAX);
+}
+
+TEST_CASE("state tree: in a store it has the roots and proofs of the tree in memory",
+          "[state_tree]") {
+  const std::size_t cache_bytes = GENERATE(0U, 500'000U, 100'000'000U);
+  Prng prng(cache_bytes + 1);
+  const auto store = make_memory_store();
+  StateTree memory;
+  StateTree stored(*store, cache_bytes, 3);
+  stored.save();
+  for (std::uint64_t round = 0; round < 60; ++round) {
+    // The state grows, shrinks to nothing and grows again over the pages that remained.
+    const bool erases_all = round == 40;
+    const std::uint64_t keys = erases_all ? 9'000 : 1 + round % 40 * 225;
+    std::vector<StateTree::Change> changes;
+    for (std::uint64_t i = 0; i < keys; i += erases_all ? 1 : 1 + prng.below(1 + round % 7 * 9)) {
+      const bool is_erased = erases_all || prng.chance_percent(round / 10 == 3 ? 90 : 10);
+      changes.push_back(is_erased ? erase(key_of(i)) : set(key_of(i), key_of(prng.below(3))));
+      // Some keys part from their neighbours late.
+      if (i % 50 < 12) std::fill_n(changes.back().key_hash.bytes.begin(), 20, i / 50 % 256);
+    }
+    memory.update(changes);
+    RowBatch rows;
+    stored.update(changes, rows);
+    store->apply_rows(rows.rows());
+    REQUIRE(stored.root() == memory.root());
+    REQUIRE((!erases_all || stored.root().is_zero()));
+    if (prng.chance_percent(60)) stored.save(prng.below(50'000));
+    if (prng.chance_percent(30)) stored.make_room();
+    if (prng.chance_percent(30)) {
+      stored = StateTree(*store, cache_bytes, 3);
+      REQUIRE(stored.load(memory.root()));
+    }
+    for (unsigned bits = 0; bits < 30; ++bits) {
+      const Bytes key = key_of(prng.below(keys));
+      const Hash& path = changes[prng.below(changes.size())].key_hash;
+      REQUIRE(stored.prove_prefix(path, bits) == memory.prove_prefix(path, bits));
+      REQUIRE(stored.prove_prefix(path, 256) == memory.prove_prefix(path, 256));
+      REQUIRE(stored.prove(key) == memory.prove(key));
     }
   }
+  stored.save();
+  CHECK(store->scan(Family::meta, Bytes{kTreeJournalTag}, {}, 1).empty());
+  for (const KeyValue& page : pages_in(*store)) REQUIRE(page.value.size() <= 1024);
+}
+
+TEST_CASE("state tree: a change reads and writes only the pages on its path", "[state_tree]") {
+  const auto store = make_memory_store();
+  std::vector<StateTree::Change> changes;
+  for (std::uint64_t i = 0; i < 50'000; ++i) changes.push_back(set(key_of(i), key_of(i)));
+  StateTree first(*store, 1'000'000);
+  first.update(changes);
+  first.make_room();
+  CHECK(first.memory_bytes() <= 1'000'000);
+  first.save();
+
+  const std::vector<KeyValue> before = pages_in(*store);
+  StateTree second(*store, 1'000'000);
+  REQUIRE(second.load(first.root()));
+  second.update({set(key_of(7), key_of(8))});
+  CHECK(second.memory_bytes() < 200'000);
+  second.save();
+  const auto differs = [&](const KeyValue& page) {
+    return store->read(Family::meta, page.key) != page.value;
+  };
+  CHECK(before.size() > 3'000);
+  CHECK(std::count_if(before.begin(), before.end(), differs) <= 4);
+}
+
+TEST_CASE("state tree: it does not load another root or damaged top pages", "[state_tree]") {
+  const auto store = make_memory_store();
+  StateTree saved(*store, SIZE_MAX);
+  CHECK_FALSE(StateTree(*store, SIZE_MAX).load(saved.root()));
+  for (std::uint64_t i = 0; i < 300; ++i) saved.update({set(key_of(i), key_of(i))});
+  saved.save();
+  StateTree tree(*store, SIZE_MAX);
+  CHECK_FALSE(tree.load(Hash{}));
+  const KeyValue top = pages_in(*store).front();
+  for (std::size_t i = 0; i < top.value.size(); ++i) {
+    Bytes flipped = top.value;
+    flipped[i] ^= static_cast<std::uint8_t>(1U << (i % 8));
+    for (const Bytes& page : {flipped, to_bytes(BytesView(top.value).first(i))}) {
+      store->apply({{Family::meta, top.key, page}});
+      REQUIRE_FALSE(tree.load(saved.root()));
+    }
+  }
+  CHECK(tree.root().is_zero());
+  store->apply({{Family::meta, top.key, top.value}});
+  CHECK(tree.load(saved.root()));
 }
 
 TEST_CASE("state tree: erasing what is absent and setting what is there change nothing",
@@ -221,7 +270,6 @@ TEST_CASE("state tree: erasing what is absent and setting what is there change n
   }
   tree.update(std::move(changes));
   CHECK(tree.root() == root);
-  CHECK(tree.leaf_count() == 100);
   tree.update({});
   CHECK(tree.root() == root);
 }

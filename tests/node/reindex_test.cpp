@@ -24,7 +24,10 @@ using Rows = std::vector<std::vector<ledger::KeyValue>>;
 
 Rows rows_of(const ledger::KeyValueStore& store) {
   Rows out;
-  for (const Family family : kFamilies) out.push_back(store.scan(family, {}, {}, SIZE_MAX));
+  for (const Family family : kFamilies) {
+    out.push_back(store.scan(family, {}, {}, SIZE_MAX));
+    std::erase_if(out.back(), [&](const auto& row) { return test::is_tree_page(family, row); });
+  }
   return out;
 }
 

@@ -481,7 +481,7 @@ TEST_CASE("verify-node: any bit of any row, value or key, 160 times", "[verify-n
     const DamagedChain chain;
     for (const Family family : {Family::blocks, Family::state, Family::index, Family::meta}) {
       for (auto& row : chain.store().scan(family, {}, {}, 1'000'000)) {
-        all.emplace_back(family, std::move(row));
+        if (!test::is_tree_page(family, row)) all.emplace_back(family, std::move(row));
       }
     }
   }
@@ -518,7 +518,7 @@ TEST_CASE("verify-node: rows of random bytes are found and end nothing", "[verif
     const DamagedChain chain;
     for (const Family family : {Family::blocks, Family::index, Family::meta}) {
       for (auto& row : chain.store().scan(family, {}, {}, 1'000'000)) {
-        keys.emplace_back(family, std::move(row.key));
+        if (!test::is_tree_page(family, row)) keys.emplace_back(family, std::move(row.key));
       }
     }
   }

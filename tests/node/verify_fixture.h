@@ -16,6 +16,12 @@
 
 namespace baolian::node::test {
 
+/// Pages of the state tree follow from the state, and differ between nodes.
+inline bool is_tree_page(ledger::Family family, const ledger::KeyValue& row) {
+  return family == ledger::Family::meta &&
+         (row.key[0] == ledger::kTreePageTag || row.key[0] == ledger::kTreeJournalTag);
+}
+
 /// Makes blocks on a chain over the given store.
 class ChainMaker {
  public:

@@ -17,7 +17,7 @@ constexpr std::array<std::string_view, 4> kFamilyWords = {"blocks", "state", "in
 /// Known tags of keys. The state has natural keys without tags.
 constexpr std::string_view kBlockTags = "bch";
 constexpr std::string_view kIndexTags = "elost";
-constexpr std::string_view kMetaTags = "EHPSbcghip";
+constexpr std::string_view kMetaTags = "EHPSTUbcghip";
 
 std::uint64_t leaf_prefix(const Hash& hash) { return read_big_endian(hash.view().subspan(0, 8)); }
 

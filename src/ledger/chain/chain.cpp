@@ -23,6 +23,8 @@
 /// | meta | 'E' epoch(8) | canonical EpochRecord of an epoch after the first |
 /// | meta | 'H' height(8) | header hash, 32 bytes |
 /// | meta | 'S' level(1) first(8) | root over 2^level header hashes, level >= 8 |
+/// | meta | 'T' path depth(1) | page of the state tree |
+/// | meta | 'U' number(8) | a block's changes of the state tree, until the pages have them |
 /// | meta | "base" | canonical SnapshotHead with which the chain began, if not with block 0 |
 /// | meta | 'P' kind(1) id(32) | canonical Frontier of a log's entries up to "base" |
 ///
@@ -276,15 +278,15 @@ void Chain::State::keep_recent(Height height, std::vector<OperationLeaf> leaves)
 }
 
 std::size_t Chain::State::bytes_beside_tree() const {
-  return kTreeAndRowsBytes - std::min(kTreeAndRowsBytes, tree.memory_bytes());
+  return kTreeAndRowsBytes - std::min(kTreeBytesMax, tree.memory_bytes());
 }
 
 std::size_t Chain::State::gather_bytes() const {
-  return std::clamp(bytes_beside_tree() / kRowCopies, kGatherBytesMin, kGatherBytesMax);
+  return std::min(bytes_beside_tree() / kRowCopies, kGatherBytesMax);
 }
 
 std::size_t Chain::State::hot_bytes() const {
-  return std::clamp(bytes_beside_tree() / 2, kHotBytesMin, kHotBytesMax);
+  return std::min(bytes_beside_tree() / 2, kHotBytesMax);
 }
 
 Header Chain::append(ExecutedBlock block, RowBatch* written) {
@@ -322,7 +324,7 @@ Header Chain::append(ExecutedBlock block, RowBatch* written) {
   for (OperationLeaf& leaf : block.leaves) stored.receipts.push_back(std::move(leaf.receipt));
 
   const std::unique_lock lock(s.mutex);
-  s.tree.update(std::move(changes));
+  s.tree.update(std::move(changes), rows);
   stored.header.state_root = s.tree.root();
   s.newest = stored.header;
   s.newest_hash = header_hash(stored.header);
@@ -332,6 +334,7 @@ Header Chain::append(ExecutedBlock block, RowBatch* written) {
   std::vector<RowView> all = state.rows();
   all.insert(all.end(), rows.rows().begin(), rows.rows().end());
   s.store->apply_rows(all);
+  s.tree.make_room();
   s.stage_times.end(Stage::store);
   s.hot.update(state.rows());
   for (std::size_t i = 0; i < block.leaves.size(); ++i) {
@@ -340,7 +343,6 @@ Header Chain::append(ExecutedBlock block, RowBatch* written) {
   s.keep_recent(block.height, std::move(block.leaves));
   s.store->set_memtable_limit(s.gather_bytes());
   s.hot.set_cache_limit(s.hot_bytes());
-  s.hot.set_filter_limit(std::max(kFilterBytesMin, s.tree.memory_bytes() / 4));
   if (written != nullptr) *written = std::move(state);
   s.stage_times.end(Stage::memory);
   return s.newest;
@@ -368,6 +370,8 @@ void Chain::put_certificate(const crypto::ExecCertificate& certificate) {
 Height Chain::begin_flush() {
   // Certificates come from this thread, so none is added before the store's begin_flush().
   const Height certified = state_->certified;
+  const std::unique_lock lock(state_->mutex);
+  state_->tree.save(kTreeFlushBytes);
   state_->store->begin_flush();
   return certified;
 }
@@ -383,6 +387,12 @@ std::size_t Chain::waiting_bytes() const { return state_->store->waiting_bytes()
 std::size_t Chain::gather_bytes() const { return state_->gather_bytes(); }
 bool Chain::wants_flush() const { return state_->store->wants_flush(); }
 
-void Chain::flush() { finish_flush(begin_flush()); }
+void Chain::flush() {
+  {
+    const std::unique_lock lock(state_->mutex);
+    state_->tree.save();
+  }
+  finish_flush(begin_flush());
+}
 
 }  // namespace baolian::ledger

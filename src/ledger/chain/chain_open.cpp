@@ -1,9 +1,9 @@
-/// Opens a chain: writes block 0 to a new store, or rebuilds the members in memory from an existing
-/// one. Rebuilding the state tree also verifies the state on disk.
+/// Opens a chain: writes block 0 to a new store, or reads the members from an existing one.
 #include <algorithm>
-#include <mutex>
-#include <thread>
+#include <cstdio>
+#include <utility>
 
+#include "crypto/hash.h"
 #include "ledger/chain/chain.h"
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/index_format.h"
@@ -12,6 +12,19 @@
 namespace baolian::ledger {
 namespace {
 
+/// A start reads a state of up to this many rows and compares it with the header. For a larger one,
+/// only `baolian audit verify-chain` does that.
+constexpr std::size_t kCheckedRowsMax = 50'000;
+/// Limits the memory for building the tree. A larger state is read several times.
+constexpr std::size_t kPassLeavesMax = std::size_t{1} << 22;
+constexpr std::ptrdiff_t kUpdateLeaves = 100'000;
+
+Hash root_of(const std::vector<RowView>& rows) {
+  StateTree tree;
+  tree.update(tree_changes(rows));
+  return tree.root();
+}
+
 Error corrupt(std::string what) {
   return fail(Errc::store_corrupt, std::move(what) + "; move store/ away and start the node");
 }
@@ -19,17 +32,15 @@ Error corrupt(std::string what) {
 }  // namespace
 
 Header genesis_header(const Genesis& genesis, const StateOverlay::Writes& genesis_writes) {
-  StateTree tree;
   RowBatch rows;
   rows.put(genesis_writes);
-  tree.update(tree_changes(rows.rows()));
   Header header;
   header.chain_id = chain_id_of(genesis);
   const crypto::EpochRecord& epoch = first_members(genesis).epoch();
   header.epoch = epoch.epoch;
   header.timestamp = genesis.created;
   header.operations_root = empty_merkle_root();
-  header.state_root = tree.root();
+  header.state_root = root_of(rows.rows());
   header.history_root = empty_merkle_root();
   header.validators_hash = crypto::validators_hash(epoch);
   header.consensus_kind = epoch.consensus_kind;
@@ -45,7 +56,7 @@ Result<std::unique_ptr<Chain>> Chain::open(std::unique_ptr<KeyValueStore> store,
     state->write_block_zero(genesis_writes);
   }
   TRY(state->load(genesis_writes));
-  TRY(state->rebuild_tree());
+  TRY(state->load_tree());
   state->store->flush();
   state->durable = state->certified;
   return std::unique_ptr<Chain>(new Chain(std::move(state)));
@@ -154,63 +165,44 @@ Result<void> Chain::State::load_certificates() {
   return ok();
 }
 
-namespace {
-
-/// The filter over all keys, filled by several threads.
-class SharedFilter {
- public:
-  void add(const std::vector<std::uint64_t>& numbers) {
-    const std::scoped_lock lock(mutex_);
-    for (const std::uint64_t number : numbers) filter_.add(number);
+/// Each pass adds the keys whose kh begins with a byte in [first, end).
+void Chain::State::build_tree() {
+  constexpr unsigned kEnd = 256;
+  for (unsigned first = 0, end = kEnd; first < kEnd; first = std::exchange(end, kEnd)) {
+    std::vector<StateTree::Change> leaves;
+    store->visit(Family::state, {}, {}, [&](BytesView key, BytesView value) {
+      const Hash key_hash = crypto::sha256(key);
+      if (key_hash.bytes[0] < first || key_hash.bytes[0] >= end) return;
+      leaves.push_back({key_hash, crypto::sha256(value)});
+      while (leaves.size() == kPassLeavesMax && end > first + 1) {
+        end -= 1 + (end - first) / 8;
+        std::erase_if(leaves, [end](const auto& leaf) { return leaf.key_hash.bytes[0] >= end; });
+      }
+    });
+    std::sort(leaves.begin(), leaves.end(),
+              [](const auto& a, const auto& b) { return a.key_hash < b.key_hash; });
+    for (auto at = leaves.begin(); at != leaves.end();) {
+      const auto to = at + std::min(kUpdateLeaves, leaves.end() - at);
+      tree.update({std::exchange(at, to), to});
+      tree.save();
+    }
+    store->flush();
+    if (end - first < kEnd) std::fprintf(stderr, "state tree: %u %% built\n", 100 * end / kEnd);
   }
-  KeyFilter take() { return std::move(filter_); }
-
- private:
-  std::mutex mutex_;
-  KeyFilter filter_;
-};
-
-constexpr std::size_t kNumbersAtOnce = 8192;
-
-StateLeaves read_range(const KeyValueStore& store, BytesView from, BytesView end,
-                       SharedFilter& filter) {
-  StateLeaves leaves;
-  std::vector<std::uint64_t> numbers;
-  std::uint64_t last_prefix = 0;
-  store.visit(Family::state, from, end, [&](BytesView key, BytesView value) {
-    leaves.add({crypto::sha256(key), crypto::sha256(value)});
-    numbers.push_back(KeyFilter::of_key(key));
-    const auto prefix = KeyFilter::of_prefix(key);
-    if (prefix && *prefix != last_prefix) numbers.push_back(last_prefix = *prefix);
-    if (numbers.size() < kNumbersAtOnce) return;
-    filter.add(numbers);
-    numbers.clear();
-  });
-  filter.add(numbers);
-  return leaves;
 }
 
-}  // namespace
-
-/// Uses one thread for each core, because reading and hashing take longer than building the tree.
-Result<void> Chain::State::rebuild_tree() {
-  std::vector<Bytes> starts = {Bytes{}};
-  const unsigned threads = std::max(1U, std::thread::hardware_concurrency());
-  for (Bytes& key : store->split(Family::state, threads)) starts.push_back(std::move(key));
-  starts.emplace_back();
-  SharedFilter filter;
-  std::vector<StateLeaves> parts(starts.size() - 1);
-  std::vector<std::thread> others;
-  const auto read_part = [&](std::size_t i) {
-    parts[i] = read_range(*store, starts[i], starts[i + 1], filter);
-  };
-  for (std::size_t i = 1; i < parts.size(); ++i) others.emplace_back(read_part, i);
-  read_part(0);
-  for (std::thread& other : others) other.join();
-  hot.use_filter(filter.take());
-  for (std::size_t i = 1; i < parts.size(); ++i) parts[0].join(std::move(parts[i]));
-  tree.build(std::move(parts[0]));
-  if (tree.root() != newest.state_root) {
+/// The store lacks the tree if it is new, came from a snapshot, or an earlier program wrote it.
+Result<void> Chain::State::load_tree() {
+  Hash root = newest.state_root;
+  if (!tree.load(root)) {
+    build_tree();
+    root = tree.root();
+  } else if (const auto all = reader.scan({}, kCheckedRowsMax + 1); all.size() <= kCheckedRowsMax) {
+    std::vector<RowView> rows;
+    for (const KeyValue& row : all) rows.push_back({Family::state, row.key, row.value});
+    root = root_of(rows);
+  }
+  if (root != newest.state_root) {
     return corrupt("the state does not have the state_root of header " +
                    std::to_string(newest.height.value));
   }

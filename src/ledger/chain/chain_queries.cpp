@@ -142,6 +142,20 @@ Error not_here(std::string what, Height base) {
                                 "ask another node, or an archive");
 }
 
+/// The roots of all perfect subtrees, by their height.
+std::vector<std::vector<Hash>> levels_over(const std::vector<OperationLeaf>& leaves) {
+  std::vector<std::vector<Hash>> out(1);
+  for (const OperationLeaf& leaf : leaves) out[0].push_back(merkle_leaf_hash(encode(leaf)));
+  while (out.back().size() > 1) {
+    std::vector<Hash> above;
+    for (std::size_t i = 1; i < out.back().size(); i += 2) {
+      above.push_back(merkle_node_hash(out.back()[i - 1], out.back()[i]));
+    }
+    out.push_back(std::move(above));
+  }
+  return out;
+}
+
 /// The peak of `base` over exactly these leaves; nullopt if there is none.
 std::optional<Hash> peak_at(const Frontier& base, std::uint64_t first, std::uint64_t size) {
   std::uint64_t begin = 0;
@@ -409,13 +423,20 @@ Chain::StateAnswer Chain::prove_state(BytesView key) const {
 
 Result<std::vector<Hash>> Chain::prove_operation(Height height, std::uint32_t leaf_index) const {
   if (height > this->height()) return missing("this node has not executed that height");
-  TRY(const std::vector<OperationLeaf> leaves, read_leaves(height));
-  std::vector<Hash> leaf_hashes;
-  for (const OperationLeaf& leaf : leaves) {
-    leaf_hashes.push_back(merkle_leaf_hash(encode(leaf)));
+  constexpr std::size_t kTreesKept = 4;
+  const std::scoped_lock lock(state_->proving);
+  auto& trees = state_->operation_trees;
+  if (!trees.contains(height)) {
+    TRY(const std::vector<OperationLeaf> leaves, read_leaves(height));
+    if (trees.size() == kTreesKept) trees.erase(trees.begin());
+    trees[height] = levels_over(leaves);
   }
-  if (leaf_index >= leaf_hashes.size()) return missing("the block has no such operation");
-  return inclusion_path(leaf_hashes, leaf_index);
+  const std::vector<std::vector<Hash>>& levels = trees[height];
+  if (leaf_index >= levels[0].size()) return missing("the block has no such operation");
+  return inclusion_proof(
+      leaf_index, levels[0].size(), [&](std::uint64_t first, std::uint64_t size) {
+        return Result<Hash>(levels[static_cast<std::size_t>(std::countr_zero(size))][first / size]);
+      });
 }
 
 Result<std::vector<Hash>> Chain::prove_history(Height old_height, Height height) const {

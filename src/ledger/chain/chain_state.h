@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <mutex>
 #include <shared_mutex>
 #include <thread>
 
@@ -22,19 +23,16 @@ inline constexpr unsigned kSubtreeLevelMin = 8;
 /// after execution.
 inline constexpr std::size_t kRecentLeavesBytes = std::size_t{16} << 20;
 
-/// Memory target for state tree, memtable and row cache together. The tree takes what it needs. The
-/// memtable and the cache share the rest within the limits below, also when the tree alone exceeds
-/// the target.
+/// Memory target for state tree, memtable and row cache together. The tree takes what it needs, up
+/// to about 4 million keys. The memtable and the cache share the rest within the limits below.
 inline constexpr std::size_t kTreeAndRowsBytes = std::size_t{1000} << 20;
+inline constexpr std::size_t kTreeBytesMax = std::size_t{384} << 20;
+/// Pages of the tree that go with a flush. That is all of them unless the load is high.
+inline constexpr std::size_t kTreeFlushBytes = std::size_t{2} << 20;
 /// The memtable limit is 1 / kRowCopies of the rest: during a flush memory holds two memtables and
 /// the buffers of RocksDB.
 inline constexpr std::size_t kRowCopies = 5;
-inline constexpr std::size_t kGatherBytesMin = std::size_t{72} << 20;
 inline constexpr std::size_t kGatherBytesMax = std::size_t{160} << 20;
-/// Limit of the key filter for small states. For large ones the limit is a quarter of the tree's
-/// memory.
-inline constexpr std::size_t kFilterBytesMin = std::size_t{256} << 20;
-inline constexpr std::size_t kHotBytesMin = std::size_t{160} << 20;
 inline constexpr std::size_t kHotBytesMax = std::size_t{480} << 20;
 
 namespace chain_keys {
@@ -133,7 +131,7 @@ struct Chain::State {
         genesis(agreed),
         chain_id(chain_id_of(agreed)),
         reader(*store),
-        hot(*store, kHotBytesMin) {}
+        hot(*store, kHotBytesMax) {}
 
   const std::unique_ptr<KeyValueStore> store;
   const Genesis genesis;
@@ -143,7 +141,7 @@ struct Chain::State {
   /// Guards the members below. append() holds it exclusively from the update of the tree until the
   /// store has the block, so a shared lock gives tree, store and height of one block.
   mutable std::shared_mutex mutex;
-  StateTree tree{std::max(1U, std::thread::hardware_concurrency())};
+  StateTree tree{*store, kTreeBytesMax, std::max(1U, std::thread::hardware_concurrency())};
   StateCache hot;          ///< only for the thread that appends; not guarded
   StageTimes stage_times;  ///< only for the thread that appends; not guarded
   Header newest;
@@ -158,6 +156,10 @@ struct Chain::State {
   std::optional<SnapshotHead> base;  ///< snapshot with which the chain began, if any
   /// Ascending; the last epoch may not have begun. A deque, so that references stay valid.
   std::deque<crypto::EpochRecord> epochs;
+
+  /// Of the blocks whose operations were proved last. Each access in a block needs such a proof.
+  std::map<Height, std::vector<std::vector<Hash>>> operation_trees;
+  std::mutex proving;  ///< guards operation_trees
 
   const crypto::EpochRecord& epoch_at(Height height) const;
   /// Keeps the leaves of the newest block and drops the oldest ones above kRecentLeavesBytes.
@@ -182,7 +184,8 @@ struct Chain::State {
   Result<void> load_certificates();
   Result<void> load_pruned();
   Result<void> load_epochs();
-  Result<void> rebuild_tree();
+  Result<void> load_tree();
+  void build_tree();
 };
 
 /// The changes of the state tree that these rows cause.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/prefetch.h"
 #include "ledger/storage/row_table.h"
 #include "ledger/storage/store.h"
 
@@ -36,21 +35,9 @@ bool for_each_bit(std::uint64_t number, std::size_t words, const Bit& bit) {
 
 }  // namespace
 
-std::uint64_t KeyFilter::of_key(BytesView key) { return row_hash(key); }
-
 std::optional<std::uint64_t> KeyFilter::of_prefix(BytesView key) {
   if (key.size() < kStatePrefixBytes) return std::nullopt;
   return row_hash(key.first(kStatePrefixBytes));
-}
-
-void KeyFilter::add_key(BytesView key) {
-  add(of_key(key));
-  if (const auto prefix = of_prefix(key)) add(*prefix);
-}
-
-void KeyFilter::expect_key(BytesView key) const {
-  expect(of_key(key));
-  if (const auto prefix = of_prefix(key)) expect(*prefix);
 }
 
 void KeyFilter::grow(std::size_t room) {
@@ -63,12 +50,6 @@ std::size_t KeyFilter::next_room() const {
   std::size_t room = 0;
   for (const Part& part : parts_) room += part.room;
   return kGrowth * room;
-}
-
-void KeyFilter::expect(std::uint64_t number) const {
-  for (const Part& part : parts_) {
-    prefetch(&part.words[line_of(number, part.words.size())], kLineWords * sizeof(std::uint64_t));
-  }
 }
 
 void KeyFilter::add(std::uint64_t number) {
@@ -94,11 +75,6 @@ std::size_t KeyFilter::memory_bytes() const {
   std::size_t out = 0;
   for (const Part& part : parts_) out += part.words.size() * sizeof(std::uint64_t);
   return out;
-}
-
-std::size_t KeyFilter::next_memory_bytes() const {
-  const bool is_full = parts_.back().count == parts_.back().room;
-  return memory_bytes() + (is_full ? next_room() * kBitsOfNumber / 8 : 0);
 }
 
 }  // namespace baolian::ledger

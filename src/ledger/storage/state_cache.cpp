@@ -51,15 +51,9 @@ void StateCache::keep(std::uint64_t hash, BytesView key, BytesView value) const 
   young_.put(hash, key, value);
 }
 
-/// True only if the state has no row with this key.
-bool StateCache::is_absent(BytesView key) const {
-  return keys_ && !keys_->may_have(KeyFilter::of_key(key));
-}
-
 std::optional<Bytes> StateCache::read(BytesView key) const {
   const std::uint64_t hash = row_hash(key);
   if (const auto value = find(hash, key)) return to_bytes(*value);
-  if (is_absent(key)) return std::nullopt;
   auto value = store_.read(Family::state, key);
   if (value) keep(hash, key, *value);
   return value;
@@ -93,8 +87,6 @@ void StateCache::read_many(const std::vector<BytesView>& keys, const ValueSink& 
     }
     if (const auto value = find(hashes[i], keys[i])) {
       sink(i, value);
-    } else if (is_absent(keys[i])) {
-      sink(i, std::nullopt);
     } else {
       places.push_back(i);
       missing.push_back(to_bytes(keys[i]));
@@ -109,8 +101,6 @@ void StateCache::read_many(const std::vector<BytesView>& keys, const ValueSink& 
 }
 
 std::vector<KeyValue> StateCache::scan(const KeyRange& range, std::size_t limit) const {
-  const auto number = KeyFilter::of_prefix(range.prefix);
-  if (keys_ && number && !keys_->may_have(*number)) return {};
   return store_.scan(Family::state, range, limit);
 }
 
@@ -131,14 +121,10 @@ void StateCache::update(std::vector<Write>& group) {
   ASSERT(group.size() <= hashes.size());
   for (std::size_t i = 0; i < group.size(); ++i) hashes[i] = group[i].hash;
   expect_rows(std::span(hashes).first(group.size()));
-  if (keys_ && keys_->next_memory_bytes() > filter_bytes_max_) keys_.reset();
   for (Write& write : group) {
     write.is_here = young_.value(write.hash, write.key) || old_.value(write.hash, write.key);
-    if (keys_ && write.value && !write.is_here) keys_->expect_key(write.key);
   }
   for (const Write& write : group) {
-    // A cached row came from the state, so the filter already has its key.
-    if (keys_ && write.value && !write.is_here) keys_->add_key(write.key);
     old_.erase(write.hash, write.key);
     if (!write.value) {
       young_.erase(write.hash, write.key);

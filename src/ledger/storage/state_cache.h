@@ -8,7 +8,6 @@
 #include <span>
 #include <vector>
 
-#include "ledger/storage/key_filter.h"
 #include "ledger/storage/row_table.h"
 #include "ledger/storage/state_view.h"
 #include "ledger/storage/store.h"
@@ -20,9 +19,6 @@ namespace baolian::ledger {
 /// freed. The second condition frees rows that are no longer in use, and the memory that grown
 /// values left behind.
 ///
-/// A filter over all keys of the state (key_filter.h) answers most lookups of absent keys without
-/// the store.
-///
 /// Bounds:     bytes_max of memory plus one piece. A new limit takes effect as rows are added.
 /// Ownership:  does not own the store, which must outlive it.
 /// Threads:    only the thread that appends blocks; reads also change the cache.
@@ -31,12 +27,6 @@ class StateCache final : public StateReader {
   StateCache(const KeyValueStore& store, std::size_t bytes_max)
       : store_(store), generation_bytes_(bytes_max / 2) {}
   void set_cache_limit(std::size_t bytes_max) { generation_bytes_ = bytes_max / 2; }
-
-  /// Requires: the filter has all keys of the state. Without a filter every miss reads the store.
-  void use_filter(KeyFilter keys) { keys_ = std::move(keys); }
-  /// The filter keeps erased keys and so can outgrow the state. If its next growth would exceed
-  /// this limit, the cache drops it; the next start builds a new one.
-  void set_filter_limit(std::size_t bytes_max) { filter_bytes_max_ = bytes_max; }
 
   std::optional<Bytes> read(BytesView key) const override;
   using StateReader::scan;
@@ -51,7 +41,6 @@ class StateCache final : public StateReader {
   /// others by the rules above.
   void update(const std::vector<RowView>& writes);
 
-  std::size_t filter_bytes() const { return keys_ ? keys_->memory_bytes() : 0; }
   std::size_t row_count() const { return young_.row_count() + old_.row_count(); }
 
  private:
@@ -64,7 +53,6 @@ class StateCache final : public StateReader {
   void update(std::vector<Write>& group);
   void expect_rows(std::span<const std::uint64_t> hashes) const;
   std::optional<BytesView> find(std::uint64_t hash, BytesView key) const;
-  bool is_absent(BytesView key) const;
   bool is_generation_over() const;
   void keep(std::uint64_t hash, BytesView key, BytesView value) const;
   bool has_free_room() const {
@@ -72,9 +60,7 @@ class StateCache final : public StateReader {
   }
 
   const KeyValueStore& store_;
-  std::optional<KeyFilter> keys_;
   std::size_t generation_bytes_;
-  std::size_t filter_bytes_max_ = SIZE_MAX;
   // Reads are const to the caller although they fill the cache.
   mutable RowTable young_;
   mutable RowTable old_;

@@ -1,9 +1,12 @@
-/// The compact sparse Merkle tree in memory. Its size grows with the number of insured persons, so
-/// the lowest subtrees are not nodes but buckets of a few adjacent leaves. The hashes within a
-/// bucket are computed again when one of its leaves changes. Above the buckets, a node stores the
-/// hashes of its children beside the references, so that hashing it does not read the children.
-/// With millions of keys a cache miss costs as much as SHA-256. Recursion is at most 256 deep, the
-/// number of bits in kh.
+/// The compact sparse Merkle tree. In memory, the lowest subtrees are not nodes but buckets of a
+/// few adjacent leaves. The hashes within a bucket are computed again when one of its leaves
+/// changes. Above the buckets, a node stores the hashes of its children beside the references, so
+/// that hashing it does not read the children. With millions of keys a cache miss costs as much as
+/// SHA-256. Recursion is at most 256 deep, the number of bits in kh.
+///
+/// In the store, a page is a node with its nearest descendants (docs/formats.md, section 14). Pages
+/// split like those of a B-tree: the top node moves to the page above, and its children become
+/// pages. The row of a page that is not needed any more stays; no other page refers to it.
 ///
 /// The 16 subtrees below the top 4 bits are independent. Each has its own arenas, and threads can
 /// update them in parallel.
@@ -11,12 +14,17 @@
 
 #include <algorithm>
 #include <atomic>
-#include <iterator>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <mutex>
 #include <thread>
+#include <utility>
 
 #include "core/prefetch.h"
 #include "crypto/hash.h"
 #include "ledger/merkle.h"
+#include "ledger/storage/row_batch.h"
 #include "ledger/storage/sort_by_begin.h"
 
 namespace baolian::ledger {
@@ -26,24 +34,41 @@ constexpr unsigned kKeyBits = 256;
 /// Leaves in a bucket. A change hashes all leaves of its bucket, so large buckets save memory and
 /// cost time. Measured with 1 M keys in blocks of 3,000: buckets of up to 2 leaves take 116 bytes
 /// and 1.9 us a key; up to 4 take 90 bytes and 2.1 us; up to 8 take 78 bytes and half a microsecond
-/// more. A tree therefore begins with small buckets and uses larger ones from kSmallTreeLeavesMax
-/// leaves on.
+/// more.
 constexpr std::size_t kBucketLeavesMax = 4;
-constexpr std::size_t kSmallBucketLeavesMax = 2;
-constexpr std::size_t kSmallTreeLeavesMax = 3'000'000;
-/// Two neighbouring buckets are merged when they have at most half the leaves of a full one. Adding
-/// and erasing the same key then does not split and merge buckets each time.
-constexpr std::size_t kMergeLeavesMax = kBucketLeavesMax / 2;
 constexpr unsigned kTopBits = 4;
 constexpr std::size_t kSubtrees = std::size_t{1} << kTopBits;
 /// For fewer changes, starting threads costs more than it saves.
 constexpr std::size_t kParallelChangesMin = 4096;
-constexpr std::size_t kPieceLeaves = 4096;
+/// A change writes its whole page again. Smaller pages would need more reads for one path.
+constexpr std::size_t kPageBytesMax = 1024;
+/// First bytes of the nodes in a page. A smaller one is the number of leaves that follow.
+constexpr std::uint8_t kInnerTag = 0xFE;
+constexpr std::uint8_t kStoredTag = 0xFF;
 
 std::size_t subtree_of(const Hash& key_hash) { return key_hash.bytes[0] >> (8 - kTopBits); }
 
 bool bit_of(const Hash& key_hash, unsigned depth) {
   return ((key_hash.bytes[depth / 8] >> (7 - depth % 8)) & 1) != 0;
+}
+
+Hash with_bit(Hash path, unsigned depth) {
+  path.bytes[depth / 8] |= static_cast<std::uint8_t>(0x80U >> (depth % 8));
+  return path;
+}
+
+Bytes page_key(const Hash& path, unsigned depth) {
+  Bytes key = {kTreePageTag};
+  append(key, path.view().first(depth / 8 + 1));
+  key.back() &= static_cast<std::uint8_t>(0xFF00U >> (depth % 8));
+  key.push_back(static_cast<std::uint8_t>(depth));
+  return key;
+}
+
+Bytes journal_key(std::uint64_t number) {
+  Bytes key = {kTreeJournalTag};
+  append_big_endian(key, number, sizeof number);
+  return key;
 }
 
 Hash leaf_hash_of(const Hash& key_hash, const Hash& value_hash) {
@@ -112,6 +137,7 @@ using Changes = std::span<const Change>;
 
 using Leaf = StateLeaf;
 using Leaves = std::span<const Leaf>;
+static_assert(sizeof(Leaf) == 2 * Hash::kSize, "pages contain leaves as they are in memory");
 
 Hash hash_of(const Leaf& leaf) { return leaf_hash_of(leaf.key_hash, leaf.value_hash); }
 
@@ -181,29 +207,38 @@ struct Sought {
 /// One of the 16 subtrees.
 class Subtree {
  public:
-  Subtree() {
+  Subtree(const KeyValueStore* store, std::size_t number) : store_(store) {
+    path_.bytes[0] = static_cast<std::uint8_t>(number << (8 - kTopBits));
     for (std::size_t size = 1; size <= kBucketLeavesMax; ++size) buckets_.emplace_back(size);
   }
 
-  /// Requires: the subtree is empty; `leaves` are ascending and belong to it.
-  void fill(Leaves leaves) {
-    ASSERT(root_.ref == kEmpty);
-    leaf_count_ = leaves.size();
-    root_ = build(leaves, kTopBits);
+  /// Reads the top page. Returns: false if it is missing or damaged. Requires: an empty subtree.
+  bool load() {
+    const std::optional<Child> top = read_page(path_, kTopBits);
+    root_ = top.value_or(Child{});
+    unsaved_bytes_ = 0;
+    return top.has_value();
   }
+  void save(RowBatch& pages) {
+    if (std::exchange(unsaved_bytes_, 0) == 0) return;
+    Bytes top;
+    write(root_, path_, kTopBits, top, pages);
+    pages.put(Family::meta, page_key(path_, kTopBits), top);
+  }
+  /// An estimate; 0 only if the store has the subtree as it is.
+  std::size_t unsaved_bytes() const { return unsaved_bytes_; }
+
   /// Requires: `changes` are ascending and belong to this subtree.
   void update(Changes changes) {
     expect(changes);
     root_ = apply(root_, changes, kTopBits);
   }
   const Hash& hash() const { return root_.hash; }
-  std::size_t leaf_count() const { return leaf_count_; }
-  /// The single leaf. Requires: leaf_count() == 1.
-  const Leaf& only_leaf() const {
-    ASSERT(leaf_count_ == 1 && is_bucket(root_.ref));
-    return leaves_of(root_.ref).front();
-  }
-  void prove(const Sought& sought, StateProof& proof) const;
+  /// The number of leaves, or 2 if there are more.
+  std::size_t few_leaves() const { return few_leaves(root_.ref); }
+  /// Requires: few_leaves() == 1.
+  Leaves only_leaf() const { return leaves_of(root_.ref); }
+  void prove(const Sought& sought, StateProof& proof);
 
   std::size_t memory_bytes() const {
     std::size_t bytes = inners_.memory_bytes();
@@ -216,6 +251,7 @@ class Subtree {
   /// rest its slot in the arena for that size. Otherwise: the slot of an inner node, plus one.
   using Ref = std::uint32_t;
   static constexpr Ref kEmpty = 0;
+  static constexpr Ref kStored = 0x7FFFFFFFU;  ///< a page that has not been read
   static constexpr Ref kBucketBit = 0x80000000U;
   static constexpr unsigned kSizeShift = 28;
   static constexpr Ref kSlotMask = (Ref{1} << kSizeShift) - 1;
@@ -223,19 +259,21 @@ class Subtree {
   struct Inner {
     std::array<Ref, 2> refs{};
     std::array<Hash, 2> hashes{};
+    bool is_page = false;     ///< the top node of a page of its own
+    bool is_changed = false;  ///< since save()
   };
   struct Child {
     Ref ref = kEmpty;
     Hash hash;  ///< zeros when empty
   };
 
-  /// Existing buckets keep their size until they change.
-  std::size_t bucket_leaves_max() const {
-    return leaf_count_ > kSmallTreeLeavesMax / kSubtrees ? kBucketLeavesMax : kSmallBucketLeavesMax;
-  }
-
   static bool is_bucket(Ref ref) { return (ref & kBucketBit) != 0; }
   static std::size_t bucket_size(Ref ref) { return ((ref & ~kBucketBit) >> kSizeShift) + 1; }
+  static bool is_inner(Ref ref) { return ref != kEmpty && ref != kStored && !is_bucket(ref); }
+  static std::size_t few_leaves(Ref ref) {
+    if (ref == kEmpty) return 0;
+    return is_bucket(ref) && bucket_size(ref) == 1 ? 1 : 2;
+  }
   /// The leaves of a bucket; none for an empty subtree.
   Leaves leaves_of(Ref ref) const {
     if (ref == kEmpty) return {};
@@ -266,49 +304,131 @@ class Subtree {
   bool merge(Leaves old, Changes changes);
   Child apply_to_bucket(const Child& at, Changes changes, unsigned depth);
   Child apply(const Child& at, Changes changes, unsigned depth);
+  std::optional<Child> parse(BytesView& page, unsigned depth);
+  std::optional<Child> read_page(const Hash& path, unsigned depth);
+  Ref read_child(const Hash& hash, const Hash& path, unsigned depth);
+  void write(const Child& at, const Hash& path, unsigned depth, Bytes& page, RowBatch& pages);
 
+  const KeyValueStore* store_;
+  Hash path_;
   Arena<Inner> inners_{1};
   std::vector<Arena<Leaf>> buckets_;  ///< by number of leaves, minus one
   std::vector<Leaf> merged_;          ///< result of merge(); a member to reuse its memory
   Child root_;
-  std::size_t leaf_count_ = 0;
+  std::size_t unsaved_bytes_ = 1;
 };
 
 /// Builds a subtree from ascending leaves.
 Subtree::Child Subtree::build(Leaves leaves, unsigned depth) {
   if (leaves.empty()) return {};
-  if (leaves.size() <= bucket_leaves_max()) return new_bucket(leaves, subtree_hash(leaves, depth));
+  if (leaves.size() <= kBucketLeavesMax) return new_bucket(leaves, subtree_hash(leaves, depth));
   const std::size_t middle = split_at(leaves, depth);
   const Child left = build(leaves.first(middle), depth + 1);
   const Child right = build(leaves.subspan(middle), depth + 1);
   return join(kEmpty, left, right);
 }
 
-/// Returns the node over two children, or one bucket if they have few leaves. Reuses the inner node
-/// `ref`; kEmpty: allocates one.
+/// Returns the node over two children, or their only leaf. Reuses the inner node `ref`; kEmpty:
+/// allocates one.
 Subtree::Child Subtree::join(Ref ref, const Child& left, const Child& right) {
-  const auto is_small = [](Ref child) { return child == kEmpty || is_bucket(child); };
-  if (is_small(left.ref) && is_small(right.ref)) {
-    const Leaves on_left = leaves_of(left.ref);
-    const Leaves on_right = leaves_of(right.ref);
-    const std::size_t count = on_left.size() + on_right.size();
-    if (count <= bucket_leaves_max() / 2) {
-      release(ref);
-      if (count <= 1) return on_left.empty() ? right : left;
-      std::array<Leaf, kMergeLeavesMax> leaves;
-      std::copy(on_right.begin(), on_right.end(),
-                std::copy(on_left.begin(), on_left.end(), leaves.begin()));
-      release(left.ref);
-      release(right.ref);
-      return new_bucket(Leaves(leaves).first(count), merkle_node_hash(left.hash, right.hash));
-    }
+  if (few_leaves(left.ref) + few_leaves(right.ref) <= 1) {
+    release(ref);
+    return left.ref == kEmpty ? right : left;
   }
   if (ref == kEmpty) {
     ref = inners_.take() + 1;
-    ASSERT(!is_bucket(ref));
+    ASSERT(is_inner(ref));
+    *inners_.at(ref - 1) = {};
   }
-  *inners_.at(ref - 1) = {.refs = {left.ref, right.ref}, .hashes = {left.hash, right.hash}};
+  Inner& node = *inners_.at(ref - 1);
+  if (node.is_page && !node.is_changed) unsaved_bytes_ += kPageBytesMax;
+  node = {{left.ref, right.ref}, {left.hash, right.hash}, node.is_page, true};
   return {.ref = ref, .hash = merkle_node_hash(left.hash, right.hash)};
+}
+
+/// Removes a node with its descendants from the front of `page`. nullopt: the page is damaged.
+std::optional<Subtree::Child> Subtree::parse(BytesView& page, unsigned depth) {
+  if (page.empty()) return std::nullopt;
+  const std::uint8_t tag = page.front();
+  page = page.subspan(1);
+  if (tag == 0) return Child{};
+  if (tag == kInnerTag && depth < kKeyBits) {
+    const std::optional<Child> left = parse(page, depth + 1);
+    const std::optional<Child> right = left ? parse(page, depth + 1) : std::nullopt;
+    return right ? std::optional(join(kEmpty, *left, *right)) : std::nullopt;
+  }
+  const std::size_t size = tag == kStoredTag ? Hash::kSize : tag * sizeof(Leaf);
+  if (size > std::min(page.size(), kBucketLeavesMax * sizeof(Leaf))) return std::nullopt;
+  const BytesView bytes = std::exchange(page, page.subspan(size)).first(size);
+  if (tag == kStoredTag) return Child{kStored, Hash::from(bytes)};
+  std::array<Leaf, kBucketLeavesMax> all;
+  std::memcpy(static_cast<void*>(all.data()), bytes.data(), size);
+  for (std::size_t i = 1; i < tag; ++i) {
+    const bool is_next = all[i - 1].key_hash < all[i].key_hash;
+    if (!is_next || !shares_prefix(all[0].key_hash, all[i].key_hash, depth)) return std::nullopt;
+  }
+  const Leaves leaves = Leaves(all).first(tag);
+  return new_bucket(leaves, subtree_hash(leaves, depth));
+}
+
+std::optional<Subtree::Child> Subtree::read_page(const Hash& path, unsigned depth) {
+  const Bytes row = store_->read(Family::meta, page_key(path, depth)).value_or(Bytes());
+  BytesView page = row;
+  const std::optional<Child> top = parse(page, depth);
+  return page.empty() && top && top->ref != kStored ? top : std::nullopt;
+}
+
+Subtree::Ref Subtree::read_child(const Hash& hash, const Hash& path, unsigned depth) {
+  const std::optional<Child> top = depth < kKeyBits ? read_page(path, depth) : std::nullopt;
+  if (!top || top->hash != hash || !is_inner(top->ref)) {
+    std::fputs(
+        "chain store: a page of the state tree is missing or damaged; the node stops. Run "
+        "baoliand --reindex --config FILE\n",
+        stderr);
+    std::abort();
+  }
+  Inner& node = *inners_.at(top->ref - 1);
+  node.is_page = true;
+  node.is_changed = false;
+  return top->ref;
+}
+
+/// Appends the node `at` to `page`, and adds the changed pages below it to `pages`.
+void Subtree::write(const Child& at, const Hash& path, unsigned depth, Bytes& page,
+                    RowBatch& pages) {
+  const auto refer_to = [&page](const Hash& hash) {
+    page.push_back(kStoredTag);
+    append(page, hash.view());
+  };
+  if (at.ref == kStored) return refer_to(at.hash);
+  if (!is_inner(at.ref)) {
+    const Leaves leaves = leaves_of(at.ref);
+    page.push_back(static_cast<std::uint8_t>(leaves.size()));
+    return append(page,
+                  {reinterpret_cast<const std::uint8_t*>(leaves.data()), leaves.size_bytes()});
+  }
+  Inner& node = *inners_.at(at.ref - 1);
+  if (!std::exchange(node.is_changed, false) && node.is_page) return refer_to(at.hash);
+  const std::size_t start = page.size();
+  const auto write_node = [&] {
+    page.resize(start);
+    page.push_back(kInnerTag);
+    write({node.refs[0], node.hashes[0]}, path, depth + 1, page, pages);
+    write({node.refs[1], node.hashes[1]}, with_bit(path, depth), depth + 1, page, pages);
+  };
+  write_node();
+  if (page.size() - start > kPageBytesMax) {
+    node.is_page = false;
+    for (const Ref ref : node.refs) {
+      Inner* const child = is_inner(ref) ? inners_.at(ref - 1) : nullptr;
+      if (child != nullptr && !child->is_page) child->is_page = child->is_changed = true;
+    }
+    write_node();
+  }
+  if (!node.is_page) return;
+  pages.put(Family::meta, page_key(path, depth), BytesView(page).subspan(start));
+  page.resize(start);
+  refer_to(at.hash);
 }
 
 /// Prefetches the paths of all changes, level by level. The address of a node is known only when
@@ -322,9 +442,9 @@ void Subtree::expect(Changes changes) const {
   walkers.reserve(changes.size());
   for (const Change& change : changes) walkers.push_back({&change.key_hash, root_.ref});
   const auto step = [this](Walker& walker, unsigned depth) {
-    if (walker.at == kEmpty || is_bucket(walker.at)) return true;  // the path has ended
+    if (!is_inner(walker.at)) return true;  // the path has ended
     walker.at = inners_.at(walker.at - 1)->refs[bit_of(*walker.path, depth) ? 1 : 0];
-    if (walker.at == kEmpty) return true;
+    if (walker.at == kEmpty || walker.at == kStored) return true;
     if (is_bucket(walker.at)) {
       const Leaves leaves = leaves_of(walker.at);
       fetch(leaves.data(), leaves.size_bytes());
@@ -358,8 +478,7 @@ bool Subtree::merge(Leaves old, Changes changes) {
 Subtree::Child Subtree::apply_to_bucket(const Child& at, Changes changes, unsigned depth) {
   const Leaves old = leaves_of(at.ref);
   if (!merge(old, changes)) return at;
-  leaf_count_ += merged_.size();
-  leaf_count_ -= old.size();
+  unsaved_bytes_ += 1 + (std::max(merged_.size(), old.size()) - old.size()) * sizeof(Leaf);
   if (merged_.size() == old.size()) {
     std::copy(merged_.begin(), merged_.end(), buckets_[old.size() - 1].at(at.ref & kSlotMask));
     return {.ref = at.ref, .hash = subtree_hash(merged_, depth)};
@@ -371,7 +490,10 @@ Subtree::Child Subtree::apply_to_bucket(const Child& at, Changes changes, unsign
 /// Applies ascending changes to the subtree `at`. Requires: all changes belong to it.
 Subtree::Child Subtree::apply(const Child& at, Changes changes, unsigned depth) {
   if (changes.empty()) return at;
-  if (at.ref == kEmpty || is_bucket(at.ref)) return apply_to_bucket(at, changes, depth);
+  if (at.ref == kStored) {
+    return apply({read_child(at.hash, changes.front().key_hash, depth), at.hash}, changes, depth);
+  }
+  if (!is_inner(at.ref)) return apply_to_bucket(at, changes, depth);
   const std::size_t middle = split_at(changes, depth);
   const Inner node = *inners_.at(at.ref - 1);  // a copy, because the calls below may free the slot
   const Child old_left{.ref = node.refs[0], .hash = node.hashes[0]};
@@ -402,14 +524,18 @@ void prove_in_leaves(Leaves leaves, unsigned depth, const Sought& sought, StateP
   }
 }
 
-void Subtree::prove(const Sought& sought, StateProof& proof) const {
+void Subtree::prove(const Sought& sought, StateProof& proof) {
   Ref at = root_.ref;
   unsigned depth = kTopBits;
-  for (; at != kEmpty && !is_bucket(at); ++depth) {
+  for (; is_inner(at); ++depth) {
     if (depth == sought.bits) return;
-    const Inner& node = *inners_.at(at - 1);
+    Inner& node = *inners_.at(at - 1);
     const std::size_t side = bit_of(sought.path, depth) ? 1 : 0;
     proof.siblings.push_back(node.hashes[1 - side]);
+    if (node.refs[side] == kStored) {
+      if (depth + 1 == sought.bits) return;
+      node.refs[side] = read_child(node.hashes[side], sought.path, depth + 1);
+    }
     at = node.refs[side];
   }
   prove_in_leaves(leaves_of(at), depth, sought, proof);
@@ -420,7 +546,30 @@ void Subtree::prove(const Sought& sought, StateProof& proof) const {
 /// The 16 subtrees and the nodes above them as a binary heap: top[1] is the root, top[2 i] and
 /// top[2 i + 1] are the children of top[i], and top[16 + s] is subtree s.
 struct StateTree::Nodes {
-  explicit Nodes(unsigned wanted_threads) : threads(wanted_threads) {}
+  Nodes(KeyValueStore* pages, std::size_t cache, unsigned wanted_threads)
+      : store(pages), cache_bytes(cache), threads(wanted_threads) {
+    for (std::size_t s = 0; s < kSubtrees; ++s) subtrees.emplace_back(store, s);
+  }
+
+  std::size_t sum(std::size_t (Subtree::*bytes)() const) const {
+    std::size_t out = 0;
+    for (const Subtree& subtree : subtrees) out += (subtree.*bytes)();
+    return out;
+  }
+  bool is_full() const { return sum(&Subtree::memory_bytes) > cache_bytes; }
+
+  /// Frees whole subtrees, in turn. Keys are hashed, so all subtrees are used equally often.
+  void evict() {
+    if (!is_full()) return;
+    for (std::size_t i = 0; i < kSubtrees && sum(&Subtree::memory_bytes) > cache_bytes / 8 * 7;
+         ++i) {
+      const std::size_t s = evicted++ % kSubtrees;
+      if (subtrees[s].unsaved_bytes() > 0) continue;
+      subtrees[s] = Subtree(store, s);
+      const bool is_loaded = subtrees[s].load();
+      ASSERT(is_loaded && subtrees[s].hash() == top[kSubtrees + s].hash);
+    }
+  }
 
   void update(Changes changes) {
     std::array<Changes, kSubtrees> parts;
@@ -451,7 +600,7 @@ struct StateTree::Nodes {
 
   void hash_top() {
     for (std::size_t s = 0; s < kSubtrees; ++s) {
-      top[kSubtrees + s] = {subtrees[s].hash(), subtrees[s].leaf_count()};
+      top[kSubtrees + s] = {subtrees[s].hash(), subtrees[s].few_leaves()};
     }
     for (std::size_t i = kSubtrees - 1; i > 0; --i) {
       const Top& left = top[2 * i];
@@ -465,7 +614,9 @@ struct StateTree::Nodes {
     }
   }
 
-  StateProof prove(const Sought& sought) const {
+  StateProof prove(const Sought& sought) {
+    const std::scoped_lock lock(proving);
+    evict();
     StateProof proof;
     std::size_t at = 1;
     for (unsigned depth = 0; at < kSubtrees && top[at].leaf_count > 1; ++depth) {
@@ -479,20 +630,33 @@ struct StateTree::Nodes {
       return proof;
     }
     while (at < kSubtrees) at = 2 * at + (top[2 * at].leaf_count == 1 ? 0 : 1);
-    prove_in_leaves({&subtrees[at - kSubtrees].only_leaf(), 1}, kTopBits, sought, proof);
+    prove_in_leaves(subtrees[at - kSubtrees].only_leaf(), kTopBits, sought, proof);
     return proof;
   }
 
   struct Top {
     Hash hash;
-    std::size_t leaf_count = 0;
+    std::size_t leaf_count = 0;  ///< exact only below 2
   };
-  std::array<Subtree, kSubtrees> subtrees;
+  std::vector<Subtree> subtrees;
   std::array<Top, 2 * kSubtrees> top;
+  KeyValueStore* store;
+  std::size_t cache_bytes;
   unsigned threads;
+  std::size_t evicted = 0;
+  std::size_t saved = 0;
+  /// The journal has the rows [journal_first, journal_end). The pages of a subtree contain the
+  /// changes of all rows before its journal_needed.
+  std::uint64_t journal_first = 0;
+  std::uint64_t journal_end = 0;
+  std::array<std::uint64_t, kSubtrees> journal_needed{};
+  std::mutex proving;  ///< a proof reads pages into the subtrees
 };
 
-StateTree::StateTree(unsigned threads) : nodes_(std::make_unique<Nodes>(threads)) {}
+StateTree::StateTree(unsigned threads)
+    : nodes_(std::make_unique<Nodes>(nullptr, SIZE_MAX, threads)) {}
+StateTree::StateTree(KeyValueStore& store, std::size_t cache_bytes, unsigned threads)
+    : nodes_(std::make_unique<Nodes>(&store, cache_bytes, threads)) {}
 StateTree::~StateTree() = default;
 StateTree::StateTree(StateTree&&) noexcept = default;
 StateTree& StateTree::operator=(StateTree&&) noexcept = default;
@@ -507,49 +671,71 @@ void StateTree::update(std::vector<Change> changes) {
   nodes_->update(changes);
 }
 
-void StateLeaves::add(const StateLeaf& leaf) {
-  auto& pieces = pieces_[subtree_of(leaf.key_hash)];
-  if (pieces.empty() || pieces.back().size() == kPieceLeaves) {
-    pieces.emplace_back().reserve(kPieceLeaves);
+void StateTree::update(std::vector<Change> changes, RowBatch& rows) {
+  Bytes row;
+  row.reserve(changes.size() * sizeof(Leaf));
+  for (const Change& change : changes) {
+    append(row, change.key_hash.view());
+    append(row, change.value_hash.value_or(Hash{}).view());
   }
-  pieces.back().push_back(leaf);
+  if (!row.empty()) rows.take(Family::meta, journal_key(nodes_->journal_end++), std::move(row));
+  update(std::move(changes));
 }
 
-void StateLeaves::join(StateLeaves&& other) {
-  for (std::size_t s = 0; s < kParts; ++s) {
-    // The last piece may have free space. That is harmless: add() only looks at the new last piece.
-    std::move(other.pieces_[s].begin(), other.pieces_[s].end(), std::back_inserter(pieces_[s]));
-    other.pieces_[s].clear();
-  }
+/// A subtree may have been saved after a row of the journal. The later rows restore its values.
+bool StateTree::load(const Hash& root) {
+  StateTree stored(*nodes_->store, nodes_->cache_bytes, nodes_->threads);
+  bool is_whole = std::ranges::all_of(stored.nodes_->subtrees, &Subtree::load);
+  stored.nodes_->hash_top();
+  const Bytes journal = {kTreeJournalTag};
+  nodes_->store->visit(
+      Family::meta, journal, Bytes{kTreeJournalTag + 1}, [&](BytesView key, BytesView row) {
+        if (key.size() != journal_key(0).size()) return;
+        const std::uint64_t number = read_big_endian(key.subspan(1));
+        if (number != nodes_->journal_end) nodes_->journal_first = number;
+        nodes_->journal_end = number + 1;
+        std::vector<Change> changes;
+        for (; is_whole && row.size() >= sizeof(Leaf); row = row.subspan(sizeof(Leaf))) {
+          const Hash value = Hash::from(row.subspan(Hash::kSize, Hash::kSize));
+          changes.push_back({Hash::from(row.first(Hash::kSize)), value});
+          if (value.is_zero()) changes.back().value_hash.reset();
+        }
+        stored.update(std::move(changes));
+      });
+  if (!is_whole || stored.root() != root) return false;
+  stored.nodes_->journal_first = nodes_->journal_first;
+  stored.nodes_->journal_end = nodes_->journal_end;
+  *this = std::move(stored);
+  return true;
 }
 
-void StateTree::build(StateLeaves leaves) {
-  static_assert(StateLeaves::kParts == kSubtrees);
-  Nodes::for_each_subtree(nodes_->threads, [&](std::size_t s) {
-    std::vector<StateLeaf> all;
-    std::size_t count = 0;
-    for (const auto& piece : leaves.pieces_[s]) count += piece.size();
-    all.reserve(count);
-    for (auto& piece : leaves.pieces_[s]) {
-      all.insert(all.end(), piece.begin(), piece.end());
-      piece = {};
-    }
-    std::sort(all.begin(), all.end(),
-              [](const StateLeaf& a, const StateLeaf& b) { return a.key_hash < b.key_hash; });
-    for (std::size_t i = 1; i < all.size(); ++i) ASSERT(all[i - 1].key_hash < all[i].key_hash);
-    nodes_->subtrees[s].fill(all);
-  });
-  nodes_->hash_top();
+void StateTree::save(std::size_t bytes) {
+  Nodes& n = *nodes_;
+  RowBatch rows;
+  for (std::size_t i = 0, written = 0; i < kSubtrees && written <= bytes; ++i) {
+    Subtree& next = n.subtrees[n.saved++ % kSubtrees];
+    written += next.unsaved_bytes();
+    next.save(rows);
+  }
+  for (std::size_t s = 0; s < kSubtrees; ++s) {
+    if (n.subtrees[s].unsaved_bytes() == 0) n.journal_needed[s] = n.journal_end;
+  }
+  for (; n.journal_first < std::ranges::min(n.journal_needed); ++n.journal_first) {
+    rows.put(Family::meta, journal_key(n.journal_first), std::nullopt);
+  }
+  if (!rows.rows().empty()) n.store->apply_rows(rows.rows());
+  n.evict();
+}
+
+void StateTree::make_room() {
+  for (std::size_t i = 0; i < kSubtrees && nodes_->is_full(); ++i) save(0);
 }
 
 Hash StateTree::root() const { return nodes_->top[1].hash; }
 
-std::size_t StateTree::leaf_count() const { return nodes_->top[1].leaf_count; }
-
 std::size_t StateTree::memory_bytes() const {
-  std::size_t bytes = 0;
-  for (const Subtree& subtree : nodes_->subtrees) bytes += subtree.memory_bytes();
-  return bytes;
+  const std::scoped_lock lock(nodes_->proving);
+  return nodes_->sum(&Subtree::memory_bytes);
 }
 
 StateProof StateTree::prove(BytesView key) const {

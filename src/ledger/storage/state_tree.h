@@ -5,11 +5,9 @@
 ///   subtree with one leaf   that leaf
 ///   empty subtree           32 zero bytes
 ///
-/// The root depends only on the set of keys and values. The tree is kept in memory and rebuilt at
-/// start.
+/// The root depends only on the set of keys and values.
 #pragma once
 
-#include <array>
 #include <memory>
 #include <optional>
 #include <span>
@@ -64,26 +62,26 @@ struct StateLeaf {
 Result<void> check_prefix_proof(const Hash& root, const Hash& prefix, unsigned bits,
                                 std::span<const StateLeaf> leaves, const StateProof& proof);
 
-/// Collects the leaves of a whole state in any order for StateTree::build(). 64 bytes a leaf, in
-/// pieces that are freed while the tree is built.
-class StateLeaves {
- public:
-  void add(const StateLeaf& leaf);
-  /// Moves the leaves of `other` to this collection.
-  void join(StateLeaves&& other);
+class KeyValueStore;
+class RowBatch;
 
- private:
-  friend class StateTree;
-  static constexpr std::size_t kParts = 16;  ///< by the top bits of kh
-  std::array<std::vector<std::vector<StateLeaf>>, kParts> pieces_;
-};
+/// First bytes of the tree's keys in Family::meta.
+inline constexpr char kTreePageTag = 'T';
+inline constexpr char kTreeJournalTag = 'U';
 
-/// Huge pages were measured to make the tree no faster.
+/// A tree with a store keeps itself there as pages of up to 1 KiB, and reads a page when a change
+/// or a proof first needs it. A page that does not have the hash which its parent names ends the
+/// process. Writing the pages of each block would double the bytes that a node writes. So a block
+/// adds only its changes to a journal, and the pages follow later.
+///
+/// Threads: one writer, or any number of callers of const functions.
 class StateTree {
  public:
-  /// For large updates, up to `threads` threads share the 16 subtrees below the top 4 bits. The
-  /// root does not depend on the number of threads.
+  /// An empty tree that stays in memory. For large updates, up to `threads` threads share the 16
+  /// subtrees below the top 4 bits. The root does not depend on the number of threads.
   explicit StateTree(unsigned threads = 1);
+  /// An empty tree that save() writes to `store`. It keeps about `cache_bytes` in memory.
+  StateTree(KeyValueStore& store, std::size_t cache_bytes, unsigned threads = 1);
   ~StateTree();
   StateTree(StateTree&&) noexcept;
   StateTree& operator=(StateTree&&) noexcept;
@@ -96,11 +94,17 @@ class StateTree {
   /// Applies the changes of a block in one pass that hashes each changed node once. `changes` may
   /// be in any order. Requires: each key once.
   void update(std::vector<Change> changes);
-  /// Builds the tree from all leaves and hashes each node once; repeated update() calls would hash
-  /// most nodes many times. Requires: the tree is empty; each key once.
-  void build(StateLeaves leaves);
+  /// Also adds the changes to `rows`, which the caller applies to the store before save().
+  void update(std::vector<Change> changes, RowBatch& rows);
+  /// Becomes the tree of the store's pages and journal if that has this root. Otherwise it stays
+  /// empty and returns false. Requires: a store; the tree is empty.
+  bool load(const Hash& root);
+  /// Applies the changed pages of the 16 subtrees to the store, in turn, until about `bytes` are
+  /// written. Shortens the journal and frees memory above the limit. Requires: a store.
+  void save(std::size_t bytes = SIZE_MAX);
+  /// Saves as much as it takes to keep the limit of memory.
+  void make_room();
   Hash root() const;
-  std::size_t leaf_count() const;
   /// Memory of all nodes, used and free, without the allocator's overhead.
   std::size_t memory_bytes() const;
   StateProof prove(BytesView key) const;

@@ -55,6 +55,14 @@ class StateReader {
 bool find_row(const StateReader& state, BytesView prefix,
               const std::function<bool(const KeyValue&)>& visit);
 
+inline void for_each_row(const StateReader& state, BytesView prefix,
+                         const std::function<void(const KeyValue&)>& visit) {
+  find_row(state, prefix, [&visit](const KeyValue& row) {
+    visit(row);
+    return false;
+  });
+}
+
 /// Bytewise order of keys; maps with this order accept views in lookups.
 struct KeyOrder {
   using is_transparent = void;

@@ -64,9 +64,6 @@ class KeyValueStore {
   /// The values of many keys; nullopt for absent ones. Fastest for ascending keys.
   virtual std::vector<std::optional<Bytes>> read_many(Family family,
                                                       const std::vector<Bytes>& keys) const;
-  /// Ascending keys that divide a family into about `parts` ranges of equal size, so that several
-  /// threads can read it. Fewer or none if the sizes are not known.
-  virtual std::vector<Bytes> split(Family, std::size_t /*parts*/) const { return {}; }
   /// The present state, unaffected by later writes. The store must outlive the reader. Old rows
   /// stay on disk as long as the reader exists.
   virtual std::unique_ptr<StateReader> freeze_state() const = 0;
@@ -105,7 +102,7 @@ class KeyValueStore {
   virtual void apply_and_flush(const std::vector<RowView>& rows);
 };
 
-/// How compaction compresses rows of the families state and index. A store reads both forms.
+/// How compaction compresses rows of the families state, index and meta. A store reads both forms.
 enum class Packing : std::uint8_t {
   fast,   ///< for a running node, which compacts the same rows repeatedly
   dense,  ///< for an explicit compaction: smaller files, more CPU time

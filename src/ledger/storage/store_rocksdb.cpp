@@ -161,7 +161,7 @@ rocksdb::ColumnFamilyOptions family_options(Family family, Packing packing,
   // Set for every family, because one that waits for compaction stops the writes of all.
   options.level0_slowdown_writes_trigger = kSortedRunsSlow;
   options.level0_stop_writes_trigger = kSortedRunsStop;
-  const bool is_rewritten = family == Family::state || family == Family::index;
+  const bool is_rewritten = family != Family::blocks;
   if (!is_rewritten || packing == Packing::dense) pack_densely(options);
   if (is_rewritten) {
     // Merges runs of similar size with each other. Compaction by levels would merge each small run
@@ -170,16 +170,13 @@ rocksdb::ColumnFamilyOptions family_options(Family family, Packing packing,
     options.level0_file_num_compaction_trigger = kSortedRunsMax;
     rocksdb::CompactionOptionsUniversal& merging = options.compaction_options_universal;
     merging.max_size_amplification_percent =
-        family == Family::state ? kYoungStatePercentMax : kYoungIndexPercentMax;
+        family == Family::index ? kYoungIndexPercentMax : kYoungStatePercentMax;
     merging.min_merge_width = kRunsMerged;
     merging.size_ratio = kRunsDiffer;
     merging.stop_style = rocksdb::kCompactionStopStyleSimilarSize;
   }
   if (family == Family::state) {
     options.prefix_extractor.reset(rocksdb::NewCappedPrefixTransform(kStatePrefixBytes));
-    // The filter in memory (key_filter.h) answers for absent keys, so a lookup that reaches the
-    // oldest run finds its row. That run needs no filter.
-    options.optimize_filters_for_hits = true;
   }
   if (family == Family::blocks) {
     options.enable_blob_files = true;
@@ -344,28 +341,6 @@ class RocksdbStore final : public KeyValueStore {
     return out;
   }
 
-  /// Uses the first key of each file, weighted by the size of the file.
-  std::vector<Bytes> split(Family family, std::size_t parts) const override {
-    rocksdb::ColumnFamilyMetaData meta;
-    database_->GetColumnFamilyMetaData(handle(family), &meta);
-    std::vector<std::pair<std::string, std::uint64_t>> files;
-    std::uint64_t total = 0;
-    for (const rocksdb::LevelMetaData& level : meta.levels) {
-      for (const rocksdb::SstFileMetaData& file : level.files) {
-        files.emplace_back(file.smallestkey, file.size);
-        total += file.size;
-      }
-    }
-    std::sort(files.begin(), files.end());
-    std::vector<Bytes> out;
-    std::uint64_t passed = 0;
-    for (const auto& [key, size] : files) {
-      if (passed * parts >= total * (out.size() + 1)) out.push_back(to_bytes(key));
-      passed += size;
-    }
-    return out;
-  }
-
   void apply(const std::vector<StoreWrite>& batch) override { apply_rows(views(batch)); }
 
   void apply_rows(const std::vector<RowView>& rows) override {
@@ -431,7 +406,8 @@ class RocksdbStore final : public KeyValueStore {
 
  private:
   void pace_merging() {
-    const int runs = std::max(sorted_runs(Family::state), sorted_runs(Family::index));
+    const int runs = std::max(
+        {sorted_runs(Family::state), sorted_runs(Family::index), sorted_runs(Family::meta)});
     database_->GetDBOptions().rate_limiter->SetBytesPerSecond(merge_bytes_per_second(runs));
   }
 

@@ -222,10 +222,6 @@ void WriteBehindStore::visit(Family family, BytesView first, BytesView end,
   KeyValueStore::visit(family, first, end, row);
 }
 
-std::vector<Bytes> WriteBehindStore::split(Family family, std::size_t parts) const {
-  return below_->split(family, parts);
-}
-
 std::unique_ptr<StateReader> WriteBehindStore::freeze_state() const {
   freeze();
   // Under the lock, so that a layer flushed in between is in the frozen state below.

@@ -35,7 +35,6 @@ class WriteBehindStore final : public KeyValueStore {
              const std::function<void(BytesView key, BytesView value)>& row) const override;
   std::vector<std::optional<Bytes>> read_many(Family family,
                                               const std::vector<Bytes>& keys) const override;
-  std::vector<Bytes> split(Family family, std::size_t parts) const override;
   std::unique_ptr<StateReader> freeze_state() const override;
   void apply(const std::vector<StoreWrite>& batch) override;
   void apply_rows(const std::vector<RowView>& rows) override;

@@ -48,6 +48,13 @@ Result<void> execute_all(const ledger::WholeChain& stored,
   return ok();
 }
 
+/// The next start builds it again.
+void erase_state_tree(ledger::KeyValueStore& store) {
+  store.erase_range(ledger::Family::meta, Bytes{ledger::kTreePageTag},
+                    Bytes{ledger::kTreeJournalTag + 1}, {});
+  store.flush();
+}
+
 }  // namespace
 
 Result<Height> reindex(ledger::KeyValueStore& store, std::unique_ptr<ledger::KeyValueStore> scratch,
@@ -61,6 +68,7 @@ Result<Height> reindex(ledger::KeyValueStore& store, std::unique_ptr<ledger::Key
     const std::shared_ptr<ledger::KeyValueStore> replayed = std::move(scratch);
     TRY(execute_all(stored, ledger::make_replay_store(*replayed, ledger::share_store(replayed)),
                     genesis, verifier, progress));
+    erase_state_tree(store);
     ledger::add_history(store, *replayed, stored.base());
     return stored.newest();
   }
@@ -72,6 +80,7 @@ Result<Height> reindex(ledger::KeyValueStore& store, std::unique_ptr<ledger::Key
   store.apply({ledger::index_mark_row(false)});
   store.flush();
   store.clear(ledger::Family::index);
+  erase_state_tree(store);
   TRY(execute_all(stored, ledger::make_replay_store(store, std::move(scratch)), genesis, verifier,
                   progress));
   store.flush();

@@ -62,7 +62,7 @@ struct Nodes {
     for (const Family family : {Family::blocks, Family::index, Family::meta}) {
       for (auto& row : store->scan(family, {}, {}, SIZE_MAX)) {
         const bool differs = family == Family::blocks && row.key.front() == 'c';
-        if (!differs) out.push_back(std::move(row));
+        if (!differs && !test::is_tree_page(family, row)) out.push_back(std::move(row));
       }
     }
     return out;
