@@ -5,6 +5,7 @@ baolian_program(baolian_adjudication_bench SOURCES adjudication_bench.cpp LINK b
 baolian_program(baolian_store_bench SOURCES store_bench.cpp LINK baolian::ledger)
 baolian_program(baolian_chain_bench SOURCES chain_bench.cpp chain_bench_world.cpp LINK baolian::node baolian::sim)
 baolian_program(baolian_prune_bench SOURCES prune_bench.cpp LINK baolian::node baolian::sim)
+baolian_program(baolian_copy_claims SOURCES copy_claims.cpp LINK baolian::node)
 
 # The putter of bench/compare.sh. Only where gRPC is installed: nothing else of the project needs it.
 find_program(BAOLIAN_PROTOC protoc)

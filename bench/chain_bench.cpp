@@ -22,7 +22,7 @@
 #include "core/prng.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
-#include "node/api/audit_log_page.h"
+#include "node/base/audit_log_page.h"
 #include "node/maintenance/reindex.h"
 
 namespace {

@@ -182,7 +182,7 @@ class JoinReport {
   int quiet_ = 0;
 };
 
-enum class Ending : std::uint8_t { signal, joined_store };
+enum class Ending : std::uint8_t { signal, needs_restart };
 
 /// Scripts wait for this line. With log_json every line of the output is JSON.
 void tell_ports(const node::Config& config, const node::Node& running) {
@@ -224,9 +224,9 @@ Result<Ending> run_node(const std::string& config_file, const node::Config& conf
       if (why) return fail(Errc::peer_unknown, *why);
     }
     running->watch();
-    if (running->has_joined_store()) {
+    if (running->needs_restart()) {
       running->stop();
-      return Ending::joined_store;
+      return Ending::needs_restart;
     }
   }
   running->stop();

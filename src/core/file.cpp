@@ -12,6 +12,7 @@
 #include <cstring>
 #include <string_view>
 
+#include "core/clock.h"
 #include "core/is_zero.h"
 
 namespace baolian::files {
@@ -25,10 +26,16 @@ Error io_error(const char* what, const std::string& path) {
 /// Marks temporary files; sweep_temporaries() removes every file whose name contains it.
 constexpr std::string_view kTemporaryMark = ".new";
 
+/// With the time, because each start in a container has the same process id.
+const std::string& own_mark() {
+  static const std::string mark = std::string(kTemporaryMark) + std::to_string(::getpid()) + "." +
+                                  std::to_string(wall_clock().value) + ".";
+  return mark;
+}
+
 std::string temporary_name(const std::string& path) {
   static std::atomic<std::uint64_t> counter{0};
-  return path + std::string(kTemporaryMark) + std::to_string(::getpid()) + "." +
-         std::to_string(counter++);
+  return path + own_mark() + std::to_string(counter++);
 }
 
 Result<void> fill_temporary(const std::string& path, BytesView bytes) {
@@ -155,10 +162,12 @@ Result<std::vector<std::string>> names_in(const std::string& directory, std::str
 }
 
 Result<void> sweep_temporaries(const std::string& directory) {
-  TRY(const std::vector<std::string> names, names_in(directory, ""));
-  for (const auto& name : names) {
-    if (name.find(kTemporaryMark) == std::string::npos) continue;
-    TRY(remove_file(directory + "/" + name));
+  const std::unique_ptr<DIR, int (*)(DIR*)> open(::opendir(directory.c_str()), ::closedir);
+  if (open == nullptr) return io_error("cannot list", directory);
+  while (const dirent* entry = ::readdir(open.get())) {
+    const std::string_view name = entry->d_name;
+    if (name.find(kTemporaryMark) == name.npos || name.find(own_mark()) != name.npos) continue;
+    TRY(remove_file(directory + "/" + entry->d_name));
   }
   return ok();
 }

@@ -53,7 +53,7 @@ std::string directory_of(const std::string& path);
 Result<void> make_directory(const std::string& path);
 /// Returns: Errc::io_failed.
 Result<void> sync_directory(const std::string& directory);
-/// Removes temporary files that a crash left behind. Requires: no thread or process writes into the
+/// Removes temporary files that a crash left behind. Requires: no other process writes into the
 /// directory. Returns: Errc::io_failed.
 Result<void> sweep_temporaries(const std::string& directory);
 /// Names of all entries that end with `suffix`, without the suffix, in ascending order. A temporary

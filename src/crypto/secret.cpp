@@ -3,22 +3,62 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <cstdlib>
+#include <mutex>
 #include <utility>
 
 #include "crypto/random.h"
 
 namespace baolian::crypto {
 
-Secret::Secret(std::size_t size_bytes) : size_bytes_(size_bytes) {
-  if (size_bytes == 0) return;
+namespace {
+
+/// With libsodium's canary, a block of this size fills one page of 4 KiB.
+constexpr std::size_t kBlockBytes = 4096 - 16;
+
+/// Guarded blocks that no secret uses. Getting one from libsodium and returning it takes several
+/// system calls.
+struct SpareBlocks {
+  std::mutex mutex;
+  std::array<std::uint8_t*, 256> blocks{};
+  std::size_t count = 0;
+};
+constinit SpareBlocks spare;
+
+/// The bytes end at a guard page.
+std::uint8_t* take_guarded(std::size_t size_bytes) {
+  const std::size_t block_bytes = std::max(size_bytes, kBlockBytes);
+  std::uint8_t* block = nullptr;
+  if (block_bytes == kBlockBytes) {
+    const std::scoped_lock lock(spare.mutex);
+    if (spare.count > 0) block = spare.blocks[--spare.count];
+  }
   initialize();  // determines the page size, which sodium_malloc needs
-  data_ = static_cast<std::uint8_t*>(sodium_malloc(size_bytes));
-  if (data_ == nullptr) {
+  if (block == nullptr) block = static_cast<std::uint8_t*>(sodium_malloc(block_bytes));
+  if (block == nullptr) {
     std::fputs("baolian: no guarded memory left for secrets (vm.max_map_count?)\n", stderr);
     std::abort();
   }
+  return block + block_bytes - size_bytes;
+}
+
+void give_back(std::span<std::uint8_t> bytes) {
+  if (bytes.empty()) return;
+  if (bytes.size() > kBlockBytes) return sodium_free(bytes.data());  // wipes it
+  wipe(bytes);
+  std::uint8_t* const block = bytes.data() + bytes.size() - kBlockBytes;
+  const std::scoped_lock lock(spare.mutex);
+  if (spare.count == spare.blocks.size()) return sodium_free(block);
+  spare.blocks[spare.count++] = block;
+}
+
+}  // namespace
+
+Secret::Secret(std::size_t size_bytes) : size_bytes_(size_bytes) {
+  if (size_bytes == 0) return;
+  data_ = take_guarded(size_bytes);
   std::fill_n(data_, size_bytes, std::uint8_t{0});
 }
 
@@ -34,15 +74,14 @@ Secret::Secret(Secret&& other) noexcept
 
 Secret& Secret::operator=(Secret&& other) noexcept {
   if (this != &other) {
-    sodium_free(data_);
+    give_back(mutable_view());
     data_ = std::exchange(other.data_, nullptr);
     size_bytes_ = std::exchange(other.size_bytes_, 0);
   }
   return *this;
 }
 
-// sodium_free() wipes the memory. It ignores nullptr.
-Secret::~Secret() { sodium_free(data_); }
+Secret::~Secret() { give_back(mutable_view()); }
 
 void wipe(std::span<std::uint8_t> bytes) { sodium_memzero(bytes.data(), bytes.size()); }
 

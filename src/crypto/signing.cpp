@@ -3,6 +3,7 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <mutex>
 
 #include "crypto/random.h"
 
@@ -19,9 +20,23 @@ class Ed25519Verifier final : public Verifier {
  public:
   bool verify(const PublicKey& key, BytesView message, const Signature& signature) const override {
     if (!has_algorithm(key, Algorithm::ed25519)) return false;
-    return crypto_sign_ed25519_verify_detached(signature.bytes.data(), message.data(),
-                                               message.size(), key.bytes.data() + 1) == 0;
+    const Hash all = sha256({key.view(), signature.view(), message});
+    Hash& place = valid_[read_big_endian(all.view().first(2)) % valid_.size()];
+    if (const std::scoped_lock lock(mutex_); place == all) return true;
+    if (crypto_sign_ed25519_verify_detached(signature.bytes.data(), message.data(), message.size(),
+                                            key.bytes.data() + 1) != 0) {
+      return false;
+    }
+    const std::scoped_lock lock(mutex_);
+    place = all;
+    return true;
   }
+
+ private:
+  mutable std::mutex mutex_;
+  /// Hashes of recent valid signatures with their keys and messages. The vault checks a block's
+  /// certificate for each access in it, after the consensus has checked its votes.
+  mutable std::array<Hash, 4096> valid_{};
 };
 
 class Ed25519Signer final : public Signer {

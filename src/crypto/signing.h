@@ -68,7 +68,7 @@ class Verifier {
                      const Hash& body_hash, const Signature& signature) const;
 };
 
-/// The production verifier: Ed25519 by libsodium. It has no state.
+/// The production verifier: Ed25519 by libsodium. It remembers recent valid signatures.
 const Verifier& ed25519_verifier();
 
 /// Owns a signing key. Signing the same message again gives the same signature. Thread-safe.

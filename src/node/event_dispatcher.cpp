@@ -11,6 +11,7 @@
 #include "core/thread_name.h"
 #include "node/claims/claim_messages.h"
 #include "node/mesh/institution_messages.h"
+#include "node/records/record_index.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -298,6 +299,7 @@ InstitutionId EventDispatcher::hospital_of(const ledger::Event& event) const {
 
 void EventDispatcher::act_on_reading(const ledger::Event& event, Height height,
                                      std::uint32_t index) {
+  index_records(services_, event);
   if (const auto granted = contracts::event_as<contracts::Granted>(event)) {
     parts_.release.on_granted(*granted);
   } else if (const auto released = contracts::event_as<contracts::Released>(event)) {

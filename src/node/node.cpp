@@ -44,6 +44,7 @@
 #include "node/submit/submission_queue.h"
 #include "replica/pruner.h"
 #include "replica/replica.h"
+#include "replica/work_queue.h"
 
 namespace baolian::node {
 namespace {
@@ -87,7 +88,7 @@ struct Node::State {
   std::unique_ptr<PublicContents> contents;
   std::optional<ClaimantIndex> claimants;
   std::unique_ptr<PendingDecisions> pending_decisions;
-  std::unique_ptr<PeerIncarnations> memory;
+  std::unique_ptr<PeerIncarnations> incarnations;
   std::unique_ptr<MeshTransport> mesh;
   std::unique_ptr<Monitor> monitor;
   std::unique_ptr<Submitter> submitter;
@@ -106,8 +107,8 @@ struct Node::State {
   std::optional<ReportedStays> reported;
   std::optional<UnsentDischarges> unsent;
   std::unique_ptr<DischargeReporter> discharges;
-  std::unique_ptr<RecordSender> release;
-  std::unique_ptr<DeliveryReceiver> reading;
+  std::unique_ptr<RecordSender> sender;
+  std::unique_ptr<DeliveryReceiver> receiver;
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
   std::optional<ClaimWork> work;
@@ -121,7 +122,7 @@ struct Node::State {
   std::optional<ClaimNotices> claim_notices;
   std::unique_ptr<AuditRoutes> audit;
   std::optional<GovernanceAgent> governance;
-  std::unique_ptr<EventDispatcher> agents;
+  std::unique_ptr<EventDispatcher> dispatcher;
   std::unique_ptr<HistoryExchange> history;
   std::unique_ptr<SubmissionQueue> transactions;
   std::unique_ptr<Api> api;
@@ -134,8 +135,9 @@ struct Node::State {
   std::unique_ptr<net::TextServer> metrics_server;  // null if not configured
   Height known_certified;  ///< newest certified height in the log at the start
   std::atomic<bool> failed{false};
-  std::atomic<bool> joined_store{false};
+  std::atomic<bool> needs_restart{false};
   std::atomic<bool> stopped{false};
+  WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
   WarningLog warning_log;
   std::uint64_t votes_saved_ms = 0;
   std::uint64_t said_waiting_ms = 0;
@@ -156,7 +158,7 @@ struct Node::State {
   Result<void> open_submitter();
   Result<void> open_mesh();
   Result<void> open_services();
-  Result<void> open_books();
+  Result<void> open_local_data();
   void open_transactions();
   Result<void> open_claims();
   Result<void> open_api();
@@ -253,7 +255,7 @@ Result<void> Node::State::open_replica() {
     failed = true;
     if (monitor) monitor->on_stopped();
   };
-  replica_config.on_joined = [this] { joined_store = true; };
+  replica_config.on_restart_needed = [this] { needs_restart = true; };
   replica_config.on_snapshot_problem = [](const std::string& reason) {
     spdlog::warn("no snapshot was made: {}", reason);
   };
@@ -318,11 +320,11 @@ Result<void> Node::State::open_mesh() {
                                         "anew what it knew of the others (" +
                                         peers.error().context + ")");
   }
-  memory = *std::move(peers);
+  incarnations = *std::move(peers);
   TRY(const HostPort listen, parse_host_port(config.mesh_listen));
   MeshTransport::Config mesh_config{&genesis, &*keys, listen.host, listen.port,
                                     config.peer_addresses};
-  TRY(mesh, MeshTransport::create(mesh_config, *replica, *memory,
+  TRY(mesh, MeshTransport::create(mesh_config, *replica, *incarnations,
                                   [this](const std::string& peer, const Error& error) {
                                     spdlog::debug("mesh: {}: {}: {}", peer, errc_name(error.code),
                                                   error.context);
@@ -355,7 +357,7 @@ Result<void> Node::State::open_services() {
   access.emplace(RecordAccess::Parts{genesis, replica->chain(), *submitter, *records, *keys,
                                      config.institution, vault_member, *local, *staff_log});
   forms.emplace(*local);
-  TRY(open_books());
+  TRY(open_local_data());
   readiness.emplace(config.institution,
                     Readiness::Ports{[this] { return mesh->connected_institutions(); },
                                      [this](const InstitutionId& to, Bytes bytes) {
@@ -384,8 +386,8 @@ Result<void> Node::State::open_services() {
   discharges = std::make_unique<DischargeReporter>(
       *services, DischargeReporter::Stores{*contents, *claimants, *stays, *reported, *unsent},
       *filings);
-  release = std::make_unique<RecordSender>(*services, *gate, *claimants);
-  reading = std::make_unique<DeliveryReceiver>(*services, *gate, config.data_directory + "/vault");
+  sender = std::make_unique<RecordSender>(*services, *gate, *claimants);
+  receiver = std::make_unique<DeliveryReceiver>(*services, *gate, config.data_directory + "/vault");
   open_transactions();
   return open_claims();
 }
@@ -405,7 +407,7 @@ void Node::State::open_transactions() {
 }
 
 /// Opens the stores that the institution keeps beside its medical records.
-Result<void> Node::State::open_books() {
+Result<void> Node::State::open_local_data() {
   const std::string& data = config.data_directory;
   openings.emplace(*local);
   TRY(contents, PublicContents::open(data + "/contents"));
@@ -426,7 +428,7 @@ Result<void> Node::State::open_claims() {
   adjudication = std::make_unique<ClaimAdjudicator>(
       *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions, *work},
       kAdjudicationThreads);
-  TRY(deposits, BillDeposits::open(*services, *release, data + "/deposits"));
+  TRY(deposits, BillDeposits::open(*services, *sender, data + "/deposits"));
   countersign = std::make_unique<DecisionCountersigner>(
       *services, [this](const ClaimId& claim) { work->look_at(claim); });
   content_exchange = std::make_unique<ContentExchange>(
@@ -448,11 +450,11 @@ Result<void> Node::State::open_claims() {
       *services, ClaimAgent::Parts{*work, *index, *adjudication, *pending_decisions, *payments,
                                    *claimants, *letters, *recovery});
   claim_notices.emplace(*services, *claimants, *notices);
-  audit = std::make_unique<AuditRoutes>(*services, *reading, *contents, *claimants);
+  audit = std::make_unique<AuditRoutes>(*services, *receiver, *contents, *claimants);
   governance.emplace(*services);
-  agents = std::make_unique<EventDispatcher>(
+  dispatcher = std::make_unique<EventDispatcher>(
       *services,
-      EventDispatcher::Parts{*discharges, *filings, *release, *reading, *attestation, *claims,
+      EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation, *claims,
                              *index, *claim_notices, *countersign, *adjudication, *deposits,
                              *content_exchange, *notices, *letters, *letter_counter,
                              audit->escrows(), *governance, *recovery});
@@ -465,7 +467,7 @@ Result<void> Node::State::open_api() {
   TRY(const HostPort listen, parse_host_port(config.api_listen));
   ApiParts parts{
       *discharges,
-      *reading,
+      *receiver,
       *attestation,
       *adjudication,
       *index,
@@ -481,8 +483,7 @@ Result<void> Node::State::open_api() {
               case_routes(*services, *contents, *pending_decisions, *work), audit->routes(),
               governance_routes(*services, [this] { return mesh->connected_institutions(); })});
   api = std::make_unique<Api>(*services, std::move(parts), *transactions, known_certified,
-                              net::certificate_fingerprint(certificate->view()), Api::Threads{},
-                              routes);
+                              net::certificate_fingerprint(certificate->view()), routes);
   net::HttpsServerConfig server_config;
   server_config.listen_address = listen.host;
   server_config.listen_port = listen.port;
@@ -552,7 +553,7 @@ void Node::State::follow() {
   replica->on_certified([this](Height height) {
     directory->refresh();
     if (keys->check(directory->members(), config.institution, was_member())) {
-      joined_store = true;
+      needs_restart = true;
     } else if (!is_joining && height >= known_certified) {
       spdlog::error("{}", waits_because);
       failed = true;
@@ -584,7 +585,7 @@ void Node::State::run() {
   replica->on_certified([this](Height height) {
     submitter->on_certified(height);
     transactions->on_certified(height);
-    agents->on_certified(height);
+    dispatcher->on_certified(height);
   });
   const auto missing =
       missing_records_warning(config.data_directory, replica->chain().state(), config.institution);
@@ -604,14 +605,18 @@ void Node::State::run() {
   replica->start(*mesh);
   mesh->start([this](const InstitutionId& from, Bytes message) {
     if (HistoryExchange::takes(message)) return history->on_message(from, std::move(message));
-    agents->on_message(from, std::move(message));
+    dispatcher->on_message(from, std::move(message));
   });
   history->start();
   submitter->start();
   transactions->start();
-  agents->start(known_certified);
-  agents->on_certified(replica->chain().certified_height());
+  dispatcher->start(known_certified);
+  dispatcher->on_certified(replica->chain().certified_height());
   if (pruner) pruner->start();
+  // These folders have files for each claim, so the start does not wait for their listing.
+  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
+    sweeper.post([path = config.data_directory + folder] { (void)files::sweep_temporaries(path); });
+  }
 }
 
 MetricFigures Node::State::figures() const {
@@ -688,38 +693,38 @@ void Node::stop() {
   if (state_->public_server) state_->public_server->stop();
   if (state_->server) state_->server->stop();
   if (state_->submitter) state_->submitter->stop();
-  if (state_->reading) state_->reading->stop();
+  if (state_->receiver) state_->receiver->stop();
   if (state_->api) state_->api->stop();
   if (state_->discharges) state_->discharges->stop();
   if (state_->adjudication) state_->adjudication->stop();
   if (state_->attestor) state_->attestor->stop();
   if (state_->letters) state_->letters->stop();
   if (state_->claims) state_->claims->stop();
-  if (state_->agents) state_->agents->stop();
+  if (state_->dispatcher) state_->dispatcher->stop();
   if (state_->pruner) state_->pruner->stop();
   if (state_->transactions) state_->transactions->stop();
   if (state_->history) state_->history->stop();
   if (state_->mesh) state_->mesh->stop();
-  if (state_->memory) static_cast<void>(state_->memory->votes().save());
+  if (state_->incarnations) static_cast<void>(state_->incarnations->votes().save());
   if (state_->replica) state_->replica->stop();
 }
 
 bool Node::has_failed() const { return state_->failed; }
-bool Node::has_joined_store() const { return state_->joined_store; }
+bool Node::needs_restart() const { return state_->needs_restart; }
 
 std::optional<std::string> Node::exclusion() const { return state_->mesh->exclusion(); }
 
 /// Too many peers ignore this node's votes: it would only disturb. It goes on as an observer.
 void Node::give_up_ignored_votes() {
   State& state = *state_;
-  if (!state.replica->is_validator() || state.replica->has_lost_votes() || state.joined_store) {
+  if (!state.replica->is_validator() || state.replica->has_lost_votes() || state.needs_restart) {
     return;
   }
   if (!state.mesh->are_votes_ignored()) return;
   for (const std::string& text : state.mesh->warnings()) spdlog::warn("{}", text);
   const auto given_up =
       give_up_votes(state.config.data_directory, state.keys->consensus().public_key());
-  if (given_up) state.joined_store = true;  // the program starts the node again
+  if (given_up) state.needs_restart = true;  // the program starts the node again
 }
 
 void Node::reload(const Config& config) {
@@ -739,7 +744,7 @@ void Node::State::save_received_votes() {
   const std::uint64_t now_ms = steady_ms();
   if (now_ms < votes_saved_ms + 1'000) return;
   votes_saved_ms = now_ms;
-  if (auto saved = memory->votes().save(); !saved) spdlog::error("{}", saved.error().context);
+  if (auto saved = incarnations->votes().save(); !saved) spdlog::error("{}", saved.error().context);
 }
 
 void Node::State::watch_local_store() {

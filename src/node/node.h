@@ -27,7 +27,7 @@ class Node {
   bool has_failed() const;
   /// True once a snapshot of other nodes is stored as a new chain store. The new store is used
   /// after this node is stopped and started again.
-  bool has_joined_store() const;
+  bool needs_restart() const;
   /// Watches peers, disk and clocks. Logs changes, and problems when they begin and every hour
   /// while they last. Call about once a second, always from the same thread.
   void watch();

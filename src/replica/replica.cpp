@@ -312,7 +312,7 @@ Result<void> Replica::State::open_snapshots() {
     post([this, number, result = std::move(result)] { driver->on_chunk_stored(number, result); });
   };
   answers.installed = [this] {
-    if (config.on_joined) config.on_joined();
+    if (config.on_restart_needed) config.on_restart_needed();
   };
   answers.install_failed = [this](const Error& error) { alarm("snapshot: " + error.context); };
   answers.not_made = [this](const Error& error) {
@@ -375,6 +375,7 @@ void Replica::stop() {
   if (state.flushing) state.flushing->close();
   if (state.snapshots) state.snapshots->stop();
   state.log.reset();
+  state.chain->flush();  // with the whole state tree, so that the next start reads no journal
   state.executor->flush();
   {
     const MutexLock hold(state.view_mutex);
@@ -463,8 +464,9 @@ void Replica::State::on_stop(consensus::Stop::Kind kind, const std::string& reas
       return alarm("HALT: " + reason);
     case consensus::Stop::Kind::rolled_back:
       // The institution still needs the chain: the node goes on without a vote.
-      if (give_up_votes(config.directory, config.signer->public_key()) && config.on_joined) {
-        return config.on_joined();
+      if (give_up_votes(config.directory, config.signer->public_key()) &&
+          config.on_restart_needed) {
+        return config.on_restart_needed();
       }
       return alarm("ROLLED BACK: " + reason);
   }

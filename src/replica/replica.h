@@ -70,7 +70,7 @@ class Replica {
     std::function<void(const std::string& reason)> on_alarm;
     /// A store built from a peer's snapshot is complete: stop this node and open it again to use
     /// it. Runs on a thread for which stop() waits, so it must not call stop() itself.
-    std::function<void()> on_joined;
+    std::function<void()> on_restart_needed;
     /// Nodes at a height that this chain has not reached, proved by others (network_card.h): the
     /// nodes that the chain knows may have left or have new keys.
     contracts::NodesAt known_nodes;

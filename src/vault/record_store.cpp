@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 
 #include "contracts/events.h"
@@ -61,7 +60,6 @@ Result<RecordStore> RecordStore::open(std::string directory, crypto::Secret key_
   TRY(files::make_directory(directory + "/records"));
   TRY(files::make_directory(directory + "/outgoing"));
   TRY(files::sync_directory(directory));
-  TRY(files::sweep_temporaries(directory + "/records"));
   TRY(files::sweep_temporaries(directory + "/outgoing"));
   return RecordStore(std::move(directory), std::move(key_encryption_key), epoch);
 }
@@ -122,22 +120,6 @@ std::uint64_t RecordStore::size_of(const contracts::RecordRef& record) const {
   std::error_code error;
   const auto size = std::filesystem::file_size(path_of(record, ".sealed"), error);
   return error ? 0 : size;
-}
-
-std::vector<contracts::RecordRef> RecordStore::list() const {
-  constexpr std::size_t kIdDigits = 64;
-  std::vector<contracts::RecordRef> out;
-  const auto names = files::names_in(directory_ + "/records", ".sealed");
-  if (!names) return out;
-  for (const std::string& name : *names) {
-    auto id = RecordId::from_hex_text(std::string_view(name).substr(0, kIdDigits));
-    std::uint32_t version = 0;
-    const char* digits = name.c_str() + std::min(name.size(), kIdDigits + 1);
-    const auto parsed = std::from_chars(digits, name.c_str() + name.size(), version);
-    if (id && parsed.ec == std::errc{}) out.push_back({*id, version});
-  }
-  std::sort(out.begin(), out.end());
-  return out;
 }
 
 Result<Bytes> RecordStore::ciphertext(const contracts::RecordRef& record) const {

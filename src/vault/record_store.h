@@ -40,7 +40,7 @@ struct RecordedAccess {
 class RecordStore {
  public:
   /// `key_encryption_key` encrypts the data keys on the disk; `epoch` identifies it, so that old
-  /// keys can expire. The parent of `directory` must exist. Removes incomplete files left by a
+  /// keys can expire. The parent of `directory` must exist. Removes incomplete wraps left by a
   /// crash, so open only one store per directory at a time.
   /// Requires: key_encryption_key.size() == 32. Returns: Errc::io_failed.
   static Result<RecordStore> open(std::string directory, crypto::Secret key_encryption_key,
@@ -57,8 +57,6 @@ class RecordStore {
   bool contains(const contracts::RecordRef& record) const;
   /// Of the sealed record; 0 if it is not here.
   std::uint64_t size_of(const contracts::RecordRef& record) const;
-  /// All records held here, own and received, ascending.
-  std::vector<contracts::RecordRef> list() const;
   /// Returns: Errc::not_found, Errc::io_failed.
   Result<Bytes> ciphertext(const contracts::RecordRef& record) const;
   /// Checks that the stored record is the one that was registered. Returns no plaintext.

@@ -63,6 +63,15 @@ TEST_CASE("secret memory: starts zeroed, moves, copies only on demand", "[secret
   CHECK(same(moved, as_bytes("ab")));
   CHECK(Secret::copy_of({}).empty());
   CHECK(Secret().clone().empty());
+  // Around the size up to which blocks are used again.
+  for (const std::size_t size : {1U, 4079U, 4080U, 4081U, 32U}) {
+    std::vector<Secret> many;
+    for (int i = 0; i < 300; ++i) {
+      const std::span<std::uint8_t> bytes = many.emplace_back(size).mutable_view();
+      REQUIRE(same(many.back(), Bytes(size, 0)));
+      std::fill(bytes.begin(), bytes.end(), std::uint8_t{7});
+    }
+  }
 }
 
 TEST_CASE("secret memory: wipe and comparison", "[secret]") {

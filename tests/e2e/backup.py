@@ -96,8 +96,10 @@ def lose_openings(net, older):
     claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
     network.wait_for("the claim is paid", 60, lambda: net.cli(
         f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "closed")
-    verifier = Verifier(net, INSURER)
-    network.wait_for("the insurer has its openings again", 60, lambda: verifier.run(code=0)["whole"], every=0.5)
+    # If the regulator's node had no connection to the hospital's yet, the insurer asks again after a minute.
+    network.wait_for("the insurer has its openings again", 120,
+                     lambda: not any("local/ lacks" in text for text in net.status(INSURER)["warnings"]), every=0.5)
+    Verifier(net, INSURER).whole()
     payments = net.cli(f"{INSURER}-adjuster", "payment", "list")["payments"]
     network.check([(one["state"], bool(one["reference"])) for one in payments] == [("posted", False)] * 3 + [("posted", True)],
                   f"the list has the payments that were lost: {payments}")

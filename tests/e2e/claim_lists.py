@@ -50,6 +50,13 @@ def check_lists(net, paid, held):
     network.check(listed(net, profile="insurer-b-adjuster") == [], "another insurer sees none")
     found = pages(net, ADJUSTER, "/v1/cases?limit=2", "cases")
     network.check(found == [held[:2], held[2:]], f"the most urgent cases first: {found}")
+    bills = sorted(net.cli(ADJUSTER, "claim", "show", one)["record"] for one in everything)
+    page = net.cli(ADJUSTER, "record", "list", "--limit", "3")
+    rest = net.cli(ADJUSTER, "record", "list", "--after", page["next"])
+    found = [[one["record"] for one in part["records"]] for part in (page, rest)]
+    network.check(found == [bills[:3], bills[3:]] and rest["next"] is None, f"the bills that the insurer received: {found}")
+    own = {one["record"] for one in net.cli("hospital-a-doctor", "record", "list")["records"]}
+    network.check(own >= set(bills), f"the hospital's records: {own}")
     first = net.cli(ADJUSTER, "claim", "cases", "--limit", "1")["cases"]
     network.check([one["claim"] for one in first] == held[:1], f"one case: {first}")
 

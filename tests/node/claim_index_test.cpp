@@ -1,6 +1,7 @@
 #include "node/claims/claim_index.h"
 
 #include "node/hospital_node.h"
+#include "node/records/record_index.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -36,13 +37,11 @@ TEST_CASE("a claim has the keys of its present state and steps, and no others", 
   CHECK(node.keys(kOpenWork) == std::vector{std::pair(node.rows.claim.reporter, id)});
   CHECK(node.keys(kCases).empty());
   node.rows.claim.phase = ClaimPhase::in_review;
-  node.rows.claim.supplements = {{numbered<RecordId>(7), 1}};
   node.index.update(node.rows, {{.kind = claims::StepKind::review, .due = TimeMs{5}}});
   CHECK(node.keys(kOpenWork).empty());
   CHECK(node.keys(kCases) == std::vector{std::pair(TimeMs{5}, id)});
   CHECK(node.keys(kClaimsByPhase) == std::vector{std::pair(ClaimPhase::in_review, id)});
   CHECK(node.keys(kClaimsByTime).size() == 2);
-  CHECK(node.keys(kClaimsOfRecords).size() == 2);
 }
 
 TEST_CASE("a claim of others has rows only while there is work for it", "[node][index]") {
@@ -69,6 +68,28 @@ TEST_CASE("the index is built again unless its rows reach the cursor", "[node][i
   CHECK(node.is_complete_from(100));
   CHECK_FALSE(node.is_complete_from(101));  // local/ is from an older backup
   CHECK_FALSE(node.is_complete_from(0));    // stopped while it was built again
+}
+
+TEST_CASE("the claims of a record are found before, by and after building the index",
+          "[node][index]") {
+  Indexed node;
+  const RecordId paper = numbered<RecordId>(7);
+  const auto file = [&](std::uint64_t number) {
+    node.rows.claim.supplements = {{paper, 1}};
+    node.write(contracts::keys::claim(numbered<ClaimId>(number)), node.rows.claim);
+  };
+  const auto found = [&] { return claims_of_record(node.services(), paper); };
+  file(1);
+  CHECK(found() == std::vector{numbered<ClaimId>(1)});
+  node.index.open(Height{0});
+  CHECK(found() == std::vector{numbered<ClaimId>(1)});
+  file(2);
+  CHECK(found().size() == 1);  // it does not read all claims any more
+  contracts::Filed filed;
+  filed.claims.emplace_back().claim = numbered<ClaimId>(2);
+  index_records(node.services(), {static_cast<std::uint16_t>(filed.kKind), encode(filed)});
+  CHECK(found().size() == 2);
+  CHECK(claims_of_record(node.services(), numbered<RecordId>(8)).empty());
 }
 
 }  // namespace

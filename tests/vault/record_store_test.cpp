@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "core/file.h"
 #include "support/catch.h"
 #include "vault/fixture.h"
 
@@ -109,6 +110,7 @@ TEST_CASE("a crash before a file had its name leaves nothing", "[vault][store]")
   write_file(half, kText);
   write_file(half_wrap, kText);
   vault.restart();
+  CHECK(files::sweep_temporaries(files::directory_of(half)).has_value());
   CHECK_FALSE(std::filesystem::exists(half));
   CHECK_FALSE(std::filesystem::exists(half_wrap));
   CHECK(vault.store->put(sealed).has_value());

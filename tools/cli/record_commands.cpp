@@ -113,11 +113,19 @@ void add_record_commands(CLI::App& app, Context& context) {
   add_request(*group, context);
 
   auto* list = group->add_subcommand("list", "What this vault holds");
-  list->footer("Example:\n  baolian record list");
-  list->callback([&context] {
+  list->footer("Example:\n  baolian record list --limit 20");
+  auto limit = std::make_shared<std::size_t>(0);
+  list->add_option("--limit", *limit, "only so many, in the order of their ids")
+      ->check(CLI::Range(1, 1000));
+  auto after = std::make_shared<std::string>();
+  list->add_option("--after", *after, "begin after this record id");
+  list->callback([limit, after, &context] {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/records"), [](const json& answer) {
+    std::string target = "/v1/records";
+    if (*limit > 0) target += fmt::format("?limit={}", *limit);
+    if (!after->empty()) target += (*limit > 0 ? "&after=" : "?after=") + *after;
+    show(context, client->request_json("GET", target), [](const json& answer) {
       input::Table table(
           {{"record"}, {"version"}, {"class"}, {"level"}, {"custodian"}, {"held as"}});
       for (const auto& record : answer["records"]) {
@@ -126,6 +134,9 @@ void add_record_commands(CLI::App& app, Context& context) {
                        text_at(record, "custodian_name"), text_at(record, "held_as")});
       }
       fmt::print("{}", table.text());
+      if (answer.value("next", json()).is_string()) {
+        fmt::print("for the next page, add --after {}\n", text_at(answer, "next"));
+      }
     });
   });
 

@@ -24,6 +24,8 @@ constexpr const char* kOctets = "application/octet-stream";
 /// connections for reads while writes wait for a quorum.
 constexpr std::size_t kWritesMax = 512;
 constexpr std::size_t kJobsMax = 10'000;
+/// Threads that may wait for a height; fewer than there are for questions.
+constexpr std::size_t kWaitingMax = 24;
 constexpr auto kHeightWait = std::chrono::seconds(5);
 constexpr auto kHeightPoll = std::chrono::milliseconds(5);
 
@@ -45,12 +47,6 @@ std::vector<std::string> segments(const std::string& path) {
 bool is_person_list(const net::HttpRequest& request) {
   const auto kind = request.query.find("kind");
   return kind != request.query.end() && kind->second.ends_with("_of_subject");
-}
-
-/// Whether the answer says for which block it holds. Operators need these while a node catches up.
-bool names_its_height(const ApiRoute& route) {
-  return route.path == "/v1/status" || route.path == "/v1/checkpoint" ||
-         route.path == "/v1/headers/*";
 }
 
 bool is_transactions(const net::HttpRequest& request) {
@@ -106,7 +102,7 @@ class RequestEnd {
 }  // namespace
 
 Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
-         Height recovered_at, const Hash& certificate_fingerprint, Threads threads,
+         Height recovered_at, const Hash& certificate_fingerprint,
          const std::vector<ApiRoute>& more_routes)
     : services_(services),
       parts_(std::move(parts)),
@@ -134,19 +130,7 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
                       claim_routes(),
                       payment_routes(),
                       evidence_routes(),
-                      more_routes})),
-      waiting_max_(threads.questions - std::min(threads.questions, kNeverWaiting)) {
-  const auto start = [this](Queue& queue, std::size_t count) {
-    for (std::size_t i = 0; i < count; ++i) {
-      threads_.emplace_back([this, &queue] {
-        name_thread("api");
-        run(queue);
-      });
-    }
-  };
-  start(writes_, threads.writes);
-  start(questions_, threads.questions);
-}
+                      more_routes})) {}
 
 Api::~Api() { stop(); }
 
@@ -154,11 +138,11 @@ void Api::stop() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
-    writes_.jobs.clear();  // destroyed responders answer 500
-    questions_.jobs.clear();
+    for (Queue* queue : {&writes_, &accesses_, &questions_}) {
+      queue->jobs.clear();  // destroyed responders answer 500
+      queue->wake.notify_all();
+    }
   }
-  writes_.wake.notify_all();
-  questions_.wake.notify_all();
   for (auto& thread : threads_) {
     if (thread.joinable()) thread.join();
   }
@@ -166,8 +150,9 @@ void Api::stop() {
 
 Api::Queue& Api::queue_of(const net::HttpRequest& request) {
   if (is_transactions(request) || is_open(request)) return questions_;
+  const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
+  if (route != nullptr && route->is_frequent) return accesses_;
   if (routed_method(request) != "GET") return writes_;
-  const ApiRoute* const route = find_route("GET", segments(request.path));
   const bool waits = route != nullptr && (route->records_access || is_person_list(request));
   return waits ? writes_ : questions_;
 }
@@ -184,8 +169,15 @@ net::HttpHandler Api::handler() {
     bool refused = false;
     {
       const std::lock_guard lock(mutex_);
-      refused = stopping_ || queue.jobs.size() >= (&queue == &writes_ ? kWritesMax : kJobsMax);
+      refused = stopping_ ||
+                (&queue == &questions_ ? queue.jobs.size() >= kJobsMax
+                                       : writes_.jobs.size() + accesses_.jobs.size() >= kWritesMax);
       if (!refused) queue.jobs.push_back({std::move(request), responder});
+      if (!refused && queue.jobs.size() > queue.idle && queue.threads_left > 0) {
+        --queue.threads_left;
+        ++queue.idle;
+        threads_.emplace_back([this, &queue] { run(queue); });
+      }
     }
     if (refused) {
       responder.respond(error_response(fail(Errc::busy, "too many requests wait")));
@@ -196,12 +188,14 @@ net::HttpHandler Api::handler() {
 }
 
 void Api::run(Queue& queue) {
+  name_thread("api");
   std::unique_lock lock(mutex_);
   while (true) {
     queue.wake.wait(lock, [&] { return stopping_ || !queue.jobs.empty(); });
     if (stopping_) return;
     Job job = std::move(queue.jobs.front());
     queue.jobs.pop_front();
+    --queue.idle;
     lock.unlock();
     if (is_transactions(job.request)) {
       take_transactions(std::move(job));
@@ -209,6 +203,7 @@ void Api::run(Queue& queue) {
       job.responder.respond(answer_safely(job.request));
     }
     lock.lock();
+    ++queue.idle;
   }
 }
 
@@ -297,7 +292,7 @@ Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patie
            ", the answer needs " + std::to_string(height.value);
   };
   if (chain.certified_height() >= height) return ok();
-  if (waiting_.fetch_add(1) >= waiting_max_) {
+  if (waiting_.fetch_add(1) >= kWaitingMax) {
     --waiting_;
     return fail(Errc::busy, behind() + ", and others wait already");
   }
@@ -387,7 +382,7 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
     out.status = 415;
     return out;
   }
-  if (!names_its_height(*route)) {
+  if (!route->names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
   return answer_route(*route, {services_, parts_, request, std::move(*member), path});

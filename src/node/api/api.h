@@ -19,20 +19,14 @@
 
 namespace baolian::node {
 
-/// Threads: two pools. One is for writes, which wait until they are certified: up to a minute if
-/// the network has no quorum. The other is for reads and pre-signed transactions, which therefore
-/// never queue behind writes.
+/// Threads: three pools, which grow as needed. Writes wait until they are certified: up to a minute
+/// if the network has no quorum. So do accesses, of which hundreds wait for the same block. The
+/// third pool is for questions and pre-signed transactions, which never queue behind the others.
 class Api {
  public:
-  static constexpr std::size_t kNeverWaiting = 8;
-  struct Threads {
-    std::size_t writes = 24;
-    std::size_t questions = 32;  ///< all except kNeverWaiting may wait for a height
-  };
   /// `more_routes`: those that resources.h does not name.
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
-      const Hash& certificate_fingerprint, Threads threads,
-      const std::vector<ApiRoute>& more_routes);
+      const Hash& certificate_fingerprint, const std::vector<ApiRoute>& more_routes);
   ~Api();
 
   /// The handler for net::HttpsServer. Stop the server before destroying this object.
@@ -48,8 +42,10 @@ class Api {
     net::Responder responder;
   };
   struct Queue {
-    std::deque<Job> jobs;
-    std::condition_variable wake;
+    std::size_t threads_left;  ///< that may still be started
+    std::size_t idle = 0;
+    std::deque<Job> jobs = {};
+    std::condition_variable wake = {};
   };
   Queue& queue_of(const net::HttpRequest& request);
   void run(Queue& queue);
@@ -79,11 +75,11 @@ class Api {
   const Height recovered_at_;  ///< newest certified height of the last run
   ApiAuthenticator authenticator_;
   const std::vector<ApiRoute> routes_;
-  const std::size_t waiting_max_;  ///< threads that may wait for a height
   std::atomic<std::size_t> waiting_{0};
-  std::mutex mutex_;  // guards both queues and stopping_
-  Queue writes_;
-  Queue questions_;
+  std::mutex mutex_;  // guards all below
+  Queue writes_{24};
+  Queue accesses_{192};
+  Queue questions_{32};
   bool stopping_ = false;
   std::vector<std::thread> threads_;
 };

@@ -104,6 +104,10 @@ struct ApiRoute {
   /// The response may contain medical facts, so the access is recorded first (record_access.h).
   /// Then even a GET waits for a certificate.
   bool records_access = false;
+  /// Systems send thousands a second, so the route has many threads, and only it uses them.
+  bool is_frequent = false;
+  /// The answer says for which block it holds, so it does not wait for the recovery after a crash.
+  bool names_its_height = false;
   ApiHandler handler;
 
   bool has_path(const std::vector<std::string>& segments) const;

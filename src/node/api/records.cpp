@@ -24,6 +24,7 @@
 #include "node/records/delivery_receiver.h"
 #include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
+#include "node/records/record_index.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -38,6 +39,7 @@ constexpr std::uint64_t kReceiveTimeoutMs = 30'000;
 constexpr std::uint64_t kReceiveAgainMs = 5'000;
 constexpr std::uint64_t kStandStillMs = 120'000;
 constexpr std::size_t kArrivingMax = 10'000;
+constexpr std::uint64_t kLargeRecordBytes = 1 << 20;
 
 /// A record named by a request: by its own id, or by the id of a claim, which means the claim's
 /// bill.
@@ -94,9 +96,7 @@ Result<std::optional<ClaimId>> claim_of_record(const ApiCall& call, const NamedR
     look_at(*named.claim);
   } else {
     TRY(call.node.index.wait());
-    TRY(const auto rows,
-        call.services.store.scan_of(kClaimsOfRecords, named.record.record, LocalStore::kAllRows));
-    for (const auto& row : rows) look_at(row.key.second);
+    for (const ClaimId& id : claims_of_record(call.services, named.record.record)) look_at(id);
   }
   return fitting ? fitting : any;
 }
@@ -176,9 +176,9 @@ std::string check_consent_basis(const Services& services, const RecordRef& recor
   const auto facts = record_facts(services.state(), record);
   if (!facts || basis.kind != contracts::BasisKind::consent) return "";
   std::string out;
-  if (is_paper_of_claim(services.state(), record)) {
+  if (is_paper_of_claim(services, record)) {
     out = "this paper was brought for a claim, and opens only under that claim";
-  } else if (may_be_of_other_person(services.state(), record.record, facts->record.subject,
+  } else if (may_be_of_other_person(services, record.record, facts->record.subject,
                                     is_copy ? services.self : facts->record.custodian)) {
     out =
         "the hospital corrected this report, and nothing shows that it is about the person who "
@@ -265,22 +265,18 @@ std::optional<contracts::SubjectId> person_of(const Services& services,
   const auto state =
       ledger::read_as<contracts::RecordState>(services.state(), contracts::keys::record(record));
   if (!state || state->subject) return state ? state->subject : std::nullopt;
-  std::optional<contracts::SubjectId> out;
-  ledger::find_row(services.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
-    const auto stay = decode<contracts::EncounterState>(row.value);
-    if (!stay || stay->payload.record != record) return false;
-    out = discharges.person_of(contracts::keys::last_id<EncounterId>(row.key));
-    return true;
-  });
-  return out;
+  const auto stay = stay_of_bill(services, record);
+  return stay ? discharges.person_of(*stay) : std::nullopt;
 }
 
 /// A commitment to the patient's registration that the reader names; zeros if none is named. The
 /// staff log keeps the registration, and whether a stay with this number was reported: a patient
 /// who is still here has none yet.
-Result<Hash> read_registration(const Services& services, const DischargeReporter& discharges,
-                               const contracts::MemberState& member, const json& body,
-                               const RecordId& record, const RequestId& id) {
+Result<Hash> read_registration(const ApiCall& call, const json& body, const RecordId& record,
+                               const RequestId& id) {
+  const Services& services = call.services;
+  const DischargeReporter& discharges = call.node.discharges;
+  const contracts::MemberState& member = call.member;
   constexpr std::size_t kRegistrationBytesMax = 128;
   const std::string registration = api::text_or(body, "registration", "");
   if (registration.empty()) return Hash{};
@@ -296,6 +292,8 @@ Result<Hash> read_registration(const Services& services, const DischargeReporter
                                                       contracts::keys::encounter(named));
     if (stay) patient = stay->care_subject ? stay->care_subject : discharges.person_of(named);
   }
+  // The record may have been reported a moment ago. An urgent read goes on without the index.
+  if (patient && !person_of(services, discharges, record)) (void)call.node.index.wait();
   const auto owner = patient ? person_of(services, discharges, record) : std::nullopt;
   if (owner && *owner != *patient) {
     TRY(services.access.staff_log().add(
@@ -375,13 +373,12 @@ Result<std::string> read_record(const ApiCall& call) {
       content.basis.kind = contracts::BasisKind::care;
       content.purpose = contracts::Purpose::hoperat;
     }
-  } else if (is_own && is_paper_of_claim(call.services.state(), content.record)) {
+  } else if (is_own && is_paper_of_claim(call.services, content.record)) {
     TRY(const auto claim, claim_of_record(call, named, is_not_over));
     content.basis = {contracts::BasisKind::claim,
                      contracts::id_cast<Hash>(claim.value_or(ClaimId{}))};
   } else if (is_own) {
-    TRY(const Hash registration, read_registration(call.services, call.node.discharges, call.member,
-                                                   body, content.record.record, id));
+    TRY(const Hash registration, read_registration(call, body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
@@ -395,10 +392,15 @@ Result<std::string> read_record(const ApiCall& call) {
   json out =
       access_fields(api::Written<contracts::RecordsRead>{reading.outcome, content}, watch.ms());
   if (!advice.empty()) out["advice"] = advice;
-  if (!reading.content) return out.dump();
+  if (reading.denied) return out.dump();
   out["outcome"] = "read";
   if (named.claim) out["papers"] = papers_of(call.services, *named.claim);
-  return with_content(std::move(out), *reading.content).dump();
+  // An opened record takes several times its size, and many threads may be here.
+  static std::mutex one_large;
+  std::unique_lock large(one_large, std::defer_lock);
+  if (call.services.records.size_of(content.record) > kLargeRecordBytes) large.lock();
+  TRY(const crypto::Secret plain, call.services.access.open_read(content.record, reading.outcome));
+  return with_content(std::move(out), plain).dump();
 }
 
 /// Granted requests whose record was not returned yet. Only these may be repeated for the record.
@@ -478,21 +480,35 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   return with_content(std::move(out), plain).dump();
 }
 
-Result<std::string> list_records(const ApiCall& call) {
-  json records = json::array();
-  for (const auto& ref : call.services.records.list()) {
-    const auto facts = record_facts(call.services.state(), ref);
-    if (!facts) continue;  // sealed but not registered
-    records.push_back(
-        {{"record", ref.record.hex()},
-         {"version", ref.version},
-         {"class", std::string(enum_name(facts->record.record_class))},
-         {"level", static_cast<unsigned>(facts->version.level)},
-         {"custodian", facts->record.custodian.hex()},
-         {"custodian_name", institution_name(call.services.state(), facts->record.custodian)},
-         {"held_as", facts->record.custodian == call.services.self ? "own" : "received"}});
+void add_versions_here(const Services& services, const RecordId& id, json& rows) {
+  for (RecordRef ref{id, 1}; const auto facts = record_facts(services.state(), ref);
+       ++ref.version) {
+    if (!services.records.contains(ref)) continue;
+    const InstitutionId& custodian = facts->record.custodian;
+    rows.push_back({{"record", id.hex()},
+                    {"version", ref.version},
+                    {"class", std::string(enum_name(facts->record.record_class))},
+                    {"level", static_cast<unsigned>(facts->version.level)},
+                    {"custodian", custodian.hex()},
+                    {"custodian_name", institution_name(services.state(), custodian)},
+                    {"held_as", custodian == services.self ? "own" : "received"}});
   }
-  return json{{"records", records}}.dump();
+}
+
+Result<std::string> list_records(const ApiCall& call) {
+  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
+  std::optional<RecordId> after;
+  if (const auto found = call.http.query.find("after"); found != call.http.query.end()) {
+    TRY(after, api::id_from<RecordId>(found->second, "'after'"));
+  }
+  TRY(call.node.index.wait());
+  json out = {{"records", json::array()}, {"next", nullptr}};
+  TRY(call.services.store.find_key(kHeldRecords, after, [&](const RecordId& id) {
+    add_versions_here(call.services, id, out["records"]);
+    if (out["records"].size() >= limit) out["next"] = id.hex();
+    return out["records"].size() >= limit;
+  }));
+  return out.dump();
 }
 
 }  // namespace
@@ -509,6 +525,7 @@ std::vector<ApiRoute> record_routes() {
        .path = "/v1/records",
        .summary = "The records in the vault of this node.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .parameters = {{"limit", Field::count}, {"after"}},
        .handler = list_records},
       {.method = "POST",
        .path = "/v1/records/*/read",
@@ -516,6 +533,7 @@ std::vector<ApiRoute> record_routes() {
        .roles = kAnyMember,
        .members = {{"purpose"}, {"version", Field::number}, {"registration"}},
        .records_access = true,
+       .is_frequent = true,
        .handler = read_record},
       {.method = "POST",
        .path = "/v1/records/*/request",

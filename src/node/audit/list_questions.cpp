@@ -63,8 +63,8 @@ bool sees_amounts(const Services& services, const contracts::MemberState& member
 }
 
 /// Finds the payout for a row of the payouts' log and adds claim, decision and hospital to the row.
-std::optional<contracts::ClaimPaid> add_payout(const Services& services, json& row) {
-  const auto leaves = services.chain.read_leaves(Height{row["height"].get<std::uint64_t>()});
+std::optional<contracts::ClaimPaid> add_payout(const Services& services,
+                                               const ledger::SharedLeaves& leaves, json& row) {
   const auto leaf = row["leaf"].get<std::size_t>();
   if (!leaves || leaf >= leaves->size()) return std::nullopt;
   const auto receipt = decode<ledger::Receipt>((*leaves)[leaf].receipt);
@@ -95,8 +95,12 @@ Result<void> add_payouts(const Services& services, const contracts::MemberState&
                          bool with_amounts) {
   std::vector<std::pair<json*, contracts::ClaimPaid>> found;
   std::set<ClaimId> claims;
+  Height read;
+  ledger::SharedLeaves leaves;
   for (json& row : rows) {
-    const auto paid = add_payout(services, row);
+    const Height height{row["height"].get<std::uint64_t>()};
+    if (height != std::exchange(read, height)) leaves = services.chain.shared_leaves(height);
+    const auto paid = add_payout(services, leaves, row);
     if (!paid || !with_amounts) continue;
     found.emplace_back(&row, *paid);
     claims.insert(paid->claim);

@@ -51,14 +51,16 @@ Result<std::vector<crypto::Secret>> read_under(const Services& services, const C
   std::vector<crypto::Secret> out;
   for (const RecordRef& record : records) {
     TRY(const contracts::Basis order, order_of(services, file.id, file.claim, record));
-    TRY(RecordReading reading, services.access.read(reading_under(services, order, member, record),
-                                                    crypto::random_id<RequestId>()));
+    TRY(const RecordReading reading,
+        services.access.read(reading_under(services, order, member, record),
+                             crypto::random_id<RequestId>()));
     if (reading.denied) {
       return fail(Errc::rejected, std::string(contracts::code_name(reading.denied->code)) +
                                       ": the chain does not let this member read the bill; a "
                                       "member of role lawful_access may");
     }
-    out.push_back(*std::move(reading.content));
+    TRY(crypto::Secret plain, services.access.open_read(record, reading.outcome));
+    out.push_back(std::move(plain));
   }
   return out;
 }

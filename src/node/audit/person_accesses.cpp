@@ -55,13 +55,12 @@ void PersonAccesses::find_owners(const std::vector<RecordId>& bills) {
   };
   for (const RecordId& bill : open) keep(bill, claimants_.find(bill));  // replaced by a correction
   if (open.empty()) return;
-  ledger::find_row(services_.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
     const auto encounter = decode<contracts::EncounterState>(row.value);
-    if (!encounter || !open.contains(encounter->payload.record)) return false;
-    if (owners_[encounter->payload.record]) return false;
+    if (!encounter || !open.contains(encounter->payload.record)) return;
+    if (owners_[encounter->payload.record]) return;
     keep(encounter->payload.record,
          claimants_.find(contracts::keys::last_id<EncounterId>(row.key)));
-    return false;
   });
 }
 
@@ -81,16 +80,15 @@ std::set<RecordId> PersonAccesses::corrected_to(const SubjectId& care) const {
 
 /// Reports that were corrected to or from another person, as the chain shows them.
 void PersonAccesses::add_corrected(const SubjectId& care, Records& to) const {
-  find_corrected_record(services_.state(), [&](const CorrectedRecord& one) {
+  for_each_corrected_record(services_.state(), [&](const CorrectedRecord& one) {
     const bool is_listed =
         std::find(to.bills.begin(), to.bills.end(), one.record) != to.bills.end();
-    if (is_listed || one.hospital == services_.self) return false;
+    if (is_listed || one.hospital == services_.self) return;
     if (one.person == care) {
       to.bills.push_back(one.record);
     } else if (!one.person && !to.left_out.contains(one.hospital) && was_accessed(one.record)) {
       to.left_out.insert(one.hospital);
     }
-    return false;
   });
 }
 
@@ -102,9 +100,9 @@ PersonAccesses::Records PersonAccesses::records_of(const SubjectId& care) {
   const auto was_asked_for = [&](const RecordId& id) {
     return was_accessed(id) || refused.contains(id);
   };
-  ledger::find_row(services_.state(), to_bytes("record/"), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("record/"), [&](const ledger::KeyValue& row) {
     const auto record = decode<contracts::RecordState>(row.value);
-    if (!record) return false;
+    if (!record) return;
     const auto id = contracts::keys::last_id<RecordId>(row.key);
     if (record->subject != care && corrected.contains(id)) {
       out.bills.push_back(id);
@@ -119,7 +117,6 @@ PersonAccesses::Records PersonAccesses::records_of(const SubjectId& care) {
     } else if (!record->subject && !out.left_out.contains(record->custodian) && was_asked_for(id)) {
       out.left_out.insert(record->custodian);
     }
-    return false;
   });
   add_corrected(care, out);
   find_owners(unclaimed);

@@ -1,5 +1,7 @@
 #include "node/base/member_directory.h"
 
+#include <algorithm>
+
 #include "contracts/membership/network.h"
 
 namespace baolian::node {
@@ -19,6 +21,18 @@ void MemberDirectory::refresh() {
       contracts::read_institutions(chain_.genesis(), chain_.state(), newest->timestamp));
   const std::lock_guard lock(mutex_);
   institutions_ = std::move(read);
+  first_end_ = TimeMs{UINT64_MAX};
+  for (const ledger::Institution& institution : *institutions_) {
+    for (const ledger::Member& member : institution.members) {
+      if (member.valid_to > newest->timestamp) first_end_ = std::min(first_end_, member.valid_to);
+    }
+  }
+}
+
+bool MemberDirectory::is_outdated() const {
+  const TimeMs now = chain_.header(chain_.height())->timestamp;
+  const std::lock_guard lock(mutex_);
+  return now >= first_end_;
 }
 
 }  // namespace baolian::node

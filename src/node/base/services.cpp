@@ -144,10 +144,9 @@ void for_each_consent(const ledger::StateReader& state, const contracts::Subject
                       const std::function<void(ConsentState)>& visit) {
   // A policy has the id of the consent that was given with it.
   for (const Bytes& prefix : {keys::subject_consents(subject), keys::subject_policies(subject)}) {
-    ledger::find_row(state, prefix, [&](const ledger::KeyValue& row) {
+    ledger::for_each_row(state, prefix, [&](const ledger::KeyValue& row) {
       auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
       if (consent) visit(*std::move(consent));
-      return false;
     });
   }
 }
@@ -260,16 +259,16 @@ Result<vault::CertifiedOperation> certified_operation(const ledger::Chain& chain
   if (covering.later.size() > vault::kLaterHeadersMax) {
     return fail(Errc::not_certified, "the certificate of this height is not here yet");
   }
-  TRY(const auto leaves, chain.read_leaves(height));
-  if (leaf >= leaves.size()) return fail(Errc::not_found, "the block has no such operation");
   vault::CertifiedOperation out;
+  TRY(out.path, chain.prove_operation(height, leaf));
+  const ledger::SharedLeaves leaves = chain.shared_leaves(height);
+  if (!leaves) return fail(Errc::pruned, "the block of this operation is not here any more");
   out.header = *header;
   out.later = std::move(covering.later);
   out.certificate = std::move(covering.certificate);
-  out.leaf = leaves[leaf];
+  out.leaf = (*leaves)[leaf];
   out.leaf_index = leaf;
-  out.leaf_count = static_cast<std::uint32_t>(leaves.size());
-  TRY(out.path, chain.prove_operation(height, leaf));
+  out.leaf_count = static_cast<std::uint32_t>(leaves->size());
   return out;
 }
 

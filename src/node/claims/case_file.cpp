@@ -28,9 +28,8 @@ Result<T> require(const Services& services, const Bytes& key, const char* what) 
 std::vector<contracts::CatalogState> published_maps(const Services& services) {
   const Bytes prefix = to_bytes("catalog/");
   std::vector<contracts::CatalogState> out;
-  ledger::find_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
     if (auto state = decode<contracts::CatalogState>(row.value)) out.push_back(*state);
-    return false;
   });
   std::set<InstitutionId> bureaus;
   for (const ledger::Institution& one : services.members().institutions()) {

@@ -70,7 +70,9 @@ void ClaimAgent::on_event(const ledger::Event& event) {
     if (!look) continue;
     const contracts::ClaimState& claim = look->rows.claim;
     const bool is_filing = event.kind == static_cast<std::uint16_t>(contracts::EventKind::filed);
-    if (is_filing) services_.readiness.on_written(claim.reporter, claim.filed_at);
+    if (is_filing && claim.insurer() == services_.self) {
+      services_.readiness.on_written(claim.reporter, claim.filed_at);
+    }
     advance(*look);
     for (const ClaimId& other : look->rows.other_claims) parts_.work.look_at(other);
   }

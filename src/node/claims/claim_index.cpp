@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <set>
 
+#include "node/records/record_index.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
 
-/// Raise it when index_keys() changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{1};
+/// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
+constexpr Height kIndexVersion{2};
 constexpr auto kLagMax = std::chrono::seconds(2);
 constexpr auto kBuildingMax = std::chrono::seconds(10);
 
@@ -29,9 +30,6 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
   }
   if (claim.insurer() != services.self) return out;
   out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
-  for (const auto& records : {{claim.payload}, claim.records, claim.supplements}) {
-    for (const auto& one : records) out.insert(row_key(kClaimsOfRecords, {one.record, id}));
-  }
   return out;
 }
 
@@ -72,7 +70,10 @@ void ClaimIndex::open(Height cursor) {
   const Height pruned{std::max<std::uint64_t>(chain.first_block().value, 1) - 1};
   const Height needed = std::max({cursor, chain.base(), pruned});
   const bool is_complete = stored && *stored && **stored >= needed;
-  if (!is_complete) services_.store.erase(kIndexedUpTo, kIndexVersion);
+  if (!is_complete) {
+    services_.store.erase(kIndexedUpTo, kIndexVersion);
+    build_record_index(services_);
+  }
   const MutexLock lock(mutex_);
   is_complete_ = is_complete;
   changed_.notify_all();
@@ -111,7 +112,7 @@ Result<void> ClaimIndex::wait() const {
   }
   if (!is_complete_) {
     return fail(Errc::busy,
-                "this node is still building its index of claims, as it does once after an update "
+                "this node is still building its indexes, as it does once after an update "
                 "or a restore; try again in a minute");
   }
   // A node that is further behind is catching up, and its lists are as old as its other answers.

@@ -22,16 +22,14 @@ Bytes request_of(const Hash& content) {
 
 void ContentExchange::start() {
   const Bytes products = to_bytes("product/");
-  ledger::find_row(services_.state(), products, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), products, [&](const ledger::KeyValue& row) {
     const auto product = decode<contracts::ProductState>(row.value);
     if (product) want(product->content, product->insurer);
-    return false;
   });
   const Bytes catalogs = to_bytes("catalog/");
-  ledger::find_row(services_.state(), catalogs, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), catalogs, [&](const ledger::KeyValue& row) {
     const auto catalog = decode<contracts::CatalogState>(row.value);
     if (catalog) want(catalog->content, catalog->publisher);
-    return false;
   });
 }
 

@@ -57,7 +57,6 @@ Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
     std::string directory, std::function<TimeMs()> clock) {
   TRY(files::make_directory(directory));
   TRY(files::sync_directory(directory + "/.."));
-  TRY(files::sweep_temporaries(directory));
   std::unique_ptr<EmbeddedPaymentService> out(
       new EmbeddedPaymentService(std::move(directory), std::move(clock)));
   out->thread_ = std::thread([service = out.get()] { service->run(); });

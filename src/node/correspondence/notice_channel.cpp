@@ -138,7 +138,6 @@ std::string masked_recipient(std::string_view person) {
 Result<FileChannel> FileChannel::open(std::string directory) {
   TRY(files::make_directory(directory));
   TRY(files::sync_directory(directory + "/.."));
-  TRY(files::sweep_temporaries(directory));
   return FileChannel(std::move(directory));
 }
 

@@ -29,13 +29,14 @@ Hash notice_id(NoticeKind kind, const Hash& about, std::uint32_t number) {
 Result<std::unique_ptr<NotificationOutbox>> NotificationOutbox::open(const LocalStore& store,
                                                                      NoticeChannel& channel) {
   std::unique_ptr<NotificationOutbox> out(new NotificationOutbox(store, channel));
-  TRY(auto rows, store.scan(kWaitingNotices, std::nullopt, LocalStore::kAllRows));
+  TRY(const auto ids, store.keys(kWaitingNotices, std::nullopt, LocalStore::kAllRows));
   Changes finished;
-  for (auto& [id, notice] : rows) {
+  for (const Hash& id : ids) {
     if (store.has(kNoticeReceipts, id)) {
       finished.erase(kWaitingNotices, id);
     } else {
-      out->waiting_.emplace(id, Waiting{std::move(notice), 0, {}});
+      out->waiting_.emplace(id, 0);
+      out->attempts_.add(id, TimeMs{});
     }
   }
   store.commit_later(std::move(finished));
@@ -51,40 +52,34 @@ Result<void> NotificationOutbox::post(const Notice& notice) {
   const std::lock_guard lock(mutex_);
   if (waiting_.contains(notice.id) || store_.has(kNoticeReceipts, notice.id)) return ok();
   store_.put(kWaitingNotices, notice.id, notice);
-  waiting_.emplace(notice.id, Waiting{notice, 0, {}});
+  waiting_.emplace(notice.id, 0);
+  attempts_.add(notice.id, TimeMs{});
   return ok();
 }
 
-std::vector<Notice> NotificationOutbox::take_due(TimeMs now) {
-  std::vector<Notice> out;
-  const std::lock_guard lock(mutex_);
-  for (auto& [id, waiting] : waiting_) {
-    if (out.size() >= kDeliveriesAtOnce) break;
-    if (!Backoff::is_due(waiting.next_attempt.value, now.value, kAfterFailedDelivery.max_ms))
-      continue;
-    ++waiting.attempts;
-    waiting.next_attempt = now + kAfterFailedDelivery.pause_ms(waiting.attempts);
-    out.push_back(waiting.notice);
-  }
-  return out;
-}
-
 void NotificationOutbox::work(TimeMs now) {
-  for (const auto& notice : take_due(now)) {
-    if (auto delivered = deliver(notice, now); !delivered) {
-      // Log only the code: the text may come from the channel and contain personal data.
-      spdlog::warn("notice {} ({}) was not delivered: {}; tried again", notice.id.hex(),
-                   enum_name(notice.kind), errc_name(delivered.error().code));
+  for (std::size_t i = 0; i < kDeliveriesAtOnce; ++i) {
+    const std::optional<Hash> id = attempts_.take_due(now);
+    if (!id) return;
+    const auto delivered = deliver(*id, now);
+    const std::lock_guard lock(mutex_);
+    if (delivered) {
+      waiting_.erase(*id);
+      continue;
     }
+    attempts_.add(*id, now + kAfterFailedDelivery.pause_ms(++waiting_[*id]));
+    // Log only the code: the text may come from the channel and contain personal data.
+    spdlog::warn("notice {} was not delivered: {}; tried again", id->hex(),
+                 errc_name(delivered.error().code));
   }
 }
 
-Result<void> NotificationOutbox::deliver(const Notice& notice, TimeMs now) {
+Result<void> NotificationOutbox::deliver(const Hash& id, TimeMs now) {
+  TRY(const std::optional<Notice> notice, store_.get(kWaitingNotices, id));
+  if (!notice) return ok();
   const std::lock_guard calling(calling_);
-  TRY(std::string receipt, channel_.deliver(notice));
-  keep_receipt(notice.id, notice.kind, std::move(receipt), now);
-  const std::lock_guard lock(mutex_);
-  waiting_.erase(notice.id);
+  TRY(std::string receipt, channel_.deliver(*notice));
+  keep_receipt(id, notice->kind, std::move(receipt), now);
   return ok();
 }
 

@@ -14,6 +14,7 @@
 #include "core/ids.h"
 #include "core/result.h"
 #include "node/correspondence/notice_channel.h"
+#include "node/submit/schedule.h"
 
 namespace baolian::node {
 
@@ -44,7 +45,7 @@ struct NoticeReceipt {
 
 /// Invariant:   a notice leaves the outbox in the commit that stores its receipt.
 /// Threads:     work() on one thread; the rest on any. Calls of the channel are serialized.
-/// Persistence: rows of the local store. Only notices that wait are in memory.
+/// Persistence: rows of the local store. Only the ids of notices that wait are in memory.
 class NotificationOutbox {
  public:
   /// `store` and `channel` outlive this object. Returns: the errors of LocalStore::scan().
@@ -66,23 +67,17 @@ class NotificationOutbox {
   std::size_t open_count() const;
 
  private:
-  struct Waiting {
-    Notice notice;
-    std::uint32_t attempts = 0;  ///< since the start
-    TimeMs next_attempt;         ///< zero: immediately
-  };
-
   NotificationOutbox(const LocalStore& store, NoticeChannel& channel)
       : store_(store), channel_(channel) {}
-  std::vector<Notice> take_due(TimeMs now);
-  Result<void> deliver(const Notice& notice, TimeMs now);
+  Result<void> deliver(const Hash& id, TimeMs now);
   void keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt, TimeMs now);
 
   const LocalStore& store_;
   NoticeChannel& channel_;
   std::mutex calling_;  ///< held during calls of the channel; locked before mutex_
   mutable std::mutex mutex_;
-  std::map<Hash, Waiting> waiting_;
+  std::map<Hash, std::uint32_t> waiting_;  ///< attempts since the start
+  Schedule<Hash> attempts_;
 };
 
 }  // namespace baolian::node

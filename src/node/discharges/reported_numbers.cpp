@@ -112,9 +112,9 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
                                                 std::string_view number) {
   const std::optional<InvoiceTag> first = reported_invoice(services, "", number);
   std::set<InvoiceTag> out;
-  ledger::find_row(services.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
     const auto stay = decode<contracts::EncounterState>(row.value);
-    if (!stay || (!hospital.is_zero() && stay->reporter != hospital)) return false;
+    if (!stay || (!hospital.is_zero() && stay->reporter != hospital)) return;
     const auto id = keys::last_id<EncounterId>(row.key);
     for (const InvoiceTag& tag : stay->invoices) {
       const bool is_it = tag == first ||
@@ -122,7 +122,6 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
                          tag == local_invoice_tag(services, stay->reporter, number, id);
       if (is_it) out.insert(tag);
     }
-    return false;
   });
   return {out.begin(), out.end()};
 }

@@ -17,27 +17,25 @@ fhir::NamedCodes Version1Bills::named_codes() {
   const auto add = [this](const auto& ranges) {
     of_products_.insert(ranges.begin(), ranges.end());
   };
-  ledger::find_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
     const auto state = decode<contracts::ProductState>(row.value);
-    if (!state || is_read(state->content)) return false;
+    if (!state || is_read(state->content)) return;
     const auto product = contents_.product(state->content);
-    if (!product) return false;
+    if (!product) return;
     add(product->excluded_diagnoses);
     for (const contracts::Liability& liability : product->liabilities) {
       add(liability.not_covered);
       add(liability.covered);
     }
-    return false;
   });
-  ledger::find_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
     const auto state = decode<contracts::CatalogState>(row.value);
-    if (!state || is_read(state->content)) return false;
+    if (!state || is_read(state->content)) return;
     const auto map = contents_.code_map(state->content);
-    if (!map) return false;
+    if (!map) return;
     for (const auto& edition : {map->source, map->target}) {
       of_maps_.insert({edition.system, "!", "~"});
     }
-    return false;
   });
   return {{of_maps_.begin(), of_maps_.end()}, {of_products_.begin(), of_products_.end()}};
 }

@@ -8,6 +8,7 @@
 #include "crypto/signing.h"
 #include "net/tls_identity.h"
 #include "node/base/node_keys.h"
+#include "node/base/version.h"
 #include "node/founding/institution_card.h"
 
 namespace baolian::node {
@@ -44,7 +45,7 @@ void add_member(InstitutionKeys& keys, ledger::MemberKind kind, const MemberId& 
   member.valid_from = TimeMs{0};
   member.valid_to = TimeMs{253'402'300'799'000};  // 9999-12-31
   if (kind == ledger::MemberKind::system) {
-    member.software = "baolian 0.1.0";
+    member.software = "baolian " + version_number();
     member.responsible = keys.holders.front().id;
   }
   keys.institution.members.push_back(std::move(member));

@@ -33,6 +33,7 @@ void GovernanceAgent::work(TimeMs now) {
   if (!Backoff::is_due(next_.value, now.value, kEveryMs) || !services_.rules().has_governance)
     return;
   next_ = now + kEveryMs;
+  has_new_members_ = has_new_members_ || services_.directory.is_outdated();
   if (is_waiting_) return;
   report_synced();
   if (!is_waiting_) apply_waiting();

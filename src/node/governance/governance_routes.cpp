@@ -102,24 +102,22 @@ OpenWork open_work(const Services& services, const InstitutionId& insurer) {
   const Standing standing = contracts::standing_of(state, insurer);
   OpenWork out;
   if (standing != Standing::leaving && standing != Standing::suspended) return out;
-  ledger::find_row(state, keys::insurer_claims(insurer), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(state, keys::insurer_claims(insurer), [&](const ledger::KeyValue& row) {
     const auto id = keys::last_id<ClaimId>(row.key);
     const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(id));
-    if (!claim) return false;
+    if (!claim) return;
     if (claim->phase != contracts::ClaimPhase::closed && !contracts::is_over(claim->phase)) {
       ++out.claims;
     }
     out.letters += waiting_letters(state, id, *claim);
-    return false;
   });
   const std::uint32_t today =
       contracts::civil_day(services.clock(), services.genesis.utc_offset_minutes);
-  ledger::find_row(state, keys::insurer_policies(insurer), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(state, keys::insurer_policies(insurer), [&](const ledger::KeyValue& row) {
     const auto policy = ledger::read_as<contracts::PolicyState>(
         state, keys::policy(keys::last_id<PolicyId>(row.key)));
     const bool stands = policy && policy->phase == contracts::PolicyPhase::active;
     if (stands && policy->to_day >= today) ++out.policies;
-    return false;
   });
   return out;
 }
@@ -176,7 +174,7 @@ void add_proposals(const Services& services, json& out) {
   std::map<InstitutionId, std::set<std::pair<TimeMs, ProposalId>>> newest;
   std::set<ProposalId> shown;
   std::size_t count = 0;
-  ledger::find_row(services.state(), keys::proposals(), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services.state(), keys::proposals(), [&](const ledger::KeyValue& row) {
     const auto proposal = decode<ProposalState>(row.value);
     ASSERT(proposal.has_value());
     ++count;
@@ -190,7 +188,6 @@ void add_proposals(const Services& services, json& out) {
                          expired_because(services, *proposal).empty();
     if ((is_open && has_vote) || proposal->outcome == contracts::ProposalOutcome::approved)
       shown.insert(id);
-    return false;
   });
   for (const auto& [institution, proposals] : newest) {
     for (const auto& [time, id] : proposals) shown.insert(id);
@@ -247,7 +244,7 @@ Result<std::string> own_members(const Services& services) {
   const std::map<MemberId, std::string_view> programs = own_programs(services);
   json rows = json::array();
   const Bytes prefix = keys::member_ids(services.self);
-  ledger::find_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
     const auto key = decode<contracts::MemberKey>(row.value);
     ASSERT(key.has_value());
     const auto state = member_of_key(services.state(), key->signing_key);
@@ -265,7 +262,6 @@ Result<std::string> own_members(const Services& services) {
                     {"valid_to_ms", member.valid_to.value},
                     {"valid", state->is_valid_at(services.clock())},
                     {"program", program == programs.end() ? "" : program->second}});
-    return false;
   });
   return json{{"members", std::move(rows)}}.dump();
 }

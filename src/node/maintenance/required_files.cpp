@@ -122,7 +122,7 @@ class Part {
 class RequiredCheck {
  public:
   RequiredCheck(const std::string& data, const AuditStore& chain, const InstitutionId& self,
-                const OpenedBooks& books, ledger::AuditReport& report)
+                const LocalData& books, ledger::AuditReport& report)
       : data_(data), chain_(chain), self_(self), books_(books), report_(report) {}
 
   std::vector<RequiredFiles> run() {
@@ -318,7 +318,7 @@ class RequiredCheck {
   const std::string& data_;
   const AuditStore& chain_;
   const InstitutionId& self_;
-  const OpenedBooks& books_;
+  const LocalData& books_;
   ledger::AuditReport& report_;
 
   Part own_records_{"records registered here", "vault/records"};
@@ -341,7 +341,7 @@ class RequiredCheck {
 
 std::vector<RequiredFiles> verify_required(const std::string& data_directory,
                                            const AuditStore& chain, const InstitutionId& self,
-                                           const OpenedBooks& books, ledger::AuditReport& report) {
+                                           const LocalData& books, ledger::AuditReport& report) {
   std::vector<RequiredFiles> out = RequiredCheck(data_directory, chain, self, books, report).run();
   const bool is_complete = std::all_of(out.begin(), out.end(),
                                        [](const RequiredFiles& one) { return one.missing == 0; });

@@ -34,7 +34,7 @@ struct RequiredFiles {
 };
 
 /// What encrypted files contain. Some files have names that do not follow from the chain.
-struct OpenedBooks {
+struct LocalData {
   bool were_opened = false;                 ///< false without the node's key
   std::map<Commitment, bool> decisions;     ///< with their openings; true: money is paid
   std::set<Commitment> forms;               ///< of consents
@@ -45,7 +45,7 @@ struct OpenedBooks {
 /// kind of which some are missing. `self`: the node's institution.
 std::vector<RequiredFiles> verify_required(const std::string& data_directory,
                                            const ledger::AuditStore& chain,
-                                           const InstitutionId& self, const OpenedBooks& books,
+                                           const InstitutionId& self, const LocalData& books,
                                            ledger::AuditReport& report);
 
 /// A quick check for the start of a node: looks for the files of at most 20,000 records of the

@@ -444,7 +444,7 @@ Result<BackupInfo> check_backup(const std::string& backup,
   }
   const crypto::Secret* const opener = key ? &*key : nullptr;
   verify_vault(backup + "/data/vault", nullptr, opener, report);
-  static_cast<void>(verify_books(backup + "/data", opener, report));
+  static_cast<void>(verify_local_data(backup + "/data", opener, report));
   return info;
 }
 

@@ -117,7 +117,7 @@ VerifyNodeAnswer verify_node(const VerifyNodeOptions& options, ledger::AuditRepo
         "checked");
   }
   verify_vault(data + "/vault", opened ? opened->store.get() : nullptr, key, report);
-  const OpenedBooks books = verify_books(data, key, report);
+  const LocalData books = verify_local_data(data, key, report);
   if (opened && options.institution) {
     answer.required = verify_required(data, *opened->store, *options.institution, books, report);
   }

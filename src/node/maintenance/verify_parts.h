@@ -39,7 +39,7 @@ void verify_snapshots(const std::string& directory, const ledger::ChainAuditConf
 
 /// Checks all other durable files below the data directory: encrypted directories, public contents,
 /// the outbox and the data about peers. `key` as above. Returns what other checks need of them.
-OpenedBooks verify_books(const std::string& data_directory, const crypto::Secret* key,
-                         ledger::AuditReport& report);
+LocalData verify_local_data(const std::string& data_directory, const crypto::Secret* key,
+                            ledger::AuditReport& report);
 
 }  // namespace baolian::node

@@ -66,16 +66,15 @@ Result<std::unique_ptr<BillDeposits>> BillDeposits::open(const Services& service
 void BillDeposits::look_at_chain() {
   missing_.clear();
   const Bytes prefix = to_bytes("missing_delivery/");
-  ledger::find_row(services_.state(), prefix, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), prefix, [&](const ledger::KeyValue& row) {
     const auto state = decode<contracts::MissingDelivery>(row.value);
-    if (!state) return false;
+    if (!state) return;
     const auto grant =
         ledger::read_as<contracts::GrantState>(services_.state(), keys::grant(state->grant));
     if (grant && grant->phase == contracts::GrantPhase::released) {
       missing_.emplace(state->grant,
                        Missing{keys::last_id<ClaimId>(row.key), *grant, state->keeper});
     }
-    return false;
   });
   for (auto at = receivers_.begin(); at != receivers_.end();) {
     const bool is_over = !missing_.contains(at->first);

@@ -3,48 +3,59 @@
 #include <algorithm>
 
 #include "contracts/claims/claims.h"
+#include "node/records/record_index.h"
 
 namespace baolian::node {
 
 namespace keys = contracts::keys;
 
-void find_corrected_record(const ledger::StateReader& state,
-                           const std::function<bool(const CorrectedRecord&)>& visit) {
-  ledger::find_row(state, keys::claims(), [&](const ledger::KeyValue& row) {
+namespace {
+
+/// What a correction means for the records of this claim; nullopt: there was none.
+std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
+                                             const contracts::ClaimState& claim) {
+  CorrectedRecord out;
+  out.hospital = claim.reporter;
+  if (contracts::is_over(claim.phase)) {
+    // A claim that was withdrawn before the correction does not become void.
+    const auto stay =
+        ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim.encounter));
+    out.is_replaced = !stay || stay->payload.record != claim.payload.record;
+    if (stay && out.is_replaced) out.person = stay->care_subject;
+  }
+  const bool is_corrected =
+      out.is_replaced || claim.has_flag(contracts::FlagRule::corrected_too_late);
+  return is_corrected ? std::optional(out) : std::nullopt;
+}
+
+}  // namespace
+
+void for_each_corrected_record(const ledger::StateReader& state,
+                               const std::function<void(const CorrectedRecord&)>& visit) {
+  ledger::for_each_row(state, keys::claims(), [&](const ledger::KeyValue& row) {
     const auto claim = decode<contracts::ClaimState>(row.value);
-    if (!claim) return false;
-    CorrectedRecord one;
-    if (contracts::is_over(claim->phase)) {
-      // A claim that was withdrawn before the correction does not become void.
-      const auto stay =
-          ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim->encounter));
-      one.is_replaced = !stay || stay->payload.record != claim->payload.record;
-      if (stay && one.is_replaced) one.person = stay->care_subject;
+    auto one = claim ? correction_of(state, *claim) : std::nullopt;
+    if (!one) return;
+    for (const RecordId& record : records_of(*claim)) {
+      one->record = record;
+      visit(*one);
     }
-    if (!one.is_replaced && !claim->has_flag(contracts::FlagRule::corrected_too_late)) return false;
-    one.hospital = claim->reporter;
-    std::vector<contracts::RecordRef> records = claim->supplements;
-    records.insert(records.end(), claim->records.begin(), claim->records.end());
-    records.push_back(claim->payload);
-    return std::any_of(records.begin(), records.end(), [&](const contracts::RecordRef& record) {
-      one.record = record.record;
-      return visit(one);
-    });
   });
 }
 
-bool may_be_of_other_person(const ledger::StateReader& state, const RecordId& record,
+bool may_be_of_other_person(const Services& services, const RecordId& record,
                             const std::optional<contracts::SubjectId>& person,
                             const InstitutionId& keeper) {
-  bool out = false;
-  find_corrected_record(state, [&](const CorrectedRecord& one) {
-    out = one.record == record && (one.is_replaced ? one.person != person : one.hospital != keeper);
-    return out;
+  return std::ranges::any_of(claims_of_record(services, record), [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (!claim || std::ranges::count(records_of(*claim), record) == 0) return false;
+    const auto one = correction_of(services.state(), *claim);
+    return one && (one->is_replaced ? one->person != person : one->hospital != keeper);
   });
-  return out;
 }
 
-bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordRef& record) {
+bool is_paper_of_claim(const Services& services, const contracts::RecordRef& record) {
+  const ledger::StateReader& state = services.state();
   using ledger::InstitutionKind;
   const auto kept = ledger::read_as<contracts::RecordState>(state, keys::record(record.record));
   if (!kept || kept->record_class != contracts::RecordClass::bill) return false;
@@ -55,8 +66,8 @@ bool is_paper_of_claim(const ledger::StateReader& state, const contracts::Record
   }
   // An insurer has no other records of its own. An authority can store any.
   return keeper->is(InstitutionKind::insurer) ||
-         ledger::find_row(state, keys::claims(), [&](const ledger::KeyValue& row) {
-           const auto claim = decode<contracts::ClaimState>(row.value);
+         std::ranges::any_of(claims_of_record(services, record.record), [&](const ClaimId& id) {
+           const auto claim = contracts::find_claim(state, id);
            return claim && contracts::names_record(*claim, record);
          });
 }

@@ -19,20 +19,19 @@ struct CorrectedRecord {
   std::optional<contracts::SubjectId> person;
 };
 
-/// Visits all records of corrected reports that had claims, until `visit` returns true.
-/// Reads all claims.
-void find_corrected_record(const ledger::StateReader& state,
-                           const std::function<bool(const CorrectedRecord&)>& visit);
+/// Visits all records of corrected reports that had claims. Reads all claims.
+void for_each_corrected_record(const ledger::StateReader& state,
+                               const std::function<void(const CorrectedRecord&)>& visit);
 
 /// Whether a corrected report has this record, and nothing shows that the stay is that of the
 /// record's person. `keeper` would hand it out. After a decision only the reporter knows what was
 /// corrected, and withholds the record itself.
-bool may_be_of_other_person(const ledger::StateReader& state, const RecordId& record,
+bool may_be_of_other_person(const Services& services, const RecordId& record,
                             const std::optional<contracts::SubjectId>& person,
                             const InstitutionId& keeper);
 
 /// Whether an insurer or authority took this record at its counter. They do not care for patients,
 /// so it opens only under the claim for which it was brought. A correction cannot mislead then.
-bool is_paper_of_claim(const ledger::StateReader& state, const contracts::RecordRef& record);
+bool is_paper_of_claim(const Services& services, const contracts::RecordRef& record);
 
 }  // namespace baolian::node

@@ -218,11 +218,14 @@ Result<RecordReading> RecordAccess::read(const contracts::RecordsRead& content,
   const ledger::Receipt& receipt = out.outcome.receipt;
   if (receipt.status != ledger::ReceiptStatus::applied) return receipt_error(receipt);
   out.denied = contracts::find_event<contracts::Denied>(receipt);
-  if (out.denied) return out;
-  TRY(const vault::CertifiedOperation access,
-      certified_operation(parts_.chain, out.outcome.height, out.outcome.leaf));
-  TRY(out.content, decrypt(content.record, access));
   return out;
+}
+
+Result<crypto::Secret> RecordAccess::open_read(const RecordRef& record,
+                                               const OperationOutcome& read) const {
+  TRY(const vault::CertifiedOperation access,
+      certified_operation(parts_.chain, read.height, read.leaf));
+  return decrypt(record, access);
 }
 
 Result<crypto::Secret> RecordAccess::open_received(const GrantId& grant, const RecordRef& record,

@@ -34,7 +34,6 @@ TimeMs end_of(const contracts::ConsentState& consent);
 struct RecordReading {
   OperationOutcome outcome;                 ///< the entry on the chain
   std::optional<contracts::Denied> denied;  ///< the chain refused the access and recorded that
-  std::optional<crypto::Secret> content;
 };
 
 /// Which claims a member may see.
@@ -64,8 +63,11 @@ class RecordAccess {
   /// Records the access, waits until it is certified, and decrypts the record. A refusal is
   /// returned as `denied` if the chain records refusals (protocol version 2), otherwise as
   /// Errc::rejected. Returns also: Errc::not_certified while another call with this request id is
-  /// running; the errors of the submitter and the vault.
+  /// running; the errors of the submitter.
   Result<RecordReading> read(const contracts::RecordsRead& content, const RequestId& id) const;
+  /// Decrypts the record of such an access. Returns: the errors of the vault.
+  Result<crypto::Secret> open_read(const contracts::RecordRef& record,
+                                   const OperationOutcome& read) const;
 
   /// Decrypts a record that was delivered under a grant. The confirmation of the delivery serves as
   /// the recorded access. Returns: Errc::not_certified if the chain has none since `granted_at`.

@@ -31,7 +31,7 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
 /// the correction.
 bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (grant.basis.kind != contracts::BasisKind::consent) return false;
-  if (is_paper_of_claim(services_.state(), grant.record)) return true;
+  if (is_paper_of_claim(services_, grant.record)) return true;
   const auto persons = claimants_.later_persons(grant.record.record);
   if (persons && persons->empty()) return false;
   const auto record = ledger::read_as<contracts::RecordState>(

@@ -160,12 +160,17 @@ inline constexpr Table<std::pair<contracts::ClaimPhase, std::pair<TimeMs, ClaimI
 /// An insurer's own claims.
 inline constexpr Table<std::pair<PolicyId, ClaimId>, Mark> kClaimsOfPolicies{53,
                                                                              "claims_of_policies"};
-inline constexpr Table<std::pair<RecordId, ClaimId>, Mark> kClaimsOfRecords{54,
-                                                                            "claims_of_records"};
 /// The keys that a claim has in these indexes; and the last block that they cover, by their
 /// version.
 inline constexpr Table<ClaimId, IndexKeys> kIndexedClaims{55, "indexed_claims"};
 inline constexpr Table<Height, Height> kIndexedUpTo{56, "indexed_up_to"};
+/// The index of records (records/record_index.h). It has no row in kRecordsIndexed while it is
+/// built.
+inline constexpr Table<std::pair<RecordId, ClaimId>, Mark> kClaimsOfRecords{57,
+                                                                            "claims_of_records"};
+inline constexpr Table<RecordId, EncounterId> kStaysOfRecords{58, "stays_of_records"};
+inline constexpr Table<RecordId, Mark> kHeldRecords{59, "held_records"};
+inline constexpr Table<Height, Mark> kRecordsIndexed{60, "records_indexed"};
 
 struct TableInfo {
   std::uint8_t number;

@@ -16,6 +16,10 @@ namespace baolian::node {
 namespace {
 
 constexpr auto kPollEvery = std::chrono::milliseconds(200);
+/// A transaction costs a sync here, a signature check at each validator, and often a block. So a
+/// key pauses after signing, for each call beyond the first that it has under way.
+constexpr std::chrono::microseconds kGatherEach{750};
+constexpr std::chrono::microseconds kGatherMax{50'000};
 constexpr std::uint64_t kSendRefusedMs = 200;
 /// Upper limit for the fields of a transaction beside its operations, including the signature.
 constexpr std::size_t kBodyBytesMax = 256;
@@ -304,12 +308,15 @@ bool Submitter::may_sign(const PublicKey& sender) {
 }
 
 /// The signer whose oldest call has waited longest, among those that may sign now; nullptr if none.
-const PublicKey* Submitter::next_sender() {
+/// Lowers `until` to the end of a pause.
+const PublicKey* Submitter::next_sender(Instant now, Instant& until) {
   const PublicKey* out = nullptr;
   std::uint64_t oldest = 0;
   for (const auto& [sender, jobs] : waiting_) {
     if (jobs.empty() || !may_sign(sender)) continue;
-    if (out != nullptr && jobs.front().arrival > oldest) continue;
+    const Instant pause_end = pause_ends_[sender];
+    if (pause_end > now) until = std::min(until, pause_end);
+    if (pause_end > now || (out != nullptr && jobs.front().arrival > oldest)) continue;
     out = &sender;
     oldest = jobs.front().arrival;
   }
@@ -338,6 +345,14 @@ std::vector<Submitter::Job> Submitter::take_jobs(const PublicKey& sender) {
     jobs.push_back(std::move(next));
     queue.pop_front();
   }
+  std::size_t calls = jobs.size() - 1;
+  for (const auto& [id, flight] : in_flight_) {
+    if (flight.sender == sender) calls += flight.parts.size();
+  }
+  // If calls are left, the transaction is full.
+  const auto pause =
+      std::min(kGatherMax, kGatherEach * static_cast<int>(queue.empty() ? calls : 0));
+  pause_ends_[sender] = std::chrono::steady_clock::now() + pause;
   return jobs;
 }
 
@@ -345,11 +360,14 @@ std::vector<Submitter::Job> Submitter::take_jobs(const PublicKey& sender) {
 std::optional<std::vector<Submitter::Job>> Submitter::wait_for_jobs() {
   const auto deadline = std::chrono::steady_clock::now() + kPollEvery;
   const MutexLock lock(mutex_);
-  while (!stopping_ && next_sender() == nullptr && wake_.wait_until(mutex_, deadline)) {
+  while (!stopping_) {
+    const auto now = std::chrono::steady_clock::now();
+    auto until = deadline;
+    if (const PublicKey* sender = next_sender(now, until)) return take_jobs(PublicKey(*sender));
+    if (now >= deadline) return std::vector<Job>();
+    wake_.wait_until(mutex_, until);
   }
-  if (stopping_) return std::nullopt;
-  const PublicKey* sender = next_sender();
-  return sender == nullptr ? std::vector<Job>() : take_jobs(PublicKey(*sender));
+  return std::nullopt;
 }
 
 void Submitter::run() {

@@ -9,6 +9,7 @@
 /// certified block time has passed its expiry.
 #pragma once
 
+#include <chrono>
 #include <deque>
 #include <functional>
 #include <map>
@@ -124,6 +125,7 @@ class Submitter {
   std::vector<std::string> warnings() const;
 
  private:
+  using Instant = std::chrono::steady_clock::time_point;
   struct Job {
     const crypto::Signer* signer = nullptr;
     std::vector<ledger::Operation> operations;
@@ -169,7 +171,7 @@ class Submitter {
   bool is_conflict(const RequestId& id, const OutboxPlace& earlier) const REQUIRES(mutex_);
   void run();
   std::optional<std::vector<Job>> wait_for_jobs();
-  const PublicKey* next_sender() REQUIRES(mutex_);
+  const PublicKey* next_sender(Instant now, Instant& until) REQUIRES(mutex_);
   bool may_sign(const PublicKey& sender) REQUIRES(mutex_);
   std::vector<Job> take_jobs(const PublicKey& sender) REQUIRES(mutex_);
   void send_jobs(std::vector<Job> jobs) EXCLUDES(mutex_);
@@ -208,6 +210,7 @@ class Submitter {
   std::map<TxId, InFlight> in_flight_ GUARDED_BY(mutex_);
   std::map<PublicKey, std::set<Nonce>> unresolved_ GUARDED_BY(mutex_);
   std::map<PublicKey, Nonce> nonces_ GUARDED_BY(mutex_);
+  std::map<PublicKey, Instant> pause_ends_ GUARDED_BY(mutex_);
   Counts counts_ GUARDED_BY(mutex_);
   Height reported_ GUARDED_BY(mutex_);  // outcomes up to this height are reported
   ChainClock chain_clock_;

@@ -56,13 +56,13 @@ class Node {
            ".sealed";
   }
 
-  std::vector<RequiredFiles> verify(const OpenedBooks& books = {}) {
+  std::vector<RequiredFiles> verify(const LocalData& books = {}) {
     report = ledger::AuditReport();
     const auto chain = ledger::audit_store_over(*store_);
     return verify_required(directory_.path.string(), *chain, kSelf, books, report);
   }
   /// The part of this name; one of zeros if there is none.
-  RequiredFiles part(const std::string& name, const OpenedBooks& books = {}) {
+  RequiredFiles part(const std::string& name, const LocalData& books = {}) {
     const auto all = verify(books);
     const auto found =
         std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.part == name; });
@@ -194,7 +194,7 @@ TEST_CASE("required files: decisions, payments and letters of own claims", "[req
   node.add_file("recipients/" + id.hex() + ".sealed");
   node.add_file("letters/" + name + ".given.sealed");
   node.add_file("payments/" + name + ".posted.sealed");
-  OpenedBooks books;
+  LocalData books;
   books.were_opened = true;
   books.decisions[decision.decision] = true;
   node.verify(books);

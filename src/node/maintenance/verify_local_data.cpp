@@ -60,7 +60,7 @@ void found(AuditReport& report, std::string place, std::string what) {
 }
 
 /// Notes a decision by its commitment on the chain.
-void note_decision(BytesView plain, OpenedBooks& out) {
+void note_decision(BytesView plain, LocalData& out) {
   const auto kept = KeptDecision::from_stored(plain);
   const auto content = kept ? decode<contracts::ClaimsDecide>(kept->file.content)
                             : Result<contracts::ClaimsDecide>(kept.error());
@@ -71,14 +71,14 @@ void note_decision(BytesView plain, OpenedBooks& out) {
   out.decisions[content->decision] = pays;
 }
 
-void note_forms(BytesView plain, OpenedBooks& out) {
+void note_forms(BytesView plain, LocalData& out) {
   const auto kept = KeptForms::from_stored(plain);
   if (!kept) return;
   for (const KeptForm& form : kept->forms) out.forms.insert(commitment_of(form));
 }
 
 void check_sealed(const std::string& data, const SealedBook& book, const crypto::Secret* key,
-                  OpenedBooks& opened, AuditReport& report) {
+                  LocalData& opened, AuditReport& report) {
   const std::string directory(book.directory);
   const std::string path = data + "/" + directory;
   if (!is_directory(path)) return;
@@ -112,7 +112,7 @@ std::string table_name(const Bytes& row_key) {
 }
 
 /// Reads each row of the local store, so that RocksDB checks all blocks in use.
-void check_local(const std::string& data, const crypto::Secret* key, OpenedBooks& opened,
+void check_local(const std::string& data, const crypto::Secret* key, LocalData& opened,
                  AuditReport& report) {
   constexpr std::size_t kRowsAtOnce = 1000;
   const std::string path = data + "/local";
@@ -188,10 +188,10 @@ void check_peers(const std::string& data, AuditReport& report) {
 
 }  // namespace
 
-OpenedBooks verify_books(const std::string& data_directory, const crypto::Secret* key,
-                         AuditReport& report) {
+LocalData verify_local_data(const std::string& data_directory, const crypto::Secret* key,
+                            AuditReport& report) {
   report.begin("other files", 0);
-  OpenedBooks out;
+  LocalData out;
   out.were_opened = key != nullptr;
   for (const SealedBook& book : kSealedBooks) check_sealed(data_directory, book, key, out, report);
   check_local(data_directory, key, out, report);

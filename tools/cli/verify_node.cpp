@@ -1,5 +1,7 @@
 /// `baolian audit verify-node`: checks a node's data directory, prints what was checked and what is
 /// wrong. Reads files only; no node is asked.
+#include "node/maintenance/verify_node.h"
+
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -13,7 +15,6 @@
 #include "ledger/genesis_json.h"
 #include "node/base/config.h"
 #include "node/base/node_keys.h"
-#include "node/maintenance/verify_node.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {

@@ -1,0 +1,25 @@
+/// Finds rows of the chain by the id of a record, which their keys do not have. The index only
+/// grows, so readers check what they find against the state.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "contracts/claims/state.h"
+#include "node/base/services.h"
+
+namespace baolian::node {
+
+/// Reads all records, stays and claims of the chain. Only for the dispatcher's thread, as is
+/// index_records().
+void build_record_index(const Services& services);
+void index_records(const Services& services, const ledger::Event& event);
+
+/// Bill, listed records and papers.
+std::vector<RecordId> records_of(const contracts::ClaimState& claim);
+/// All claims that name the record, and those that did. Reads all claims while the index is built.
+std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& record);
+/// The stay of this institution whose present report has this bill.
+std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill);
+
+}  // namespace baolian::node
