@@ -13,7 +13,7 @@ namespace baolian::ledger {
 namespace {
 
 /// A start reads a state of up to this many rows and compares it with the header. For a larger one,
-/// only `baolian audit verify-chain` does that.
+/// only `baolian audit verify-node` does that.
 constexpr std::size_t kCheckedRowsMax = 50'000;
 /// Limits the memory for building the tree. A larger state is read several times.
 constexpr std::size_t kPassLeavesMax = std::size_t{1} << 22;
