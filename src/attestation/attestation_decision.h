@@ -40,24 +40,19 @@ constexpr auto enum_names(AttestedAct) {
 
 /// The scope of an agreement.
 struct AgreedScope {
-  static constexpr std::string_view kTypeName = "AgreedScope";
   InstitutionId grantee;  ///< who may read; for a key: who requests its registration
   std::vector<contracts::Purpose> purposes;
   std::vector<contracts::RecordClass> classes;
   contracts::Level level{contracts::Level::one};
   TimeMs to;  ///< block time at which it ends
 
-  friend bool operator==(const AgreedScope&, const AgreedScope&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("grantee", &AgreedScope::grantee, "who may read; of a key: who asks"),
-        field("purposes", &AgreedScope::purposes, Limits{.max = 8, .min = 1, .ascending = true},
-              "for what"),
-        field("classes", &AgreedScope::classes, Limits{.max = 5, .min = 1, .ascending = true},
-              "which classes of records"),
-        field("level", &AgreedScope::level, "highest level included"),
-        field("to", &AgreedScope::to, "block time from which it no longer holds, ms"));
-  }
+  FIELDS(AgreedScope){
+      FIELD(grantee, "who may read; of a key: who asks"),
+      FIELD(purposes, Limits{.max = 8, .min = 1, .ascending = true}, "for what"),
+      FIELD(classes, Limits{.max = 5, .min = 1, .ascending = true}, "which classes of records"),
+      FIELD(level, "highest level included"),
+      FIELD(to, "block time from which it no longer holds, ms"),
+  };
 };
 AgreedScope scope_of(const contracts::ConsentTerms& terms);
 

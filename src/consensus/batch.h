@@ -16,7 +16,6 @@ inline constexpr std::uint32_t kBatchBodyBytesMax = 2 * 1024 * 1024;
 /// execution builds the hash chain. A batch that a new view proposes again keeps its bytes,
 /// including origin_view and proposer.
 struct Batch {
-  static constexpr std::string_view kTypeName = "Batch";
   Version<1> version;
   Epoch epoch;
   Height height;
@@ -25,18 +24,14 @@ struct Batch {
   TimeMs proposed_at;
   std::vector<TxHash> transactions;
 
-  friend bool operator==(const Batch&, const Batch&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Batch::version, "format version"),
-        field("epoch", &Batch::epoch, "epoch in which it is ordered"),
-        field("height", &Batch::height, "sequence number n = block height"),
-        field("origin_view", &Batch::origin_view, "view of the first proposal; frozen"),
-        field("proposer", &Batch::proposer, "validator index of the first proposer; frozen"),
-        field("proposed_at", &Batch::proposed_at, "proposer's time, ms"),
-        field("transactions", &Batch::transactions, at_most(kBatchTransactionsMax),
-              "transaction hashes in order"));
-  }
+  FIELDS(Batch){
+      FIELD(epoch, "epoch in which it is ordered"),
+      FIELD(height, "sequence number n = block height"),
+      FIELD(origin_view, "view of the first proposal; frozen"),
+      FIELD(proposer, "validator index of the first proposer; frozen"),
+      FIELD(proposed_at, "proposer's time, ms"),
+      FIELD(transactions, at_most(kBatchTransactionsMax), "transaction hashes in order"),
+  };
 };
 
 /// d = H("batch" || canonical batch).

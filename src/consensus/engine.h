@@ -59,7 +59,6 @@ constexpr auto enum_names(MessageKind) {
 /// (zeros). TLS authenticates the peer. The receiver of a REPLY verifies the certificates, hashes
 /// and signatures inside it. Raft trusts the peer, because its fault model has crashes only.
 struct Envelope {
-  static constexpr std::string_view kTypeName = "Envelope";
   Version<1> version;
   MessageKind kind{MessageKind::status};
   Epoch epoch;
@@ -67,18 +66,15 @@ struct Envelope {
   Bytes body;                 ///< canonical body of the kind
   Signature signature;
 
-  friend bool operator==(const Envelope&, const Envelope&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Envelope::version, "format version"),
-        field("kind", &Envelope::kind, "which body follows"),
-        field("epoch", &Envelope::epoch, "epoch of the sender"),
-        field("sender", &Envelope::sender, "validator index; 65535 = observer"),
-        field("body", &Envelope::body, at_most(4 * 1024 * 1024 - 256), "canonical body"),
-        field("signature", &Envelope::signature,
-              "over the body, for pre_prepare over its leading vote; zeros for fetch, reply and "
-              "Raft's messages"));
-  }
+  FIELDS(Envelope){
+      FIELD(kind, "which body follows"),
+      FIELD(epoch, "epoch of the sender"),
+      FIELD(sender, "validator index; 65535 = observer"),
+      FIELD(body, at_most(4 * 1024 * 1024 - 256), "canonical body"),
+      FIELD(signature,
+            "over the body, for pre_prepare over its leading vote; zeros for fetch, reply and "
+            "Raft's messages"),
+  };
 };
 inline constexpr ValidatorIndex kObserver = 0xFFFF;
 
@@ -230,19 +226,15 @@ using Input =
 /// The start of any epoch after the first. Body of the log's EPOCH record. All records behind it
 /// belong to the new epoch.
 struct EpochStart {
-  static constexpr std::string_view kTypeName = "EpochStart";
   crypto::EpochRecord epoch;
   Bytes header;                         ///< header of the last height of the previous epoch
   crypto::ExecCertificate certificate;  ///< of that header, signed by the previous validators
 
-  friend bool operator==(const EpochStart&, const EpochStart&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("epoch", &EpochStart::epoch, "EPOCH record of the epoch that begins"),
-        field("header", &EpochStart::header, at_most(1024),
-              "canonical header of the last height of the epoch before"),
-        field("certificate", &EpochStart::certificate, "of that header, by the set that ended"));
-  }
+  FIELDS(EpochStart){
+      FIELD(epoch, "EPOCH record of the epoch that begins"),
+      FIELD(header, at_most(1024), "canonical header of the last height of the epoch before"),
+      FIELD(certificate, "of that header, by the set that ended"),
+  };
 };
 
 // ------------------------------------------------------------------ effects
@@ -388,7 +380,6 @@ struct Status {
 /// They have the same epoch, type, view and height, but different digests. The epoch's public keys
 /// suffice to check it.
 struct Equivocation {
-  static constexpr std::string_view kTypeName = "Contradiction";  // name in files and messages
   crypto::ObjectType type{};
   Epoch epoch;
   ValidatorIndex signer = 0;
@@ -397,18 +388,16 @@ struct Equivocation {
   Signature first_signature;
   Signature second_signature;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("type", &Equivocation::type,
-              "what was signed: pre_prepare, prepare, commit, exec, new_view, raft_entry"),
-        field("epoch", &Equivocation::epoch, "epoch of the signer"),
-        field("signer", &Equivocation::signer, "validator index"),
-        field("first_body", &Equivocation::first_body, at_most(64 * 1024), "signed body"),
-        field("second_body", &Equivocation::second_body, at_most(64 * 1024),
-              "signed body that no correct validator signs after the first"),
-        field("first_signature", &Equivocation::first_signature, "over first_body"),
-        field("second_signature", &Equivocation::second_signature, "over second_body"));
-  }
+  NAMED_FIELDS(Equivocation, "Contradiction"){
+      FIELD(type, "what was signed: pre_prepare, prepare, commit, exec, new_view, raft_entry"),
+      FIELD(epoch, "epoch of the signer"),
+      FIELD(signer, "validator index"),
+      FIELD(first_body, at_most(64 * 1024), "signed body"),
+      FIELD(second_body, at_most(64 * 1024),
+            "signed body that no correct validator signs after the first"),
+      FIELD(first_signature, "over first_body"),
+      FIELD(second_signature, "over second_body"),
+  };
 };
 
 // ------------------------------------------------------------------ the engine
@@ -467,7 +456,6 @@ inline constexpr std::uint32_t kLaterHeadersMax = 1024;  ///< the largest window
 
 /// A certified block for a node that lacks it (J1).
 struct SyncBlock {
-  static constexpr std::string_view kTypeName = "SyncBlock";
   Version<1> version;
   Bytes header;  ///< canonical header
   crypto::ExecCertificate certificate;
@@ -478,19 +466,15 @@ struct SyncBlock {
   /// one (N6).
   std::vector<Bytes> later_headers;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &SyncBlock::version, "format version"),
-        field("header", &SyncBlock::header, at_most(1024), "canonical header"),
-        field("certificate", &SyncBlock::certificate,
-              "ExecCert of the header, or of the last of later_headers"),
-        field("batch", &SyncBlock::batch, at_most(512 * 1024),
-              "canonical batch; empty for the null batch"),
-        field("bodies", &SyncBlock::bodies, list_of_bytes(kBatchTransactionsMax, 256 * 1024),
-              "transactions in batch order"),
-        field("later_headers", &SyncBlock::later_headers, list_of_bytes(kLaterHeadersMax, 1024),
-              "headers of the heights after this one up to the certificate's"));
-  }
+  FIELDS(SyncBlock){
+      FIELD(header, at_most(1024), "canonical header"),
+      FIELD(certificate, "ExecCert of the header, or of the last of later_headers"),
+      FIELD(batch, at_most(512 * 1024), "canonical batch; empty for the null batch"),
+      FIELD(bodies, list_of_bytes(kBatchTransactionsMax, 256 * 1024),
+            "transactions in batch order"),
+      FIELD(later_headers, list_of_bytes(kLaterHeadersMax, 1024),
+            "headers of the heights after this one up to the certificate's"),
+  };
 };
 
 class Engine {

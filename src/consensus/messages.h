@@ -50,7 +50,6 @@ constexpr auto enum_names(Progress) {
 
 /// STATUS: the heartbeat of the primary. It also shows peers which messages the sender lacks.
 struct StatusBody {
-  static constexpr std::string_view kTypeName = "Status";
   View view;
   bool active = false;
   View view_change;  ///< view of the newest VIEW-CHANGE sent; 0 if none
@@ -58,178 +57,142 @@ struct StatusBody {
   Height executed;
   std::vector<Progress> progress;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("view", &StatusBody::view, "view of the sender"),
-        field("active", &StatusBody::active, "false between leaving a view and entering the next"),
-        field("view_change", &StatusBody::view_change, "view of its newest VIEW-CHANGE; 0 = none"),
-        field("certified", &StatusBody::certified, "h: newest certified height"),
-        field("executed", &StatusBody::executed, "last_exec: newest executed height"),
-        field("progress", &StatusBody::progress, at_most(kLogWindowMax),
-              "how far heights h+1, h+2, ... are; absent = none"));
-  }
+  NAMED_FIELDS(StatusBody, "Status"){
+      FIELD(view, "view of the sender"),
+      FIELD(active, "false between leaving a view and entering the next"),
+      FIELD(view_change, "view of its newest VIEW-CHANGE; 0 = none"),
+      FIELD(certified, "h: newest certified height"),
+      FIELD(executed, "last_exec: newest executed height"),
+      FIELD(progress, at_most(kLogWindowMax), "how far heights h+1, h+2, ... are; absent = none"),
+  };
 };
 
 /// Asks for certified blocks from a height on, as many as fit into a message. If the height is not
 /// certified yet, the receiver keeps the request for a second.
 struct FetchBlocks {
-  static constexpr std::string_view kTypeName = "FetchBlocks";
   Height first;
-  static constexpr auto fields() {
-    return field_list(field("first", &FetchBlocks::first, "first height wanted"));
-  }
+  FIELDS(FetchBlocks){FIELD(first, "first height wanted")};
 };
 
 /// Asks for the transactions of a batch that the receiver has.
 struct FetchBodies {
-  static constexpr std::string_view kTypeName = "FetchBodies";
   Height height;
   Hash digest;
-  static constexpr auto fields() {
-    return field_list(field("height", &FetchBodies::height, "height of the batch"),
-                      field("digest", &FetchBodies::digest, "digest of the batch"));
-  }
+  FIELDS(FetchBodies){FIELD(height, "height of the batch"), FIELD(digest, "digest of the batch")};
 };
 
 /// Asks for a batch whose digest came with a NEW-VIEW. Every validator that accepted it in any view
 /// has it.
 struct FetchBatch {
-  static constexpr std::string_view kTypeName = "FetchBatch";
   Height height;
   Hash digest;
-  static constexpr auto fields() {
-    return field_list(field("height", &FetchBatch::height, "height of the batch"),
-                      field("digest", &FetchBatch::digest, "digest of the batch"));
-  }
+  FIELDS(FetchBatch){FIELD(height, "height of the batch"), FIELD(digest, "digest of the batch")};
 };
 
 /// Asks for a VIEW-CHANGE that a NEW-VIEW names (V5).
 struct FetchViewChange {
-  static constexpr std::string_view kTypeName = "FetchViewChange";
   ValidatorIndex sender = 0;
   Hash message_hash;
-  static constexpr auto fields() {
-    return field_list(field("sender", &FetchViewChange::sender, "who sent the VIEW-CHANGE"),
-                      field("message_hash", &FetchViewChange::message_hash, "SHA-256 of its body"));
-  }
+  FIELDS(FetchViewChange){
+      FIELD(sender, "who sent the VIEW-CHANGE"),
+      FIELD(message_hash, "SHA-256 of its body"),
+  };
 };
 
 struct Fetch {
-  static constexpr std::string_view kTypeName = "Fetch";
   std::uint64_t request = 0;
   std::variant<FetchBlocks, FetchBodies, FetchBatch, FetchViewChange> what;
-  static constexpr auto fields() {
-    return field_list(field("request", &Fetch::request, "repeated in the reply"),
-                      field("what", &Fetch::what,
-                            "0 FetchBlocks, 1 FetchBodies, 2 FetchBatch, 3 FetchViewChange"));
-  }
+  FIELDS(Fetch){
+      FIELD(request, "repeated in the reply"),
+      FIELD(what, "0 FetchBlocks, 1 FetchBodies, 2 FetchBatch, 3 FetchViewChange"),
+  };
 };
 
 struct ReplyBlocks {
-  static constexpr std::string_view kTypeName = "ReplyBlocks";
   std::vector<Bytes> blocks;
-  static constexpr auto fields() {
-    return field_list(field("blocks", &ReplyBlocks::blocks,
-                            list_of_bytes(kReplyBlocksMax, kMessageBodyBytesMax),
-                            "SyncBlocks, consecutive heights"));
-  }
+  FIELDS(ReplyBlocks){
+      FIELD(blocks, list_of_bytes(kReplyBlocksMax, kMessageBodyBytesMax),
+            "SyncBlocks, consecutive heights"),
+  };
 };
 
 struct ReplyBodies {
-  static constexpr std::string_view kTypeName = "ReplyBodies";
   Hash digest;
   std::vector<Bytes> bodies;
-  static constexpr auto fields() {
-    return field_list(
-        field("digest", &ReplyBodies::digest, "digest of the batch"),
-        field("bodies", &ReplyBodies::bodies, list_of_bytes(kBatchTransactionsMax, kBodyBytesMax),
-              "transactions of the batch"));
-  }
+  FIELDS(ReplyBodies){
+      FIELD(digest, "digest of the batch"),
+      FIELD(bodies, list_of_bytes(kBatchTransactionsMax, kBodyBytesMax),
+            "transactions of the batch"),
+  };
 };
 
 /// S2: the newest ExecCert of the sender.
 struct ReplyCertificate {
-  static constexpr std::string_view kTypeName = "ReplyCertificate";
   Bytes header;
   crypto::ExecCertificate certificate;
-  static constexpr auto fields() {
-    return field_list(field("header", &ReplyCertificate::header, at_most(kHeaderBytesMax),
-                            "header of the height; empty if the sender has not executed it"),
-                      field("certificate", &ReplyCertificate::certificate, "its ExecCert"));
-  }
+  FIELDS(ReplyCertificate){
+      FIELD(header, at_most(kHeaderBytesMax),
+            "header of the height; empty if the sender has not executed it"),
+      FIELD(certificate, "its ExecCert"),
+  };
 };
 
 /// S3: a CommitQC with its batch.
 struct ReplyCommit {
-  static constexpr std::string_view kTypeName = "ReplyCommit";
   crypto::VoteCertificate certificate;
   Bytes batch;
-  static constexpr auto fields() {
-    return field_list(field("certificate", &ReplyCommit::certificate, "Q COMMITs"),
-                      field("batch", &ReplyCommit::batch, at_most(kBatchBytesMax),
-                            "canonical batch; empty for the null batch"));
-  }
+  FIELDS(ReplyCommit){
+      FIELD(certificate, "Q COMMITs"),
+      FIELD(batch, at_most(kBatchBytesMax), "canonical batch; empty for the null batch"),
+  };
 };
 
 /// S3: a PRE-PREPARE. Any validator that has it may pass it on.
 struct ReplyPrePrepare {
-  static constexpr std::string_view kTypeName = "ReplyPrePrepare";
   Bytes envelope;
-  static constexpr auto fields() {
-    return field_list(field("envelope", &ReplyPrePrepare::envelope, at_most(kBatchBytesMax + 1024),
-                            "the primary's envelope, without inline bodies"));
-  }
+  FIELDS(ReplyPrePrepare){
+      FIELD(envelope, at_most(kBatchBytesMax + 1024),
+            "the primary's envelope, without inline bodies"),
+  };
 };
 
 struct ReplyBatch {
-  static constexpr std::string_view kTypeName = "ReplyBatch";
   Height height;
   Bytes batch;
-  static constexpr auto fields() {
-    return field_list(
-        field("height", &ReplyBatch::height, "height of the batch"),
-        field("batch", &ReplyBatch::batch, at_most(kBatchBytesMax), "canonical batch"));
-  }
+  FIELDS(ReplyBatch){
+      FIELD(height, "height of the batch"),
+      FIELD(batch, at_most(kBatchBytesMax), "canonical batch"),
+  };
 };
 
 /// S5: a VIEW-CHANGE of the sender or of another validator.
 struct ReplyViewChange {
-  static constexpr std::string_view kTypeName = "ReplyViewChange";
   Bytes envelope;
-  static constexpr auto fields() {
-    return field_list(field("envelope", &ReplyViewChange::envelope, at_most(kViewChangeBytesMax),
-                            "the VIEW-CHANGE as sent"));
-  }
+  FIELDS(ReplyViewChange){FIELD(envelope, at_most(kViewChangeBytesMax), "the VIEW-CHANGE as sent")};
 };
 
 /// V10: the NEW-VIEW of the sender's view, with the VIEW-CHANGEs that it names.
 struct ReplyNewView {
-  static constexpr std::string_view kTypeName = "ReplyNewView";
   Bytes envelope;
   std::vector<Bytes> view_changes;
-  static constexpr auto fields() {
-    return field_list(
-        field("envelope", &ReplyNewView::envelope, at_most(kNewViewBytesMax),
-              "the NEW-VIEW as sent by its primary"),
-        field(
-            "view_changes", &ReplyNewView::view_changes, list_of_bytes(127, kViewChangeBytesMax),
-            "its VIEW-CHANGEs as sent, in the order of their senders; none if they are too large"));
-  }
+  FIELDS(ReplyNewView){
+      FIELD(envelope, at_most(kNewViewBytesMax), "the NEW-VIEW as sent by its primary"),
+      FIELD(view_changes, list_of_bytes(127, kViewChangeBytesMax),
+            "its VIEW-CHANGEs as sent, in the order of their senders; none if they are too large"),
+  };
 };
 
 struct Reply {
-  static constexpr std::string_view kTypeName = "Reply";
   std::uint64_t request = 0;
   std::variant<ReplyBlocks, ReplyBodies, ReplyCertificate, ReplyCommit, ReplyPrePrepare, ReplyBatch,
                ReplyViewChange, ReplyNewView>
       what;
-  static constexpr auto fields() {
-    return field_list(
-        field("request", &Reply::request, "number of the FETCH; 0 for an answer to a STATUS"),
-        field("what", &Reply::what,
-              "0 ReplyBlocks, 1 ReplyBodies, 2 ReplyCertificate, 3 ReplyCommit, "
-              "4 ReplyPrePrepare, 5 ReplyBatch, 6 ReplyViewChange, 7 ReplyNewView"));
-  }
+  FIELDS(Reply){
+      FIELD(request, "number of the FETCH; 0 for an answer to a STATUS"),
+      FIELD(what,
+            "0 ReplyBlocks, 1 ReplyBodies, 2 ReplyCertificate, 3 ReplyCommit, 4 ReplyPrePrepare, 5 "
+            "ReplyBatch, 6 ReplyViewChange, 7 ReplyNewView"),
+  };
 };
 
 }  // namespace baolian::consensus

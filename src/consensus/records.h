@@ -16,60 +16,52 @@ inline constexpr std::uint32_t kVoteMessageBytesMax = 256;
 
 /// EXEC_SENT (N6): the result of execution, and the own EXEC.
 struct ExecSent {
-  static constexpr std::string_view kTypeName = "ExecSent";
   crypto::ExecVote vote;
   Bytes message;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("vote", &ExecSent::vote, "height and own header hash"),
-        field("message", &ExecSent::message, at_most(kVoteMessageBytesMax), "own EXEC as sent"));
-  }
+  FIELDS(ExecSent){
+      FIELD(vote, "height and own header hash"),
+      FIELD(message, at_most(kVoteMessageBytesMax), "own EXEC as sent"),
+  };
 };
 
 /// EXECCERT: the certificate of a height with its header.
 struct ExecCert {
-  static constexpr std::string_view kTypeName = "ExecCert";
   Bytes header;
   crypto::ExecCertificate certificate;
 
-  static constexpr auto fields() {
-    return field_list(field("header", &ExecCert::header, at_most(kHeaderBytesMax),
-                            "canonical header; empty if not executed here yet"),
-                      field("certificate", &ExecCert::certificate, "Q EXECs"));
-  }
+  FIELDS(ExecCert){
+      FIELD(header, at_most(kHeaderBytesMax), "canonical header; empty if not executed here yet"),
+      FIELD(certificate, "Q EXECs"),
+  };
 };
 
 /// STOPPED (N7): the replica stopped as DIVERGED, HALT or rolled back. The record keeps it stopped
 /// after a restart, because a restart does not remove the cause.
 struct Stopped {
-  static constexpr std::string_view kTypeName = "Stopped";
   Stop::Kind kind{Stop::Kind::halt};
   std::string reason;
 
-  static constexpr auto fields() {
-    return field_list(field("kind", &Stopped::kind, "why in one word"),
-                      field("reason", &Stopped::reason, at_most(1024), "why in a sentence"));
-  }
+  FIELDS(Stopped){
+      FIELD(kind, "why in one word"),
+      FIELD(reason, at_most(1024), "why in a sentence"),
+  };
 };
 
 /// A record inside a SNAPSHOT.
 struct SnapshotEntry {
-  static constexpr std::string_view kTypeName = "SnapshotEntry";
   RecordType type{RecordType::pp_accept};
   Bytes body;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("type", &SnapshotEntry::type, "record type"),
-        field("body", &SnapshotEntry::body, at_most(8 * 1024 * 1024), "the record's body"));
-  }
+  FIELDS(SnapshotEntry){
+      FIELD(type, "record type"),
+      FIELD(body, at_most(8 * 1024 * 1024), "the record's body"),
+  };
 };
 
 /// SNAPSHOT: first record of a segment (L2). It contains everything that a restart needs from older
 /// segments: the position of the replica, ExecCert(h), and all records above the cut.
 struct Snapshot {
-  static constexpr std::string_view kTypeName = "Snapshot";
   Version<3> version;
   std::optional<EpochStart> epoch;
   std::uint8_t backoff = 0;
@@ -78,19 +70,16 @@ struct Snapshot {
   std::optional<ExecCert> certified;
   std::vector<SnapshotEntry> entries;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Snapshot::version, "format version"),
-        field("epoch", &Snapshot::epoch, "how the epoch began; none in the first"),
-        field("backoff", &Snapshot::backoff, "k: timers are base * 2^k"),
-        field("voted_view", &Snapshot::voted_view, "highest view of a vote"),
-        field("voted_height", &Snapshot::voted_height, "highest height of a vote"),
-        field("certified", &Snapshot::certified, "ExecCert(h); none at the genesis"),
-        field(
-            "entries", &Snapshot::entries, at_most(1'000'000),
+  FIELDS(Snapshot){
+      FIELD(epoch, "how the epoch began; none in the first"),
+      FIELD(backoff, "k: timers are base * 2^k"),
+      FIELD(voted_view, "highest view of a vote"),
+      FIELD(voted_height, "highest height of a vote"),
+      FIELD(certified, "ExecCert(h); none at the genesis"),
+      FIELD(entries, at_most(1'000'000),
             "the last VIEW_ENTER and VC_SENT, then the records above the cut in the order in which "
-            "they were written"));
-  }
+            "they were written"),
+  };
 };
 
 /// The number of bytes that encode_list() appends.

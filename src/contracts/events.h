@@ -23,7 +23,6 @@ namespace baolian::contracts {
 std::string_view event_name(std::uint16_t kind);
 
 struct ConsentGiven {
-  static constexpr std::string_view kTypeName = "ConsentGiven";
   static constexpr EventKind kKind = EventKind::consent_given;
   Version<1> version;
   ConsentId consent;
@@ -33,84 +32,68 @@ struct ConsentGiven {
   InstitutionId attested_by;  ///< zeros without attestor, and for a person's key
   Hash hash;                  ///< consent_hash(): a confirmation refers to it
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConsentGiven::version, "format version"),
-        field("consent", &ConsentGiven::consent, "consent"),
-        field("subject", &ConsentGiven::subject, "the person"),
-        field("grantee", &ConsentGiven::grantee, "who may read"),
-        field("attestation", &ConsentGiven::attestation, "how it is attested"),
-        field("attested_by", &ConsentGiven::attested_by, "attesting institution or zeros"),
-        field("hash", &ConsentGiven::hash, "H(\"consent\" || terms)"));
-  }
+  FIELDS(ConsentGiven){
+      FIELD(consent, "consent"),
+      FIELD(subject, "the person"),
+      FIELD(grantee, "who may read"),
+      FIELD(attestation, "how it is attested"),
+      FIELD(attested_by, "attesting institution or zeros"),
+      FIELD(hash, "H(\"consent\" || terms)"),
+  };
 };
 
 struct ConsentsConfirmed {
-  static constexpr std::string_view kTypeName = "ConsentsConfirmed";
   static constexpr EventKind kKind = EventKind::consents_confirmed;
   Version<1> version;
   std::uint32_t count = 0;  ///< the ids are in the operation
   Attestation attestation{Attestation::attestor};
   InstitutionId attested_by;  ///< zeros for a person's key
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConsentsConfirmed::version, "format version"),
-        field("count", &ConsentsConfirmed::count, "how many; the ids are in the operation"),
-        field("attestation", &ConsentsConfirmed::attestation, "how they are attested now"),
-        field("attested_by", &ConsentsConfirmed::attested_by, "attesting institution or zeros"));
-  }
+  FIELDS(ConsentsConfirmed){
+      FIELD(count, "how many; the ids are in the operation"),
+      FIELD(attestation, "how they are attested now"),
+      FIELD(attested_by, "attesting institution or zeros"),
+  };
 };
 
 struct ConsentRevoked {
-  static constexpr std::string_view kTypeName = "ConsentRevoked";
   static constexpr EventKind kKind = EventKind::consent_revoked;
   Version<1> version;
   ConsentId consent;
   SubjectId subject;
   InstitutionId grantee;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ConsentRevoked::version, "format version"),
-                      field("consent", &ConsentRevoked::consent, "consent that ended"),
-                      field("subject", &ConsentRevoked::subject, "the person"),
-                      field("grantee", &ConsentRevoked::grantee, "who may read no longer"));
-  }
+  FIELDS(ConsentRevoked){
+      FIELD(consent, "consent that ended"),
+      FIELD(subject, "the person"),
+      FIELD(grantee, "who may read no longer"),
+  };
 };
 
 struct PersonKeyRegistered {
-  static constexpr std::string_view kTypeName = "PersonKeyRegistered";
   static constexpr EventKind kKind = EventKind::person_key_registered;
   Version<1> version;
   SubjectId subject;
   std::optional<PublicKey> key;  ///< none: the key was removed
   InstitutionId attested_by;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PersonKeyRegistered::version, "format version"),
-        field("subject", &PersonKeyRegistered::subject, "the person, for one audience"),
-        field("key", &PersonKeyRegistered::key, "the person's own; none = the person has none"),
-        field("attested_by", &PersonKeyRegistered::attested_by, "attesting institution"));
-  }
+  FIELDS(PersonKeyRegistered){
+      FIELD(subject, "the person, for one audience"),
+      FIELD(key, "the person's own; none = the person has none"),
+      FIELD(attested_by, "attesting institution"),
+  };
 };
 
 struct RecordRegistered {
-  static constexpr std::string_view kTypeName = "RecordRegistered";
   static constexpr EventKind kKind = EventKind::record_registered;
   Version<1> version;
   RecordRef record;
   InstitutionId custodian;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &RecordRegistered::version, "format version"),
-                      field("record", &RecordRegistered::record, "record and version"),
-                      field("custodian", &RecordRegistered::custodian, "who keeps it"));
-  }
+  FIELDS(RecordRegistered){FIELD(record, "record and version"), FIELD(custodian, "who keeps it")};
 };
 
 struct RecordWasRead {
-  static constexpr std::string_view kTypeName = "RecordWasRead";
   static constexpr EventKind kKind = EventKind::record_read;
   Version<1> version;
   RecordRef record;
@@ -118,19 +101,15 @@ struct RecordWasRead {
   InstitutionId custodian;  ///< the reader itself, or the origin of the reader's copy
   std::optional<SubjectId> subject;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &RecordWasRead::version, "format version"),
-        field("record", &RecordWasRead::record, "record and version"),
-        field("reader", &RecordWasRead::reader, "whose member read"),
-        field("custodian", &RecordWasRead::custodian,
-              "custodian; the reader reads its own or a copy"),
-        field("subject", &RecordWasRead::subject, "the person, audience care, once known"));
-  }
+  FIELDS(RecordWasRead){
+      FIELD(record, "record and version"),
+      FIELD(reader, "whose member read"),
+      FIELD(custodian, "custodian; the reader reads its own or a copy"),
+      FIELD(subject, "the person, audience care, once known"),
+  };
 };
 
 struct Granted {
-  static constexpr std::string_view kTypeName = "Granted";
   static constexpr EventKind kKind = EventKind::granted;
   Version<1> version;
   GrantId grant;
@@ -142,22 +121,19 @@ struct Granted {
   Attestation attestation{Attestation::attestor};  ///< of that consent
   TimeMs expires_at;                               ///< last block time of a release
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Granted::version, "format version"),
-        field("grant", &Granted::grant, "contract id of the grant"),
-        field("record", &Granted::record, "record and version"),
-        field("reader", &Granted::reader, "who may have the key"),
-        field("custodian", &Granted::custodian, "who is to release it"),
-        field("subject", &Granted::subject, "the person, audience care, once known"),
-        field("consent", &Granted::consent, "on which it rests, directly or through the claim"),
-        field("attestation", &Granted::attestation, "how that consent is attested"),
-        field("expires_at", &Granted::expires_at, "last block time of a release, ms"));
-  }
+  FIELDS(Granted){
+      FIELD(grant, "contract id of the grant"),
+      FIELD(record, "record and version"),
+      FIELD(reader, "who may have the key"),
+      FIELD(custodian, "who is to release it"),
+      FIELD(subject, "the person, audience care, once known"),
+      FIELD(consent, "on which it rests, directly or through the claim"),
+      FIELD(attestation, "how that consent is attested"),
+      FIELD(expires_at, "last block time of a release, ms"),
+  };
 };
 
 struct Denied {
-  static constexpr std::string_view kTypeName = "Denied";
   static constexpr EventKind kKind = EventKind::denied;
   Version<1> version;
   std::uint16_t code = 0;  ///< a Code
@@ -165,17 +141,15 @@ struct Denied {
   InstitutionId reader;
   std::optional<SubjectId> subject;  ///< of the record, if known
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Denied::version, "format version"),
-                      field("code", &Denied::code, "why, docs/error-codes.md"),
-                      field("record", &Denied::record, "what was asked for"),
-                      field("reader", &Denied::reader, "who asked"),
-                      field("subject", &Denied::subject, "the person, audience care, if known"));
-  }
+  FIELDS(Denied){
+      FIELD(code, "why, docs/error-codes.md"),
+      FIELD(record, "what was asked for"),
+      FIELD(reader, "who asked"),
+      FIELD(subject, "the person, audience care, if known"),
+  };
 };
 
 struct Released {
-  static constexpr std::string_view kTypeName = "Released";
   static constexpr EventKind kKind = EventKind::released;
   Version<1> version;
   GrantId grant;
@@ -185,20 +159,17 @@ struct Released {
   EncryptionKey recipient_key;  ///< the reader's key, to which the wrap must be sealed
   TimeMs ends_at;               ///< last block time of a receive
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Released::version, "format version"),
-        field("grant", &Released::grant, "the fulfilled grant"),
-        field("record", &Released::record, "record and version"),
-        field("reader", &Released::reader, "who gets the key"),
-        field("custodian", &Released::custodian, "who released it"),
-        field("recipient_key", &Released::recipient_key, "key to which the wrap is sealed"),
-        field("ends_at", &Released::ends_at, "last block time of a receive, ms"));
-  }
+  FIELDS(Released){
+      FIELD(grant, "the fulfilled grant"),
+      FIELD(record, "record and version"),
+      FIELD(reader, "who gets the key"),
+      FIELD(custodian, "who released it"),
+      FIELD(recipient_key, "key to which the wrap is sealed"),
+      FIELD(ends_at, "last block time of a receive, ms"),
+  };
 };
 
 struct Received {
-  static constexpr std::string_view kTypeName = "Received";
   static constexpr EventKind kKind = EventKind::received;
   Version<1> version;
   GrantId grant;
@@ -207,35 +178,31 @@ struct Received {
   InstitutionId custodian;
   ReceiveResult result{ReceiveResult::ok};
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Received::version, "format version"),
-                      field("grant", &Received::grant, "the grant"),
-                      field("record", &Received::record, "record and version"),
-                      field("reader", &Received::reader, "holder from now on, if ok"),
-                      field("custodian", &Received::custodian, "who released it"),
-                      field("result", &Received::result, "as the reader states"));
-  }
+  FIELDS(Received){
+      FIELD(grant, "the grant"),
+      FIELD(record, "record and version"),
+      FIELD(reader, "holder from now on, if ok"),
+      FIELD(custodian, "who released it"),
+      FIELD(result, "as the reader states"),
+  };
 };
 
 /// A member searched lists about a person or an institution. The query itself is only committed to,
 /// so that other members do not learn who is investigated.
 struct ListQueried {
-  static constexpr std::string_view kTypeName = "ListQueried";
   static constexpr EventKind kKind = EventKind::list_queried;
   Version<1> version;
   InstitutionId reader;
   MemberId member;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ListQueried::version, "format version"),
-                      field("reader", &ListQueried::reader, "institution that asked"),
-                      field("member", &ListQueried::member, "its member who asked"));
-  }
+  FIELDS(ListQueried){
+      FIELD(reader, "institution that asked"),
+      FIELD(member, "its member who asked"),
+  };
 };
 
 /// A custodian deposited a released record with a keeper, because its delivery did not arrive.
 struct Deposited {
-  static constexpr std::string_view kTypeName = "Deposited";
   static constexpr EventKind kKind = EventKind::deposited;
   Version<1> version;
   GrantId grant;
@@ -245,35 +212,28 @@ struct Deposited {
   InstitutionId reader;
   TimeMs due;  ///< when the reader must have fetched it
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Deposited::version, "format version"),
-                      field("grant", &Deposited::grant, "grant of the record"),
-                      field("claim", &Deposited::claim, "claim that needs it"),
-                      field("custodian", &Deposited::custodian, "who deposited it"),
-                      field("keeper", &Deposited::keeper, "institution that keeps it"),
-                      field("reader", &Deposited::reader, "who fetches it"),
-                      field("due", &Deposited::due, "by when it is fetched, ms"));
-  }
+  FIELDS(Deposited){
+      FIELD(grant, "grant of the record"),  FIELD(claim, "claim that needs it"),
+      FIELD(custodian, "who deposited it"), FIELD(keeper, "institution that keeps it"),
+      FIELD(reader, "who fetches it"),      FIELD(due, "by when it is fetched, ms"),
+  };
 };
 
 struct ProductRegistered {
-  static constexpr std::string_view kTypeName = "ProductRegistered";
   static constexpr EventKind kKind = EventKind::product_registered;
   Version<1> version;
   ProductId product;
   std::uint32_t product_version = 0;
   InstitutionId insurer;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ProductRegistered::version, "format version"),
-                      field("product", &ProductRegistered::product, "product"),
-                      field("product_version", &ProductRegistered::product_version, "its version"),
-                      field("insurer", &ProductRegistered::insurer, "whose it is"));
-  }
+  FIELDS(ProductRegistered){
+      FIELD(product, "product"),
+      FIELD(product_version, "its version"),
+      FIELD(insurer, "whose it is"),
+  };
 };
 
 struct Enrolled {
-  static constexpr std::string_view kTypeName = "Enrolled";
   static constexpr EventKind kKind = EventKind::enrolled;
   Version<1> version;
   InstitutionId insurer;
@@ -281,18 +241,15 @@ struct Enrolled {
   Attestation attestation{Attestation::grantee_attested};  ///< of every consent
   InstitutionId attested_by;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Enrolled::version, "format version"),
-        field("insurer", &Enrolled::insurer, "who insures"),
-        field("lines", &Enrolled::lines, "how many; the policies are in the operation"),
-        field("attestation", &Enrolled::attestation, "how the consents are attested"),
-        field("attested_by", &Enrolled::attested_by, "attesting institution or zeros"));
-  }
+  FIELDS(Enrolled){
+      FIELD(insurer, "who insures"),
+      FIELD(lines, "how many; the policies are in the operation"),
+      FIELD(attestation, "how the consents are attested"),
+      FIELD(attested_by, "attesting institution or zeros"),
+  };
 };
 
 struct Reported {
-  static constexpr std::string_view kTypeName = "Reported";
   static constexpr EventKind kKind = EventKind::reported;
   Version<1> version;
   EncounterId encounter;
@@ -300,80 +257,67 @@ struct Reported {
   std::uint32_t claims = 0;  ///< claims filed with the report; 0 = none
   TimeMs lapses_at;          ///< last block time of claims.file
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Reported::version, "format version"),
-        field("encounter", &Reported::encounter, "id of the encounter"),
-        field("reporter", &Reported::reporter, "who reported"),
-        field("claims", &Reported::claims, "claims filed with it; 0 = unfiled"),
-        field("lapses_at", &Reported::lapses_at, "last block time of a later filing, ms"));
-  }
+  FIELDS(Reported){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(reporter, "who reported"),
+      FIELD(claims, "claims filed with it; 0 = unfiled"),
+      FIELD(lapses_at, "last block time of a later filing, ms"),
+  };
 };
 
 struct FiledClaim {
-  static constexpr std::string_view kTypeName = "FiledClaim";
   ClaimId claim;
   PolicyId policy;
   InstitutionId insurer;
 
-  friend bool operator==(const FiledClaim&, const FiledClaim&) = default;
-  static constexpr auto fields() {
-    return field_list(field("claim", &FiledClaim::claim, "contract id of the claim"),
-                      field("policy", &FiledClaim::policy, "policy it is under"),
-                      field("insurer", &FiledClaim::insurer, "who owes the next step"));
-  }
+  FIELDS(FiledClaim){
+      FIELD(claim, "contract id of the claim"),
+      FIELD(policy, "policy it is under"),
+      FIELD(insurer, "who owes the next step"),
+  };
 };
 
 inline constexpr std::uint32_t kFiledClaimsPerEvent = 64;
 
 /// The claims that a report or a filing created. More than 64 claims give several events.
 struct Filed {
-  static constexpr std::string_view kTypeName = "Filed";
   static constexpr EventKind kKind = EventKind::filed;
   Version<1> version;
   EncounterId encounter;
   std::vector<FiledClaim> claims;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Filed::version, "format version"),
-                      field("encounter", &Filed::encounter, "id of the encounter"),
-                      field("claims", &Filed::claims, between(1, kFiledClaimsPerEvent),
-                            "in order of their ids' lines"));
-  }
+  FIELDS(Filed){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(claims, between(1, kFiledClaimsPerEvent), "in order of their ids' lines"),
+  };
 };
 
 struct FilingRefusal {
-  static constexpr std::string_view kTypeName = "FilingRefusal";
   std::uint16_t filing = 0;  ///< index in the report
   InstitutionId insurer;
   std::uint16_t code = 0;  ///< a Code
 
-  friend bool operator==(const FilingRefusal&, const FilingRefusal&) = default;
-  static constexpr auto fields() {
-    return field_list(field("filing", &FilingRefusal::filing, "index in the report"),
-                      field("insurer", &FilingRefusal::insurer, "for whom it was meant"),
-                      field("code", &FilingRefusal::code, "why, docs/error-codes.md"));
-  }
+  FIELDS(FilingRefusal){
+      FIELD(filing, "index in the report"),
+      FIELD(insurer, "for whom it was meant"),
+      FIELD(code, "why, docs/error-codes.md"),
+  };
 };
 
 /// The filings of a report that created no claim.
 struct NotFiled {
-  static constexpr std::string_view kTypeName = "NotFiled";
   static constexpr EventKind kKind = EventKind::not_filed;
   Version<1> version;
   EncounterId encounter;
   std::vector<FilingRefusal> filings;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &NotFiled::version, "format version"),
-        field("encounter", &NotFiled::encounter, "id of the encounter"),
-        field("filings", &NotFiled::filings, between(1, 32), "in the order of the report"));
-  }
+  FIELDS(NotFiled){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(filings, between(1, 32), "in the order of the report"),
+  };
 };
 
 struct ClaimOpened {
-  static constexpr std::string_view kTypeName = "ClaimOpened";
   static constexpr EventKind kKind = EventKind::opened;
   Version<1> version;
   ClaimId claim;
@@ -381,30 +325,23 @@ struct ClaimOpened {
   std::uint32_t payload_version = 0;
   TimeMs due;  ///< when the insurer's decision is due
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ClaimOpened::version, "format version"),
-                      field("claim", &ClaimOpened::claim, "claim"),
-                      field("insurer", &ClaimOpened::insurer, "who received the payload"),
-                      field("payload_version", &ClaimOpened::payload_version, "version received"),
-                      field("due", &ClaimOpened::due, "when the decision is due, ms"));
-  }
+  FIELDS(ClaimOpened){
+      FIELD(claim, "claim"),
+      FIELD(insurer, "who received the payload"),
+      FIELD(payload_version, "version received"),
+      FIELD(due, "when the decision is due, ms"),
+  };
 };
 
 struct WithdrawnClaim {
-  static constexpr std::string_view kTypeName = "WithdrawnClaim";
   ClaimId claim;
   InstitutionId insurer;
 
-  friend bool operator==(const WithdrawnClaim&, const WithdrawnClaim&) = default;
-  static constexpr auto fields() {
-    return field_list(field("claim", &WithdrawnClaim::claim, "claim"),
-                      field("insurer", &WithdrawnClaim::insurer, "its insurer"));
-  }
+  FIELDS(WithdrawnClaim){FIELD(claim, "claim"), FIELD(insurer, "its insurer")};
 };
 
 /// The reporter declared its report wrong. Since protocol version 2.
 struct DischargeAmended {
-  static constexpr std::string_view kTypeName = "DischargeAmended";
   static constexpr EventKind kKind = EventKind::discharge_amended;
   Version<1> version;
   EncounterId encounter;
@@ -412,34 +349,27 @@ struct DischargeAmended {
   bool taken_back = false;             ///< false: a claim was already decided, so all claims remain
   std::vector<WithdrawnClaim> claims;  ///< void, or flagged for review by their insurers
 
-  static constexpr auto fields() {
-    return field_list(field("version", &DischargeAmended::version, "format version"),
-                      field("encounter", &DischargeAmended::encounter, "id of the encounter"),
-                      field("reporter", &DischargeAmended::reporter, "who reported it"),
-                      field("taken_back", &DischargeAmended::taken_back,
-                            "whether the report is void; if not, a claim was decided before"),
-                      field("claims", &DischargeAmended::claims, at_most(64),
-                            "that are void, or flagged for persons of their insurers"));
-  }
+  FIELDS(DischargeAmended){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(reporter, "who reported it"),
+      FIELD(taken_back, "whether the report is void; if not, a claim was decided before"),
+      FIELD(claims, at_most(64), "that are void, or flagged for persons of their insurers"),
+  };
 };
 
 struct ClaimsWithdrawn {
-  static constexpr std::string_view kTypeName = "ClaimsWithdrawn";
   static constexpr EventKind kKind = EventKind::claims_withdrawn;
   Version<1> version;
   ConsentId consent;  ///< the revoked consent
   std::vector<WithdrawnClaim> claims;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ClaimsWithdrawn::version, "format version"),
-                      field("consent", &ClaimsWithdrawn::consent, "revoked consent"),
-                      field("claims", &ClaimsWithdrawn::claims, between(1, 64),
-                            "filed claims that ended with it"));
-  }
+  FIELDS(ClaimsWithdrawn){
+      FIELD(consent, "revoked consent"),
+      FIELD(claims, between(1, 64), "filed claims that ended with it"),
+  };
 };
 
 struct FlagRaised {
-  static constexpr std::string_view kTypeName = "FlagRaised";
   static constexpr EventKind kKind = EventKind::flag_raised;
   Version<1> version;
   FlagRule rule{FlagRule::receive_mismatch};
@@ -447,30 +377,26 @@ struct FlagRaised {
   Hash about;               ///< a grant or a claim, depending on the rule
   InstitutionId raised_on;  ///< institution whose act raised the flag
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &FlagRaised::version, "format version"),
-        field("rule", &FlagRaised::rule, "which rule"),
-        field("rule_version", &FlagRaised::rule_version, "its version"),
-        field("about", &FlagRaised::about, "what it is about: a grant, a claim, by rule"),
-        field("raised_on", &FlagRaised::raised_on, "institution whose act raised it"));
-  }
+  FIELDS(FlagRaised){
+      FIELD(rule, "which rule"),
+      FIELD(rule_version, "its version"),
+      FIELD(about, "what it is about: a grant, a claim, by rule"),
+      FIELD(raised_on, "institution whose act raised it"),
+  };
 };
 
 struct CatalogPublished {
-  static constexpr std::string_view kTypeName = "CatalogPublished";
   static constexpr EventKind kKind = EventKind::catalog_published;
   Version<1> version;
   CatalogId catalog;
   std::uint32_t catalog_version = 0;
   InstitutionId publisher;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &CatalogPublished::version, "format version"),
-                      field("catalog", &CatalogPublished::catalog, "catalogue"),
-                      field("catalog_version", &CatalogPublished::catalog_version, "its version"),
-                      field("publisher", &CatalogPublished::publisher, "who published it"));
-  }
+  FIELDS(CatalogPublished){
+      FIELD(catalog, "catalogue"),
+      FIELD(catalog_version, "its version"),
+      FIELD(publisher, "who published it"),
+  };
 };
 
 template <typename Body>

@@ -56,13 +56,9 @@ namespace baolian::contracts {
 
 /// The value of keys whose existence is the whole information.
 struct Marker {
-  static constexpr std::string_view kTypeName = "Marker";
   Version<1> version;
 
-  friend bool operator==(const Marker&, const Marker&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &Marker::version, "format version"));
-  }
+  FIELDS(Marker){};
 };
 
 /// The step that a claim waits for.

@@ -15,17 +15,15 @@ namespace baolian::contracts {
 /// The pseudonym of a person for one audience, derived with the audience's key. Contracts only
 /// compare it. It is public, so it must never serve as a key.
 struct SubjectId {
-  static constexpr std::string_view kTypeName = "SubjectId";
   InstitutionId audience;  ///< an insurer; zeros = care
   Pseudonym value;
 
   bool is_care() const { return audience.is_zero(); }
   friend auto operator<=>(const SubjectId&, const SubjectId&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("audience", &SubjectId::audience, "institution that may derive it; zeros = care"),
-        field("value", &SubjectId::value, "pseudonym of the person for this audience"));
-  }
+  FIELDS(SubjectId){
+      FIELD(audience, "institution that may derive it; zeros = care"),
+      FIELD(value, "pseudonym of the person for this audience"),
+  };
 };
 
 /// Why data is used: the PurposeOfUse codes of FHIR and HL7, in capitals.
@@ -111,16 +109,13 @@ constexpr auto enum_names(BasisKind) {
 
 /// The legal basis on which a record is read.
 struct Basis {
-  static constexpr std::string_view kTypeName = "Basis";
   BasisKind kind{BasisKind::consent};
   Hash id;  ///< ConsentId, ClaimId or commitment, by kind
 
-  friend bool operator==(const Basis&, const Basis&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("kind", &Basis::kind, "by what right"),
-        field("id", &Basis::id, "consent id, claim id, or commitment to the encounter"));
-  }
+  FIELDS(Basis){
+      FIELD(kind, "by what right"),
+      FIELD(id, "consent id, claim id, or commitment to the encounter"),
+  };
 };
 
 /// Converts an id to another type of the same size, such as a basis id to a ConsentId.
@@ -134,44 +129,36 @@ To id_cast(const FixedBytes<Tag, 32>& id) {
 
 /// The member who wants to read, and whose signature proves it.
 struct Originator {
-  static constexpr std::string_view kTypeName = "Originator";
   InstitutionId institution;
   MemberId member;
   SignedBy signed_by{SignedBy::member};
 
-  friend bool operator==(const Originator&, const Originator&) = default;
-  static constexpr auto fields() {
-    return field_list(field("institution", &Originator::institution, "the reader"),
-                      field("member", &Originator::member, "its member who reads"),
-                      field("signed_by", &Originator::signed_by, "whose key says so"));
-  }
+  FIELDS(Originator){
+      FIELD(institution, "the reader"),
+      FIELD(member, "its member who reads"),
+      FIELD(signed_by, "whose key says so"),
+  };
 };
 
 /// The committed position of a vault's emergency journal (docs/contracts.md). An operation of the
 /// vault is refused unless its journal equals the committed one. Zeros if there are no entries.
 struct Journal {
-  static constexpr std::string_view kTypeName = "Journal";
   std::uint32_t count = 0;
   Hash head;
 
-  friend bool operator==(const Journal&, const Journal&) = default;
-  static constexpr auto fields() {
-    return field_list(field("count", &Journal::count, "entries submitted so far"),
-                      field("head", &Journal::head, "hash of the last of them"));
-  }
+  FIELDS(Journal){
+      FIELD(count, "entries submitted so far"),
+      FIELD(head, "hash of the last of them"),
+  };
 };
 
 /// One version of a record.
 struct RecordRef {
-  static constexpr std::string_view kTypeName = "RecordRef";
   RecordId record;
   std::uint32_t version = 0;
 
   friend auto operator<=>(const RecordRef&, const RecordRef&) = default;
-  static constexpr auto fields() {
-    return field_list(field("record", &RecordRef::record, "record id"),
-                      field("version", &RecordRef::version, "its version, from 1"));
-  }
+  FIELDS(RecordRef){FIELD(record, "record id"), FIELD(version, "its version, from 1")};
 };
 
 /// How a consent is attested (docs/contracts.md).

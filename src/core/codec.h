@@ -7,17 +7,16 @@
 /// tables of docs/formats.md (core/codec_table.h) follow from this declaration:
 ///
 ///   struct Ping {
-///     static constexpr std::string_view kTypeName = "Ping";
 ///     Version<1> version;
 ///     Height height;
 ///     Bytes payload;
-///     static constexpr auto fields() {
-///       return field_list(field("version", &Ping::version, "format version"),
-///                         field("height", &Ping::height, "newest certified height"),
-///                         field("payload", &Ping::payload, at_most(64), "anything"));
-///     }
+///     FIELDS(Ping){
+///         FIELD(height, "newest certified height"),
+///         FIELD(payload, at_most(64), "anything"),
+///     };
 ///   };
 ///
+/// A member `Version<V> version` is the first field without being listed.
 /// An enum needs a function `constexpr auto enum_names(E)` beside it. It returns the names in the
 /// order of the values. An empty name marks a number that is no value.
 #pragma once
@@ -82,19 +81,26 @@ struct FieldSequence;
 /// types compile seconds slower.
 template <std::size_t... I, typename... F>
 struct FieldSequence<std::index_sequence<I...>, F...> : FieldAt<I, F>... {
-  static constexpr std::size_t kSize = sizeof...(F);
-
-  /// Calls visit(field...) once, with all fields as arguments.
-  template <typename Visit>
-  constexpr decltype(auto) apply(Visit&& visit) const {
-    return visit(static_cast<const FieldAt<I, F>&>(*this).field...);
+  template <typename Visit, typename... First>
+  constexpr decltype(auto) apply(Visit& visit, const First&... first) const {
+    return visit(first..., static_cast<const FieldAt<I, F>&>(*this).field...);
   }
 };
-
 template <typename... F>
-constexpr FieldSequence<std::index_sequence_for<F...>, F...> field_list(const F&... fields) {
-  return {{fields}...};
-}
+struct FieldList : FieldSequence<std::index_sequence_for<F...>, F...> {
+  constexpr FieldList(const F&... fields)
+      : FieldSequence<std::index_sequence_for<F...>, F...>{{fields}...} {}
+};
+
+/// Begins the list of a struct's fields, and gives it its name in formats.md and an operator==.
+#define FIELDS(Type) NAMED_FIELDS(Type, #Type)
+#define NAMED_FIELDS(Type, name)                                       \
+  using Self = Type;                                                   \
+  bool operator==(const Type&) const = default;                        \
+  [[maybe_unused]] static constexpr std::string_view kTypeName = name; \
+  [[maybe_unused]] static constexpr auto kFields = ::baolian::FieldList
+/// A member, its limits if its length varies, and its meaning.
+#define FIELD(member, ...) ::baolian::field(#member, &Self::member, __VA_ARGS__)
 
 template <typename T>
 inline constexpr bool kIsVector = false;
@@ -123,7 +129,7 @@ inline constexpr bool kIsNumber<Number<Tag>> = true;
 
 template <typename T>
 concept CodecStruct = requires {
-  T::fields();
+  T::kFields;
 };
 template <typename T>
 concept CodecInteger = std::integral<T> && !std::same_as<T, bool>;
@@ -147,6 +153,19 @@ template <typename Class, typename Member>
 constexpr Field<Class, Member> field(std::string_view name, Member Class::*member, Limits limits,
                                      std::string_view meaning) {
   return {name, member, limits, meaning};
+}
+
+template <typename T>
+concept Versioned = kIsVersion<decltype(T::version)>;
+
+/// Calls visit(field...) once, with all fields of T in wire order.
+template <CodecStruct T, typename Visit>
+constexpr decltype(auto) visit_fields(Visit&& visit) {
+  if constexpr (Versioned<T>) {
+    return T::kFields.apply(visit, field("version", &T::version, "format version"));
+  } else {
+    return T::kFields.apply(visit);
+  }
 }
 
 /// True if `value` is one of the enum's named values.
@@ -201,7 +220,7 @@ constexpr std::size_t encoded_size(const T& v) {
     return 1 + std::visit([](const auto& alternative) { return encoded_size(alternative); }, v);
   } else {
     static_assert(CodecStruct<T>, "type has no canonical form");
-    return T::fields().apply(
+    return visit_fields<T>(
         [&](const auto&... f) { return (std::size_t{0} + ... + encoded_size(v.*(f.member))); });
   }
 }
@@ -261,7 +280,7 @@ class ByteWriter {
       std::visit([this](const auto& alternative) { value(alternative); }, v);
     } else {
       static_assert(CodecStruct<T>, "type has no canonical form");
-      T::fields().apply([&](const auto&... f) { (value(v.*(f.member), f.limits), ...); });
+      visit_fields<T>([&](const auto&... f) { (value(v.*(f.member), f.limits), ...); });
     }
   }
 
@@ -393,7 +412,7 @@ class Decoder {
              alternative(out, tag, std::make_index_sequence<std::variant_size_v<T>>());
     } else {
       static_assert(CodecStruct<T>, "type has no canonical form");
-      return T::fields().apply([&](const auto&... f) { return (read_field(out, f) && ...); });
+      return visit_fields<T>([&](const auto&... f) { return (read_field(out, f) && ...); });
     }
   }
 

@@ -59,16 +59,25 @@ std::string limit_text(const F& f) {
   return out;
 }
 
+/// Messages between nodes have their kind in place of a version.
+template <typename F>
+std::string meaning(const F& f) {
+  if constexpr (kIsVersion<typename F::member_type>) {
+    if (F::member_type::kValue >= 0xC0) return "kind of message";
+  }
+  return std::string(f.meaning);
+}
+
 }  // namespace codec_table
 
 /// The Markdown table of a type's fields in wire order: field | type | limit | meaning.
 template <CodecStruct T>
 std::string format_table() {
   std::string out = "| field | type | limit | meaning |\n|---|---|---|---|\n";
-  T::fields().apply([&](const auto&... f) {
+  visit_fields<T>([&](const auto&... f) {
     ((out += "| " + std::string(f.name) + " | " +
              codec_table::type_name<typename std::decay_t<decltype(f)>::member_type>() + " | " +
-             codec_table::limit_text(f) + " | " + std::string(f.meaning) + " |\n"),
+             codec_table::limit_text(f) + " | " + codec_table::meaning(f) + " |\n"),
      ...);
   });
   return out;

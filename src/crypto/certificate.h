@@ -10,21 +10,16 @@
 namespace baolian::crypto {
 
 struct IndexedSignature {
-  static constexpr std::string_view kTypeName = "IndexedSignature";
   ValidatorIndex validator = 0;
   Signature signature;
 
   friend auto operator<=>(const IndexedSignature& a, const IndexedSignature& b) {
     return a.validator <=> b.validator;  // a strictly ascending list has no signer twice
   }
-  friend bool operator==(const IndexedSignature& a, const IndexedSignature& b) {
-    return a.validator == b.validator && a.signature == b.signature;
-  }
-  static constexpr auto fields() {
-    return field_list(
-        field("validator", &IndexedSignature::validator, "position in the epoch's list of keys"),
-        field("signature", &IndexedSignature::signature, "signature over the signed bytes"));
-  }
+  FIELDS(IndexedSignature){
+      FIELD(validator, "position in the epoch's list of keys"),
+      FIELD(signature, "signature over the signed bytes"),
+  };
 };
 
 /// Strictly ascending by validator.
@@ -32,63 +27,54 @@ using Signatures = std::vector<IndexedSignature>;
 
 /// Body of PREPARE and COMMIT: the digest d for sequence number n in view v.
 struct Vote {
-  static constexpr std::string_view kTypeName = "Vote";
   View view;
   Height height;
   Hash digest;
 
-  friend bool operator==(const Vote&, const Vote&) = default;
-  static constexpr auto fields() {
-    return field_list(field("view", &Vote::view, "view v"),
-                      field("height", &Vote::height, "sequence number n = block height"),
-                      field("digest", &Vote::digest, "batch digest d"));
-  }
+  FIELDS(Vote){
+      FIELD(view, "view v"),
+      FIELD(height, "sequence number n = block height"),
+      FIELD(digest, "batch digest d"),
+  };
 };
 
 /// Body of EXEC: the header hash that execution produced. EXEC also serves as PBFT's checkpoint, at
 /// every height.
 struct ExecVote {
-  static constexpr std::string_view kTypeName = "ExecVote";
   Height height;
   Hash header_hash;
 
-  friend bool operator==(const ExecVote&, const ExecVote&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("height", &ExecVote::height, "block height"),
-        field("header_hash", &ExecVote::header_hash, "H(\"header\" || canonical header)"));
-  }
+  FIELDS(ExecVote){
+      FIELD(height, "block height"),
+      FIELD(header_hash, "H(\"header\" || canonical header)"),
+  };
 };
 
 /// Q PREPAREs or COMMITs for the same (v, n, d).
 struct VoteCertificate {
-  static constexpr std::string_view kTypeName = "VoteCertificate";
   Epoch epoch;
   Vote vote;
   Signatures signatures;
 
-  friend bool operator==(const VoteCertificate&, const VoteCertificate&) = default;
-  static constexpr auto fields() {
-    return field_list(field("epoch", &VoteCertificate::epoch, "epoch of the signers"),
-                      field("vote", &VoteCertificate::vote, "what they signed"),
-                      field("signatures", &VoteCertificate::signatures, set_of(127), "who signed"));
-  }
+  FIELDS(VoteCertificate){
+      FIELD(epoch, "epoch of the signers"),
+      FIELD(vote, "what they signed"),
+      FIELD(signatures, set_of(127), "who signed"),
+  };
 };
 
 /// ExecCert: Q EXECs for one height. It is PBFT's stable checkpoint, proves receipts, and allows
 /// the acknowledgement to clients (N6).
 struct ExecCertificate {
-  static constexpr std::string_view kTypeName = "ExecCertificate";
   Epoch epoch;
   ExecVote vote;
   Signatures signatures;
 
-  friend bool operator==(const ExecCertificate&, const ExecCertificate&) = default;
-  static constexpr auto fields() {
-    return field_list(field("epoch", &ExecCertificate::epoch, "epoch of the signers"),
-                      field("vote", &ExecCertificate::vote, "height and header hash"),
-                      field("signatures", &ExecCertificate::signatures, set_of(127), "who signed"));
-  }
+  FIELDS(ExecCertificate){
+      FIELD(epoch, "epoch of the signers"),
+      FIELD(vote, "height and header hash"),
+      FIELD(signatures, set_of(127), "who signed"),
+  };
 };
 
 /// Checks signatures of type `type` over `body_hash`. The signers must be validators in strictly

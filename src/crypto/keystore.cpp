@@ -32,18 +32,16 @@ constexpr std::size_t kTagBytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 /// The start of the file, in plain text. It is associated data of the encrypted entries and
 /// therefore authenticated.
 struct KeystoreHeader {
-  static constexpr std::string_view kTypeName = "KeystoreHeader";
   Version<1> version;
   Keystore::Cost cost = Keystore::Cost::moderate;
   FixedBytes<struct KeystoreSaltTag, crypto_pwhash_SALTBYTES> salt;
   FixedBytes<struct KeystoreNonceTag, crypto_aead_xchacha20poly1305_ietf_NPUBBYTES> nonce;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &KeystoreHeader::version, "format version"),
-                      field("cost", &KeystoreHeader::cost, "cost of Argon2id"),
-                      field("salt", &KeystoreHeader::salt, "salt of Argon2id"),
-                      field("nonce", &KeystoreHeader::nonce, "nonce of XChaCha20-Poly1305"));
-  }
+  FIELDS(KeystoreHeader){
+      FIELD(cost, "cost of Argon2id"),
+      FIELD(salt, "salt of Argon2id"),
+      FIELD(nonce, "nonce of XChaCha20-Poly1305"),
+  };
 };
 constexpr std::size_t kHeaderBytes =
     2 + crypto_pwhash_SALTBYTES + crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;

@@ -18,15 +18,14 @@ constexpr auto enum_names(ConsensusKind) {
 
 /// A numbered parameter of the chain (docs/formats.md, section 17). Numbers are never reused.
 struct Parameter {
-  static constexpr std::string_view kTypeName = "Parameter";
   std::uint16_t id = 0;
   std::uint64_t value = 0;
 
   friend auto operator<=>(const Parameter&, const Parameter&) = default;
-  static constexpr auto fields() {
-    return field_list(field("id", &Parameter::id, "number of the parameter"),
-                      field("value", &Parameter::value, "its value, in the parameter's unit"));
-  }
+  FIELDS(Parameter){
+      FIELD(id, "number of the parameter"),
+      FIELD(value, "its value, in the parameter's unit"),
+  };
 };
 
 /// The newest version of the contracts' rules that this program executes. The differences between
@@ -36,7 +35,6 @@ inline constexpr std::uint16_t kProtocolVersionMax = 2;
 /// EPOCH: everything that the validity of an epoch's messages and blocks depends on.
 /// validators_hash = H("epoch" || canonical record).
 struct EpochRecord {
-  static constexpr std::string_view kTypeName = "EpochRecord";
   Version<1> version;
   Epoch epoch;
   Height first_height;              ///< first height of this epoch (1 for epoch 0)
@@ -47,22 +45,18 @@ struct EpochRecord {
   std::vector<Parameter> parameters;  ///< ascending by id
   std::vector<PublicKey> validators;  ///< ascending; 1..127; the position is the ValidatorIndex
 
-  friend bool operator==(const EpochRecord&, const EpochRecord&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &EpochRecord::version, "format version"),
-        field("epoch", &EpochRecord::epoch, "number of the epoch, from 0"),
-        field("first_height", &EpochRecord::first_height, "first height of the epoch"),
-        field("log_window", &EpochRecord::log_window, "L: heights above h that may be voted on"),
-        field("in_flight_max", &EpochRecord::in_flight_max, "W: proposals the primary keeps open"),
-        field("protocol_version", &EpochRecord::protocol_version,
-              "version of the contracts' rules; a program that lacks it refuses to start"),
-        field("consensus_kind", &EpochRecord::consensus_kind, "trust model of the certificates"),
-        field("parameters", &EpochRecord::parameters, set_of(256), "deadlines, limits, weights"),
-        field("validators", &EpochRecord::validators,
-              Limits{.max = 127, .min = 1, .ascending = true},
-              "consensus keys; the position is the validator index"));
-  }
+  FIELDS(EpochRecord){
+      FIELD(epoch, "number of the epoch, from 0"),
+      FIELD(first_height, "first height of the epoch"),
+      FIELD(log_window, "L: heights above h that may be voted on"),
+      FIELD(in_flight_max, "W: proposals the primary keeps open"),
+      FIELD(protocol_version,
+            "version of the contracts' rules; a program that lacks it refuses to start"),
+      FIELD(consensus_kind, "trust model of the certificates"),
+      FIELD(parameters, set_of(256), "deadlines, limits, weights"),
+      FIELD(validators, Limits{.max = 127, .min = 1, .ascending = true},
+            "consensus keys; the position is the validator index"),
+  };
 };
 
 /// The value of validators_hash in a header.

@@ -54,7 +54,6 @@ constexpr auto enum_names(Role) {
 }
 
 struct Member {
-  static constexpr std::string_view kTypeName = "Member";
   MemberId id;
   MemberKind kind{};
   PublicKey signing_key;
@@ -65,40 +64,34 @@ struct Member {
   std::string software;  ///< systems: name and version; persons: empty
   MemberId responsible;  ///< systems: the person in charge; persons: zeros
 
-  friend bool operator==(const Member&, const Member&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("id", &Member::id, "random; says nothing about the person"),
-        field("kind", &Member::kind, "person or system"),
-        field("signing_key", &Member::signing_key, "Ed25519"),
-        field("encryption_key", &Member::encryption_key, "X25519"),
-        field("roles", &Member::roles, set_of(16), "what the member may do"),
-        field("valid_from", &Member::valid_from, "first block time, ms"),
-        field("valid_to", &Member::valid_to, "block time from which it no longer holds, ms"),
-        field("software", &Member::software, at_most(64), "systems: name and version"),
-        field("responsible", &Member::responsible, "systems: the person who answers for it"));
-  }
+  FIELDS(Member){
+      FIELD(id, "random; says nothing about the person"),
+      FIELD(kind, "person or system"),
+      FIELD(signing_key, "Ed25519"),
+      FIELD(encryption_key, "X25519"),
+      FIELD(roles, set_of(16), "what the member may do"),
+      FIELD(valid_from, "first block time, ms"),
+      FIELD(valid_to, "block time from which it no longer holds, ms"),
+      FIELD(software, at_most(64), "systems: name and version"),
+      FIELD(responsible, "systems: the person who answers for it"),
+  };
 };
 
 struct Node {
-  static constexpr std::string_view kTypeName = "Node";
   PublicKey consensus_key;
   Hash tls_pin;         ///< SHA-256 of the TLS certificate's SubjectPublicKeyInfo
   std::string address;  ///< host:port of the peer mesh
   bool votes = false;   ///< validator or observer
 
-  friend bool operator==(const Node&, const Node&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("consensus_key", &Node::consensus_key, "Ed25519; identifies the node"),
-        field("tls_pin", &Node::tls_pin, "SHA-256 of the certificate's SubjectPublicKeyInfo"),
-        field("address", &Node::address, at_most(255), "host:port of the peer mesh"),
-        field("votes", &Node::votes, "validator (1) or observer (0)"));
-  }
+  FIELDS(Node){
+      FIELD(consensus_key, "Ed25519; identifies the node"),
+      FIELD(tls_pin, "SHA-256 of the certificate's SubjectPublicKeyInfo"),
+      FIELD(address, at_most(255), "host:port of the peer mesh"),
+      FIELD(votes, "validator (1) or observer (0)"),
+  };
 };
 
 struct Institution {
-  static constexpr std::string_view kTypeName = "Institution";
   InstitutionId id;
   std::string name;
   std::vector<InstitutionKind> kinds;
@@ -106,34 +99,30 @@ struct Institution {
   std::vector<Member> members;
   std::vector<Node> nodes;
 
-  friend bool operator==(const Institution&, const Institution&) = default;
-  static constexpr auto fields() {
-    return field_list(field("id", &Institution::id, "random"),
-                      field("name", &Institution::name, between(1, 128), "public name"),
-                      field("kinds", &Institution::kinds,
-                            Limits{.max = 6, .min = 1, .ascending = true}, "what it is"),
-                      field("region", &Institution::region, at_most(32), "administrative region"),
-                      field("members", &Institution::members, at_most(1000), "persons and systems"),
-                      field("nodes", &Institution::nodes, at_most(16), "its nodes"));
-  }
+  FIELDS(Institution){
+      FIELD(id, "random"),
+      FIELD(name, between(1, 128), "public name"),
+      FIELD(kinds, Limits{.max = 6, .min = 1, .ascending = true}, "what it is"),
+      FIELD(region, at_most(32), "administrative region"),
+      FIELD(members, at_most(1000), "persons and systems"),
+      FIELD(nodes, at_most(16), "its nodes"),
+  };
 };
 
 /// Check value of one keyed-tag key: H("keycheck" || audience or name || key). A node whose key
 /// does not match refuses to start.
 struct KeyCheck {
-  static constexpr std::string_view kTypeName = "KeyCheck";
   InstitutionId audience;  ///< zeros = care
   Hash check;
 
   friend auto operator<=>(const KeyCheck&, const KeyCheck&) = default;
-  static constexpr auto fields() {
-    return field_list(field("audience", &KeyCheck::audience, "institution id; zeros = care"),
-                      field("check", &KeyCheck::check, "H(\"keycheck\" || audience || key)"));
-  }
+  FIELDS(KeyCheck){
+      FIELD(audience, "institution id; zeros = care"),
+      FIELD(check, "H(\"keycheck\" || audience || key)"),
+  };
 };
 
 struct Genesis {
-  static constexpr std::string_view kTypeName = "Genesis";
   Version<1> version;
   std::string name;
   TimeMs created;
@@ -152,33 +141,25 @@ struct Genesis {
   std::string second_generator;  ///< H is hashed from it (crypto::domain::kPedersenH)
   std::vector<Institution> institutions;
 
-  friend bool operator==(const Genesis&, const Genesis&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Genesis::version, "format version"),
-        field("name", &Genesis::name, between(1, 128), "name of the chain"),
-        field("created", &Genesis::created, "timestamp of block 0, ms"),
-        field("utc_offset_minutes", &Genesis::utc_offset_minutes,
-              "civil zone of the chain, a fixed offset"),
-        field("currency", &Genesis::currency, between(3, 3), "ISO 4217 code"),
-        field("minor_digits", &Genesis::minor_digits, "digits after the decimal point"),
-        field("hash_algorithm", &Genesis::hash_algorithm, "1 = SHA-256"),
-        field("signature_algorithm", &Genesis::signature_algorithm, "1 = Ed25519"),
-        field("epoch", &Genesis::epoch, "EPOCH record of epoch 0"),
-        field("subject_id_scheme", &Genesis::subject_id_scheme, "0 = HMAC-SHA256 with key files"),
-        field("subject_key_checks", &Genesis::subject_key_checks, set_of(1000), "one per audience"),
-        field("invoice_tag_check", &Genesis::invoice_tag_check,
-              "check value of the invoice-tag key"),
-        field("day_tag_check", &Genesis::day_tag_check, "check value of the day-tag key"),
-        field("person_id_systems", &Genesis::person_id_systems, list_of_bytes(16, 256),
-              "FHIR identifier systems that name a person"),
-        field("attestor_kinds", &Genesis::attestor_kinds, set_of(6),
-              "institutions whose attestors count"),
-        field("second_generator", &Genesis::second_generator, between(1, 128),
-              "constant of the Pedersen H"),
-        field("institutions", &Genesis::institutions, between(1, 1000),
-              "members, roles, keys, nodes"));
-  }
+  FIELDS(Genesis){
+      FIELD(name, between(1, 128), "name of the chain"),
+      FIELD(created, "timestamp of block 0, ms"),
+      FIELD(utc_offset_minutes, "civil zone of the chain, a fixed offset"),
+      FIELD(currency, between(3, 3), "ISO 4217 code"),
+      FIELD(minor_digits, "digits after the decimal point"),
+      FIELD(hash_algorithm, "1 = SHA-256"),
+      FIELD(signature_algorithm, "1 = Ed25519"),
+      FIELD(epoch, "EPOCH record of epoch 0"),
+      FIELD(subject_id_scheme, "0 = HMAC-SHA256 with key files"),
+      FIELD(subject_key_checks, set_of(1000), "one per audience"),
+      FIELD(invoice_tag_check, "check value of the invoice-tag key"),
+      FIELD(day_tag_check, "check value of the day-tag key"),
+      FIELD(person_id_systems, list_of_bytes(16, 256),
+            "FHIR identifier systems that name a person"),
+      FIELD(attestor_kinds, set_of(6), "institutions whose attestors count"),
+      FIELD(second_generator, between(1, 128), "constant of the Pedersen H"),
+      FIELD(institutions, between(1, 1000), "members, roles, keys, nodes"),
+  };
 };
 
 ChainId chain_id_of(const Genesis& genesis);

@@ -1,4 +1,4 @@
-/// The JSON form of every codec struct, derived from its fields(). It serves people, the API, the
+/// The JSON form of every codec struct, derived from its FIELDS. It serves people, the API, the
 /// genesis file and evidence files. Hashes and signatures cover only the canonical bytes.
 ///
 ///   u64, i64, Height and other numbers   decimal text "123": JSON readers lose digits above 2^53
@@ -83,7 +83,7 @@ Json to_json_form(const T& v) {
   } else {
     static_assert(CodecStruct<T>, "type has no JSON form");
     Json out = Json::object();
-    T::fields().apply(
+    visit_fields<T>(
         [&](const auto&... f) { ((out[std::string(f.name)] = to_json_form(v.*(f.member))), ...); });
     return out;
   }
@@ -127,9 +127,11 @@ class JsonFormReader {
     } else {
       static_assert(CodecStruct<T>, "type has no JSON form");
       if (!in.is_object()) return bad("expected an object");
-      TRY(T::fields().apply([&](const auto&... f) { return all_fields(in, out, f...); }));
-      if (in.size() != T::fields().kSize) return unknown_key(in, names(T::fields()));
-      return ok();
+      TRY(visit_fields<T>([&](const auto&... f) { return all_fields(in, out, f...); }));
+      return visit_fields<T>([&](const auto&... f) -> Result<void> {
+        if (in.size() == sizeof...(f)) return ok();
+        return unknown_key(in, {f.name...});
+      });
     }
   }
 
@@ -138,11 +140,6 @@ class JsonFormReader {
     std::string_view key;  ///< empty: a list position
     std::size_t index = 0;
   };
-
-  template <typename Fields>
-  static std::vector<std::string_view> names(const Fields& fields) {
-    return fields.apply([](const auto&... f) { return std::vector<std::string_view>{f.name...}; });
-  }
 
   template <typename T, typename First, typename... Rest>
   Result<void> all_fields(const Json& in, T& out, const First& first, const Rest&... rest) {

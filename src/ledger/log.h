@@ -42,34 +42,27 @@ constexpr auto enum_names(LogKind) {
 }
 
 struct LogId {
-  static constexpr std::string_view kTypeName = "LogId";
   LogKind kind{LogKind::alarms};
   Hash id;
 
   friend auto operator<=>(const LogId&, const LogId&) = default;
-  static constexpr auto fields() {
-    return field_list(field("kind", &LogId::kind, "which list"),
-                      field("id", &LogId::id, "of what"));
-  }
+  FIELDS(LogId){FIELD(kind, "which list"), FIELD(id, "of what")};
 };
 
 struct LogEntry {
-  static constexpr std::string_view kTypeName = "LogEntry";
   TimeMs time;  ///< block time; never decreases within a log
   Height height;
   std::uint32_t operation = 0;  ///< leaf index in the block's operations tree
   std::uint16_t line = 0;       ///< line within a batched operation, else 0
   Hash leaf_hash;               ///< operations_root leaf hash
 
-  friend bool operator==(const LogEntry&, const LogEntry&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("time", &LogEntry::time, "block time, ms; does not decrease"),
-        field("height", &LogEntry::height, "block height"),
-        field("operation", &LogEntry::operation, "leaf index in the block's operations tree"),
-        field("line", &LogEntry::line, "line within a batched operation, else 0"),
-        field("leaf_hash", &LogEntry::leaf_hash, "RFC 9162 leaf hash of the operation leaf"));
-  }
+  FIELDS(LogEntry){
+      FIELD(time, "block time, ms; does not decrease"),
+      FIELD(height, "block height"),
+      FIELD(operation, "leaf index in the block's operations tree"),
+      FIELD(line, "line within a batched operation, else 0"),
+      FIELD(leaf_hash, "RFC 9162 leaf hash of the operation leaf"),
+  };
 };
 
 /// An entry that a contract appends. It is written after the operation's receipt is final.

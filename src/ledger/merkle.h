@@ -34,17 +34,14 @@ Result<Hash> root_from_inclusion(const Hash& leaf_hash, std::uint64_t index, std
 /// The frontier of a growing tree: the number of leaves and the roots of its perfect subtrees, the
 /// largest first. At most 64 hashes.
 struct Frontier {
-  static constexpr std::string_view kTypeName = "Frontier";
   std::uint64_t count = 0;
   std::vector<Hash> peaks;
 
-  friend bool operator==(const Frontier&, const Frontier&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("count", &Frontier::count, "number of leaves"),
-        field("peaks", &Frontier::peaks, at_most(64),
-              "roots of the perfect subtrees, largest first; one per set bit of count"));
-  }
+  FIELDS(Frontier){
+      FIELD(count, "number of leaves"),
+      FIELD(peaks, at_most(64),
+            "roots of the perfect subtrees, largest first; one per set bit of count"),
+  };
 
   /// Appends a leaf hash. Costs one node hash on average.
   void append(const Hash& leaf_hash);

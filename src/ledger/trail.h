@@ -21,18 +21,15 @@ inline constexpr std::uint32_t kTrailLinksMax = 4096;
 /// One change of validators: the last header of an epoch with its certificate, and the record of
 /// the next epoch, whose hash is in that header.
 struct EpochTransition {
-  static constexpr std::string_view kTypeName = "TrailLink";
   Header header;
   crypto::ExecCertificate certificate;
   crypto::EpochRecord next;
 
-  friend bool operator==(const EpochTransition&, const EpochTransition&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("header", &EpochTransition::header, "the header with height = epoch_last_height"),
-        field("certificate", &EpochTransition::certificate, "by the validators of its epoch"),
-        field("next", &EpochTransition::next, "EPOCH record with hash next_validators_hash"));
-  }
+  NAMED_FIELDS(EpochTransition, "TrailLink"){
+      FIELD(header, "the header with height = epoch_last_height"),
+      FIELD(certificate, "by the validators of its epoch"),
+      FIELD(next, "EPOCH record with hash next_validators_hash"),
+  };
 };
 
 /// Checks the header's chain and epoch fields against the epoch's record. Returns:

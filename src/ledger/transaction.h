@@ -32,27 +32,23 @@ constexpr auto enum_names(Capacity) {
 
 /// A further signature over the whole content of one operation.
 struct Cosignature {
-  static constexpr std::string_view kTypeName = "Cosignature";
   Capacity capacity{};
   PublicKey key;
   Nonce nonce;       ///< originators: in the key's nonce window; others: 0
   TimeMs not_after;  ///< compared with the block time
   Signature signature;
 
-  friend bool operator==(const Cosignature&, const Cosignature&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("capacity", &Cosignature::capacity, "in which capacity the key signs"),
-        field("key", &Cosignature::key, "algorithm byte and raw public key"),
-        field("nonce", &Cosignature::nonce, "originator: nonce window of the key; else 0"),
-        field("not_after", &Cosignature::not_after, "last block time at which it holds, ms"),
-        field("signature", &Cosignature::signature, "over CosignBody, object type cosign"));
-  }
+  FIELDS(Cosignature){
+      FIELD(capacity, "in which capacity the key signs"),
+      FIELD(key, "algorithm byte and raw public key"),
+      FIELD(nonce, "originator: nonce window of the key; else 0"),
+      FIELD(not_after, "last block time at which it holds, ms"),
+      FIELD(signature, "over CosignBody, object type cosign"),
+  };
 };
 
 /// The content that a cosignature signs, under ObjectType::cosign and epoch 0.
 struct CosignBody {
-  static constexpr std::string_view kTypeName = "CosignBody";
   Capacity capacity{};
   PublicKey key;
   InstitutionId sender_institution;  ///< institution of the transaction's sender
@@ -60,39 +56,31 @@ struct CosignBody {
   TimeMs not_after;
   Hash operation_hash;  ///< H("operation" || u16 kind || content)
 
-  static constexpr auto fields() {
-    return field_list(field("capacity", &CosignBody::capacity, "as in the cosignature"),
-                      field("key", &CosignBody::key, "as in the cosignature"),
-                      field("sender_institution", &CosignBody::sender_institution,
-                            "institution of the transaction's sender"),
-                      field("nonce", &CosignBody::nonce, "as in the cosignature"),
-                      field("not_after", &CosignBody::not_after, "as in the cosignature"),
-                      field("operation_hash", &CosignBody::operation_hash,
-                            "H(\"operation\" || u16 kind || content)"));
-  }
+  FIELDS(CosignBody){
+      FIELD(capacity, "as in the cosignature"),
+      FIELD(key, "as in the cosignature"),
+      FIELD(sender_institution, "institution of the transaction's sender"),
+      FIELD(nonce, "as in the cosignature"),
+      FIELD(not_after, "as in the cosignature"),
+      FIELD(operation_hash, "H(\"operation\" || u16 kind || content)"),
+  };
 };
 
 struct Operation {
-  static constexpr std::string_view kTypeName = "Operation";
   std::uint16_t kind = 0;  ///< contracts/operations.h; an unknown kind is rejected
   RequestId request_id;    ///< random; lets the institution recognise repeated requests
   Bytes content;           ///< canonical bytes of the kind's content type
   std::vector<Cosignature> cosignatures;
 
-  friend bool operator==(const Operation&, const Operation&) = default;
-  static constexpr auto fields() {
-    return field_list(field("kind", &Operation::kind, "operation kind"),
-                      field("request_id", &Operation::request_id,
-                            "16 random bytes, never an institution's serial"),
-                      field("content", &Operation::content, at_most(kOperationContentBytesMax),
-                            "canonical content of the kind"),
-                      field("cosignatures", &Operation::cosignatures, at_most(4),
-                            "second signatures over the whole content"));
-  }
+  FIELDS(Operation){
+      FIELD(kind, "operation kind"),
+      FIELD(request_id, "16 random bytes, never an institution's serial"),
+      FIELD(content, at_most(kOperationContentBytesMax), "canonical content of the kind"),
+      FIELD(cosignatures, at_most(4), "second signatures over the whole content"),
+  };
 };
 
 struct TransactionBody {
-  static constexpr std::string_view kTypeName = "TransactionBody";
   Version<1> version;
   ChainId chain_id;
   PublicKey sender;   ///< key of a member, never a consensus or TLS key
@@ -100,30 +88,23 @@ struct TransactionBody {
   TimeMs expires_at;  ///< the block time at execution must not be later
   std::vector<Operation> operations;
 
-  friend bool operator==(const TransactionBody&, const TransactionBody&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &TransactionBody::version, "format version"),
-                      field("chain_id", &TransactionBody::chain_id, "H(canonical genesis)"),
-                      field("sender", &TransactionBody::sender, "member key that signs"),
-                      field("nonce", &TransactionBody::nonce, "exactly once with the sender key"),
-                      field("expires_at", &TransactionBody::expires_at,
-                            "last block time at which it may execute, ms"),
-                      field("operations", &TransactionBody::operations, between(1, kOperationsMax),
-                            "independent operations"));
-  }
+  FIELDS(TransactionBody){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(sender, "member key that signs"),
+      FIELD(nonce, "exactly once with the sender key"),
+      FIELD(expires_at, "last block time at which it may execute, ms"),
+      FIELD(operations, between(1, kOperationsMax), "independent operations"),
+  };
 };
 
 struct Transaction {
-  static constexpr std::string_view kTypeName = "Transaction";
   TransactionBody body;
   Signature signature;  ///< ObjectType::transaction, epoch 0, over H(body)
 
-  friend bool operator==(const Transaction&, const Transaction&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("body", &Transaction::body, "what is signed"),
-        field("signature", &Transaction::signature, "by body.sender, object type transaction"));
-  }
+  FIELDS(Transaction){
+      FIELD(body, "what is signed"),
+      FIELD(signature, "by body.sender, object type transaction"),
+  };
 };
 
 /// H(body): the transaction's id, also used for replay protection.
@@ -162,53 +143,43 @@ constexpr auto enum_names(ReceiptStatus) {
 }
 
 struct Event {
-  static constexpr std::string_view kTypeName = "Event";
   std::uint16_t kind = 0;  ///< contracts/events.h
   Bytes body;              ///< canonical bytes of the kind's body type
 
-  friend bool operator==(const Event&, const Event&) = default;
-  static constexpr auto fields() {
-    return field_list(field("kind", &Event::kind, "event kind"),
-                      field("body", &Event::body, at_most(8192), "canonical body of the kind"));
-  }
+  FIELDS(Event){
+      FIELD(kind, "event kind"),
+      FIELD(body, at_most(8192), "canonical body of the kind"),
+  };
 };
 
 struct Receipt {
-  static constexpr std::string_view kTypeName = "Receipt";
   Version<1> version;
   ReceiptStatus status{};
   std::uint16_t code = 0;  ///< 0 when applied; contracts/codes.h otherwise
   std::vector<Event> events;
 
-  friend bool operator==(const Receipt&, const Receipt&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &Receipt::version, "format version"),
-                      field("status", &Receipt::status, "what became of the operation"),
-                      field("code", &Receipt::code, "0, or why it was rejected"),
-                      field("events", &Receipt::events, at_most(32), "what happened, provable"));
-  }
+  FIELDS(Receipt){
+      FIELD(status, "what became of the operation"),
+      FIELD(code, "0, or why it was rejected"),
+      FIELD(events, at_most(32), "what happened, provable"),
+  };
 };
 
 /// Leaf of operations_root. One inclusion path proves the sender, the operation and its result.
 struct OperationLeaf {
-  static constexpr std::string_view kTypeName = "OperationLeaf";
   TxHash tx_hash;
   std::uint16_t op_index = 0;  ///< in the transaction, or kWholeTransaction
   PublicKey sender;
   Bytes operation;  ///< canonical Operation; empty for kWholeTransaction
   Bytes receipt;    ///< canonical Receipt
 
-  friend bool operator==(const OperationLeaf&, const OperationLeaf&) = default;
-  static constexpr auto fields() {
-    return field_list(field("tx_hash", &OperationLeaf::tx_hash, "hash of the signed transaction"),
-                      field("op_index", &OperationLeaf::op_index,
-                            "position in the transaction; 65535 = the whole transaction"),
-                      field("sender", &OperationLeaf::sender, "key that signed"),
-                      field("operation", &OperationLeaf::operation, at_most(kTransactionBytesMax),
-                            "canonical operation or empty"),
-                      field("receipt", &OperationLeaf::receipt,
-                            at_most(kTransactionBytesMax + 8192 * 33), "canonical receipt"));
-  }
+  FIELDS(OperationLeaf){
+      FIELD(tx_hash, "hash of the signed transaction"),
+      FIELD(op_index, "position in the transaction; 65535 = the whole transaction"),
+      FIELD(sender, "key that signed"),
+      FIELD(operation, at_most(kTransactionBytesMax), "canonical operation or empty"),
+      FIELD(receipt, at_most(kTransactionBytesMax + 8192 * 33), "canonical receipt"),
+  };
 };
 
 }  // namespace baolian::ledger

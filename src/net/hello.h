@@ -31,21 +31,19 @@ using SessionBinding = FixedBytes<struct SessionBindingTag, 32>;
 
 /// Position of the newest durable vote of a node; zeros before the first.
 struct VotePosition {
-  static constexpr std::string_view kTypeName = "VotePosition";
   Epoch epoch;
   View view;
   Height height;
 
   friend auto operator<=>(const VotePosition&, const VotePosition&) = default;
-  static constexpr auto fields() {
-    return field_list(field("epoch", &VotePosition::epoch, "epoch of the vote"),
-                      field("view", &VotePosition::view, "view of the vote"),
-                      field("height", &VotePosition::height, "height of the vote"));
-  }
+  FIELDS(VotePosition){
+      FIELD(epoch, "epoch of the vote"),
+      FIELD(view, "view of the vote"),
+      FIELD(height, "height of the vote"),
+  };
 };
 
 struct Hello {
-  static constexpr std::string_view kTypeName = "Hello";
   Version<1> version;
   ChainId chain_id;
   PublicKey node;
@@ -55,31 +53,25 @@ struct Hello {
   VotePosition last_vote;
   SessionBinding session;
 
-  friend bool operator==(const Hello&, const Hello&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Hello::version, "format version"),
-        field("chain_id", &Hello::chain_id, "H(canonical genesis)"),
-        field("node", &Hello::node, "consensus key of the signer"),
-        field("incarnation", &Hello::incarnation, "grows with every restore or re-key"),
-        field("boot_counter", &Hello::boot_counter, "durable, one more at every start"),
-        field("process_id", &Hello::process_id, "random, chosen at start"),
-        field("last_vote", &Hello::last_vote, "newest durable vote"),
-        field("session", &Hello::session, "TLS exporter, label EXPORTER-baolian-hello"));
-  }
+  FIELDS(Hello){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(node, "consensus key of the signer"),
+      FIELD(incarnation, "grows with every restore or re-key"),
+      FIELD(boot_counter, "durable, one more at every start"),
+      FIELD(process_id, "random, chosen at start"),
+      FIELD(last_vote, "newest durable vote"),
+      FIELD(session, "TLS exporter, label EXPORTER-baolian-hello"),
+  };
 };
 
 struct SignedHello {
-  static constexpr std::string_view kTypeName = "SignedHello";
   Hello hello;
   Signature signature;
 
-  friend bool operator==(const SignedHello&, const SignedHello&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("hello", &SignedHello::hello, "what is signed (object type hello, epoch 0)"),
-        field("signature", &SignedHello::signature, "by hello.node"));
-  }
+  FIELDS(SignedHello){
+      FIELD(hello, "what is signed (object type hello, epoch 0)"),
+      FIELD(signature, "by hello.node"),
+  };
 };
 
 /// Signs with the consensus key. Requires: hello.node == signer.public_key().

@@ -18,7 +18,6 @@ namespace baolian::node {
 
 /// What a surviving validator signs after it has stored that it votes no more in this epoch.
 struct SurvivorReport {
-  static constexpr std::string_view kTypeName = "SurvivorReport";
   Version<1> version;
   ChainId chain_id;
   crypto::EpochRecord epoch;
@@ -27,61 +26,48 @@ struct SurvivorReport {
   Height height;     ///< newest executed block
   Hash header_hash;  ///< of that block
 
-  friend bool operator==(const SurvivorReport&, const SurvivorReport&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &SurvivorReport::version, "format version"),
-        field("chain_id", &SurvivorReport::chain_id, "H(canonical genesis)"),
-        field("epoch", &SurvivorReport::epoch, "epoch in which it votes no more"),
-        field("node", &SurvivorReport::node, "consensus key"),
-        field("name", &SurvivorReport::name, at_most(200), "of its institution"),
-        field("height", &SurvivorReport::height, "newest executed block"),
-        field("header_hash", &SurvivorReport::header_hash, "header hash of that block"));
-  }
+  FIELDS(SurvivorReport){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(epoch, "epoch in which it votes no more"),
+      FIELD(node, "consensus key"),
+      FIELD(name, at_most(200), "of its institution"),
+      FIELD(height, "newest executed block"),
+      FIELD(header_hash, "header hash of that block"),
+  };
 };
 
 struct SignedReport {
-  static constexpr std::string_view kTypeName = "SignedReport";
   SurvivorReport report;
   Signature signature;
 
-  friend bool operator==(const SignedReport&, const SignedReport&) = default;
-  static constexpr auto fields() {
-    return field_list(field("report", &SignedReport::report, "what is signed"),
-                      field("signature", &SignedReport::signature, "by report.node"));
-  }
+  FIELDS(SignedReport){FIELD(report, "what is signed"), FIELD(signature, "by report.node")};
 };
 
 struct PlanFile {
-  static constexpr std::string_view kTypeName = "PlanFile";
   Version<1> version;
   std::vector<SignedReport> reports;
   contracts::MembershipEmergency content;
 
-  friend bool operator==(const PlanFile&, const PlanFile&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &PlanFile::version, "format version"),
-                      field("reports", &PlanFile::reports, at_most(127), "of all survivors"),
-                      field("content", &PlanFile::content, "plan and signatures"));
-  }
+  FIELDS(PlanFile){
+      FIELD(reports, at_most(127), "of all survivors"),
+      FIELD(content, "plan and signatures"),
+  };
 };
 
 /// The epoch before, if no survivor has the certificate of its last block. Without it nobody could
 /// prove who the validators of the present epoch are.
 struct EndedEpoch {
-  static constexpr std::string_view kTypeName = "EndedEpoch";
   crypto::EpochRecord epoch;
   crypto::ExecCertificate certificate;  ///< of its last block; its validators sign again
 
-  static constexpr auto fields() {
-    return field_list(field("epoch", &EndedEpoch::epoch, "epoch before that of the plan"),
-                      field("certificate", &EndedEpoch::certificate, "of its last block"));
-  }
+  FIELDS(EndedEpoch){
+      FIELD(epoch, "epoch before that of the plan"),
+      FIELD(certificate, "of its last block"),
+  };
 };
 
 /// The block of the plan, with the blocks before it that survivors may lack.
 struct EmergencyBlock {
-  static constexpr std::string_view kTypeName = "EmergencyBlock";
   Version<1> version;
   ChainId chain_id;
   crypto::EpochRecord epoch;                 ///< that the block ends
@@ -90,16 +76,14 @@ struct EmergencyBlock {
   crypto::ExecCertificate certificate;       ///< of the last block; complete with Q signatures
   std::optional<EndedEpoch> ended;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &EmergencyBlock::version, "format version"),
-        field("chain_id", &EmergencyBlock::chain_id, "H(canonical genesis)"),
-        field("epoch", &EmergencyBlock::epoch, "epoch that the block ends"),
-        field("plan", &EmergencyBlock::plan, "as in the last block"),
-        field("blocks", &EmergencyBlock::blocks, at_most(100'000), "ascending heights"),
-        field("certificate", &EmergencyBlock::certificate, "of the last block"),
-        field("ended", &EmergencyBlock::ended, "epoch before, if its last certificate is lost"));
-  }
+  FIELDS(EmergencyBlock){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(epoch, "epoch that the block ends"),
+      FIELD(plan, "as in the last block"),
+      FIELD(blocks, at_most(100'000), "ascending heights"),
+      FIELD(certificate, "of the last block"),
+      FIELD(ended, "epoch before, if its last certificate is lost"),
+  };
   std::size_t signatures_needed() const {
     return crypto::Quorum{epoch.validators.size()}.quorum(epoch.consensus_kind);
   }

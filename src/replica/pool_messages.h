@@ -25,43 +25,32 @@ inline constexpr std::uint32_t kFetchHashesMax = 5000;
 
 /// PUSH_TX: transactions that a node admitted.
 struct PushTransactions {
-  static constexpr std::string_view kTypeName = "PushTransactions";
   Version<kPushTransactions> version;
   std::vector<Bytes> transactions;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &PushTransactions::version, "0xC1"),
-                      field("transactions", &PushTransactions::transactions,
-                            list_of_bytes(kPoolMessageBodiesMax, ledger::kTransactionBytesMax),
-                            "canonical transactions"));
-  }
+  FIELDS(PushTransactions){
+      FIELD(transactions, list_of_bytes(kPoolMessageBodiesMax, ledger::kTransactionBytesMax),
+            "canonical transactions"),
+  };
 };
 
 /// FETCH_TX: asks for bodies that a batch lists and the sender lacks.
 struct FetchTransactions {
-  static constexpr std::string_view kTypeName = "FetchTransactions";
   Version<kFetchTransactions> version;
   std::vector<TxHash> hashes;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &FetchTransactions::version, "0xC2"),
-        field("hashes", &FetchTransactions::hashes, at_most(kFetchHashesMax), "what is wanted"));
-  }
+  FIELDS(FetchTransactions){FIELD(hashes, at_most(kFetchHashesMax), "what is wanted")};
 };
 
 /// TX_REPLY: the requested bodies that the peer has, as many as fit into one message.
 struct ReplyTransactions {
-  static constexpr std::string_view kTypeName = "ReplyTransactions";
   Version<kReplyTransactions> version;
   std::vector<Bytes> transactions;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ReplyTransactions::version, "0xC3"),
-                      field("transactions", &ReplyTransactions::transactions,
-                            list_of_bytes(kPoolMessageBodiesMax, ledger::kTransactionBytesMax),
-                            "canonical transactions"));
-  }
+  FIELDS(ReplyTransactions){
+      FIELD(transactions, list_of_bytes(kPoolMessageBodiesMax, ledger::kTransactionBytesMax),
+            "canonical transactions"),
+  };
 };
 
 }  // namespace baolian::node

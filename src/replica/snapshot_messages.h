@@ -22,50 +22,40 @@ inline constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
 
 /// A snapshot that the sender holds.
 struct SnapshotOffer {
-  static constexpr std::string_view kTypeName = "SnapshotOffer";
   Version<kSnapshotOffer> version;
   ledger::SnapshotHead head;
   std::uint64_t size_bytes = 0;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &SnapshotOffer::version, "0xC8"),
-        field("head", &SnapshotOffer::head, "under which certified header it stands"),
-        field("size_bytes", &SnapshotOffer::size_bytes, "of all chunks, as the sender says"));
-  }
+  FIELDS(SnapshotOffer){
+      FIELD(head, "under which certified header it stands"),
+      FIELD(size_bytes, "of all chunks, as the sender says"),
+  };
 };
 
 /// Asks for an offer.
 struct SnapshotQuery {
-  static constexpr std::string_view kTypeName = "SnapshotQuery";
   Version<kSnapshotQuery> version;
   Height height;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &SnapshotQuery::version, "0xC9"),
-                      field("height", &SnapshotQuery::height, "of the snapshot; 0 = newest"));
-  }
+  FIELDS(SnapshotQuery){FIELD(height, "of the snapshot; 0 = newest")};
 };
 
 /// Asks for a part of a chunk.
 struct FetchChunk {
-  static constexpr std::string_view kTypeName = "FetchChunk";
   Version<kFetchChunk> version;
   Height height;
   std::uint16_t number = 0;
   std::uint32_t offset = 0;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &FetchChunk::version, "0xCA"),
-                      field("height", &FetchChunk::height, "of the snapshot"),
-                      field("number", &FetchChunk::number, "of the chunk, 0..4095"),
-                      field("offset", &FetchChunk::offset, "first byte that is wanted"));
-  }
+  FIELDS(FetchChunk){
+      FIELD(height, "of the snapshot"),
+      FIELD(number, "of the chunk, 0..4095"),
+      FIELD(offset, "first byte that is wanted"),
+  };
 };
 
 /// At most kPartBytesMax bytes of a chunk.
 struct ChunkPart {
-  static constexpr std::string_view kTypeName = "ChunkPart";
   Version<kChunkPart> version;
   Height height;
   std::uint16_t number = 0;
@@ -73,16 +63,13 @@ struct ChunkPart {
   std::uint32_t total_bytes = 0;
   Bytes bytes;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ChunkPart::version, "0xCB"),
-                      field("height", &ChunkPart::height, "of the snapshot"),
-                      field("number", &ChunkPart::number, "of the chunk"),
-                      field("offset", &ChunkPart::offset, "of the first byte"),
-                      field("total_bytes", &ChunkPart::total_bytes,
-                            "size of the chunk; 0 = the sender does not hold this snapshot"),
-                      field("bytes", &ChunkPart::bytes, at_most(kPartBytesMax),
-                            "the part; full unless it is the last"));
-  }
+  FIELDS(ChunkPart){
+      FIELD(height, "of the snapshot"),
+      FIELD(number, "of the chunk"),
+      FIELD(offset, "of the first byte"),
+      FIELD(total_bytes, "size of the chunk; 0 = the sender does not hold this snapshot"),
+      FIELD(bytes, at_most(kPartBytesMax), "the part; full unless it is the last"),
+  };
 };
 
 }  // namespace baolian::node

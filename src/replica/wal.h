@@ -24,18 +24,14 @@ namespace baolian::node {
 /// replacement of the disk the incarnation differs; on a copied or restored disk the counter has
 /// gone back (RULES.md L5).
 struct BootRecord {
-  static constexpr std::string_view kTypeName = "BootRecord";
   Version<1> version;
   std::uint64_t incarnation = 0;
   std::uint64_t boot_counter = 0;
 
-  friend bool operator==(const BootRecord&, const BootRecord&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &BootRecord::version, "format version"),
-        field("incarnation", &BootRecord::incarnation, "random; chosen with the first segment"),
-        field("boot_counter", &BootRecord::boot_counter, "1 in the first run, then one more each"));
-  }
+  FIELDS(BootRecord){
+      FIELD(incarnation, "random; chosen with the first segment"),
+      FIELD(boot_counter, "1 in the first run, then one more each"),
+  };
 };
 
 /// The log of one node in one directory.

@@ -115,7 +115,7 @@ class Mutator {
     } else if constexpr (kIsVariant<T>) {
       std::visit([this](auto& alternative) { visit(alternative, {}); }, v);
     } else {
-      T::fields().apply([&](const auto&... f) { (visit(v.*(f.member), f.limits), ...); });
+      visit_fields<T>([&](const auto&... f) { (visit(v.*(f.member), f.limits), ...); });
     }
   }
 

@@ -21,7 +21,6 @@ inline constexpr std::uint32_t kLaterHeadersMax = 1024;
 /// An operation in a certified block with its complete proof. The verifier needs to trust only the
 /// validators' keys.
 struct CertifiedOperation {
-  static constexpr std::string_view kTypeName = "CertifiedOperation";
   Version<1> version;
   ledger::Header header;
   std::vector<ledger::Header> later;  ///< empty if the certificate covers `header` directly
@@ -31,18 +30,16 @@ struct CertifiedOperation {
   std::uint32_t leaf_count = 0;
   std::vector<Hash> path;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &CertifiedOperation::version, "format version"),
-        field("header", &CertifiedOperation::header, "header of the block"),
-        field("later", &CertifiedOperation::later, at_most(kLaterHeadersMax),
-              "headers of the next heights, up to the certified one; empty if it is that block"),
-        field("certificate", &CertifiedOperation::certificate, "of the last of these headers"),
-        field("leaf", &CertifiedOperation::leaf, "the operation with its receipt"),
-        field("leaf_index", &CertifiedOperation::leaf_index, "position in operations_root"),
-        field("leaf_count", &CertifiedOperation::leaf_count, "leaves of the block"),
-        field("path", &CertifiedOperation::path, at_most(32), "inclusion path, RFC 9162"));
-  }
+  FIELDS(CertifiedOperation){
+      FIELD(header, "header of the block"),
+      FIELD(later, at_most(kLaterHeadersMax),
+            "headers of the next heights, up to the certified one; empty if it is that block"),
+      FIELD(certificate, "of the last of these headers"),
+      FIELD(leaf, "the operation with its receipt"),
+      FIELD(leaf_index, "position in operations_root"),
+      FIELD(leaf_count, "leaves of the block"),
+      FIELD(path, at_most(32), "inclusion path, RFC 9162"),
+  };
 };
 
 /// Chain and validator keys against which a proof is checked.

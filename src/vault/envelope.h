@@ -20,7 +20,6 @@ inline constexpr std::size_t kRecordBytesMax = 64 * 1024 * 1024;
 
 /// Content of a wrap: everything needed to decrypt the ciphertext. Secret.
 struct WrapContent {
-  static constexpr std::string_view kTypeName = "WrapContent";
   Version<1> version;
   RecordId record;
   std::uint32_t record_version = 0;
@@ -28,15 +27,13 @@ struct WrapContent {
   Salt salt;
   Hash plaintext_hash;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &WrapContent::version, "format version"),
-        field("record", &WrapContent::record, "record id"),
-        field("record_version", &WrapContent::record_version, "record version, from 1"),
-        field("data_key", &WrapContent::data_key, "key of the secretstream"),
-        field("salt", &WrapContent::salt, "salt of the commitment"),
-        field("plaintext_hash", &WrapContent::plaintext_hash, "SHA-256 of the plaintext"));
-  }
+  FIELDS(WrapContent){
+      FIELD(record, "record id"),
+      FIELD(record_version, "record version, from 1"),
+      FIELD(data_key, "key of the secretstream"),
+      FIELD(salt, "salt of the commitment"),
+      FIELD(plaintext_hash, "SHA-256 of the plaintext"),
+  };
 };
 
 /// H("record" || record id || u32 version || salt || SHA-256(plaintext) || SHA-256(ciphertext)).

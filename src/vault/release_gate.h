@@ -16,20 +16,16 @@ namespace baolian::vault {
 
 /// The message to the reader, sent over the mesh.
 struct Delivery {
-  static constexpr std::string_view kTypeName = "Delivery";
   Version<1> version;
   CertifiedOperation release;
   Bytes sealed_wrap;
   Bytes ciphertext;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Delivery::version, "format version"),
-                      field("release", &Delivery::release, "the certified release"),
-                      field("sealed_wrap", &Delivery::sealed_wrap, at_most(1024),
-                            "sealed box to the reader's vault"),
-                      field("ciphertext", &Delivery::ciphertext,
-                            at_most(kRecordBytesMax + 64 * 1024), "the sealed record"));
-  }
+  FIELDS(Delivery){
+      FIELD(release, "the certified release"),
+      FIELD(sealed_wrap, at_most(1024), "sealed box to the reader's vault"),
+      FIELD(ciphertext, at_most(kRecordBytesMax + 64 * 1024), "the sealed record"),
+  };
 };
 
 /// The chain's record of a grant.

@@ -14,28 +14,20 @@ enum class Wide : std::uint16_t { first = 0, second = 1 };
 constexpr auto enum_names(Wide) { return std::array<std::string_view, 2>{"first", "second"}; }
 
 struct Point {
-  static constexpr std::string_view kTypeName = "Point";
   std::int32_t x = 0;
   std::uint16_t y = 0;
 
   friend auto operator<=>(const Point&, const Point&) = default;
-  static constexpr auto fields() {
-    return field_list(field("x", &Point::x, "first"), field("y", &Point::y, "second"));
-  }
+  FIELDS(Point){FIELD(x, "first"), FIELD(y, "second")};
 };
 
 struct Label {
-  static constexpr std::string_view kTypeName = "Label";
   std::string text;
 
-  friend bool operator==(const Label&, const Label&) = default;
-  static constexpr auto fields() {
-    return field_list(field("text", &Label::text, at_most(16), "words"));
-  }
+  FIELDS(Label){FIELD(text, at_most(16), "words")};
 };
 
 struct Everything {
-  static constexpr std::string_view kTypeName = "Everything";
   Version<3> version;
   std::uint8_t u8 = 0;
   std::uint16_t u16 = 0;
@@ -58,27 +50,28 @@ struct Everything {
   std::optional<Bytes> maybe_bytes;
   std::variant<Point, Label, std::uint64_t> choice;
 
-  friend bool operator==(const Everything&, const Everything&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Everything::version, "format version"),
-        field("u8", &Everything::u8, "1 byte"), field("u16", &Everything::u16, "2 bytes"),
-        field("u32", &Everything::u32, "4 bytes"), field("u64", &Everything::u64, "8 bytes"),
-        field("i8", &Everything::i8, "signed"), field("i64", &Everything::i64, "signed"),
-        field("flag", &Everything::flag, "yes or no"),
-        field("colour", &Everything::colour, "with a gap"),
-        field("wide", &Everything::wide, "two bytes"), field("id", &Everything::id, "fixed bytes"),
-        field("height", &Everything::height, "a strong number"),
-        field("bytes", &Everything::bytes, between(1, 8), "byte string"),
-        field("text", &Everything::text, at_most(12), "text"),
-        field("point", &Everything::point, "a struct"),
-        field("points", &Everything::points, at_most(5), "list of structs"),
-        field("set", &Everything::set, set_of(6), "ascending"),
-        field("texts", &Everything::texts, list_of_bytes(4, 6), "list of texts"),
-        field("number", &Everything::number, "option"),
-        field("maybe_bytes", &Everything::maybe_bytes, at_most(4), "option of bytes"),
-        field("choice", &Everything::choice, "variant"));
-  }
+  FIELDS(Everything){
+      FIELD(u8, "1 byte"),
+      FIELD(u16, "2 bytes"),
+      FIELD(u32, "4 bytes"),
+      FIELD(u64, "8 bytes"),
+      FIELD(i8, "signed"),
+      FIELD(i64, "signed"),
+      FIELD(flag, "yes or no"),
+      FIELD(colour, "with a gap"),
+      FIELD(wide, "two bytes"),
+      FIELD(id, "fixed bytes"),
+      FIELD(height, "a strong number"),
+      FIELD(bytes, between(1, 8), "byte string"),
+      FIELD(text, at_most(12), "text"),
+      FIELD(point, "a struct"),
+      FIELD(points, at_most(5), "list of structs"),
+      FIELD(set, set_of(6), "ascending"),
+      FIELD(texts, list_of_bytes(4, 6), "list of texts"),
+      FIELD(number, "option"),
+      FIELD(maybe_bytes, at_most(4), "option of bytes"),
+      FIELD(choice, "variant"),
+  };
 };
 
 }  // namespace baolian::test

@@ -11,47 +11,35 @@ namespace {
 
 template <typename T>
 struct Holder {
-  static constexpr std::string_view kTypeName = "Holder";
   T value{};
   static constexpr Limits kLimits = at_most(4);
-  friend bool operator==(const Holder&, const Holder&) = default;
-  static constexpr auto fields() {
-    return field_list(field("value", &Holder::value, kLimits, "anything"));
-  }
+  FIELDS(Holder){FIELD(value, kLimits, "anything")};
 };
 
 struct Words {
-  static constexpr std::string_view kTypeName = "Words";
   std::vector<std::string> words;
-  static constexpr auto fields() {
-    return field_list(field("words", &Words::words, list_of_bytes(2, 3), "words"));
-  }
+  FIELDS(Words){FIELD(words, list_of_bytes(2, 3), "words")};
 };
 
 struct Numbers {
-  static constexpr std::string_view kTypeName = "Numbers";
   std::vector<std::uint16_t> set;  // of uint8_t it would be Bytes, which has no order
-  static constexpr auto fields() {
-    return field_list(field("set", &Numbers::set, set_of(4), "numbers"));
-  }
+  FIELDS(Numbers){FIELD(set, set_of(4), "numbers")};
 };
 
 struct Row {
-  static constexpr std::string_view kTypeName = "Row";
   Version<2> version;
   Colour colour = Colour::red;
   std::vector<Hash> hashes;
   std::vector<std::string> texts;
   std::optional<Point> point;
   Bytes bytes;
-  static constexpr auto fields() {
-    return field_list(field("version", &Row::version, "format version"),
-                      field("colour", &Row::colour, "of the row"),
-                      field("hashes", &Row::hashes, set_of(7), "what it covers"),
-                      field("texts", &Row::texts, list_of_bytes(3, 20), "words"),
-                      field("point", &Row::point, "where"),
-                      field("bytes", &Row::bytes, between(1, 9), "raw"));
-  }
+  FIELDS(Row){
+      FIELD(colour, "of the row"),
+      FIELD(hashes, set_of(7), "what it covers"),
+      FIELD(texts, list_of_bytes(3, 20), "words"),
+      FIELD(point, "where"),
+      FIELD(bytes, between(1, 9), "raw"),
+  };
 };
 
 template <typename T>

@@ -49,7 +49,7 @@ class Sampler {
     } else if constexpr (kIsVariant<T>) {
       emplace<0>(out);
     } else {
-      T::fields().apply([&](const auto&... f) { (fill(out.*(f.member), f.limits), ...); });
+      visit_fields<T>([&](const auto&... f) { (fill(out.*(f.member), f.limits), ...); });
     }
     return out;
   }

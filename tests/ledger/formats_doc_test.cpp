@@ -64,7 +64,7 @@ TEST_CASE("formats.md: every table and example is what the code says", "[formats
 TEST_CASE("formats.md: every declared type of crypto, consensus and ledger has its table",
           "[formats]") {
   const FormatsDocument document = FormatsDocument::load();
-  const std::regex declaration("kTypeName = \"(\\w+)\"");
+  const std::regex declaration("FIELDS\\((?:\\w+, \")?(\\w+)");
   std::size_t types = 0;
   for (const char* folder : {"crypto", "consensus", "ledger"}) {
     const auto root = std::filesystem::path(BAOLIAN_SOURCE_DIR) / "src" / folder;

@@ -16,16 +16,12 @@ namespace {
 enum class Colour : std::uint8_t { red = 1, blue = 3 };
 constexpr auto enum_names(Colour) { return std::array<std::string_view, 4>{"", "red", "", "blue"}; }
 struct Point {
-  static constexpr std::string_view kTypeName = "Point";
   std::int16_t x = 0;
   std::int64_t y = 0;
   friend auto operator<=>(const Point&, const Point&) = default;
-  static constexpr auto fields() {
-    return field_list(field("x", &Point::x, "x"), field("y", &Point::y, "y"));
-  }
+  FIELDS(Point){FIELD(x, "x"), FIELD(y, "y")};
 };
 struct Everything {
-  static constexpr std::string_view kTypeName = "Everything";
   Version<3> version;
   bool flag = false;
   std::uint8_t small = 0;
@@ -41,19 +37,21 @@ struct Everything {
   std::optional<Point> point;
   std::variant<Point, Height> either;
 
-  friend bool operator==(const Everything&, const Everything&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Everything::version, ""), field("flag", &Everything::flag, ""),
-        field("small", &Everything::small, ""), field("medium", &Everything::medium, ""),
-        field("large", &Everything::large, ""), field("height", &Everything::height, ""),
-        field("colour", &Everything::colour, ""), field("id", &Everything::id, ""),
-        field("bytes", &Everything::bytes, at_most(4), ""),
-        field("text", &Everything::text, between(1, 8), ""),
-        field("set", &Everything::set, set_of(3), ""),
-        field("texts", &Everything::texts, list_of_bytes(2, 3), ""),
-        field("point", &Everything::point, ""), field("either", &Everything::either, ""));
-  }
+  FIELDS(Everything){
+      FIELD(flag, ""),
+      FIELD(small, ""),
+      FIELD(medium, ""),
+      FIELD(large, ""),
+      FIELD(height, ""),
+      FIELD(colour, ""),
+      FIELD(id, ""),
+      FIELD(bytes, at_most(4), ""),
+      FIELD(text, between(1, 8), ""),
+      FIELD(set, set_of(3), ""),
+      FIELD(texts, list_of_bytes(2, 3), ""),
+      FIELD(point, ""),
+      FIELD(either, ""),
+  };
 };
 
 template <typename T>

@@ -10,16 +10,14 @@
 namespace baolian::cli {
 
 struct MemberRequest {
-  static constexpr std::string_view kTypeName = "MemberRequest";
   Version<1> version;
   InstitutionId institution;
   ledger::Member member;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &MemberRequest::version, "format version"),
-                      field("institution", &MemberRequest::institution, "of the member"),
-                      field("member", &MemberRequest::member, "public keys, roles, validity"));
-  }
+  FIELDS(MemberRequest){
+      FIELD(institution, "of the member"),
+      FIELD(member, "public keys, roles, validity"),
+  };
 };
 
 /// Returns: the errors of reading JSON, with the file's name.

@@ -184,7 +184,7 @@ Result<void> check_lengths(const GovernanceChanges& changes) {
           field.limits.max, field.name, field.meaning, list.size());
     }
   };
-  GovernanceChanges::fields().apply([&](const auto&... fields) { (look(fields), ...); });
+  visit_fields<GovernanceChanges>([&](const auto&... fields) { (look(fields), ...); });
   return problem.empty() ? ok() : fail(Errc::bad_argument, problem);
 }
 

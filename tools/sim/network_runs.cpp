@@ -25,7 +25,6 @@ using sim::SimulationReport;
 
 // What a seed's process tells its parent. A process that says nothing has failed an ASSERT.
 struct Outcome {
-  static constexpr std::string_view kTypeName = "Outcome";
   bool violated = false;
   std::uint64_t virtual_ms = 0;
   std::uint64_t steps = 0;
@@ -37,19 +36,18 @@ struct Outcome {
   std::vector<std::uint64_t> coverage_counters;
   std::vector<std::uint64_t> costs;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("violated", &Outcome::violated, "an invariant was broken"),
-        field("virtual_ms", &Outcome::virtual_ms, "simulated time"),
-        field("steps", &Outcome::steps, "events"),
-        field("operations", &Outcome::operations, "applied operations"),
-        field("submitted_ms", &Outcome::submitted_ms, "time with load"),
-        field("real_us", &Outcome::real_us, "processor time"),
-        field("messages", &Outcome::messages, "on the network"),
-        field("text", &Outcome::text, at_most(1U << 20), "for people"),
-        field("probes", &Outcome::coverage_counters, at_most(1024), "counts of probes"),
-        field("costs", &Outcome::costs, at_most(1024), "see flat()"));
-  }
+  FIELDS(Outcome){
+      FIELD(violated, "an invariant was broken"),
+      FIELD(virtual_ms, "simulated time"),
+      FIELD(steps, "events"),
+      FIELD(operations, "applied operations"),
+      FIELD(submitted_ms, "time with load"),
+      FIELD(real_us, "processor time"),
+      FIELD(messages, "on the network"),
+      FIELD(text, at_most(1U << 20), "for people"),
+      FIELD(coverage_counters, at_most(1024), "counts of probes"),
+      FIELD(costs, at_most(1024), "see flat()"),
+  };
 };
 
 // Costs as a list, to be added up over seeds: blocks, ms, signature checks, then messages and bytes

@@ -13,19 +13,16 @@
 namespace baolian::consensus::pbft {
 
 struct PrePrepare {
-  static constexpr std::string_view kTypeName = "PrePrepare";
   crypto::Vote vote;
   Bytes batch;
   std::vector<Bytes> inline_bodies;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("vote", &PrePrepare::vote, "view, height and batch digest; all that is signed"),
-        field("batch", &PrePrepare::batch, at_most(kBatchBytesMax), "canonical batch"),
-        field("inline_bodies", &PrePrepare::inline_bodies,
-              list_of_bytes(kBatchTransactionsMax, kBodyBytesMax),
-              "transactions that receivers may lack, in any number"));
-  }
+  FIELDS(PrePrepare){
+      FIELD(vote, "view, height and batch digest; all that is signed"),
+      FIELD(batch, at_most(kBatchBytesMax), "canonical batch"),
+      FIELD(inline_bodies, list_of_bytes(kBatchTransactionsMax, kBodyBytesMax),
+            "transactions that receivers may lack, in any number"),
+  };
 };
 
 enum class SuspectReason : std::uint8_t {
@@ -46,80 +43,66 @@ constexpr auto enum_names(SuspectReason) {
 
 /// SUSPECT(v, reason): the sender wants to leave view v (V1, V2).
 struct Suspect {
-  static constexpr std::string_view kTypeName = "Suspect";
   View view;
   SuspectReason reason{SuspectReason::no_heartbeat};
 
-  static constexpr auto fields() {
-    return field_list(field("view", &Suspect::view, "view to be left"),
-                      field("reason", &Suspect::reason, "why"));
-  }
+  FIELDS(Suspect){FIELD(view, "view to be left"), FIELD(reason, "why")};
 };
 
 /// VIEW-CHANGE(v', h, ExecCert(h), P) (V4).
 struct ViewChange {
-  static constexpr std::string_view kTypeName = "ViewChange";
   View new_view;
   Height certified;
   std::optional<crypto::ExecCertificate> checkpoint;
   std::vector<crypto::VoteCertificate> prepared;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("new_view", &ViewChange::new_view, "view to be entered"),
-        field("certified", &ViewChange::certified, "h: newest certified height of the sender"),
-        field("checkpoint", &ViewChange::checkpoint, "ExecCert(h); none at the genesis"),
-        field("prepared", &ViewChange::prepared, at_most(kLogWindowMax),
-              "P: prepared certificates above h, ascending by height"));
-  }
+  FIELDS(ViewChange){
+      FIELD(new_view, "view to be entered"),
+      FIELD(certified, "h: newest certified height of the sender"),
+      FIELD(checkpoint, "ExecCert(h); none at the genesis"),
+      FIELD(prepared, at_most(kLogWindowMax),
+            "P: prepared certificates above h, ascending by height"),
+  };
 };
 
 /// Names one of the VIEW-CHANGEs from which O is computed.
 struct ViewChangeReference {
-  static constexpr std::string_view kTypeName = "ViewChangeReference";
   ValidatorIndex sender = 0;
   Hash message_hash;
 
   friend auto operator<=>(const ViewChangeReference&, const ViewChangeReference&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("sender", &ViewChangeReference::sender, "who sent the VIEW-CHANGE"),
-        field("message_hash", &ViewChangeReference::message_hash, "SHA-256 of its body"));
-  }
+  FIELDS(ViewChangeReference){
+      FIELD(sender, "who sent the VIEW-CHANGE"),
+      FIELD(message_hash, "SHA-256 of its body"),
+  };
 };
 
 /// O: the digests that a new view proposes for the heights above mins (V6). It is never sent. Every
 /// replica computes it from the VIEW-CHANGEs and compares its hash with the one in NEW-VIEW.
 struct NewViewProposals {
-  static constexpr std::string_view kTypeName = "Proposals";
   View view;
   Height checkpoint;          ///< mins: highest h of the VIEW-CHANGEs
   std::vector<Hash> digests;  ///< one for each height from mins + 1 to maxs
 
   Height top() const { return checkpoint + digests.size(); }  ///< maxs
-  friend bool operator==(const NewViewProposals&, const NewViewProposals&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("view", &NewViewProposals::view, "view to be entered"),
-        field("checkpoint", &NewViewProposals::checkpoint, "mins: highest h of the VIEW-CHANGEs"),
-        field("digests", &NewViewProposals::digests, at_most(kLogWindowMax),
-              "digests of the heights mins+1 ... maxs"));
-  }
+  NAMED_FIELDS(NewViewProposals, "Proposals"){
+      FIELD(view, "view to be entered"),
+      FIELD(checkpoint, "mins: highest h of the VIEW-CHANGEs"),
+      FIELD(digests, at_most(kLogWindowMax), "digests of the heights mins+1 ... maxs"),
+  };
 };
 
 /// NEW-VIEW(v', [(sender, H(VIEW-CHANGE))] x Q, H(O)) (V5-V7).
 struct NewView {
-  static constexpr std::string_view kTypeName = "NewView";
   View view;
   std::vector<ViewChangeReference> view_changes;
   Hash proposals_hash;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("view", &NewView::view, "view to be entered"),
-        field("view_changes", &NewView::view_changes, set_of(127), "the Q view changes"),
-        field("proposals_hash", &NewView::proposals_hash, "SHA-256 of the canonical Proposals"));
-  }
+  FIELDS(NewView){
+      FIELD(view, "view to be entered"),
+      FIELD(view_changes, set_of(127), "the Q view changes"),
+      FIELD(proposals_hash, "SHA-256 of the canonical Proposals"),
+  };
 };
 
 }  // namespace baolian::consensus::pbft

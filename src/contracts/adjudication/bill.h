@@ -18,64 +18,49 @@ inline constexpr std::uint32_t kRefusedItemsMax = 256;
 
 /// The catalogue class of an item whose class is unknown in the payload.
 struct ItemClass {
-  static constexpr std::string_view kTypeName = "ItemClass";
   std::uint16_t item = 0;
   CatalogueClass catalogue_class = CatalogueClass::unknown;
 
   friend auto operator<=>(const ItemClass&, const ItemClass&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field(
-            "item", &ItemClass::item,
+  FIELDS(ItemClass){
+      FIELD(item,
             "index into the payload's items, from 0; on from them, lines that earlier supplements "
             "added"),
-        field("catalogue_class", &ItemClass::catalogue_class, "what it is"));
-  }
+      FIELD(catalogue_class, "what it is"),
+  };
 };
 
 /// The content of a supplement's record: facts that the bill lacks. A supplement only adds to the
 /// payload. To change what the payload states, the reporter must amend the discharge.
 struct BillSupplement {
-  static constexpr std::string_view kTypeName = "BillSupplement";
   Version<1> version;
   std::vector<ItemClass> item_classes;  ///< only for items of unknown class
   std::vector<Item> items;              ///< lines that the total includes but the item list lacks
   std::string note;                     ///< for the person who reviews it
 
-  friend bool operator==(const BillSupplement&, const BillSupplement&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &BillSupplement::version, "format version"),
-        field("item_classes", &BillSupplement::item_classes, set_of(kItemsMax),
-              "classes of items that had none, ascending"),
-        field("items", &BillSupplement::items, at_most(kItemsMax), "lines that were missing"),
-        field("note", &BillSupplement::note, at_most(kNameBytesMax), "for people"));
-  }
+  FIELDS(BillSupplement){
+      FIELD(item_classes, set_of(kItemsMax), "classes of items that had none, ascending"),
+      FIELD(items, at_most(kItemsMax), "lines that were missing"),
+      FIELD(note, at_most(kNameBytesMax), "for people"),
+  };
 };
 
 /// The current state of one invoice on the chain.
 struct InvoiceBalance {
-  static constexpr std::string_view kTypeName = "InvoiceStanding";
   std::uint64_t balance = 0;  ///< amount that insurers may still pay, opened
 
-  friend bool operator==(const InvoiceBalance&, const InvoiceBalance&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("balance", &InvoiceBalance::balance, "what insurers may still pay, minor units"));
-  }
+  NAMED_FIELDS(InvoiceBalance, "InvoiceStanding"){
+      FIELD(balance, "what insurers may still pay, minor units"),
+  };
 };
 
 /// One amount that accumulates over the policy year.
 struct AccumulatorValue {
-  static constexpr std::string_view kTypeName = "AccumulatorValue";
   std::uint16_t id = 0;
   std::uint64_t amount = 0;
 
   friend auto operator<=>(const AccumulatorValue&, const AccumulatorValue&) = default;
-  static constexpr auto fields() {
-    return field_list(field("id", &AccumulatorValue::id, "which one"),
-                      field("amount", &AccumulatorValue::amount, "minor units"));
-  }
+  FIELDS(AccumulatorValue){FIELD(id, "which one"), FIELD(amount, "minor units")};
 };
 
 /// Ids of accumulators: one for the eligible expense of each deductible group, one for the payout
@@ -87,33 +72,27 @@ constexpr std::uint16_t liability_accumulator(std::uint16_t liability) {
 
 /// The amounts accumulated under a policy before this decision.
 struct Accumulators {
-  static constexpr std::string_view kTypeName = "Accumulators";
   std::uint64_t total_paid = 0;
   std::vector<AccumulatorValue> values;  ///< ascending; absent = 0
 
-  friend bool operator==(const Accumulators&, const Accumulators&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("total_paid", &Accumulators::total_paid, "under this policy, minor units"),
-        field("values", &Accumulators::values, set_of(64), "others; absent = 0"));
-  }
+  FIELDS(Accumulators){
+      FIELD(total_paid, "under this policy, minor units"),
+      FIELD(values, set_of(64), "others; absent = 0"),
+  };
   std::uint64_t value(std::uint16_t id) const;
 };
 
 /// The data of the policy on the chain.
 struct PolicyFacts {
-  static constexpr std::string_view kTypeName = "PolicyFacts";
   std::uint32_t from_day = 0;
   std::uint32_t to_day = 0;
   std::uint32_t enrolled_day = 0;  ///< unused by engine 1
 
-  friend bool operator==(const PolicyFacts&, const PolicyFacts&) = default;
-  static constexpr auto fields() {
-    return field_list(field("from_day", &PolicyFacts::from_day, "first civil day of cover"),
-                      field("to_day", &PolicyFacts::to_day, "last civil day of cover"),
-                      field("enrolled_day", &PolicyFacts::enrolled_day,
-                            "civil day on which the person was enrolled"));
-  }
+  FIELDS(PolicyFacts){
+      FIELD(from_day, "first civil day of cover"),
+      FIELD(to_day, "last civil day of cover"),
+      FIELD(enrolled_day, "civil day on which the person was enrolled"),
+  };
 };
 
 /// How the report on the chain and the payload can differ (rule 0). Numbers may be added, never
@@ -144,59 +123,50 @@ constexpr auto enum_names(ReviewDecision) {
 /// An expense that a person accepts for a liability, after deducting what others paid. Deductible,
 /// tiers and limits still apply.
 struct RecognizedExpense {
-  static constexpr std::string_view kTypeName = "RecognizedExpense";
   std::uint16_t liability = 0;
   std::uint64_t amount = 0;
 
   friend auto operator<=>(const RecognizedExpense&, const RecognizedExpense&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("liability", &RecognizedExpense::liability, "number of the liability"),
-        field("amount", &RecognizedExpense::amount, "of the whole bill, minor units"));
-  }
+  FIELDS(RecognizedExpense){
+      FIELD(liability, "number of the liability"),
+      FIELD(amount, "of the whole bill, minor units"),
+  };
 };
 
 /// An item for which a person refuses payment.
 struct RefusedItem {
-  static constexpr std::string_view kTypeName = "RefusedItem";
   std::uint16_t item = 0;
   std::string reason;
 
   friend auto operator<=>(const RefusedItem&, const RefusedItem&) = default;
-  static constexpr auto fields() {
-    return field_list(field("item", &RefusedItem::item, "as ItemClass::item"),
-                      field("reason", &RefusedItem::reason, between(1, 512), "in words"));
-  }
+  FIELDS(RefusedItem){
+      FIELD(item, "as ItemClass::item"),
+      FIELD(reason, between(1, 512), "in words"),
+  };
 };
 
 /// The values that a person enters in addition to the verdict. Allowed only with `accept`.
 struct RulingEntries {
-  static constexpr std::string_view kTypeName = "RulingEntries";
   std::vector<ItemClass> item_classes{};
   std::vector<RefusedItem> refused_items{};
   std::vector<RecognizedExpense> expenses{};
 
-  friend bool operator==(const RulingEntries&, const RulingEntries&) = default;
-  static constexpr auto fields() {
-    return field_list(field("item_classes", &RulingEntries::item_classes, set_of(kItemsMax),
-                            "instead of the classes on the bill"),
-                      field("refused_items", &RulingEntries::refused_items,
-                            set_of(kRefusedItemsMax), "items that nothing is paid for"),
-                      field("expenses", &RulingEntries::expenses, set_of(32), "by liability"));
-  }
+  FIELDS(RulingEntries){
+      FIELD(item_classes, set_of(kItemsMax), "instead of the classes on the bill"),
+      FIELD(refused_items, set_of(kRefusedItemsMax), "items that nothing is paid for"),
+      FIELD(expenses, set_of(32), "by liability"),
+  };
 };
 
 struct Ruling {
-  static constexpr std::string_view kTypeName = "Ruling";
   ReviewDecision verdict{ReviewDecision::accept};
   std::string reason;       ///< for the explanation; must not contain a name
   RulingEntries entries{};  ///< not encoded in version 1: see node/base/decision_file.h
 
-  friend bool operator==(const Ruling&, const Ruling&) = default;
-  static constexpr auto fields() {
-    return field_list(field("verdict", &Ruling::verdict, "what the person rules"),
-                      field("reason", &Ruling::reason, between(1, 1024), "in words"));
-  }
+  FIELDS(Ruling){
+      FIELD(verdict, "what the person rules"),
+      FIELD(reason, between(1, 1024), "in words"),
+  };
 };
 
 /// A negative item that shares one of these with a charge is a return; others are discounts.

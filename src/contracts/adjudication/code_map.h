@@ -27,45 +27,38 @@ constexpr auto enum_names(Relation) {
 
 /// A code of the target system.
 struct MapTarget {
-  static constexpr std::string_view kTypeName = "MapTarget";
   std::string code;
   std::string name;  ///< Chinese name in the target system
 
   friend auto operator<=>(const MapTarget&, const MapTarget&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("code", &MapTarget::code, between(1, kIdentifierBytesMax), "code of the target"),
-        field("name", &MapTarget::name, between(1, 512), "its name in Chinese"));
-  }
+  FIELDS(MapTarget){
+      FIELD(code, between(1, kIdentifierBytesMax), "code of the target"),
+      FIELD(name, between(1, 512), "its name in Chinese"),
+  };
 };
 
 struct MapEntry {
-  static constexpr std::string_view kTypeName = "MapEntry";
   std::string source;
   Relation relation{Relation::none};
   std::vector<MapTarget> targets;  ///< exact, approximate: 1; ambiguous: 2 or more; none: 0
 
   friend auto operator<=>(const MapEntry&, const MapEntry&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("source", &MapEntry::source, between(1, kIdentifierBytesMax), "code of the source"),
-        field("relation", &MapEntry::relation, "how they belong together"),
-        field("targets", &MapEntry::targets, set_of(64), "codes of the target, ascending"));
-  }
+  FIELDS(MapEntry){
+      FIELD(source, between(1, kIdentifierBytesMax), "code of the source"),
+      FIELD(relation, "how they belong together"),
+      FIELD(targets, set_of(64), "codes of the target, ascending"),
+  };
 };
 
 /// A code system and its edition.
 struct SystemVersion {
-  static constexpr std::string_view kTypeName = "SystemVersion";
   std::string system;
   std::string version;  ///< name of the edition; empty if not stated
 
-  friend bool operator==(const SystemVersion&, const SystemVersion&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("system", &SystemVersion::system, between(1, kSystemBytesMax), "code system"),
-        field("version", &SystemVersion::version, at_most(kIdentifierBytesMax), "its edition"));
-  }
+  FIELDS(SystemVersion){
+      FIELD(system, between(1, kSystemBytesMax), "code system"),
+      FIELD(version, at_most(kIdentifierBytesMax), "its edition"),
+  };
 };
 
 /// The result of a lookup.
@@ -77,7 +70,6 @@ struct Transcoding {
 };
 
 struct CodeMap {
-  static constexpr std::string_view kTypeName = "CodeMap";
   Version<1> version;
   BothLanguages name;
   SystemVersion source;
@@ -85,16 +77,13 @@ struct CodeMap {
   std::string provenance;  ///< author and sources
   std::vector<MapEntry> entries;
 
-  friend bool operator==(const CodeMap&, const CodeMap&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &CodeMap::version, "format version"),
-        field("name", &CodeMap::name, "for people"),
-        field("source", &CodeMap::source, "codes as they come"),
-        field("target", &CodeMap::target, "codes that terms are about"),
-        field("provenance", &CodeMap::provenance, between(1, 4096), "who made it, of what"),
-        field("entries", &CodeMap::entries, set_of(kMapEntriesMax), "ascending by source code"));
-  }
+  FIELDS(CodeMap){
+      FIELD(name, "for people"),
+      FIELD(source, "codes as they come"),
+      FIELD(target, "codes that terms are about"),
+      FIELD(provenance, between(1, 4096), "who made it, of what"),
+      FIELD(entries, set_of(kMapEntriesMax), "ascending by source code"),
+  };
 
   /// Looks up a code. A code of the target system maps to itself. A code of a third system, or
   /// without an entry, gives `none`. Editions are not compared.

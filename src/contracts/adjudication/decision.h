@@ -116,20 +116,15 @@ constexpr auto enum_names(ReasonCode) {
 inline constexpr std::uint32_t kReasonsMax = 1024;
 
 struct DecisionReason {
-  static constexpr std::string_view kTypeName = "DecisionReason";
   ReasonCode code{ReasonCode::invoice_without_total};
   std::uint32_t detail = 0;
 
   friend auto operator<=>(const DecisionReason&, const DecisionReason&) = default;
-  static constexpr auto fields() {
-    return field_list(field("code", &DecisionReason::code, "why"),
-                      field("detail", &DecisionReason::detail, "of what, by code"));
-  }
+  FIELDS(DecisionReason){FIELD(code, "why"), FIELD(detail, "of what, by code")};
 };
 
 /// The payout of one liability for one invoice.
 struct DecisionLine {
-  static constexpr std::string_view kTypeName = "DecisionLine";
   std::uint16_t liability = 0;
   std::uint16_t invoice = 0;         ///< index in the payload
   std::uint64_t eligible = 0;        ///< part of the invoice that the liability covers
@@ -138,30 +133,26 @@ struct DecisionLine {
   std::uint64_t by_tiers = 0;        ///< F(after) - F(before)
   std::uint64_t paid = 0;            ///< by_tiers, cut to the limits and the invoice's balance
 
-  friend bool operator==(const DecisionLine&, const DecisionLine&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("liability", &DecisionLine::liability, "number of the liability"),
-        field("invoice", &DecisionLine::invoice, "index of the invoice"),
-        field("eligible", &DecisionLine::eligible, "of its expense base, minor units"),
-        field("expense_before", &DecisionLine::expense_before, "of its group before"),
-        field("expense_after", &DecisionLine::expense_after, "of its group after"),
-        field("by_tiers", &DecisionLine::by_tiers, "F(after) - F(before)"),
-        field("paid", &DecisionLine::paid, "after limits and remainder"));
-  }
+  FIELDS(DecisionLine){
+      FIELD(liability, "number of the liability"),
+      FIELD(invoice, "index of the invoice"),
+      FIELD(eligible, "of its expense base, minor units"),
+      FIELD(expense_before, "of its group before"),
+      FIELD(expense_after, "of its group after"),
+      FIELD(by_tiers, "F(after) - F(before)"),
+      FIELD(paid, "after limits and remainder"),
+  };
 };
 
 /// A value that a rule used.
 struct TraceInput {
-  static constexpr std::string_view kTypeName = "TraceInput";
   std::string name;
   std::int64_t value = 0;
 
-  friend bool operator==(const TraceInput&, const TraceInput&) = default;
-  static constexpr auto fields() {
-    return field_list(field("name", &TraceInput::name, between(1, 64), "what"),
-                      field("value", &TraceInput::value, "minor units, days or counts"));
-  }
+  FIELDS(TraceInput){
+      FIELD(name, between(1, 64), "what"),
+      FIELD(value, "minor units, days or counts"),
+  };
 };
 
 enum class TraceResult : std::uint8_t {
@@ -178,23 +169,20 @@ constexpr auto enum_names(TraceResult) {
 }
 
 struct TraceStep {
-  static constexpr std::string_view kTypeName = "TraceStep";
   std::uint16_t rule = 0;
   std::uint16_t version = 1;
   TraceResult result{TraceResult::passed};
   std::vector<TraceInput> inputs;
 
-  friend bool operator==(const TraceStep&, const TraceStep&) = default;
-  static constexpr auto fields() {
-    return field_list(field("rule", &TraceStep::rule, "number of the rule"),
-                      field("version", &TraceStep::version, "its version"),
-                      field("result", &TraceStep::result, "what it came to"),
-                      field("inputs", &TraceStep::inputs, at_most(32), "what it looked at"));
-  }
+  FIELDS(TraceStep){
+      FIELD(rule, "number of the rule"),
+      FIELD(version, "its version"),
+      FIELD(result, "what it came to"),
+      FIELD(inputs, at_most(32), "what it looked at"),
+  };
 };
 
 struct Decision {
-  static constexpr std::string_view kTypeName = "Decision";
   Version<1> version;
   std::uint16_t engine = kEngineVersion;
   std::uint16_t rule_set = kRuleSetVersion;
@@ -209,24 +197,20 @@ struct Decision {
   Accumulators after;                          ///< the same accumulators after the decision
   std::vector<TraceStep> trace;
 
-  friend bool operator==(const Decision&, const Decision&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Decision::version, "format version"),
-        field("engine", &Decision::engine, "version of the engine"),
-        field("rule_set", &Decision::rule_set, "version of the rules"),
-        field("outcome", &Decision::outcome, "what it comes to"),
-        field("reasons", &Decision::reasons, set_of(kReasonsMax), "why it waits or withholds"),
-        field("billed", &Decision::billed, "sum of the invoices, minor units"),
-        field("payable", &Decision::payable, "sum of the lines, minor units"),
-        field("withheld", &Decision::withheld, "of what kind the difference is"),
-        field("lines", &Decision::lines, at_most(2048), "by invoice, then liability"),
-        field("invoice_payouts", &Decision::invoice_payouts, at_most(kInvoicesMax),
-              "one for each invoice"),
-        field("before", &Decision::before, "accumulators that were looked at"),
-        field("after", &Decision::after, "the same ones afterwards"),
-        field("trace", &Decision::trace, at_most(4096), "rule by rule"));
-  }
+  FIELDS(Decision){
+      FIELD(engine, "version of the engine"),
+      FIELD(rule_set, "version of the rules"),
+      FIELD(outcome, "what it comes to"),
+      FIELD(reasons, set_of(kReasonsMax), "why it waits or withholds"),
+      FIELD(billed, "sum of the invoices, minor units"),
+      FIELD(payable, "sum of the lines, minor units"),
+      FIELD(withheld, "of what kind the difference is"),
+      FIELD(lines, at_most(2048), "by invoice, then liability"),
+      FIELD(invoice_payouts, at_most(kInvoicesMax), "one for each invoice"),
+      FIELD(before, "accumulators that were looked at"),
+      FIELD(after, "the same ones afterwards"),
+      FIELD(trace, at_most(4096), "rule by rule"),
+  };
 };
 
 /// The complete input of a decision.

@@ -54,32 +54,28 @@ constexpr auto enum_names(ProvenanceKind) {
 
 /// A text in Chinese and English.
 struct BothLanguages {
-  static constexpr std::string_view kTypeName = "BothLanguages";
   std::string zh;
   std::string en;
 
-  friend bool operator==(const BothLanguages&, const BothLanguages&) = default;
-  static constexpr auto fields() {
-    return field_list(field("zh", &BothLanguages::zh, between(1, 512), "Chinese"),
-                      field("en", &BothLanguages::en, between(1, 512), "English"));
-  }
+  FIELDS(BothLanguages){
+      FIELD(zh, between(1, 512), "Chinese"),
+      FIELD(en, between(1, 512), "English"),
+  };
 };
 
 /// Codes of one system from `first` to `last`, both included. Only the first characters of a code,
 /// as many as `last` has, are compared with `last`: "O99" includes O99.8.
 struct CodeRange {
-  static constexpr std::string_view kTypeName = "CodeRange";
   std::string system;  ///< empty: any system
   std::string first;
   std::string last;
 
   friend auto operator<=>(const CodeRange&, const CodeRange&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("system", &CodeRange::system, at_most(256), "code system; empty = any"),
-        field("first", &CodeRange::first, between(1, 128), "lowest code"),
-        field("last", &CodeRange::last, between(1, 128), "highest code, by its own length"));
-  }
+  FIELDS(CodeRange){
+      FIELD(system, at_most(256), "code system; empty = any"),
+      FIELD(first, between(1, 128), "lowest code"),
+      FIELD(last, between(1, 128), "highest code, by its own length"),
+  };
   bool contains(std::string_view code_system, std::string_view code) const;
 };
 
@@ -94,38 +90,30 @@ struct CodedValue {
 /// The share that is paid of expenses above this amount, up to the next tier. Expenses are those of
 /// the policy year, or of the claim if the group has that scope.
 struct Tier {
-  static constexpr std::string_view kTypeName = "Tier";
   std::uint64_t above = 0;
   std::uint32_t ratio = 0;  ///< parts per million
 
   friend auto operator<=>(const Tier&, const Tier&) = default;
-  static constexpr auto fields() {
-    return field_list(field("above", &Tier::above, "expense, minor units"),
-                      field("ratio", &Tier::ratio, "share paid, parts per million"));
-  }
+  FIELDS(Tier){FIELD(above, "expense, minor units"), FIELD(ratio, "share paid, parts per million")};
 };
 
 /// Expenses that share one deductible and one set of tiers.
 struct DeductibleGroup {
-  static constexpr std::string_view kTypeName = "DeductibleGroup";
   std::uint16_t id = 0;
   std::uint64_t amount = 0;
   DeductibleScope scope{DeductibleScope::policy_year};
   std::vector<Tier> tiers;
 
   friend auto operator<=>(const DeductibleGroup&, const DeductibleGroup&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("id", &DeductibleGroup::id, "number of the group"),
-        field("amount", &DeductibleGroup::amount, "deductible, minor units; 0 = none"),
-        field("scope", &DeductibleGroup::scope, "per claim or per policy year"),
-        field("tiers", &DeductibleGroup::tiers, Limits{.max = 16, .min = 1, .ascending = true},
-              "what is paid of the expense"));
-  }
+  FIELDS(DeductibleGroup){
+      FIELD(id, "number of the group"),
+      FIELD(amount, "deductible, minor units; 0 = none"),
+      FIELD(scope, "per claim or per policy year"),
+      FIELD(tiers, Limits{.max = 16, .min = 1, .ascending = true}, "what is paid of the expense"),
+  };
 };
 
 struct Liability {
-  static constexpr std::string_view kTypeName = "Liability";
   std::uint16_t id = 0;
   BothLanguages name;
   Decider decider{Decider::engine};
@@ -135,18 +123,16 @@ struct Liability {
   std::vector<CodeRange> not_covered;  ///< item codes that it excludes
   std::vector<CodeRange> covered;      ///< the only item codes that it includes; empty = all
 
-  friend bool operator==(const Liability&, const Liability&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("id", &Liability::id, "number of the liability"),
-        field("name", &Liability::name, "for people"),
-        field("decider", &Liability::decider, "engine or person"),
-        field("base", &Liability::base, "which part of a bill"),
-        field("group", &Liability::group, "its deductible group"),
-        field("limit", &Liability::limit, "of a policy year, minor units"),
-        field("not_covered", &Liability::not_covered, at_most(256), "items outside of it"),
-        field("covered", &Liability::covered, at_most(256), "the only items in it; none = all"));
-  }
+  FIELDS(Liability){
+      FIELD(id, "number of the liability"),
+      FIELD(name, "for people"),
+      FIELD(decider, "engine or person"),
+      FIELD(base, "which part of a bill"),
+      FIELD(group, "its deductible group"),
+      FIELD(limit, "of a policy year, minor units"),
+      FIELD(not_covered, at_most(256), "items outside of it"),
+      FIELD(covered, at_most(256), "the only items in it; none = all"),
+  };
 
   /// Whether the liability includes an item with these codes, regardless of the item's catalogue
   /// class. One code in `not_covered` excludes the item.
@@ -155,33 +141,27 @@ struct Liability {
 
 /// The source of one value of the product.
 struct Provenance {
-  static constexpr std::string_view kTypeName = "Provenance";
   std::string path;  ///< path of the value, such as "groups/1/amount"
   ProvenanceKind kind{ProvenanceKind::assumed};
   std::string source;
 
-  friend bool operator==(const Provenance&, const Provenance&) = default;
-  static constexpr auto fields() {
-    return field_list(field("path", &Provenance::path, between(1, 128), "which value"),
-                      field("kind", &Provenance::kind, "given, assumed or third party"),
-                      field("source", &Provenance::source, at_most(512), "in words"));
-  }
+  FIELDS(Provenance){
+      FIELD(path, between(1, 128), "which value"),
+      FIELD(kind, "given, assumed or third party"),
+      FIELD(source, at_most(512), "in words"),
+  };
 };
 
 /// Data that version 1 of a product cannot contain.
 struct ProductAdditions {
-  static constexpr std::string_view kTypeName = "ProductAdditions";
   std::optional<std::uint64_t> person_above;
 
-  friend bool operator==(const ProductAdditions&, const ProductAdditions&) = default;
-  static constexpr auto fields() {
-    return field_list(field("person_above", &ProductAdditions::person_above,
-                            "two persons decide on a payout above it, minor units"));
-  }
+  FIELDS(ProductAdditions){
+      FIELD(person_above, "two persons decide on a payout above it, minor units"),
+  };
 };
 
 struct Product {
-  static constexpr std::string_view kTypeName = "Product";
   Version<1> version;
   BothLanguages name;
   std::string currency;
@@ -201,30 +181,24 @@ struct Product {
   std::vector<Provenance> provenance;
   ProductAdditions additions;  ///< not encoded in version 1: see encode_product()
 
-  friend bool operator==(const Product&, const Product&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Product::version, "format version"),
-        field("name", &Product::name, "for people"),
-        field("currency", &Product::currency, between(3, 3), "ISO 4217"),
-        field("minor_digits", &Product::minor_digits, "of the currency"),
-        field("cover_basis", &Product::cover_basis, "which date must be covered"),
-        field("authorization", &Product::authorization, "consent per claim or standing"),
-        field("payer_rank", &Product::payer_rank, "order among payers"),
-        field("premium_sources", &Product::premium_sources,
-              Limits{.max = 3, .min = 1, .ascending = true}, "allowed sources"),
-        field("from_day", &Product::from_day, "first civil day of a cover"),
-        field("to_day", &Product::to_day, "last one"),
-        field("waiting_days", &Product::waiting_days, "from the first day of a policy"),
-        field("rounding", &Product::rounding, "of the payout of the year so far"),
-        field("total_limit", &Product::total_limit, "of a policy year, minor units"),
-        field("groups", &Product::groups, Limits{.max = 16, .min = 1, .ascending = true},
-              "deductible groups, by number"),
-        field("liabilities", &Product::liabilities, Limits{.max = 32, .min = 1}, "by number"),
-        field("excluded_diagnoses", &Product::excluded_diagnoses, at_most(256),
-              "a person decides on a bill with one of these"),
-        field("provenance", &Product::provenance, at_most(512), "of each value"));
-  }
+  FIELDS(Product){
+      FIELD(name, "for people"),
+      FIELD(currency, between(3, 3), "ISO 4217"),
+      FIELD(minor_digits, "of the currency"),
+      FIELD(cover_basis, "which date must be covered"),
+      FIELD(authorization, "consent per claim or standing"),
+      FIELD(payer_rank, "order among payers"),
+      FIELD(premium_sources, Limits{.max = 3, .min = 1, .ascending = true}, "allowed sources"),
+      FIELD(from_day, "first civil day of a cover"),
+      FIELD(to_day, "last one"),
+      FIELD(waiting_days, "from the first day of a policy"),
+      FIELD(rounding, "of the payout of the year so far"),
+      FIELD(total_limit, "of a policy year, minor units"),
+      FIELD(groups, Limits{.max = 16, .min = 1, .ascending = true}, "deductible groups, by number"),
+      FIELD(liabilities, Limits{.max = 32, .min = 1}, "by number"),
+      FIELD(excluded_diagnoses, at_most(256), "a person decides on a bill with one of these"),
+      FIELD(provenance, at_most(512), "of each value"),
+  };
 
   const DeductibleGroup* find_group(std::uint16_t id) const;
   /// A copy in which all code ranges have the form that this version of the engine compares.
@@ -233,16 +207,11 @@ struct Product {
 
 /// Version 2 of a product: version 1 plus the additions.
 struct Product2 {
-  static constexpr std::string_view kTypeName = "Product2";
   Version<2> version;
   Product product;
   ProductAdditions additions;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Product2::version, "format version"),
-                      field("product", &Product2::product, "as in version 1"),
-                      field("additions", &Product2::additions, "what it cannot express"));
-  }
+  FIELDS(Product2){FIELD(product, "as in version 1"), FIELD(additions, "what it cannot express")};
 };
 
 /// Encodes the public content: version 2 if there are additions, else version 1, which every node

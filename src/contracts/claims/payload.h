@@ -33,17 +33,14 @@ inline constexpr std::uint32_t kProblemsMax = 512;
 
 /// An identity number of a person, and the system that issued it.
 struct PersonId {
-  static constexpr std::string_view kTypeName = "PersonId";
   std::string system;
   std::string value;  ///< as the source wrote it; vault/subject_keys.h normalizes it
 
-  friend bool operator==(const PersonId&, const PersonId&) = default;
-  static constexpr auto fields() {
-    return field_list(field("system", &PersonId::system, between(1, kSystemBytesMax),
-                            "identifier system, one of genesis person_id_systems"),
-                      field("value", &PersonId::value, between(1, kIdentifierBytesMax),
-                            "as the source wrote it"));
-  }
+  FIELDS(PersonId){
+      FIELD(system, between(1, kSystemBytesMax),
+            "identifier system, one of genesis person_id_systems"),
+      FIELD(value, between(1, kIdentifierBytesMax), "as the source wrote it"),
+  };
 };
 
 enum class DiagnosisRole : std::uint8_t {
@@ -65,26 +62,22 @@ constexpr auto enum_names(DiagnosisRole) {
 
 /// One diagnosis with its original code. Code maps are applied elsewhere and never replace it.
 struct Diagnosis {
-  static constexpr std::string_view kTypeName = "Diagnosis";
   std::string system;
   std::string code;
   std::string version;
   DiagnosisRole role = DiagnosisRole::unknown;
 
-  friend bool operator==(const Diagnosis&, const Diagnosis&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("system", &Diagnosis::system, at_most(kSystemBytesMax), "code system"),
-        field("code", &Diagnosis::code, between(1, kIdentifierBytesMax), "original code"),
-        field("version", &Diagnosis::version, at_most(kIdentifierBytesMax),
-              "version of the code system, empty if not stated"),
-        field("role", &Diagnosis::role, "what the diagnosis is for"));
-  }
+  FIELDS(Diagnosis){
+      FIELD(system, at_most(kSystemBytesMax), "code system"),
+      FIELD(code, between(1, kIdentifierBytesMax), "original code"),
+      FIELD(version, at_most(kIdentifierBytesMax),
+            "version of the code system, empty if not stated"),
+      FIELD(role, "what the diagnosis is for"),
+  };
 };
 
 /// One invoice and the parts that each payer paid.
 struct Invoice {
-  static constexpr std::string_view kTypeName = "Invoice";
   std::string code;    ///< 票据代码; empty if the source has none
   std::string number;  ///< 票据号码
   std::optional<std::uint64_t> total;
@@ -95,19 +88,17 @@ struct Invoice {
   std::optional<std::uint64_t> cash;
   std::optional<std::uint64_t> rest;
 
-  friend bool operator==(const Invoice&, const Invoice&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("code", &Invoice::code, at_most(kIdentifierBytesMax), "invoice code, may be empty"),
-        field("number", &Invoice::number, between(1, kIdentifierBytesMax), "invoice number"),
-        field("total", &Invoice::total, "minor units"),
-        field("basic_pool", &Invoice::basic_pool, "paid by basic insurance's pool"),
-        field("serious_illness", &Invoice::serious_illness, "paid by serious-illness insurance"),
-        field("aid", &Invoice::aid, "paid by medical aid"),
-        field("account", &Invoice::account, "paid from the personal account"),
-        field("cash", &Invoice::cash, "paid by the person"),
-        field("rest", &Invoice::rest, "total less the parts above that are known"));
-  }
+  FIELDS(Invoice){
+      FIELD(code, at_most(kIdentifierBytesMax), "invoice code, may be empty"),
+      FIELD(number, between(1, kIdentifierBytesMax), "invoice number"),
+      FIELD(total, "minor units"),
+      FIELD(basic_pool, "paid by basic insurance's pool"),
+      FIELD(serious_illness, "paid by serious-illness insurance"),
+      FIELD(aid, "paid by medical aid"),
+      FIELD(account, "paid from the personal account"),
+      FIELD(cash, "paid by the person"),
+      FIELD(rest, "total less the parts above that are known"),
+  };
 };
 
 /// Class of an item in the basic-insurance catalogue: A 甲, B 乙, C 丙 (outside).
@@ -117,7 +108,6 @@ constexpr auto enum_names(CatalogueClass) {
 }
 
 struct Item {
-  static constexpr std::string_view kTypeName = "Item";
   std::uint16_t invoice = 0;  ///< index into ClaimPayload::invoices
   std::string code;
   std::string system;
@@ -129,20 +119,18 @@ struct Item {
   std::optional<std::uint32_t> day;
   std::string prescriber;
 
-  friend bool operator==(const Item&, const Item&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("invoice", &Item::invoice, "index into invoices, from 0"),
-        field("code", &Item::code, at_most(kIdentifierBytesMax), "may be empty"),
-        field("system", &Item::system, at_most(kSystemBytesMax), "code system"),
-        field("name", &Item::name, at_most(kNameBytesMax), "as printed"),
-        field("quantity_millionths", &Item::quantity_millionths, "quantity times 1,000,000"),
-        field("amount", &Item::amount, "minor units"),
-        field("catalogue_class", &Item::catalogue_class, "basic-insurance catalogue"),
-        field("self_pay", &Item::self_pay, "minor units outside the catalogue"),
-        field("day", &Item::day, "civil date of the service"),
-        field("prescriber", &Item::prescriber, at_most(kIdentifierBytesMax), "may be empty"));
-  }
+  FIELDS(Item){
+      FIELD(invoice, "index into invoices, from 0"),
+      FIELD(code, at_most(kIdentifierBytesMax), "may be empty"),
+      FIELD(system, at_most(kSystemBytesMax), "code system"),
+      FIELD(name, at_most(kNameBytesMax), "as printed"),
+      FIELD(quantity_millionths, "quantity times 1,000,000"),
+      FIELD(amount, "minor units"),
+      FIELD(catalogue_class, "basic-insurance catalogue"),
+      FIELD(self_pay, "minor units outside the catalogue"),
+      FIELD(day, "civil date of the service"),
+      FIELD(prescriber, at_most(kIdentifierBytesMax), "may be empty"),
+  };
 };
 
 /// A contradiction or gap in the source. It is reported, never repaired. Numbers may be added,
@@ -172,15 +160,13 @@ constexpr auto enum_names(ProblemCode) {
 }
 
 struct Problem {
-  static constexpr std::string_view kTypeName = "Problem";
   ProblemCode code = ProblemCode::no_invoice;
   std::int64_t detail = 0;  ///< meaning by code: docs/fhir-profile.md, section 5
 
-  friend bool operator==(const Problem&, const Problem&) = default;
-  static constexpr auto fields() {
-    return field_list(field("code", &Problem::code, "what does not add up"),
-                      field("detail", &Problem::detail, "a number whose meaning the code says"));
-  }
+  FIELDS(Problem){
+      FIELD(code, "what does not add up"),
+      FIELD(detail, "a number whose meaning the code says"),
+  };
 };
 
 /// "items_total_mismatch 7500".
@@ -188,46 +174,34 @@ std::string problem_text(const Problem& problem);
 
 /// Opens the report's commitment to the person's SubjectId of audience care.
 struct SubjectOpening {
-  static constexpr std::string_view kTypeName = "SubjectOpening";
   SubjectId subject;
   Salt salt;
 
-  friend bool operator==(const SubjectOpening&, const SubjectOpening&) = default;
-  static constexpr auto fields() {
-    return field_list(field("subject", &SubjectOpening::subject, "SubjectId(care)"),
-                      field("salt", &SubjectOpening::salt, "salt of the commitment"));
-  }
+  FIELDS(SubjectOpening){FIELD(subject, "SubjectId(care)"), FIELD(salt, "salt of the commitment")};
 };
 
 /// Opens the commitment C(amount, blinding) to the balance of one invoice.
 struct BalanceOpening {
-  static constexpr std::string_view kTypeName = "BalanceOpening";
   std::uint64_t amount = 0;
   crypto::Scalar blinding;
 
-  friend bool operator==(const BalanceOpening&, const BalanceOpening&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("amount", &BalanceOpening::amount, "B_0 in minor units"),
-        field("blinding", &BalanceOpening::blinding, "r, non-zero mod L, little-endian"));
-  }
+  FIELDS(BalanceOpening){
+      FIELD(amount, "B_0 in minor units"),
+      FIELD(blinding, "r, non-zero mod L, little-endian"),
+  };
 };
 
 /// Opens all commitments of the report of this stay.
 struct ReportOpenings {
-  static constexpr std::string_view kTypeName = "ReportOpenings";
   SubjectOpening subject;
   Salt record_list_salt;
   std::vector<BalanceOpening> balances;
 
-  friend bool operator==(const ReportOpenings&, const ReportOpenings&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("subject", &ReportOpenings::subject, "commitment to the subject"),
-        field("record_list_salt", &ReportOpenings::record_list_salt, "commitment to the list"),
-        field("balances", &ReportOpenings::balances, at_most(kInvoicesMax),
-              "one for each invoice, same order"));
-  }
+  FIELDS(ReportOpenings){
+      FIELD(subject, "commitment to the subject"),
+      FIELD(record_list_salt, "commitment to the list"),
+      FIELD(balances, at_most(kInvoicesMax), "one for each invoice, same order"),
+  };
 };
 
 /// Limits for the further codes of all items together, and of all diagnoses together.
@@ -237,41 +211,33 @@ inline constexpr std::uint32_t kDiagnosisCodesMax = 4 * kDiagnosesMax;
 /// An additional code of an item or a diagnosis. Hospitals often state their own code besides the
 /// national one.
 struct FurtherCode {
-  static constexpr std::string_view kTypeName = "FurtherCode";
   std::uint16_t index = 0;  ///< index of the item or diagnosis in the payload
   std::string system;
   std::string code;
 
   friend auto operator<=>(const FurtherCode&, const FurtherCode&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("index", &FurtherCode::index, "of the item or diagnosis, from 0"),
-        field("system", &FurtherCode::system, at_most(kSystemBytesMax), "code system"),
-        field("code", &FurtherCode::code, between(1, kIdentifierBytesMax), "original code"));
-  }
+  FIELDS(FurtherCode){
+      FIELD(index, "of the item or diagnosis, from 0"),
+      FIELD(system, at_most(kSystemBytesMax), "code system"),
+      FIELD(code, between(1, kIdentifierBytesMax), "original code"),
+  };
 };
 
 /// Data that version 1 of the payload cannot contain.
 struct BillAdditions {
-  static constexpr std::string_view kTypeName = "BillAdditions";
   std::vector<FurtherCode> item_codes;
   std::vector<FurtherCode> diagnosis_codes;
   std::vector<std::uint16_t> credits;  ///< items whose amount and quantity are negative
 
-  friend bool operator==(const BillAdditions&, const BillAdditions&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("item_codes", &BillAdditions::item_codes, set_of(kItemCodesMax),
-              "codes of items beside the first"),
-        field("diagnosis_codes", &BillAdditions::diagnosis_codes, set_of(kDiagnosisCodesMax),
-              "codes of diagnoses beside the first"),
-        field("credits", &BillAdditions::credits, set_of(kItemsMax),
-              "items that were returned or discounts: their amount and quantity are negative"));
-  }
+  FIELDS(BillAdditions){
+      FIELD(item_codes, set_of(kItemCodesMax), "codes of items beside the first"),
+      FIELD(diagnosis_codes, set_of(kDiagnosisCodesMax), "codes of diagnoses beside the first"),
+      FIELD(credits, set_of(kItemsMax),
+            "items that were returned or discounts: their amount and quantity are negative"),
+  };
 };
 
 struct ClaimPayload {
-  static constexpr std::string_view kTypeName = "ClaimPayload";
   Version<1> version;
   PersonId person;
   std::string encounter_number;
@@ -288,40 +254,31 @@ struct ClaimPayload {
   ReportOpenings openings;  ///< set by the reporting node
   BillAdditions additions;  ///< not encoded in version 1: see encode_bill()
 
-  friend bool operator==(const ClaimPayload&, const ClaimPayload&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ClaimPayload::version, "format version"),
-        field("person", &ClaimPayload::person, "whose stay it was"),
-        field("encounter_number", &ClaimPayload::encounter_number, between(1, kIdentifierBytesMax),
-              "the hospital's number of this one stay"),
-        field("admitted", &ClaimPayload::admitted, "ms since 1970-01-01T00:00Z"),
-        field("discharged", &ClaimPayload::discharged, "ms since 1970-01-01T00:00Z"),
-        field("admitted_day", &ClaimPayload::admitted_day, "civil date, days since 1970-01-01"),
-        field("discharged_day", &ClaimPayload::discharged_day, "civil date, days since 1970-01-01"),
-        field("department", &ClaimPayload::department, at_most(kNameBytesMax), "may be empty"),
-        field("diagnoses", &ClaimPayload::diagnoses, at_most(kDiagnosesMax), "principal first"),
-        field("invoices", &ClaimPayload::invoices, at_most(kInvoicesMax), "one for each Claim"),
-        field("items", &ClaimPayload::items, at_most(kItemsMax), "in invoice order"),
-        field("records", &ClaimPayload::records, at_most(kRecordsMax), "the committed record list"),
-        field("problems", &ClaimPayload::problems, at_most(kProblemsMax), "said, never repaired"),
-        field("openings", &ClaimPayload::openings, "of the report's commitments"));
-  }
+  FIELDS(ClaimPayload){
+      FIELD(person, "whose stay it was"),
+      FIELD(encounter_number, between(1, kIdentifierBytesMax),
+            "the hospital's number of this one stay"),
+      FIELD(admitted, "ms since 1970-01-01T00:00Z"),
+      FIELD(discharged, "ms since 1970-01-01T00:00Z"),
+      FIELD(admitted_day, "civil date, days since 1970-01-01"),
+      FIELD(discharged_day, "civil date, days since 1970-01-01"),
+      FIELD(department, at_most(kNameBytesMax), "may be empty"),
+      FIELD(diagnoses, at_most(kDiagnosesMax), "principal first"),
+      FIELD(invoices, at_most(kInvoicesMax), "one for each Claim"),
+      FIELD(items, at_most(kItemsMax), "in invoice order"),
+      FIELD(records, at_most(kRecordsMax), "the committed record list"),
+      FIELD(problems, at_most(kProblemsMax), "said, never repaired"),
+      FIELD(openings, "of the report's commitments"),
+  };
 };
 
 /// Version 2 of the payload: version 1 plus the additions.
 struct ClaimPayload2 {
-  static constexpr std::string_view kTypeName = "ClaimPayload2";
   Version<2> version;
   ClaimPayload bill;
   BillAdditions additions;
 
-  friend bool operator==(const ClaimPayload2&, const ClaimPayload2&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &ClaimPayload2::version, "format version"),
-                      field("bill", &ClaimPayload2::bill, "as in version 1"),
-                      field("additions", &ClaimPayload2::additions, "what it cannot express"));
-  }
+  FIELDS(ClaimPayload2){FIELD(bill, "as in version 1"), FIELD(additions, "what it cannot express")};
 };
 
 /// The bytes to seal: version 2 if there are additions, else version 1, which every node can read.

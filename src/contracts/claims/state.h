@@ -12,7 +12,6 @@ namespace baolian::contracts {
 
 /// A reported hospital stay, outpatient visit, pharmacy sale or course of therapy.
 struct EncounterState {
-  static constexpr std::string_view kTypeName = "EncounterState";
   Version<1> version;
   ReportKind kind{ReportKind::inpatient_discharge};
   InstitutionId reporter;
@@ -29,57 +28,45 @@ struct EncounterState {
   std::vector<DayTag> day_tags;           ///< set by the first filing
   std::uint32_t claims = 0;               ///< number filed so far
 
-  friend bool operator==(const EncounterState&, const EncounterState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &EncounterState::version, "format version"),
-        field("kind", &EncounterState::kind, "what happened"),
-        field("reporter", &EncounterState::reporter, "who reported"),
-        field("reported_at", &EncounterState::reported_at, "block time, ms"),
-        field("lapses_at", &EncounterState::lapses_at, "last block time of a filing, ms"),
-        field("payload", &EncounterState::payload, "the sealed bill"),
-        field("invoices", &EncounterState::invoices, set_of(64), "its invoices"),
-        field("first_month", &EncounterState::first_month, "civil month of admission"),
-        field("last_month", &EncounterState::last_month, "civil month of discharge"),
-        field("subject_commitment", &EncounterState::subject_commitment, "to the person"),
-        field("record_list", &EncounterState::record_list, "to the list of records"),
-        field("care_subject", &EncounterState::care_subject, "once something is filed"),
-        field("records", &EncounterState::records, set_of(64), "once something is filed"),
-        field("day_tags", &EncounterState::day_tags, set_of(64), "once something is filed"),
-        field("claims", &EncounterState::claims, "claims filed so far; 0 = unfiled"));
-  }
+  FIELDS(EncounterState){
+      FIELD(kind, "what happened"),
+      FIELD(reporter, "who reported"),
+      FIELD(reported_at, "block time, ms"),
+      FIELD(lapses_at, "last block time of a filing, ms"),
+      FIELD(payload, "the sealed bill"),
+      FIELD(invoices, set_of(64), "its invoices"),
+      FIELD(first_month, "civil month of admission"),
+      FIELD(last_month, "civil month of discharge"),
+      FIELD(subject_commitment, "to the person"),
+      FIELD(record_list, "to the list of records"),
+      FIELD(care_subject, "once something is filed"),
+      FIELD(records, set_of(64), "once something is filed"),
+      FIELD(day_tags, set_of(64), "once something is filed"),
+      FIELD(claims, "claims filed so far; 0 = unfiled"),
+  };
 };
 
 /// A decision of a claim, by number.
 struct DecisionRef {
-  static constexpr std::string_view kTypeName = "DecisionRef";
   ClaimId claim;
   std::uint16_t number = 0;
 
-  friend bool operator==(const DecisionRef&, const DecisionRef&) = default;
-  static constexpr auto fields() {
-    return field_list(field("claim", &DecisionRef::claim, "claim"),
-                      field("number", &DecisionRef::number, "number of the decision"));
-  }
+  FIELDS(DecisionRef){FIELD(claim, "claim"), FIELD(number, "number of the decision")};
 };
 
 struct InvoiceState {
-  static constexpr std::string_view kTypeName = "InvoiceState";
   Version<1> version;
   EncounterId encounter;
   GroupElement reported;              ///< balance B_0 as reported
   GroupElement balance;               ///< Pedersen commitment to the amount still payable
   std::optional<DecisionRef> frozen;  ///< the uncountersigned decision that blocks other payers
 
-  friend bool operator==(const InvoiceState&, const InvoiceState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &InvoiceState::version, "format version"),
-        field("encounter", &InvoiceState::encounter, "where it belongs"),
-        field("reported", &InvoiceState::reported, "balance as it was reported"),
-        field("balance", &InvoiceState::balance, "commitment to what remains payable"),
-        field("frozen", &InvoiceState::frozen, "uncountersigned decision that holds it"));
-  }
+  FIELDS(InvoiceState){
+      FIELD(encounter, "where it belongs"),
+      FIELD(reported, "balance as it was reported"),
+      FIELD(balance, "commitment to what remains payable"),
+      FIELD(frozen, "uncountersigned decision that holds it"),
+  };
 };
 
 /// States of a claim (docs/contracts.md). `recovering` is reserved.
@@ -112,7 +99,6 @@ constexpr bool is_decidable(ClaimPhase phase) {
 }
 
 struct ClaimState {
-  static constexpr std::string_view kTypeName = "ClaimState";
   Version<1> version;
   PolicyId policy;
   ProductId product;
@@ -138,38 +124,33 @@ struct ClaimState {
 
   const InstitutionId& insurer() const { return subject.audience; }
   bool has_flag(FlagRule rule) const { return (flags >> static_cast<unsigned>(rule) & 1U) != 0; }
-  friend bool operator==(const ClaimState&, const ClaimState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ClaimState::version, "format version"),
-        field("policy", &ClaimState::policy, "policy it is under"),
-        field("product", &ClaimState::product, "product of that policy"),
-        field("product_version", &ClaimState::product_version, "its version"),
-        field("subject", &ClaimState::subject, "the insured; the audience is the insurer"),
-        field("reporter", &ClaimState::reporter, "hospital or pharmacy"),
-        field("encounter", &ClaimState::encounter, "id of the encounter"),
-        field("consent", &ClaimState::consent, "on which it rests"),
-        field("payload", &ClaimState::payload, "newest version of the sealed bill"),
-        field("records", &ClaimState::records, set_of(64), "further records of the claim"),
-        field("supplements", &ClaimState::supplements, at_most(64), "records brought later"),
-        field("phase", &ClaimState::phase, "state of the claim"),
-        field("filed_at", &ClaimState::filed_at, "block time, ms"),
-        field("opened_at", &ClaimState::opened_at, "block time, ms; 0 = not opened"),
-        field("next_decision", &ClaimState::next_decision, "number of the next decision"),
-        field("unpaid", &ClaimState::unpaid, "payable decisions that are not paid"),
-        field("unexplained", &ClaimState::unexplained,
-              "provisional decisions that are not explained"),
-        field("reviews", &ClaimState::reviews, "reviews that were requested"),
-        field("due_kind", &ClaimState::due_kind, "what is owed next"),
-        field("due", &ClaimState::due, "by which block time, ms"),
-        field("remaining_ms", &ClaimState::remaining_ms, "left when the clock was stopped"),
-        field("flags", &ClaimState::flags, "bit set of flag rules raised on it"));
-  }
+  FIELDS(ClaimState){
+      FIELD(policy, "policy it is under"),
+      FIELD(product, "product of that policy"),
+      FIELD(product_version, "its version"),
+      FIELD(subject, "the insured; the audience is the insurer"),
+      FIELD(reporter, "hospital or pharmacy"),
+      FIELD(encounter, "id of the encounter"),
+      FIELD(consent, "on which it rests"),
+      FIELD(payload, "newest version of the sealed bill"),
+      FIELD(records, set_of(64), "further records of the claim"),
+      FIELD(supplements, at_most(64), "records brought later"),
+      FIELD(phase, "state of the claim"),
+      FIELD(filed_at, "block time, ms"),
+      FIELD(opened_at, "block time, ms; 0 = not opened"),
+      FIELD(next_decision, "number of the next decision"),
+      FIELD(unpaid, "payable decisions that are not paid"),
+      FIELD(unexplained, "provisional decisions that are not explained"),
+      FIELD(reviews, "reviews that were requested"),
+      FIELD(due_kind, "what is owed next"),
+      FIELD(due, "by which block time, ms"),
+      FIELD(remaining_ms, "left when the clock was stopped"),
+      FIELD(flags, "bit set of flag rules raised on it"),
+  };
 };
 
 /// A payable decision. Other decisions have only a number and an entry in the claim's log.
 struct DecisionState {
-  static constexpr std::string_view kTypeName = "DecisionState";
   Version<1> version;
   std::uint32_t payload_version = 0;
   TimeMs decided_at;
@@ -184,117 +165,83 @@ struct DecisionState {
   TimeMs explained_at;  ///< 0 = not explained
 
   bool owes_explanation() const { return explain_due != TimeMs{} && explained_at == TimeMs{}; }
-  friend bool operator==(const DecisionState&, const DecisionState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &DecisionState::version, "format version"),
-        field("payload_version", &DecisionState::payload_version, "version decided on"),
-        field("decided_at", &DecisionState::decided_at, "block time, ms"),
-        field("invoices", &DecisionState::invoices, at_most(kPayoutLinesMax),
-              "in the order of the lines"),
-        field("withheld", &DecisionState::withheld, "whether less than the bill is paid, and how"),
-        field("countersigning", &DecisionState::countersigning, "whether the reporter signed"),
-        field("decision", &DecisionState::decision, "salted commitment to the decision"),
-        field("escrow", &DecisionState::escrow, "hash of the sealed escrow"),
-        field("pay_due", &DecisionState::pay_due, "by which block time it is to be paid, ms"),
-        field("paid_at", &DecisionState::paid_at, "block time, ms; 0 = not paid"),
-        field("explain_due", &DecisionState::explain_due, "ms; 0 = nothing to explain"),
-        field("explained_at", &DecisionState::explained_at, "block time, ms; 0 = not explained"));
-  }
+  FIELDS(DecisionState){
+      FIELD(payload_version, "version decided on"),
+      FIELD(decided_at, "block time, ms"),
+      FIELD(invoices, at_most(kPayoutLinesMax), "in the order of the lines"),
+      FIELD(withheld, "whether less than the bill is paid, and how"),
+      FIELD(countersigning, "whether the reporter signed"),
+      FIELD(decision, "salted commitment to the decision"),
+      FIELD(escrow, "hash of the sealed escrow"),
+      FIELD(pay_due, "by which block time it is to be paid, ms"),
+      FIELD(paid_at, "block time, ms; 0 = not paid"),
+      FIELD(explain_due, "ms; 0 = nothing to explain"),
+      FIELD(explained_at, "block time, ms; 0 = not explained"),
+  };
 };
 
 /// The insurer's request to the reporter to countersign a decision. Since protocol version 2.
 struct QuestionState {
-  static constexpr std::string_view kTypeName = "QuestionState";
   Version<1> version;
   std::uint16_t number = 0;
   Commitment decision;
   TimeMs asked_at;
 
-  friend bool operator==(const QuestionState&, const QuestionState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &QuestionState::version, "format version"),
-        field("number", &QuestionState::number, "number of the decision asked about"),
-        field("decision", &QuestionState::decision, "commitment to the decision asked about"),
-        field("asked_at", &QuestionState::asked_at, "block time, ms"));
-  }
+  FIELDS(QuestionState){
+      FIELD(number, "number of the decision asked about"),
+      FIELD(decision, "commitment to the decision asked about"),
+      FIELD(asked_at, "block time, ms"),
+  };
 };
 
 /// A released bill whose delivery the insurer reported missing. Since protocol version 2.
 struct MissingDelivery {
-  static constexpr std::string_view kTypeName = "MissingDelivery";
   Version<1> version;
   GrantId grant;
   InstitutionId keeper;  ///< where the bill was deposited; zeros until then
 
-  friend bool operator==(const MissingDelivery&, const MissingDelivery&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &MissingDelivery::version, "format version"),
-        field("grant", &MissingDelivery::grant, "the released grant"),
-        field("keeper", &MissingDelivery::keeper, "where it was deposited; zeros before"));
-  }
+  FIELDS(MissingDelivery){
+      FIELD(grant, "the released grant"),
+      FIELD(keeper, "where it was deposited; zeros before"),
+  };
 };
 
 /// The changes that an uncountersigned decision made, so that they can be reversed. Since protocol
 /// version 2.
 struct UnopenedDecision {
-  static constexpr std::string_view kTypeName = "UnopenedDecision";
   Version<1> version;
   std::vector<GroupElement> payouts;  ///< in the order of DecisionState::invoices
   std::vector<AccumulatorLine> accumulators;
   TimeMs open_due;  ///< deadline of a challenge; 0 = not challenged
 
-  friend bool operator==(const UnopenedDecision&, const UnopenedDecision&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &UnopenedDecision::version, "format version"),
-                      field("payouts", &UnopenedDecision::payouts, at_most(kPayoutLinesMax),
-                            "of the decision's invoices, same order"),
-                      field("accumulators", &UnopenedDecision::accumulators,
-                            set_of(kAccumulatorsMax), "as the decision moved them"),
-                      field("open_due", &UnopenedDecision::open_due,
-                            "by when a challenged decision is opened, ms; 0 = not challenged"));
-  }
+  FIELDS(UnopenedDecision){
+      FIELD(payouts, at_most(kPayoutLinesMax), "of the decision's invoices, same order"),
+      FIELD(accumulators, set_of(kAccumulatorsMax), "as the decision moved them"),
+      FIELD(open_due, "by when a challenged decision is opened, ms; 0 = not challenged"),
+  };
 };
 
 /// The total paid under a policy, as a commitment. If the row is absent, the total is the identity.
 struct PolicyTotal {
-  static constexpr std::string_view kTypeName = "PolicyTotal";
   Version<1> version;
   GroupElement total;
 
-  friend bool operator==(const PolicyTotal&, const PolicyTotal&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &PolicyTotal::version, "format version"),
-                      field("total", &PolicyTotal::total, "sum of the payouts"));
-  }
+  FIELDS(PolicyTotal){FIELD(total, "sum of the payouts")};
 };
 
 struct AccumulatorState {
-  static constexpr std::string_view kTypeName = "AccumulatorState";
   Version<1> version;
   Commitment amount;
 
-  friend bool operator==(const AccumulatorState&, const AccumulatorState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &AccumulatorState::version, "format version"),
-        field("amount", &AccumulatorState::amount, "commitment to the amount that stands"));
-  }
+  FIELDS(AccumulatorState){FIELD(amount, "commitment to the amount that stands")};
 };
 
 /// The id of the claim for an encounter under a policy.
 struct ClaimPointer {
-  static constexpr std::string_view kTypeName = "ClaimPointer";
   Version<1> version;
   ClaimId claim;
 
-  friend bool operator==(const ClaimPointer&, const ClaimPointer&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &ClaimPointer::version, "format version"),
-                      field("claim", &ClaimPointer::claim, "claim"));
-  }
+  FIELDS(ClaimPointer){FIELD(claim, "claim")};
 };
 
 }  // namespace baolian::contracts

@@ -6,7 +6,6 @@
 namespace baolian::contracts {
 
 struct ConsentState {
-  static constexpr std::string_view kTypeName = "ConsentState";
   Version<1> version;
   ConsentTerms terms;
   InstitutionId submitted_by;
@@ -16,36 +15,29 @@ struct ConsentState {
   TimeMs attested_at;         ///< when it took effect; 0 = without effect
   TimeMs revoked_at;          ///< 0 = not revoked
 
-  friend bool operator==(const ConsentState&, const ConsentState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConsentState::version, "format version"),
-        field("terms", &ConsentState::terms, "what the person agreed to"),
-        field("submitted_by", &ConsentState::submitted_by, "institution that brought it"),
-        field("given_at", &ConsentState::given_at, "block time, ms"),
-        field("attestation", &ConsentState::attestation, "how it is attested"),
-        field("attested_by", &ConsentState::attested_by, "attesting institution or zeros"),
-        field("attested_at", &ConsentState::attested_at, "block time, ms; 0 = without effect"),
-        field("revoked_at", &ConsentState::revoked_at, "block time, ms; 0 = stands"));
-  }
+  FIELDS(ConsentState){
+      FIELD(terms, "what the person agreed to"),
+      FIELD(submitted_by, "institution that brought it"),
+      FIELD(given_at, "block time, ms"),
+      FIELD(attestation, "how it is attested"),
+      FIELD(attested_by, "attesting institution or zeros"),
+      FIELD(attested_at, "block time, ms; 0 = without effect"),
+      FIELD(revoked_at, "block time, ms; 0 = stands"),
+  };
 };
 
 /// The key with which a person signs, for one audience.
 struct PersonKeyState {
-  static constexpr std::string_view kTypeName = "PersonKeyState";
   Version<1> version;
   PublicKey key;
   InstitutionId attested_by;
   TimeMs registered_at;
 
-  friend bool operator==(const PersonKeyState&, const PersonKeyState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PersonKeyState::version, "format version"),
-        field("key", &PersonKeyState::key, "the person's own key"),
-        field("attested_by", &PersonKeyState::attested_by, "institution that saw the person"),
-        field("registered_at", &PersonKeyState::registered_at, "block time, ms"));
-  }
+  FIELDS(PersonKeyState){
+      FIELD(key, "the person's own key"),
+      FIELD(attested_by, "institution that saw the person"),
+      FIELD(registered_at, "block time, ms"),
+  };
 };
 
 }  // namespace baolian::contracts

@@ -25,23 +25,20 @@ constexpr auto enum_names(ProposalOutcome) {
 }
 
 struct Proposed {
-  static constexpr std::string_view kTypeName = "Proposed";
   static constexpr EventKind kKind = EventKind::proposed;
   Version<1> version;
   ProposalId proposal;
   InstitutionId by;
   TimeMs expires_at;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Proposed::version, "format version"),
-                      field("proposal", &Proposed::proposal, "contract id"),
-                      field("by", &Proposed::by, "institution that proposes"),
-                      field("expires_at", &Proposed::expires_at, "last block time of a vote, ms"));
-  }
+  FIELDS(Proposed){
+      FIELD(proposal, "contract id"),
+      FIELD(by, "institution that proposes"),
+      FIELD(expires_at, "last block time of a vote, ms"),
+  };
 };
 
 struct Voted {
-  static constexpr std::string_view kTypeName = "Voted";
   static constexpr EventKind kKind = EventKind::voted;
   Version<1> version;
   ProposalId proposal;
@@ -50,33 +47,26 @@ struct Voted {
   std::uint16_t approvals = 0;  ///< of institutions that may vote now
   std::uint16_t voters = 0;     ///< institutions that may vote now
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Voted::version, "format version"),
-                      field("proposal", &Voted::proposal, "contract id"),
-                      field("by", &Voted::by, "institution that voted"),
-                      field("approves", &Voted::approves, "1: for it, 0: against it"),
-                      field("approvals", &Voted::approvals, "approvals after this vote"),
-                      field("voters", &Voted::voters, "institutions that may vote"));
-  }
+  FIELDS(Voted){
+      FIELD(proposal, "contract id"),
+      FIELD(by, "institution that voted"),
+      FIELD(approves, "1: for it, 0: against it"),
+      FIELD(approvals, "approvals after this vote"),
+      FIELD(voters, "institutions that may vote"),
+  };
 };
 
 struct ProposalClosed {
-  static constexpr std::string_view kTypeName = "ProposalClosed";
   static constexpr EventKind kKind = EventKind::proposal_closed;
   Version<1> version;
   ProposalId proposal;
   ProposalOutcome outcome{ProposalOutcome::applied};
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ProposalClosed::version, "format version"),
-                      field("proposal", &ProposalClosed::proposal, "contract id"),
-                      field("outcome", &ProposalClosed::outcome, "what became of it"));
-  }
+  FIELDS(ProposalClosed){FIELD(proposal, "contract id"), FIELD(outcome, "what became of it")};
 };
 
 /// This block fixed the next epoch.
 struct EpochFixed {
-  static constexpr std::string_view kTypeName = "EpochFixed";
   static constexpr EventKind kKind = EventKind::epoch_fixed;
   Version<1> version;
   Epoch epoch;
@@ -84,14 +74,12 @@ struct EpochFixed {
   std::uint16_t protocol_version = 0;
   std::uint16_t validators = 0;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &EpochFixed::version, "format version"),
-        field("epoch", &EpochFixed::epoch, "the next epoch"),
-        field("first_height", &EpochFixed::first_height, "its first block"),
-        field("protocol_version", &EpochFixed::protocol_version, "of the contracts' rules"),
-        field("validators", &EpochFixed::validators, "how many"));
-  }
+  FIELDS(EpochFixed){
+      FIELD(epoch, "the next epoch"),
+      FIELD(first_height, "its first block"),
+      FIELD(protocol_version, "of the contracts' rules"),
+      FIELD(validators, "how many"),
+  };
 };
 
 enum class MemberChangeKind : std::uint8_t { enrolled = 1, suspended = 2, new_keys = 3 };
@@ -100,7 +88,6 @@ constexpr auto enum_names(MemberChangeKind) {
 }
 
 struct MemberChanged {
-  static constexpr std::string_view kTypeName = "MemberChanged";
   static constexpr EventKind kKind = EventKind::member_changed;
   Version<1> version;
   InstitutionId institution;
@@ -108,14 +95,12 @@ struct MemberChanged {
   MemberChangeKind change{MemberChangeKind::enrolled};
   TimeMs old_key_until;  ///< block time at which an old key ends; 0: there was none
 
-  static constexpr auto fields() {
-    return field_list(field("version", &MemberChanged::version, "format version"),
-                      field("institution", &MemberChanged::institution, "of the member"),
-                      field("member", &MemberChanged::member, "member"),
-                      field("change", &MemberChanged::change, "what happened"),
-                      field("old_key_until", &MemberChanged::old_key_until,
-                            "when the old key ends, ms; 0 = none"));
-  }
+  FIELDS(MemberChanged){
+      FIELD(institution, "of the member"),
+      FIELD(member, "member"),
+      FIELD(change, "what happened"),
+      FIELD(old_key_until, "when the old key ends, ms; 0 = none"),
+  };
 };
 
 }  // namespace baolian::contracts

@@ -25,66 +25,47 @@ constexpr auto enum_names(NodeDuty) {
 }
 
 struct NodeState {
-  static constexpr std::string_view kTypeName = "NodeState";
   Version<1> version;
   InstitutionId institution;
   ledger::Node node;  ///< `votes` is true for the duties votes and finishes
   NodeDuty duty{NodeDuty::observes};
   std::optional<PublicKey> replaces;  ///< node that ends when this one begins to vote
 
-  friend bool operator==(const NodeState&, const NodeState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &NodeState::version, "format version"),
-        field("institution", &NodeState::institution, "whose node it is"),
-        field("node", &NodeState::node, "keys, address, whether it votes"),
-        field("duty", &NodeState::duty, "what it does in the newest fixed epoch"),
-        field("replaces", &NodeState::replaces, "node that ends when this one begins to vote"));
-  }
+  FIELDS(NodeState){
+      FIELD(institution, "whose node it is"),
+      FIELD(node, "keys, address, whether it votes"),
+      FIELD(duty, "what it does in the newest fixed epoch"),
+      FIELD(replaces, "node that ends when this one begins to vote"),
+  };
 };
 
 struct StandingState {
-  static constexpr std::string_view kTypeName = "StandingState";
   Version<1> version;
   Standing standing{Standing::active};
   TimeMs since;
 
-  friend bool operator==(const StandingState&, const StandingState&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &StandingState::version, "format version"),
-                      field("standing", &StandingState::standing, "what the institution may do"),
-                      field("since", &StandingState::since, "block time, ms"));
-  }
+  FIELDS(StandingState){
+      FIELD(standing, "what the institution may do"),
+      FIELD(since, "block time, ms"),
+  };
 };
 
 /// Exists since the first block of protocol version 2.
 struct GovernanceState {
-  static constexpr std::string_view kTypeName = "GovernanceState";
   Version<1> version;
   Epoch validators_since;  ///< epoch with which the set of validators last changed
 
-  friend bool operator==(const GovernanceState&, const GovernanceState&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &GovernanceState::version, "format version"),
-                      field("validators_since", &GovernanceState::validators_since,
-                            "epoch with which the validators last changed"));
-  }
+  FIELDS(GovernanceState){FIELD(validators_since, "epoch with which the validators last changed")};
 };
 
 struct KeyCheckState {
-  static constexpr std::string_view kTypeName = "KeyCheckState";
   Version<1> version;
   Hash check;
 
-  friend bool operator==(const KeyCheckState&, const KeyCheckState&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &KeyCheckState::version, "format version"),
-                      field("check", &KeyCheckState::check, "check value of the pseudonym key"));
-  }
+  FIELDS(KeyCheckState){FIELD(check, "check value of the pseudonym key")};
 };
 
 struct ProposalState {
-  static constexpr std::string_view kTypeName = "ProposalState";
   Version<1> version;
   InstitutionId by;
   MemberId member;
@@ -97,22 +78,18 @@ struct ProposalState {
   std::vector<InstitutionId> rejections;  ///< ascending
   ProposalOutcome outcome{ProposalOutcome::open};
 
-  friend bool operator==(const ProposalState&, const ProposalState&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ProposalState::version, "format version"),
-        field("by", &ProposalState::by, "institution that proposes"),
-        field("member", &ProposalState::member, "its security administrator"),
-        field("reason", &ProposalState::reason, at_most(200), "as proposed"),
-        field("changes", &ProposalState::changes, "as proposed"),
-        field("proposed_at", &ProposalState::proposed_at, "block time, ms"),
-        field("expires_at", &ProposalState::expires_at, "last block time of a vote, ms"),
-        field("validators_since", &ProposalState::validators_since,
-              "it ends when the validators change after this epoch"),
-        field("approvals", &ProposalState::approvals, set_of(1000), "institutions for it"),
-        field("rejections", &ProposalState::rejections, set_of(1000), "institutions against it"),
-        field("outcome", &ProposalState::outcome, "what became of it"));
-  }
+  FIELDS(ProposalState){
+      FIELD(by, "institution that proposes"),
+      FIELD(member, "its security administrator"),
+      FIELD(reason, at_most(200), "as proposed"),
+      FIELD(changes, "as proposed"),
+      FIELD(proposed_at, "block time, ms"),
+      FIELD(expires_at, "last block time of a vote, ms"),
+      FIELD(validators_since, "it ends when the validators change after this epoch"),
+      FIELD(approvals, set_of(1000), "institutions for it"),
+      FIELD(rejections, set_of(1000), "institutions against it"),
+      FIELD(outcome, "what became of it"),
+  };
 };
 
 }  // namespace baolian::contracts

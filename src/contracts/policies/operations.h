@@ -13,7 +13,6 @@ namespace baolian::contracts {
 /// One insured person: a policy, and the consent for the insurer that came with it. Both have the
 /// same id, which is derived from subject and evidence (policy_id).
 struct EnrolLine {
-  static constexpr std::string_view kTypeName = "EnrolLine";
   SubjectId subject;               ///< audience: the insurer
   std::uint8_t premium_class = 0;  ///< a class of the product (adult, minor ...)
   std::uint32_t from_day = 0;      ///< first civil day of cover, days since 1970-01-01
@@ -22,18 +21,15 @@ struct EnrolLine {
   Commitment evidence;  ///< to the evidence of the consent; salted, so that each line has its own
   TimeMs consent_to;    ///< block time at which the consent ends
 
-  friend bool operator==(const EnrolLine&, const EnrolLine&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("subject", &EnrolLine::subject, "the person, audience = the insurer"),
-        field("premium_class", &EnrolLine::premium_class, "class of the product"),
-        field("from_day", &EnrolLine::from_day, "first civil day of cover, since 1970-01-01"),
-        field("to_day", &EnrolLine::to_day, "last civil day of cover"),
-        field("premium_source", &EnrolLine::premium_source, "how the premium is paid"),
-        field("evidence", &EnrolLine::evidence, "salted commitment to the consent's evidence"),
-        field("consent_to", &EnrolLine::consent_to,
-              "block time from which the consent no longer holds, ms"));
-  }
+  FIELDS(EnrolLine){
+      FIELD(subject, "the person, audience = the insurer"),
+      FIELD(premium_class, "class of the product"),
+      FIELD(from_day, "first civil day of cover, since 1970-01-01"),
+      FIELD(to_day, "last civil day of cover"),
+      FIELD(premium_source, "how the premium is paid"),
+      FIELD(evidence, "salted commitment to the consent's evidence"),
+      FIELD(consent_to, "block time from which the consent no longer holds, ms"),
+  };
 };
 
 /// The id of a policy: H("policy" || canonical subject || evidence). An id can be used only once.
@@ -44,7 +40,6 @@ inline PolicyId policy_id(const EnrolLine& line) { return policy_id(line.subject
 /// protocol version 1 an attestor's signature attests the consents. Since version 2 it attests only
 /// the cover, and the consents have no effect until consent.confirm.
 struct PoliciesEnrol {
-  static constexpr std::string_view kTypeName = "PoliciesEnrol";
   static constexpr OperationKind kKind = OperationKind::policies_enrol;
   Version<1> version;
   ProductId product;
@@ -56,21 +51,17 @@ struct PoliciesEnrol {
   std::uint16_t text_version = 0;
   std::vector<EnrolLine> lines;
 
-  friend bool operator==(const PoliciesEnrol&, const PoliciesEnrol&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PoliciesEnrol::version, "format version"),
-        field("product", &PoliciesEnrol::product, "registered product of the sender"),
-        field("product_version", &PoliciesEnrol::product_version, "its version"),
-        field("purposes", &PoliciesEnrol::purposes, Limits{.max = 8, .min = 1, .ascending = true},
-              "purposes of the consents"),
-        field("classes", &PoliciesEnrol::classes, Limits{.max = 5, .min = 1, .ascending = true},
-              "record classes of the consents"),
-        field("level_ceiling", &PoliciesEnrol::level_ceiling, "level ceiling of the consents"),
-        field("automatic", &PoliciesEnrol::automatic, "whether programs may read by themselves"),
-        field("text_version", &PoliciesEnrol::text_version, "consent text that the persons saw"),
-        field("lines", &PoliciesEnrol::lines, between(1, 1000), "one a person"));
-  }
+  FIELDS(PoliciesEnrol){
+      FIELD(product, "registered product of the sender"),
+      FIELD(product_version, "its version"),
+      FIELD(purposes, Limits{.max = 8, .min = 1, .ascending = true}, "purposes of the consents"),
+      FIELD(classes, Limits{.max = 5, .min = 1, .ascending = true},
+            "record classes of the consents"),
+      FIELD(level_ceiling, "level ceiling of the consents"),
+      FIELD(automatic, "whether programs may read by themselves"),
+      FIELD(text_version, "consent text that the persons saw"),
+      FIELD(lines, between(1, 1000), "one a person"),
+  };
 };
 
 /// Convert between the id of a policy and the id of the consent that came with it.

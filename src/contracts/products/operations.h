@@ -32,7 +32,6 @@ constexpr auto enum_names(ClaimAuthorization) {
 
 /// product.register, by the insurer. Versions of a product are numbered from 1 without gaps.
 struct ProductRegister {
-  static constexpr std::string_view kTypeName = "ProductRegister";
   static constexpr OperationKind kKind = OperationKind::product_register;
   Version<1> version;
   ProductId product;  ///< 32 random bytes; belongs to its first user
@@ -46,24 +45,19 @@ struct ProductRegister {
   std::uint32_t from_day = 0;  ///< first civil day on which a cover may start, since 1970-01-01
   std::uint32_t to_day = 0;    ///< last civil day on which a cover may start
 
-  friend bool operator==(const ProductRegister&, const ProductRegister&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ProductRegister::version, "format version"),
-        field("product", &ProductRegister::product, "32 random bytes; first use wins"),
-        field("product_version", &ProductRegister::product_version, "from 1, without gaps"),
-        field("insurer", &ProductRegister::insurer, "the sender's institution"),
-        field("content", &ProductRegister::content,
-              "H(\"public\" || content); zeros = without content"),
-        field("cover_basis", &ProductRegister::cover_basis, "which date must be covered"),
-        field("authorization", &ProductRegister::authorization, "consent per claim or standing"),
-        field("payer_rank", &ProductRegister::payer_rank, "order among payers"),
-        field("premium_sources", &ProductRegister::premium_sources,
-              Limits{.max = 3, .min = 1, .ascending = true}, "how premiums may be paid"),
-        field("from_day", &ProductRegister::from_day,
-              "first civil day of a cover's start, days since 1970-01-01"),
-        field("to_day", &ProductRegister::to_day, "last civil day of a cover's start"));
-  }
+  FIELDS(ProductRegister){
+      FIELD(product, "32 random bytes; first use wins"),
+      FIELD(product_version, "from 1, without gaps"),
+      FIELD(insurer, "the sender's institution"),
+      FIELD(content, "H(\"public\" || content); zeros = without content"),
+      FIELD(cover_basis, "which date must be covered"),
+      FIELD(authorization, "consent per claim or standing"),
+      FIELD(payer_rank, "order among payers"),
+      FIELD(premium_sources, Limits{.max = 3, .min = 1, .ascending = true},
+            "how premiums may be paid"),
+      FIELD(from_day, "first civil day of a cover's start, days since 1970-01-01"),
+      FIELD(to_day, "last civil day of a cover's start"),
+  };
 };
 
 }  // namespace baolian::contracts

@@ -55,15 +55,10 @@ struct ExecutedBlock {
 
 /// One entry of a complete log with its position.
 struct PositionedEntry {
-  static constexpr std::string_view kTypeName = "PositionedEntry";
   std::uint64_t index = 0;
   LogEntry entry;
 
-  friend bool operator==(const PositionedEntry&, const PositionedEntry&) = default;
-  static constexpr auto fields() {
-    return field_list(field("index", &PositionedEntry::index, "position in its log, from 0"),
-                      field("entry", &PositionedEntry::entry, "the entry"));
-  }
+  FIELDS(PositionedEntry){FIELD(index, "position in its log, from 0"), FIELD(entry, "the entry")};
 };
 
 /// Entries that one proof may cover. A longer window needs several proofs.
@@ -71,23 +66,19 @@ inline constexpr std::uint32_t kWindowEntriesMax = 100'000;
 
 /// A window of a complete log with its proof (formats.md, section 10).
 struct LogWindowProof {
-  static constexpr std::string_view kTypeName = "LogWindowProof";
   Frontier frontier;              ///< count and peaks in the state at the proof's height
   std::uint64_t first_index = 0;  ///< index of the first of `entries`
   std::vector<LogEntry> entries;  ///< left neighbour if any, the window, right neighbour if any
   std::vector<Hash> range;        ///< range_proof of the entries
   StateProof state;               ///< the frontier (or its absence, count 0) under state_root
 
-  friend bool operator==(const LogWindowProof&, const LogWindowProof&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("frontier", &LogWindowProof::frontier, "count and peaks in the state"),
-        field("first_index", &LogWindowProof::first_index, "index of the first entry here"),
-        field("entries", &LogWindowProof::entries, at_most(kWindowEntriesMax + 2),
-              "left neighbour, window, right neighbour"),
-        field("range", &LogWindowProof::range, at_most(128), "range proof of the entries"),
-        field("state", &LogWindowProof::state, "proof of the frontier, or of its absence"));
-  }
+  FIELDS(LogWindowProof){
+      FIELD(frontier, "count and peaks in the state"),
+      FIELD(first_index, "index of the first entry here"),
+      FIELD(entries, at_most(kWindowEntriesMax + 2), "left neighbour, window, right neighbour"),
+      FIELD(range, at_most(128), "range proof of the entries"),
+      FIELD(state, "proof of the frontier, or of its absence"),
+  };
 };
 
 class Archive;

@@ -64,28 +64,23 @@ Bytes installing();
 
 /// Where a transaction was executed.
 struct TransactionRow {
-  static constexpr std::string_view kTypeName = "TransactionRow";
   Height height;
   std::uint32_t first_leaf = 0;
   bool rejected_whole = false;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("height", &TransactionRow::height, "block that lists it"),
-        field("first_leaf", &TransactionRow::first_leaf, "index of its first operation leaf"),
-        field("rejected_whole", &TransactionRow::rejected_whole,
-              "1 = rejected as a whole; a later execution of the same id replaces the row"));
-  }
+  FIELDS(TransactionRow){
+      FIELD(height, "block that lists it"),
+      FIELD(first_leaf, "index of its first operation leaf"),
+      FIELD(rejected_whole,
+            "1 = rejected as a whole; a later execution of the same id replaces the row"),
+  };
 };
 
 /// A height as the value of a row.
 struct HeightRow {
-  static constexpr std::string_view kTypeName = "HeightRow";
   Height height;
 
-  static constexpr auto fields() {
-    return field_list(field("height", &HeightRow::height, "a block height"));
-  }
+  FIELDS(HeightRow){FIELD(height, "a block height")};
 };
 
 /// The state of the newest height, read from the store.

@@ -17,16 +17,13 @@ namespace baolian::ledger {
 inline constexpr std::uint16_t kIndexFormat = 4;
 
 struct IndexMark {
-  static constexpr std::string_view kTypeName = "IndexMark";
   std::uint16_t format = kIndexFormat;
   bool is_whole = false;  ///< false while --reindex makes the rows
 
-  friend bool operator==(const IndexMark&, const IndexMark&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("format", &IndexMark::format, "which rows the index holds: 4"),
-        field("is_whole", &IndexMark::is_whole, "0 = they are being made again from the blocks"));
-  }
+  FIELDS(IndexMark){
+      FIELD(format, "which rows the index holds: 4"),
+      FIELD(is_whole, "0 = they are being made again from the blocks"),
+  };
 };
 
 /// The row of the mark. It is written together with block 0, or with the snapshot that begins the

@@ -16,21 +16,17 @@ inline constexpr std::uint32_t kPageOperationsMax = 64;
 /// A LogEntry without time, height and leaf hash. The hash is in the block's LeafPage: an operation
 /// has entries in several logs, and hashes do not compress.
 struct RunItem {
-  static constexpr std::string_view kTypeName = "RunItem";
   std::uint32_t operation = 0;
   std::uint16_t line = 0;
 
-  friend bool operator==(const RunItem&, const RunItem&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("operation", &RunItem::operation, "leaf index in the block's operations tree"),
-        field("line", &RunItem::line, "line within a batched operation, else 0"));
-  }
+  FIELDS(RunItem){
+      FIELD(operation, "leaf index in the block's operations tree"),
+      FIELD(line, "line within a batched operation, else 0"),
+  };
 };
 
 /// Consecutive entries that one block appended to one log. The key has the index of the last one.
 struct LogRun {
-  static constexpr std::string_view kTypeName = "LogRun";
   TimeMs time;
   Height height;
   std::vector<RunItem> items;
@@ -45,38 +41,31 @@ struct LogRun {
             .leaf_hash = leaf_hash};
   }
 
-  friend bool operator==(const LogRun&, const LogRun&) = default;
-  static constexpr auto fields() {
-    return field_list(field("time", &LogRun::time, "block time, ms"),
-                      field("height", &LogRun::height, "block height"),
-                      field("items", &LogRun::items, between(1, kRunEntriesMax),
-                            "entries, the last at the position in the key"));
-  }
+  FIELDS(LogRun){
+      FIELD(time, "block time, ms"),
+      FIELD(height, "block height"),
+      FIELD(items, between(1, kRunEntriesMax), "entries, the last at the position in the key"),
+  };
 };
 
 /// Hashes of consecutive leaves of one block. The first has an index that is a multiple of
 /// kPageOperationsMax.
 struct LeafPage {
-  static constexpr std::string_view kTypeName = "LeafPage";
   std::vector<Hash> hashes;
 
-  friend bool operator==(const LeafPage&, const LeafPage&) = default;
-  static constexpr auto fields() {
-    return field_list(field("hashes", &LeafPage::hashes, between(1, kPageOperationsMax),
-                            "RFC 9162 leaf hashes, from the leaf in the key on"));
-  }
+  FIELDS(LeafPage){
+      FIELD(hashes, between(1, kPageOperationsMax),
+            "RFC 9162 leaf hashes, from the leaf in the key on"),
+  };
 };
 
 /// The operation rows of the same leaves.
 struct OperationPage {
-  static constexpr std::string_view kTypeName = "OperationPage";
   std::vector<OperationRow> rows;
 
-  friend bool operator==(const OperationPage&, const OperationPage&) = default;
-  static constexpr auto fields() {
-    return field_list(field("rows", &OperationPage::rows, between(1, kPageOperationsMax),
-                            "one a leaf, from the leaf in the key on"));
-  }
+  FIELDS(OperationPage){
+      FIELD(rows, between(1, kPageOperationsMax), "one a leaf, from the leaf in the key on"),
+  };
 };
 
 /// Index of the first leaf in the page that holds `leaf`.

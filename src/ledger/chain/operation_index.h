@@ -26,38 +26,31 @@ namespace baolian::ledger {
 inline constexpr std::uint32_t kReceiptEventsMax = 32;
 
 struct EventMark {
-  static constexpr std::string_view kTypeName = "EventMark";
   std::uint16_t kind = 0;    ///< contracts/events.h
   std::uint16_t detail = 0;  ///< bytes 1 and 2 of the body, little-endian; 0 for a shorter one
 
-  friend bool operator==(const EventMark&, const EventMark&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("kind", &EventMark::kind, "event kind"),
-        field("detail", &EventMark::detail,
-              "the two bytes after the version byte of the event's body, 0 for a shorter body; "
-              "the code of a denial"));
-  }
+  FIELDS(EventMark){
+      FIELD(kind, "event kind"),
+      FIELD(detail,
+            "the two bytes after the version byte of the event's body, 0 for a shorter body; the "
+            "code of a denial"),
+  };
 };
 
 struct OperationRow {
-  static constexpr std::string_view kTypeName = "OperationRow";
   std::uint16_t kind = 0;  ///< of the operation; 0 for a transaction rejected as a whole
   ReceiptStatus status{};
   std::uint16_t code = 0;  ///< of the receipt
   PublicKey sender;        ///< key of a member, from which the institution follows
   std::vector<EventMark> events;
 
-  friend bool operator==(const OperationRow&, const OperationRow&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("kind", &OperationRow::kind,
-              "operation kind; 0 for a transaction rejected as a whole"),
-        field("status", &OperationRow::status, "what became of the operation"),
-        field("code", &OperationRow::code, "0, or why it was rejected"),
-        field("sender", &OperationRow::sender, "key that signed"),
-        field("events", &OperationRow::events, at_most(kReceiptEventsMax), "events in order"));
-  }
+  FIELDS(OperationRow){
+      FIELD(kind, "operation kind; 0 for a transaction rejected as a whole"),
+      FIELD(status, "what became of the operation"),
+      FIELD(code, "0, or why it was rejected"),
+      FIELD(sender, "key that signed"),
+      FIELD(events, at_most(kReceiptEventsMax), "events in order"),
+  };
 };
 
 /// Makes the row of a leaf. Returns: codec errors if operation or receipt do not decode.

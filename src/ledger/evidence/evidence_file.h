@@ -33,45 +33,35 @@ inline constexpr std::size_t kEvidenceBytesMax = 256 * 1024 * 1024;
 
 /// Asks for all entries of a log with from <= time < to.
 struct LogWindowQuestion {
-  static constexpr std::string_view kTypeName = "LogWindowQuestion";
   LogId log;
   TimeMs from;
   TimeMs to;
 
-  friend bool operator==(const LogWindowQuestion&, const LogWindowQuestion&) = default;
-  static constexpr auto fields() {
-    return field_list(field("log", &LogWindowQuestion::log, "which complete log"),
-                      field("from", &LogWindowQuestion::from, "first block time, ms, included"),
-                      field("to", &LogWindowQuestion::to, "end of the window, ms, not included"));
-  }
+  FIELDS(LogWindowQuestion){
+      FIELD(log, "which complete log"),
+      FIELD(from, "first block time, ms, included"),
+      FIELD(to, "end of the window, ms, not included"),
+  };
 };
 
 /// Asks for the result of an operation. The transaction and the position in it name the operation,
 /// because an inclusion path does not prove an index in the block.
 struct OperationQuestion {
-  static constexpr std::string_view kTypeName = "OperationQuestion";
   TxHash tx_hash;
   std::uint16_t op_index = 0;
 
-  friend bool operator==(const OperationQuestion&, const OperationQuestion&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("tx_hash", &OperationQuestion::tx_hash, "hash of the signed transaction"),
-        field("op_index", &OperationQuestion::op_index,
-              "position in the transaction; 65535 = the whole transaction, rejected as one"));
-  }
+  FIELDS(OperationQuestion){
+      FIELD(tx_hash, "hash of the signed transaction"),
+      FIELD(op_index,
+            "position in the transaction; 65535 = the whole transaction, rejected as one"),
+  };
 };
 
 /// Asks for the value of a state key after the block of the header.
 struct StateQuestion {
-  static constexpr std::string_view kTypeName = "StateQuestion";
   Bytes key;
 
-  friend bool operator==(const StateQuestion&, const StateQuestion&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("key", &StateQuestion::key, between(1, kStateKeyBytesMax), "state key"));
-  }
+  FIELDS(StateQuestion){FIELD(key, between(1, kStateKeyBytesMax), "state key")};
 };
 
 using EvidenceQuestion = std::variant<LogWindowQuestion, OperationQuestion, StateQuestion>;
@@ -79,18 +69,14 @@ using EvidenceQuestion = std::variant<LogWindowQuestion, OperationQuestion, Stat
 // ------------------------------------------------------------------ proofs, one for each question
 
 struct LogWindowProofs {
-  static constexpr std::string_view kTypeName = "LogWindowProofs";
   LogWindowProof window;
   std::vector<OperationLeaf> leaves;
 
-  friend bool operator==(const LogWindowProofs&, const LogWindowProofs&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("window", &LogWindowProofs::window,
-              "the entries with both neighbours, proved complete"),
-        field("leaves", &LogWindowProofs::leaves, at_most(kWindowEntriesMax),
-              "the operation leaves of the window's entries, each once, in order of first use"));
-  }
+  FIELDS(LogWindowProofs){
+      FIELD(window, "the entries with both neighbours, proved complete"),
+      FIELD(leaves, at_most(kWindowEntriesMax),
+            "the operation leaves of the window's entries, each once, in order of first use"),
+  };
 };
 
 enum class Side : std::uint8_t { left = 0, right = 1 };
@@ -98,41 +84,31 @@ constexpr auto enum_names(Side) { return std::array<std::string_view, 2>{"left",
 
 /// One step of an inclusion path that can be verified without the tree's size.
 struct PathStep {
-  static constexpr std::string_view kTypeName = "PathStep";
   Side side{};
   Hash hash;
 
-  friend bool operator==(const PathStep&, const PathStep&) = default;
-  static constexpr auto fields() {
-    return field_list(field("side", &PathStep::side, "where the sibling stands"),
-                      field("hash", &PathStep::hash, "hash of the sibling"));
-  }
+  FIELDS(PathStep){FIELD(side, "where the sibling stands"), FIELD(hash, "hash of the sibling")};
 };
 
 struct OperationProofs {
-  static constexpr std::string_view kTypeName = "OperationProofs";
   OperationLeaf leaf;
   std::vector<PathStep> path;
 
-  friend bool operator==(const OperationProofs&, const OperationProofs&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("leaf", &OperationProofs::leaf, "the operation with what came of it"),
-        field("path", &OperationProofs::path, at_most(64), "from the leaf up to operations_root"));
-  }
+  FIELDS(OperationProofs){
+      FIELD(leaf, "the operation with what came of it"),
+      FIELD(path, at_most(64), "from the leaf up to operations_root"),
+  };
 };
 
 struct StateProofs {
-  static constexpr std::string_view kTypeName = "StateProofs";
   std::optional<Bytes> value;
   StateProof state;
 
-  friend bool operator==(const StateProofs&, const StateProofs&) = default;
-  static constexpr auto fields() {
-    return field_list(field("value", &StateProofs::value, at_most(kStateValueBytesMax),
-                            "canonical bytes of the value; null: the key is absent"),
-                      field("state", &StateProofs::state, "under state_root"));
-  }
+  FIELDS(StateProofs){
+      FIELD(value, at_most(kStateValueBytesMax),
+            "canonical bytes of the value; null: the key is absent"),
+      FIELD(state, "under state_root"),
+  };
 };
 
 using EvidenceProofs = std::variant<LogWindowProofs, OperationProofs, StateProofs>;
@@ -152,7 +128,6 @@ constexpr auto enum_names(Label) {
 
 /// One fact of an operation, for people.
 struct Fact {
-  static constexpr std::string_view kTypeName = "Fact";
   std::string name{};   ///< [a-z0-9_.]; shown as it is if the names table lacks it
   std::string value{};  ///< one line
   Label label = Label::enforced;
@@ -161,106 +136,86 @@ struct Fact {
   /// of line k shows the facts of line k and those without a line.
   std::optional<std::uint16_t> line = std::nullopt;
 
-  friend bool operator==(const Fact&, const Fact&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("name", &Fact::name, between(1, 64), "what the fact is about: [a-z0-9_.]"),
-        field("value", &Fact::value, at_most(2048), "one line of text"),
-        field("label", &Fact::label, "how far it can be trusted"),
-        field("by", &Fact::by, at_most(512), "stated: by whom; agreed: between whom"));
-  }
+  FIELDS(Fact){
+      FIELD(name, between(1, 64), "what the fact is about: [a-z0-9_.]"),
+      FIELD(value, at_most(2048), "one line of text"),
+      FIELD(label, "how far it can be trusted"),
+      FIELD(by, at_most(512), "stated: by whom; agreed: between whom"),
+  };
 };
 
 /// The facts of one operation, or of one log entry.
 struct FactGroup {
-  static constexpr std::string_view kTypeName = "FactGroup";
   std::optional<std::uint64_t> entry;  ///< index in the log; none for an operation
   std::uint32_t leaf = 0;              ///< index in proofs.leaves; 0 for an operation
   std::vector<Fact> facts;
 
-  friend bool operator==(const FactGroup&, const FactGroup&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("entry", &FactGroup::entry, "index of the log entry; null for an operation"),
-        field("leaf", &FactGroup::leaf, "position in proofs.leaves; 0 for an operation"),
-        field("facts", &FactGroup::facts, at_most(20'000), "in the order of the facts table"));
-  }
+  FIELDS(FactGroup){
+      FIELD(entry, "index of the log entry; null for an operation"),
+      FIELD(leaf, "position in proofs.leaves; 0 for an operation"),
+      FIELD(facts, at_most(20'000), "in the order of the facts table"),
+  };
 };
 
 /// A sentence made from the template with number `text`.
 struct Sentence {
-  static constexpr std::string_view kTypeName = "Sentence";
   std::uint16_t text = 0;
   std::string en;
   std::string zh;
 
-  friend bool operator==(const Sentence&, const Sentence&) = default;
-  static constexpr auto fields() {
-    constexpr std::uint32_t kBytesMax = 16 * 1024 * 1024;
-    return field_list(field("text", &Sentence::text, "number of the template"),
-                      field("en", &Sentence::en, at_most(kBytesMax), "English"),
-                      field("zh", &Sentence::zh, at_most(kBytesMax), "Chinese"));
-  }
+  static constexpr std::uint32_t kBytesMax = 16 * 1024 * 1024;
+  FIELDS(Sentence){
+      FIELD(text, "number of the template"),
+      FIELD(en, at_most(kBytesMax), "English"),
+      FIELD(zh, at_most(kBytesMax), "Chinese"),
+  };
 };
 
 // ------------------------------------------------------------------ names, since version 2
 
 /// An institution that joined after the genesis.
 struct NamedInstitution {
-  static constexpr std::string_view kTypeName = "NamedInstitution";
   InstitutionId id;
   std::string name;  ///< as in `value`
   Bytes value;       ///< canonical bytes of the row institution/ID
   StateProof state;
 
-  friend bool operator==(const NamedInstitution&, const NamedInstitution&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("id", &NamedInstitution::id, "institution that the genesis does not have"),
-        field("name", &NamedInstitution::name, between(1, 128), "its name, as in value"),
-        field("value", &NamedInstitution::value, at_most(kStateValueBytesMax),
-              "InstitutionState, canonical"),
-        field("state", &NamedInstitution::state, "the row institution/ID under state_root"));
-  }
+  FIELDS(NamedInstitution){
+      FIELD(id, "institution that the genesis does not have"),
+      FIELD(name, between(1, 128), "its name, as in value"),
+      FIELD(value, at_most(kStateValueBytesMax), "InstitutionState, canonical"),
+      FIELD(state, "the row institution/ID under state_root"),
+  };
 };
 
 struct NameProofs {
-  static constexpr std::string_view kTypeName = "NameProofs";
   Header header;
   std::vector<Hash> history;
   std::vector<NamedInstitution> institutions;
 
-  friend bool operator==(const NameProofs&, const NameProofs&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("header", &NameProofs::header, "the block under whose state_root the rows stand"),
-        field("history", &NameProofs::history, at_most(64),
-              "inclusion path of header in the certified header's history_root; empty if it is "
-              "that header"),
-        field("institutions", &NameProofs::institutions, between(1, 1000), "ascending by id"));
-  }
+  FIELDS(NameProofs){
+      FIELD(header, "the block under whose state_root the rows stand"),
+      FIELD(history, at_most(64),
+            "inclusion path of header in the certified header's history_root; empty if it is that "
+            "header"),
+      FIELD(institutions, between(1, 1000), "ascending by id"),
+  };
 };
 
 /// What a file has since version 2 in addition to version 1.
 struct EvidenceAdditions {
-  static constexpr std::string_view kTypeName = "EvidenceAdditions";
   std::optional<NameProofs> names;
   std::optional<PersonStatement> person;
 
-  friend bool operator==(const EvidenceAdditions&, const EvidenceAdditions&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("names", &EvidenceAdditions::names,
-              "institutions of the facts that are not in the genesis; null if there are none"),
-        field("person", &EvidenceAdditions::person,
-              "whose list this is, stated by a bureau; null: the file does not say it"));
-  }
+  FIELDS(EvidenceAdditions){
+      FIELD(names, "institutions of the facts that are not in the genesis; null if there are none"),
+      FIELD(person, "whose list this is, stated by a bureau; null: the file does not say it"),
+  };
 };
 
 // ------------------------------------------------------------------ the file
 
 struct Evidence {
-  static constexpr std::string_view kTypeName = "Evidence";
   std::uint16_t texts = 1;
   ChainId chain_id;
   EvidenceQuestion question;
@@ -275,28 +230,21 @@ struct Evidence {
   std::vector<Sentence> limits;
   EvidenceAdditions added;
 
-  friend bool operator==(const Evidence&, const Evidence&) = default;
   /// The members that are written in the JSON form of their type. Question and proofs are written
   /// by kind; the additions follow since version 2.
-  static constexpr auto fields() {
-    return field_list(
-        field("texts", &Evidence::texts, "version of the tables of texts, names and facts"),
-        field("chain_id", &Evidence::chain_id, "H(canonical genesis)"),
-        field("header", &Evidence::header, "the block under whose roots the proofs stand"),
-        field("certified_header", &Evidence::certified_header,
-              "null if header itself is certified; else a later header that is"),
-        field("history", &Evidence::history, at_most(64),
-              "inclusion path of header in certified_header.history_root; else empty"),
-        field("certificate", &Evidence::certificate,
-              "of certified_header if present, else of header"),
-        field("trail", &Evidence::trail, at_most(kTrailLinksMax),
-              "changes of validators since the genesis"),
-        field("facts", &Evidence::facts, at_most(kWindowEntriesMax),
-              "what the proved operations say"),
-        field("words", &Evidence::words, at_most(kWindowEntriesMax + 16),
-              "the answer in sentences"),
-        field("limits", &Evidence::limits, at_most(64), "what this does not prove"));
-  }
+  FIELDS(Evidence){
+      FIELD(texts, "version of the tables of texts, names and facts"),
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(header, "the block under whose roots the proofs stand"),
+      FIELD(certified_header, "null if header itself is certified; else a later header that is"),
+      FIELD(history, at_most(64),
+            "inclusion path of header in certified_header.history_root; else empty"),
+      FIELD(certificate, "of certified_header if present, else of header"),
+      FIELD(trail, at_most(kTrailLinksMax), "changes of validators since the genesis"),
+      FIELD(facts, at_most(kWindowEntriesMax), "what the proved operations say"),
+      FIELD(words, at_most(kWindowEntriesMax + 16), "the answer in sentences"),
+      FIELD(limits, at_most(64), "what this does not prove"),
+  };
 };
 
 /// The name of the question's kind in the file: log_window, operation or state.

@@ -22,7 +22,6 @@ inline constexpr auto kPersonStatementObject = static_cast<crypto::ObjectType>(1
 
 /// The signed content.
 struct PersonLink {
-  static constexpr std::string_view kTypeName = "PersonLink";
   Version<1> version;
   InstitutionId audience;  ///< as in SubjectId: an insurer; zeros = care
   Pseudonym pseudonym;
@@ -30,47 +29,36 @@ struct PersonLink {
   TimeMs made_at;
   PublicKey signer;
 
-  friend bool operator==(const PersonLink&, const PersonLink&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PersonLink::version, "format version"),
-        field("audience", &PersonLink::audience,
-              "institution that may derive the pseudonym; "
-              "zeros = care"),
-        field("pseudonym", &PersonLink::pseudonym, "pseudonym of the person for this audience"),
-        field("person", &PersonLink::person, "H(\"subject\" || salt || number)"),
-        field("made_at", &PersonLink::made_at, "when the bureau stated it, ms"),
-        field("signer", &PersonLink::signer, "member of the bureau"));
-  }
+  FIELDS(PersonLink){
+      FIELD(audience, "institution that may derive the pseudonym; zeros = care"),
+      FIELD(pseudonym, "pseudonym of the person for this audience"),
+      FIELD(person, "H(\"subject\" || salt || number)"),
+      FIELD(made_at, "when the bureau stated it, ms"),
+      FIELD(signer, "member of the bureau"),
+  };
 };
 
 /// Opens the commitment PersonLink::person.
 struct PersonNumber {
-  static constexpr std::string_view kTypeName = "PersonNumber";
   std::string number;
   Salt salt;
 
-  friend bool operator==(const PersonNumber&, const PersonNumber&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("number", &PersonNumber::number, between(1, 128), "normalized number of the person"),
-        field("salt", &PersonNumber::salt, "random"));
-  }
+  FIELDS(PersonNumber){
+      FIELD(number, between(1, 128), "normalized number of the person"),
+      FIELD(salt, "random"),
+  };
 };
 
 struct PersonStatement {
-  static constexpr std::string_view kTypeName = "PersonStatement";
   PersonLink link;
   Signature signature;
   std::optional<PersonNumber> number;  ///< none: the number stays sealed
 
-  friend bool operator==(const PersonStatement&, const PersonStatement&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("link", &PersonStatement::link, "what is signed"),
-        field("signature", &PersonStatement::signature, "by link.signer, object type 16"),
-        field("number", &PersonStatement::number, "opens link.person; null: the number is sealed"));
-  }
+  FIELDS(PersonStatement){
+      FIELD(link, "what is signed"),
+      FIELD(signature, "by link.signer, object type 16"),
+      FIELD(number, "opens link.person; null: the number is sealed"),
+  };
 };
 
 /// States that the pseudonym belongs to `number`, which must be normalized (vault/subject_keys.h).

@@ -48,58 +48,46 @@ struct HeightSpan {
 };
 
 struct ArchiveHead {
-  static constexpr std::string_view kTypeName = "ArchiveHead";
   static constexpr std::size_t kBytes = 49;
   Version<1> version;
   ChainId chain_id;
   Height first;
   Height last;
 
-  friend bool operator==(const ArchiveHead&, const ArchiveHead&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &ArchiveHead::version, "format version"),
-                      field("chain_id", &ArchiveHead::chain_id, "H(canonical genesis)"),
-                      field("first", &ArchiveHead::first, "lowest height, not 0"),
-                      field("last", &ArchiveHead::last, "highest height"));
-  }
+  FIELDS(ArchiveHead){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(first, "lowest height, not 0"),
+      FIELD(last, "highest height"),
+  };
 };
 
 /// One line of the index. A frame holds the blocks from `first` up to the next frame's first
 /// height.
 struct ArchivedFrame {
-  static constexpr std::string_view kTypeName = "ArchivedFrame";
   static constexpr std::size_t kBytes = 48;
   Height first;
   std::uint64_t offset = 0;
   Hash hash;
 
-  friend bool operator==(const ArchivedFrame&, const ArchivedFrame&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("first", &ArchivedFrame::first, "height of its first block"),
-        field("offset", &ArchivedFrame::offset, "where the frame begins in the file"),
-        field("hash", &ArchivedFrame::hash, "SHA-256 of the frame's bytes, as they stand here"));
-  }
+  FIELDS(ArchivedFrame){
+      FIELD(first, "height of its first block"),
+      FIELD(offset, "where the frame begins in the file"),
+      FIELD(hash, "SHA-256 of the frame's bytes, as they stand here"),
+  };
 };
 
 /// Proves the last header of a file and, through parent_hash, all headers below it.
 struct ArchiveCertificate {
-  static constexpr std::string_view kTypeName = "ArchiveCertificate";
   Version<1> version;
   std::vector<EpochTransition> trail;
   std::vector<Header> later;
   crypto::ExecCertificate certificate;
 
-  friend bool operator==(const ArchiveCertificate&, const ArchiveCertificate&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &ArchiveCertificate::version, "format version"),
-                      field("trail", &ArchiveCertificate::trail, at_most(4096),
-                            "changes of validators since the genesis"),
-                      field("later", &ArchiveCertificate::later, at_most(1024),
-                            "headers above the file's last one, up to the certified one"),
-                      field("certificate", &ArchiveCertificate::certificate,
-                            "of the last of these, or of the file's last header"));
-  }
+  FIELDS(ArchiveCertificate){
+      FIELD(trail, at_most(4096), "changes of validators since the genesis"),
+      FIELD(later, at_most(1024), "headers above the file's last one, up to the certified one"),
+      FIELD(certificate, "of the last of these, or of the file's last header"),
+  };
 };
 
 /// The common name of both files without its ending: "blocks-0000000001-0000010000".

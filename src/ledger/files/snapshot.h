@@ -25,7 +25,6 @@ namespace baolian::ledger {
 inline constexpr std::uint32_t kSnapshotLaterHeadersMax = 1024;
 
 struct SnapshotHead {
-  static constexpr std::string_view kTypeName = "SnapshotHead";
   Version<1> version;
   Header header;  ///< its state_root is what the chunks are checked against
   std::vector<Header> later_headers;
@@ -34,23 +33,15 @@ struct SnapshotHead {
   std::vector<EpochTransition> trail;
   std::optional<crypto::EpochRecord> pending;
 
-  friend bool operator==(const SnapshotHead&, const SnapshotHead&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &SnapshotHead::version, "format version"),
-        field("header", &SnapshotHead::header, "header of the snapshot's height"),
-        field(
-            "later_headers", &SnapshotHead::later_headers, at_most(kSnapshotLaterHeadersMax),
+  FIELDS(SnapshotHead){
+      FIELD(header, "header of the snapshot's height"),
+      FIELD(later_headers, at_most(kSnapshotLaterHeadersMax),
             "headers of the following heights up to the certificate's; none if it is of this one"),
-        field("certificate", &SnapshotHead::certificate,
-              "ExecCert of the header, or of the last of later_headers"),
-        field("history", &SnapshotHead::history,
-              "frontier over the hashes of headers 0..height-1; gives history_root"),
-        field("trail", &SnapshotHead::trail, at_most(kTrailLinksMax),
-              "changes of validators since the genesis"),
-        field("pending", &SnapshotHead::pending,
-              "EPOCH record of the change that the header announces"));
-  }
+      FIELD(certificate, "ExecCert of the header, or of the last of later_headers"),
+      FIELD(history, "frontier over the hashes of headers 0..height-1; gives history_root"),
+      FIELD(trail, at_most(kTrailLinksMax), "changes of validators since the genesis"),
+      FIELD(pending, "EPOCH record of the change that the header announces"),
+  };
 };
 
 /// Verifies that everything in the head follows from the genesis and the signatures of quorums.

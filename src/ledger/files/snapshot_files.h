@@ -24,18 +24,15 @@ namespace baolian::ledger {
 inline constexpr std::uint32_t kChunkBytesMax = 256U << 20;
 
 struct SnapshotIndex {
-  static constexpr std::string_view kTypeName = "SnapshotIndex";
   Version<1> version;
   SnapshotHead head;
   std::vector<std::uint64_t> ends;  ///< end offset of each chunk in `chunks`, ascending
 
-  friend bool operator==(const SnapshotIndex&, const SnapshotIndex&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &SnapshotIndex::version, "format version"),
-                      field("head", &SnapshotIndex::head, "under which header the chunks stand"),
-                      field("ends", &SnapshotIndex::ends, at_most(kChunkCount),
-                            "4,096 offsets: where each chunk ends in the file of chunks"));
-  }
+  FIELDS(SnapshotIndex){
+      FIELD(head, "under which header the chunks stand"),
+      FIELD(ends, at_most(kChunkCount),
+            "4,096 offsets: where each chunk ends in the file of chunks"),
+  };
 };
 
 /// Writes the chunks of a cut to DIRECTORY/chunks, durably. Removes an existing DIRECTORY first.

@@ -19,35 +19,28 @@ inline constexpr std::uint16_t kChunkCount = 1U << kChunkBits;
 inline constexpr std::uint32_t kChunkRowsMax = 1U << 20;
 
 struct StateRow {
-  static constexpr std::string_view kTypeName = "StateRow";
   Bytes key;
   Bytes value;
 
-  friend bool operator==(const StateRow&, const StateRow&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("key", &StateRow::key, at_most(kStateKeyBytesMax), "natural key"),
-        field("value", &StateRow::value, at_most(kStateValueBytesMax), "canonical value"));
-  }
+  FIELDS(StateRow){
+      FIELD(key, at_most(kStateKeyBytesMax), "natural key"),
+      FIELD(value, at_most(kStateValueBytesMax), "canonical value"),
+  };
 };
 
 struct StateChunk {
-  static constexpr std::string_view kTypeName = "StateChunk";
   Version<1> version;
   Height height;             ///< of the header whose state_root proves the chunk
   std::uint16_t number = 0;  ///< the first 12 bits of every kh
   std::vector<StateRow> rows;
   StateProof proof;
 
-  friend bool operator==(const StateChunk&, const StateChunk&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &StateChunk::version, "format version"),
-                      field("height", &StateChunk::height, "height of the state"),
-                      field("number", &StateChunk::number, "first 12 bits of every kh, 0..4095"),
-                      field("rows", &StateChunk::rows, at_most(kChunkRowsMax), "ascending by key"),
-                      field("proof", &StateChunk::proof,
-                            "12 siblings from the root down; fewer if the path ends earlier"));
-  }
+  FIELDS(StateChunk){
+      FIELD(height, "height of the state"),
+      FIELD(number, "first 12 bits of every kh, 0..4095"),
+      FIELD(rows, at_most(kChunkRowsMax), "ascending by key"),
+      FIELD(proof, "12 siblings from the root down; fewer if the path ends earlier"),
+  };
 };
 
 /// The number of the chunk to which a key belongs.

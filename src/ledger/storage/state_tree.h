@@ -22,29 +22,24 @@ namespace baolian::ledger {
 /// Proves under a root that a key has a value, or that it is absent. The path follows the bits of
 /// kh from the most significant bit of byte 0.
 struct StateProof {
-  static constexpr std::string_view kTypeName = "StateProof";
   /// Sibling hashes from the root down to the end of the path; zeros for an empty sibling.
   std::vector<Hash> siblings;
   /// Only in proofs of absence: kh and H(value) of the other key's leaf at the end of the path.
   /// None if the path ends at an empty subtree.
   struct OtherLeaf {
-    static constexpr std::string_view kTypeName = "OtherLeaf";
     Hash key_hash;
     Hash value_hash;
-    friend bool operator==(const OtherLeaf&, const OtherLeaf&) = default;
-    static constexpr auto fields() {
-      return field_list(field("key_hash", &OtherLeaf::key_hash, "kh of the leaf that is there"),
-                        field("value_hash", &OtherLeaf::value_hash, "H(value) of that leaf"));
-    }
+    FIELDS(OtherLeaf){
+        FIELD(key_hash, "kh of the leaf that is there"),
+        FIELD(value_hash, "H(value) of that leaf"),
+    };
   };
   std::optional<OtherLeaf> other_leaf;
 
-  friend bool operator==(const StateProof&, const StateProof&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("siblings", &StateProof::siblings, at_most(256), "from the root down"),
-        field("other_leaf", &StateProof::other_leaf, "absence: the leaf found instead"));
-  }
+  FIELDS(StateProof){
+      FIELD(siblings, at_most(256), "from the root down"),
+      FIELD(other_leaf, "absence: the leaf found instead"),
+  };
 };
 
 /// Returns: Errc::bad_proof unless `key` has `value` under `root`; nullopt means that the key is

@@ -116,24 +116,20 @@ std::unique_ptr<KeyValueStore> make_memory_store();
 /// A stored block. `batch` is the canonical consensus batch, `transactions` its bodies in order,
 /// `receipts` the canonical receipts in leaf order.
 struct StoredBlock {
-  static constexpr std::string_view kTypeName = "StoredBlock";
   Version<1> version;
   Header header;
   Bytes batch;
   std::vector<Bytes> transactions;
   std::vector<Bytes> receipts;
 
-  friend bool operator==(const StoredBlock&, const StoredBlock&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &StoredBlock::version, "format version"),
-        field("header", &StoredBlock::header, "the header that EXEC signs"),
-        field("batch", &StoredBlock::batch, at_most(512 * 1024), "canonical batch of consensus"),
-        field("transactions", &StoredBlock::transactions, list_of_bytes(5000, kTransactionBytesMax),
-              "canonical transactions in batch order"),
-        field("receipts", &StoredBlock::receipts, list_of_bytes(20000, 512 * 1024),
-              "canonical receipts in the order of the operation leaves"));
-  }
+  FIELDS(StoredBlock){
+      FIELD(header, "the header that EXEC signs"),
+      FIELD(batch, at_most(512 * 1024), "canonical batch of consensus"),
+      FIELD(transactions, list_of_bytes(5000, kTransactionBytesMax),
+            "canonical transactions in batch order"),
+      FIELD(receipts, list_of_bytes(20000, 512 * 1024),
+            "canonical receipts in the order of the operation leaves"),
+  };
 };
 
 }  // namespace baolian::ledger

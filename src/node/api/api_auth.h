@@ -20,7 +20,6 @@ using ApiNonce = FixedBytes<struct ApiNonceTag, 16>;
 
 /// The object that an API request signs, under ObjectType::api_request, epoch 0.
 struct ApiRequest {
-  static constexpr std::string_view kTypeName = "ApiRequest";
   std::string method;
   std::string target;  ///< path and query as sent
   Hash body_hash;      ///< SHA-256 of the body, even if it is empty
@@ -28,15 +27,14 @@ struct ApiRequest {
   ApiNonce nonce;
   Hash server;  ///< fingerprint of the HTTPS certificate that the client has pinned
 
-  static constexpr auto fields() {
-    return field_list(field("method", &ApiRequest::method, at_most(16), "GET, POST ..."),
-                      field("target", &ApiRequest::target, at_most(4096), "path and query as sent"),
-                      field("body_hash", &ApiRequest::body_hash, "SHA-256 of the body"),
-                      field("time", &ApiRequest::time, "client's clock, ms"),
-                      field("nonce", &ApiRequest::nonce, "random, accepted once"),
-                      field("server", &ApiRequest::server,
-                            "SHA-256 of the node's HTTPS certificate; zeros = any node"));
-  }
+  FIELDS(ApiRequest){
+      FIELD(method, at_most(16), "GET, POST ..."),
+      FIELD(target, at_most(4096), "path and query as sent"),
+      FIELD(body_hash, "SHA-256 of the body"),
+      FIELD(time, "client's clock, ms"),
+      FIELD(nonce, "random, accepted once"),
+      FIELD(server, "SHA-256 of the node's HTTPS certificate; zeros = any node"),
+  };
 };
 
 inline constexpr std::uint64_t kApiWindowMs = 60'000;

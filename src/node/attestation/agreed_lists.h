@@ -28,7 +28,6 @@
 namespace baolian::node {
 
 struct AgreedListHead {
-  static constexpr std::string_view kTypeName = "AgreedListHead";
   Version<1> version;
   AgreedScope scope;
   TimeMs agreed_at;  ///< start of the day on which the list was made; 0: unknown
@@ -36,15 +35,13 @@ struct AgreedListHead {
   MemberId officer;
   std::uint32_t persons = 0;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &AgreedListHead::version, "format version"),
-        field("scope", &AgreedListHead::scope, "to what the persons agreed"),
-        field("agreed_at", &AgreedListHead::agreed_at, "when it was drawn up, ms; 0 = not said"),
-        field("taken_at", &AgreedListHead::taken_at, "newest block when it was taken, ms"),
-        field("officer", &AgreedListHead::officer, "member who brought it"),
-        field("persons", &AgreedListHead::persons, "number of persons"));
-  }
+  FIELDS(AgreedListHead){
+      FIELD(scope, "to what the persons agreed"),
+      FIELD(agreed_at, "when it was drawn up, ms; 0 = not said"),
+      FIELD(taken_at, "newest block when it was taken, ms"),
+      FIELD(officer, "member who brought it"),
+      FIELD(persons, "number of persons"),
+  };
 };
 
 /// Threads: safe for concurrent use.

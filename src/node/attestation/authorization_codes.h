@@ -35,7 +35,6 @@ Result<CodeText> read_code(std::string_view typed);
 
 /// What a code authorizes.
 struct Authorization {
-  static constexpr std::string_view kTypeName = "Authorization";
   Version<1> version;
   AttestedAct act{AttestedAct::consent};
   contracts::SubjectId subject;
@@ -47,33 +46,29 @@ struct Authorization {
   MemberId officer;   ///< who issued it
   Hash used_for;      ///< the consent or key that it was used for; zeros: unused
 
-  static constexpr auto fields() {
-    return field_list(field("version", &Authorization::version, "format version"),
-                      field("act", &Authorization::act, "what it may be used for"),
-                      field("subject", &Authorization::subject, "the person"),
-                      field("giver", &Authorization::giver, "who agreed"),
-                      field("guardian", &Authorization::guardian, "the guardian, or zeros"),
-                      field("scope", &Authorization::scope, "to what"),
-                      field("agreed_at", &Authorization::agreed_at, "newest block then, ms"),
-                      field("expires_at", &Authorization::expires_at, "by the node's clock, ms"),
-                      field("officer", &Authorization::officer, "member who gave it out"),
-                      field("used_for", &Authorization::used_for,
-                            "consent or key that it was used for; zeros = unused"));
-  }
+  FIELDS(Authorization){
+      FIELD(act, "what it may be used for"),
+      FIELD(subject, "the person"),
+      FIELD(giver, "who agreed"),
+      FIELD(guardian, "the guardian, or zeros"),
+      FIELD(scope, "to what"),
+      FIELD(agreed_at, "newest block then, ms"),
+      FIELD(expires_at, "by the node's clock, ms"),
+      FIELD(officer, "member who gave it out"),
+      FIELD(used_for, "consent or key that it was used for; zeros = unused"),
+  };
 };
 
 /// Wrong codes of one person or institution.
 struct WrongCodes {
-  static constexpr std::string_view kTypeName = "WrongCodes";
   Version<1> version;
   std::uint32_t count = 0;
   TimeMs last_at;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &WrongCodes::version, "format version"),
-                      field("count", &WrongCodes::count, "since the last pause"),
-                      field("last_at", &WrongCodes::last_at, "by the node's clock, ms"));
-  }
+  FIELDS(WrongCodes){
+      FIELD(count, "since the last pause"),
+      FIELD(last_at, "by the node's clock, ms"),
+  };
 };
 
 /// Threads: safe for concurrent use.

@@ -13,30 +13,25 @@ inline constexpr std::uint8_t kEscrowRequest = 0xDC;
 inline constexpr std::uint8_t kEscrowReply = 0xDD;
 
 struct EscrowRequest {
-  static constexpr std::string_view kTypeName = "EscrowRequest";
   Version<kEscrowRequest> version;
   RequestId request;
   Commitment decision;  ///< as on the chain
 
-  static constexpr auto fields() {
-    return field_list(field("version", &EscrowRequest::version, "0xDC"),
-                      field("request", &EscrowRequest::request, "names the reply"),
-                      field("decision", &EscrowRequest::decision, "commitment to the decision"));
-  }
+  FIELDS(EscrowRequest){
+      FIELD(request, "names the reply"),
+      FIELD(decision, "commitment to the decision"),
+  };
 };
 
 struct EscrowReply {
-  static constexpr std::string_view kTypeName = "EscrowReply";
   Version<kEscrowReply> version;
   RequestId request;
   Bytes escrow;  ///< empty: not available
 
-  static constexpr auto fields() {
-    return field_list(field("version", &EscrowReply::version, "0xDD"),
-                      field("request", &EscrowReply::request, "of the request"),
-                      field("escrow", &EscrowReply::escrow, at_most(5 * 1024 * 1024),
-                            "sealed escrow; empty = not there"));
-  }
+  FIELDS(EscrowReply){
+      FIELD(request, "of the request"),
+      FIELD(escrow, at_most(5 * 1024 * 1024), "sealed escrow; empty = not there"),
+  };
 };
 
 }  // namespace baolian::node

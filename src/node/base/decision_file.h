@@ -18,45 +18,35 @@ using contracts::BalanceOpening;
 
 /// Opens a Pedersen commitment that this node did not compute: a balance from a hospital.
 struct SumOpening {
-  static constexpr std::string_view kTypeName = "SumOpening";
   GroupElement sum;
   BalanceOpening opening;
 
-  static constexpr auto fields() {
-    return field_list(field("sum", &SumOpening::sum, "the commitment"),
-                      field("opening", &SumOpening::opening, "what it opens to"));
-  }
+  FIELDS(SumOpening){FIELD(sum, "the commitment"), FIELD(opening, "what it opens to")};
 };
 
 struct SumOpenings {
-  static constexpr std::string_view kTypeName = "SumOpenings";
   Version<1> version;
   std::vector<SumOpening> sums;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &SumOpenings::version, "format version"),
-                      field("sums", &SumOpenings::sums, at_most(1024), "by commitment"));
-  }
+  FIELDS(SumOpenings){FIELD(sums, at_most(1024), "by commitment")};
 };
 
 /// Opens commit("accumulator", salt, AccumulatorAmount).
 struct AccumulatorOpening {
-  static constexpr std::string_view kTypeName = "AccumulatorOpening";
   std::uint16_t id = 0;
   std::uint64_t amount = 0;
   Salt salt;
 
-  static constexpr auto fields() {
-    return field_list(field("id", &AccumulatorOpening::id, "which accumulator"),
-                      field("amount", &AccumulatorOpening::amount, "minor units"),
-                      field("salt", &AccumulatorOpening::salt, "of the commitment"));
-  }
+  FIELDS(AccumulatorOpening){
+      FIELD(id, "which accumulator"),
+      FIELD(amount, "minor units"),
+      FIELD(salt, "of the commitment"),
+  };
 };
 
 /// Everything needed to open and recompute one decision; the content of the escrow. The hospital's
 /// copy has only the payouts and balances that the insurer disclosed to it.
 struct DecisionFile {
-  static constexpr std::string_view kTypeName = "DecisionFile";
   Version<1> version;
   Bytes content;                         ///< canonical ClaimsDecide
   std::vector<BalanceOpening> payouts;   ///< one per line of the bill
@@ -68,37 +58,27 @@ struct DecisionFile {
   std::vector<contracts::InvoiceBalance> standings;  ///< before the decision
   std::optional<contracts::Ruling> ruling;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &DecisionFile::version, "format version"),
-        field("content", &DecisionFile::content, at_most(64 * 1024), "canonical ClaimsDecide"),
-        field("payouts", &DecisionFile::payouts, at_most(contracts::kPayoutLinesMax),
-              "open the payouts, line by line"),
-        field("balances", &DecisionFile::balances, at_most(contracts::kPayoutLinesMax),
-              "open the balances afterwards, line by line"),
-        field("total", &DecisionFile::total, "opens the policy's total afterwards"),
-        field("accumulators", &DecisionFile::accumulators, at_most(contracts::kAccumulatorsMax),
-              "open the accumulators afterwards"),
-        field("decision", &DecisionFile::decision, at_most(4 * 1024 * 1024), "canonical Decision"),
-        field("decision_salt", &DecisionFile::decision_salt, "opens the decision's commitment"),
-        field("standings", &DecisionFile::standings, at_most(contracts::kInvoicesMax),
-              "what remained of the payload's invoices"),
-        field("ruling", &DecisionFile::ruling, "of a person, if one decided"));
-  }
+  FIELDS(DecisionFile){
+      FIELD(content, at_most(64 * 1024), "canonical ClaimsDecide"),
+      FIELD(payouts, at_most(contracts::kPayoutLinesMax), "open the payouts, line by line"),
+      FIELD(balances, at_most(contracts::kPayoutLinesMax),
+            "open the balances afterwards, line by line"),
+      FIELD(total, "opens the policy's total afterwards"),
+      FIELD(accumulators, at_most(contracts::kAccumulatorsMax), "open the accumulators afterwards"),
+      FIELD(decision, at_most(4 * 1024 * 1024), "canonical Decision"),
+      FIELD(decision_salt, "opens the decision's commitment"),
+      FIELD(standings, at_most(contracts::kInvoicesMax), "what remained of the payload's invoices"),
+      FIELD(ruling, "of a person, if one decided"),
+  };
 };
 
 /// Version 2: version 1 and the entries that a reviewer made beside the ruling.
 struct DecisionFile2 {
-  static constexpr std::string_view kTypeName = "DecisionFile2";
   Version<2> version;
   DecisionFile file;
   contracts::RulingEntries entries;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &DecisionFile2::version, "format version"),
-                      field("file", &DecisionFile2::file, "as in version 1"),
-                      field("entries", &DecisionFile2::entries, "of its ruling"));
-  }
+  FIELDS(DecisionFile2){FIELD(file, "as in version 1"), FIELD(entries, "of its ruling")};
 };
 
 /// Content of the escrow before sealing: version 2 if the ruling has entries, else version 1.
@@ -108,7 +88,6 @@ Result<DecisionFile> decode_decision_file(BytesView bytes);
 
 /// A decision file and its escrow, whose hash is part of the decision's content.
 struct KeptDecision {
-  static constexpr std::string_view kTypeName = "KeptDecision";
   Version<1> version;
   DecisionFile file;
   Bytes escrow;                ///< DecisionFile, sealed to the escrow reader; empty unless payable
@@ -118,30 +97,21 @@ struct KeptDecision {
   Bytes stored() const;
   /// Reads both versions.
   static Result<KeptDecision> from_stored(BytesView bytes);
-  static constexpr auto fields() {
-    return field_list(field("version", &KeptDecision::version, "format version"),
-                      field("file", &KeptDecision::file, "what opens it"),
-                      field("escrow", &KeptDecision::escrow, at_most(5 * 1024 * 1024),
-                            "sealed for the regulator"),
-                      field("explanation_zh", &KeptDecision::explanation_zh,
-                            at_most(contracts::kExplanationBytesMax), "in Chinese"),
-                      field("explanation_en", &KeptDecision::explanation_en,
-                            at_most(contracts::kExplanationBytesMax), "in English"));
-  }
+  FIELDS(KeptDecision){
+      FIELD(file, "what opens it"),
+      FIELD(escrow, at_most(5 * 1024 * 1024), "sealed for the regulator"),
+      FIELD(explanation_zh, at_most(contracts::kExplanationBytesMax), "in Chinese"),
+      FIELD(explanation_en, at_most(contracts::kExplanationBytesMax), "in English"),
+  };
 };
 
 /// Version 2 of KeptDecision, extended like DecisionFile2.
 struct KeptDecision2 {
-  static constexpr std::string_view kTypeName = "KeptDecision2";
   Version<2> version;
   KeptDecision kept;
   contracts::RulingEntries entries;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &KeptDecision2::version, "format version"),
-                      field("kept", &KeptDecision2::kept, "as in version 1"),
-                      field("entries", &KeptDecision2::entries, "of its ruling"));
-  }
+  FIELDS(KeptDecision2){FIELD(kept, "as in version 1"), FIELD(entries, "of its ruling")};
 };
 
 /// H("escrow" || sealed bytes): ClaimsDecide::escrow.

@@ -18,7 +18,6 @@
 namespace baolian::node {
 
 struct StaffEntry {
-  static constexpr std::string_view kTypeName = "StaffEntry";
   /// `evidence` begins with this if the action was refused. The reason follows.
   static constexpr std::string_view kRefused = "REFUSED: ";
   TimeMs at;
@@ -28,16 +27,14 @@ struct StaffEntry {
   std::string evidence;   ///< of an action for a person: number of the form, or another kind
   Commitment commitment;  ///< to that evidence, as on the chain; zeros for a question
 
-  friend bool operator==(const StaffEntry&, const StaffEntry&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("at", &StaffEntry::at, "by the node's clock, ms"),
-        field("member", &StaffEntry::member, "who acted or asked"),
-        field("action", &StaffEntry::action, at_most(32), "as the command is called"),
-        field("about", &StaffEntry::about, at_most(128), "person id, consent or claim"),
-        field("evidence", &StaffEntry::evidence, at_most(192), "number of the form, or its kind"),
-        field("commitment", &StaffEntry::commitment, "to the evidence; zeros for a question"));
-  }
+  FIELDS(StaffEntry){
+      FIELD(at, "by the node's clock, ms"),
+      FIELD(member, "who acted or asked"),
+      FIELD(action, at_most(32), "as the command is called"),
+      FIELD(about, at_most(128), "person id, consent or claim"),
+      FIELD(evidence, at_most(192), "number of the form, or its kind"),
+      FIELD(commitment, "to the evidence; zeros for a question"),
+  };
 };
 
 /// Threads: safe for concurrent use.
@@ -73,16 +70,13 @@ class StaffLog {
 
  private:
   struct Part {
-    static constexpr std::string_view kTypeName = "StaffLogPart";
     Version<1> version;
     std::uint64_t first = 0;
     std::vector<StaffEntry> entries;
-    static constexpr auto fields() {
-      return field_list(
-          field("version", &Part::version, "format version"),
-          field("first", &Part::first, "number of the first entry"),
-          field("entries", &Part::entries, at_most(kEntriesOfFile), "in order of time"));
-    }
+    NAMED_FIELDS(Part, "StaffLogPart"){
+        FIELD(first, "number of the first entry"),
+        FIELD(entries, at_most(kEntriesOfFile), "in order of time"),
+    };
   };
   StaffLog(vault::SealedDirectory files, std::string directory)
       : files_(std::move(files)), directory_(std::move(directory)) {}

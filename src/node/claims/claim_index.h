@@ -21,14 +21,10 @@ namespace baolian::node {
 
 /// The rows that a claim has in the indexes.
 struct IndexKeys {
-  static constexpr std::string_view kTypeName = "IndexKeys";
   Version<1> version;
   std::vector<Bytes> keys;  ///< ascending
 
-  static constexpr auto fields() {
-    return field_list(field("version", &IndexKeys::version, "format version"),
-                      field("keys", &IndexKeys::keys, list_of_bytes(256, 128), "with their table"));
-  }
+  FIELDS(IndexKeys){FIELD(keys, list_of_bytes(256, 128), "with their table")};
 };
 
 /// In place of a phase in kClaimsByTime.

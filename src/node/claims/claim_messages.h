@@ -32,142 +32,113 @@ inline constexpr std::string_view kOpeningsKeptBefore = "countersigned late";
 
 /// What a countersigner needs to check a decision.
 struct CountersignBody {
-  static constexpr std::string_view kTypeName = "CountersignBody";
   Version<1> version;
   Bytes content;                        ///< canonical ClaimsDecide
   std::vector<BalanceOpening> payouts;  ///< one per line
   Bytes escrow;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &CountersignBody::version, "format version"),
-        field("content", &CountersignBody::content, at_most(64 * 1024), "canonical ClaimsDecide"),
-        field("payouts", &CountersignBody::payouts, at_most(contracts::kPayoutLinesMax),
-              "open the payouts, line by line"),
-        field("escrow", &CountersignBody::escrow, at_most(5 * 1024 * 1024), "sealed escrow"));
-  }
+  FIELDS(CountersignBody){
+      FIELD(content, at_most(64 * 1024), "canonical ClaimsDecide"),
+      FIELD(payouts, at_most(contracts::kPayoutLinesMax), "open the payouts, line by line"),
+      FIELD(escrow, at_most(5 * 1024 * 1024), "sealed escrow"),
+  };
 };
 
 struct CountersignRequest {
-  static constexpr std::string_view kTypeName = "CountersignRequest";
   Version<kCountersignRequest> version;
   RequestId request;
   Height height;  ///< height of the state used; a node that is behind answers later
   Bytes sealed;   ///< CountersignBody, to the reporter's vault
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &CountersignRequest::version, "0xD4"),
-        field("request", &CountersignRequest::request, "names the reply"),
-        field("height", &CountersignRequest::height, "whose state the decision is on"),
-        field("sealed", &CountersignRequest::sealed, at_most(6 * 1024 * 1024),
-              "CountersignBody for the reporter's vault"));
-  }
+  FIELDS(CountersignRequest){
+      FIELD(request, "names the reply"),
+      FIELD(height, "whose state the decision is on"),
+      FIELD(sealed, at_most(6 * 1024 * 1024), "CountersignBody for the reporter's vault"),
+  };
 };
 
 struct CountersignReply {
-  static constexpr std::string_view kTypeName = "CountersignReply";
   Version<kCountersignReply> version;
   RequestId request;
   std::optional<ledger::Cosignature> cosignature;  ///< nullopt: refused
   std::string reason;                              ///< of a refusal; no personal data
 
-  static constexpr auto fields() {
-    return field_list(field("version", &CountersignReply::version, "0xD5"),
-                      field("request", &CountersignReply::request, "of the request"),
-                      field("cosignature", &CountersignReply::cosignature, "none: refused"),
-                      field("reason", &CountersignReply::reason, at_most(512), "of a refusal"));
-  }
+  FIELDS(CountersignReply){
+      FIELD(request, "of the request"),
+      FIELD(cosignature, "none: refused"),
+      FIELD(reason, at_most(512), "of a refusal"),
+  };
 };
 
 /// Asks for the openings of the current balances of a claim's invoices.
 struct BalanceRequest {
-  static constexpr std::string_view kTypeName = "BalanceRequest";
   Version<kBalanceRequest> version;
   RequestId request;
   Height height;
   ClaimId claim;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &BalanceRequest::version, "0xD6"),
-                      field("request", &BalanceRequest::request, "names the reply"),
-                      field("height", &BalanceRequest::height, "as in CountersignRequest"),
-                      field("claim", &BalanceRequest::claim, "claim of the asking insurer"));
-  }
+  FIELDS(BalanceRequest){
+      FIELD(request, "names the reply"),
+      FIELD(height, "as in CountersignRequest"),
+      FIELD(claim, "claim of the asking insurer"),
+  };
 };
 
 struct BalanceReply {
-  static constexpr std::string_view kTypeName = "BalanceReply";
   Version<kBalanceReply> version;
   RequestId request;
   Bytes sealed;  ///< SumOpenings, to the insurer's vault; empty: refused
   std::string reason;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &BalanceReply::version, "0xD7"),
-                      field("request", &BalanceReply::request, "of the request"),
-                      field("sealed", &BalanceReply::sealed, at_most(256 * 1024),
-                            "SumOpenings for the insurer's vault; empty = refused"),
-                      field("reason", &BalanceReply::reason, at_most(512), "of a refusal"));
-  }
+  FIELDS(BalanceReply){
+      FIELD(request, "of the request"),
+      FIELD(sealed, at_most(256 * 1024), "SumOpenings for the insurer's vault; empty = refused"),
+      FIELD(reason, at_most(512), "of a refusal"),
+  };
 };
 
 /// An insurer asks the regulator's node to open the escrow of one of its own decisions. Older
 /// programs ignore both messages.
 struct OpeningsRequest {
-  static constexpr std::string_view kTypeName = "OpeningsRequest";
   Version<kOpeningsRequest> version;
   RequestId request;
   ClaimId claim;
   std::uint16_t number = 0;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &OpeningsRequest::version, "0xEE"),
-                      field("request", &OpeningsRequest::request, "names the reply"),
-                      field("claim", &OpeningsRequest::claim, "claim of the asking insurer"),
-                      field("number", &OpeningsRequest::number, "number of the decision"));
-  }
+  FIELDS(OpeningsRequest){
+      FIELD(request, "names the reply"),
+      FIELD(claim, "claim of the asking insurer"),
+      FIELD(number, "number of the decision"),
+  };
 };
 
 struct OpeningsReply {
-  static constexpr std::string_view kTypeName = "OpeningsReply";
   Version<kOpeningsReply> version;
   RequestId request;
   Bytes sealed;  ///< content of the escrow, to the insurer's vault; empty: refused or not there
   Bytes escrow;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &OpeningsReply::version, "0xEF"),
-                      field("request", &OpeningsReply::request, "of the request"),
-                      field("sealed", &OpeningsReply::sealed, at_most(5 * 1024 * 1024),
-                            "content of the escrow for the insurer's vault; empty = refused"),
-                      field("escrow", &OpeningsReply::escrow, at_most(5 * 1024 * 1024),
-                            "the sealed escrow that the decision names"));
-  }
+  FIELDS(OpeningsReply){
+      FIELD(request, "of the request"),
+      FIELD(sealed, at_most(5 * 1024 * 1024),
+            "content of the escrow for the insurer's vault; empty = refused"),
+      FIELD(escrow, at_most(5 * 1024 * 1024), "the sealed escrow that the decision names"),
+  };
 };
 
 /// Asks for a public content (a product or code map) by its hash on the chain.
 struct ContentRequest {
-  static constexpr std::string_view kTypeName = "ContentRequest";
   Version<kContentRequest> version;
   Hash content;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ContentRequest::version, "0xD8"),
-                      field("content", &ContentRequest::content, "H(\"public\" || bytes)"));
-  }
+  FIELDS(ContentRequest){FIELD(content, "H(\"public\" || bytes)")};
 };
 
 struct ContentReply {
-  static constexpr std::string_view kTypeName = "ContentReply";
   Version<kContentReply> version;
   Bytes bytes;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ContentReply::version, "0xD9"),
-        field("bytes", &ContentReply::bytes, at_most(8 * 1024 * 1024), "the content"));
-  }
+  FIELDS(ContentReply){FIELD(bytes, at_most(8 * 1024 * 1024), "the content")};
 };
 
 }  // namespace baolian::node

@@ -20,7 +20,6 @@ namespace baolian::node {
 
 /// A decision that this node countersigned. The chain may not have it yet.
 struct CountersignedDecision {
-  static constexpr std::string_view kTypeName = "CountersignedDecision";
   Version<1> version;
   InstitutionId insurer;
   ClaimId claim;
@@ -28,14 +27,11 @@ struct CountersignedDecision {
   Commitment decision;
   std::uint64_t bytes = 0;  ///< about the size of what is stored
 
-  static constexpr auto fields() {
-    return field_list(field("version", &CountersignedDecision::version, "format version"),
-                      field("insurer", &CountersignedDecision::insurer, "who decided"),
-                      field("claim", &CountersignedDecision::claim, "its claim"),
-                      field("number", &CountersignedDecision::number, "of the decision"),
-                      field("decision", &CountersignedDecision::decision, "its commitment"),
-                      field("bytes", &CountersignedDecision::bytes, "about, as stored"));
-  }
+  FIELDS(CountersignedDecision){
+      FIELD(insurer, "who decided"),    FIELD(claim, "its claim"),
+      FIELD(number, "of the decision"), FIELD(decision, "its commitment"),
+      FIELD(bytes, "about, as stored"),
+  };
 };
 
 /// That a balance can be opened does not show that it is right: a decision without a

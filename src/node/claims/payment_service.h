@@ -48,20 +48,16 @@ class PaymentService {
 /// One payment of the embedded service, in <decision>.json, mode 0600, in the JSON form of this
 /// type (ledger/json.h). A payment was made if and only if its file exists. It is not encrypted.
 struct PaymentFile {
-  static constexpr std::string_view kTypeName = "PaymentFile";
   Version<1> version;
   PaymentInstruction instruction;
   std::string reference;
   TimeMs paid_at;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PaymentFile::version, "format version"),
-        field("instruction", &PaymentFile::instruction, "what was paid"),
-        field("reference", &PaymentFile::reference, between(1, PaymentAnswer::kReferenceBytesMax),
-              "the service's reference"),
-        field("paid_at", &PaymentFile::paid_at, "when the file was made, ms"));
-  }
+  FIELDS(PaymentFile){
+      FIELD(instruction, "what was paid"),
+      FIELD(reference, between(1, PaymentAnswer::kReferenceBytesMax), "the service's reference"),
+      FIELD(paid_at, "when the file was made, ms"),
+  };
 };
 
 /// Writes the payment's file durably before it answers. After a crash in between, the next

@@ -21,7 +21,6 @@ namespace baolian::node {
 /// A decision that persons of the insurer sign, in two forms. Which one is posted depends on
 /// whether it is countersigned.
 struct SignedProposal {
-  static constexpr std::string_view kTypeName = "SignedProposal";
   static constexpr std::uint32_t kPersonsMax = 8;
   Version<1> version;
   Bytes content;        ///< canonical ClaimsDecide, to be countersigned
@@ -33,18 +32,14 @@ struct SignedProposal {
 
   bool is_approved() const { return approvals.size() >= persons_needed; }
   bool is_approved_alone() const { return approvals_alone.size() >= persons_needed; }
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &SignedProposal::version, "format version"),
-        field("content", &SignedProposal::content, at_most(64 * 1024), "canonical ClaimsDecide"),
-        field("content_alone", &SignedProposal::content_alone, at_most(64 * 1024),
-              "the same, uncountersigned"),
-        field("height", &SignedProposal::height, "on whose state it was computed"),
-        field("persons_needed", &SignedProposal::persons_needed, "adjusters who must sign"),
-        field("approvals", &SignedProposal::approvals, at_most(kPersonsMax), "over content"),
-        field("approvals_alone", &SignedProposal::approvals_alone, at_most(kPersonsMax),
-              "over content_alone"));
-  }
+  FIELDS(SignedProposal){
+      FIELD(content, at_most(64 * 1024), "canonical ClaimsDecide"),
+      FIELD(content_alone, at_most(64 * 1024), "the same, uncountersigned"),
+      FIELD(height, "on whose state it was computed"),
+      FIELD(persons_needed, "adjusters who must sign"),
+      FIELD(approvals, at_most(kPersonsMax), "over content"),
+      FIELD(approvals_alone, at_most(kPersonsMax), "over content_alone"),
+  };
 };
 
 class PendingDecisions {

@@ -51,7 +51,6 @@ std::string notice_text(NoticeKind kind, std::string_view institution_name,
 
 /// Identifies a person: never logged, stored only sealed.
 struct Notice {
-  static constexpr std::string_view kTypeName = "Notice";
   static constexpr std::uint32_t kRecipientBytesMax = 128;
   static constexpr std::uint32_t kTextBytesMax = 4096;
   Version<1> version;
@@ -60,14 +59,12 @@ struct Notice {
   std::string recipient;  ///< person id
   std::string text;       ///< notice_text()
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Notice::version, "format version"),
-        field("id", &Notice::id, "of the notice, the same each time it is derived"),
-        field("kind", &Notice::kind, "what happened"),
-        field("recipient", &Notice::recipient, between(1, kRecipientBytesMax), "person id"),
-        field("text", &Notice::text, between(1, kTextBytesMax), "what the person reads"));
-  }
+  FIELDS(Notice){
+      FIELD(id, "of the notice, the same each time it is derived"),
+      FIELD(kind, "what happened"),
+      FIELD(recipient, between(1, kRecipientBytesMax), "person id"),
+      FIELD(text, between(1, kTextBytesMax), "what the person reads"),
+  };
 };
 
 /// One text for all persons of an enrolment. Identifies persons: never logged.

@@ -25,22 +25,18 @@ class LocalStore;
 Hash notice_id(NoticeKind kind, const Hash& about, std::uint32_t number);
 
 struct NoticeReceipt {
-  static constexpr std::string_view kTypeName = "NoticeReceipt";
   Version<1> version;
   Hash notice;
   NoticeKind kind = NoticeKind::filed;
   std::string receipt;  ///< text of the channel
   TimeMs delivered_at;  ///< by the node's clock
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &NoticeReceipt::version, "format version"),
-        field("notice", &NoticeReceipt::notice, "id of the notice"),
-        field("kind", &NoticeReceipt::kind, "what happened"),
-        field("receipt", &NoticeReceipt::receipt, at_most(NoticeChannel::kReceiptBytesMax),
-              "what the channel said"),
-        field("delivered_at", &NoticeReceipt::delivered_at, "by the node's clock, ms"));
-  }
+  FIELDS(NoticeReceipt){
+      FIELD(notice, "id of the notice"),
+      FIELD(kind, "what happened"),
+      FIELD(receipt, at_most(NoticeChannel::kReceiptBytesMax), "what the channel said"),
+      FIELD(delivered_at, "by the node's clock, ms"),
+  };
 };
 
 /// Invariant:   a notice leaves the outbox in the commit that stores its receipt.

@@ -27,7 +27,6 @@ class LocalStore;
 /// A stay that was reported twice has two entries. Only the one whose report the chain accepted has
 /// a salt that opens the commitments.
 struct UnfiledEncounter {
-  static constexpr std::string_view kTypeName = "PendingStay";
   Version<1> version;
   EncounterId encounter;
   std::string person;  ///< normalized id
@@ -41,19 +40,15 @@ struct UnfiledEncounter {
   /// Commitment to the record list, as in the report. Identifies the entry.
   Commitment list() const { return contracts::commit_record_list(list_salt, records); }
 
-  friend bool operator==(const UnfiledEncounter&, const UnfiledEncounter&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &UnfiledEncounter::version, "format version"),
-        field("encounter", &UnfiledEncounter::encounter, "id of the encounter"),
-        field("person", &UnfiledEncounter::person, at_most(128), "normalized person id"),
-        field("admitted_day", &UnfiledEncounter::admitted_day, "civil day"),
-        field("discharged_day", &UnfiledEncounter::discharged_day, "civil day"),
-        field("list_salt", &UnfiledEncounter::list_salt, "opens the record list"),
-        field("records", &UnfiledEncounter::records, set_of(64), "the record list"),
-        field("record_commitments", &UnfiledEncounter::record_commitments, at_most(64),
-              "of those records, same order"));
-  }
+  NAMED_FIELDS(UnfiledEncounter, "PendingStay"){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(person, at_most(128), "normalized person id"),
+      FIELD(admitted_day, "civil day"),
+      FIELD(discharged_day, "civil day"),
+      FIELD(list_salt, "opens the record list"),
+      FIELD(records, set_of(64), "the record list"),
+      FIELD(record_commitments, at_most(64), "of those records, same order"),
+  };
 };
 
 /// A row that cannot be read counts as missing; the store reports that as its problem.

@@ -20,19 +20,16 @@
 namespace baolian::node {
 
 struct CardSignature {
-  static constexpr std::string_view kTypeName = "CardSignature";
   PublicKey key;
   Signature signature;
 
-  friend bool operator==(const CardSignature&, const CardSignature&) = default;
-  static constexpr auto fields() {
-    return field_list(field("key", &CardSignature::key, "of a security administrator or a node"),
-                      field("signature", &CardSignature::signature, "over the card's hash"));
-  }
+  FIELDS(CardSignature){
+      FIELD(key, "of a security administrator or a node"),
+      FIELD(signature, "over the card's hash"),
+  };
 };
 
 struct InstitutionCard {
-  static constexpr std::string_view kTypeName = "InstitutionCard";
   Version<1> version;
   TimeMs created;
   std::string short_name;           ///< 1..32 of [a-z0-9-]: names files and the node
@@ -45,21 +42,16 @@ struct InstitutionCard {
   std::optional<Hash> day_tag_check;
   std::vector<CardSignature> signatures;
 
-  friend bool operator==(const InstitutionCard&, const InstitutionCard&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &InstitutionCard::version, "format version"),
-        field("created", &InstitutionCard::created, "time of the card, ms"),
-        field("short_name", &InstitutionCard::short_name, between(1, 32), "a-z, 0-9 and -"),
-        field("institution", &InstitutionCard::institution, "as in the genesis"),
-        field("api_address", &InstitutionCard::api_address, at_most(255), "host:port of the API"),
-        field("subject_key_checks", &InstitutionCard::subject_key_checks, set_of(2),
-              "of the subject keys that it created; zeros = care"),
-        field("invoice_tag_check", &InstitutionCard::invoice_tag_check, "if it created that key"),
-        field("day_tag_check", &InstitutionCard::day_tag_check, "if it created that key"),
-        field("signatures", &InstitutionCard::signatures, at_most(32),
-              "of a security administrator and of each node"));
-  }
+  FIELDS(InstitutionCard){
+      FIELD(created, "time of the card, ms"),
+      FIELD(short_name, between(1, 32), "a-z, 0-9 and -"),
+      FIELD(institution, "as in the genesis"),
+      FIELD(api_address, at_most(255), "host:port of the API"),
+      FIELD(subject_key_checks, set_of(2), "of the subject keys that it created; zeros = care"),
+      FIELD(invoice_tag_check, "if it created that key"),
+      FIELD(day_tag_check, "if it created that key"),
+      FIELD(signatures, at_most(32), "of a security administrator and of each node"),
+  };
 };
 
 inline constexpr std::size_t kCardBytesMax = 4 * 1024 * 1024;

@@ -65,21 +65,17 @@ std::vector<std::string> joined_key_warnings(const ledger::Genesis& genesis,
                                              const vault::SubjectKeys& held);
 
 struct PassedKey {
-  static constexpr std::string_view kTypeName = "PassedKey";
   std::string entry;
   Bytes box;
 
-  friend bool operator==(const PassedKey&, const PassedKey&) = default;
-  static constexpr auto fields() {
-    return field_list(field("entry", &PassedKey::entry, at_most(128), "name in keystores"),
-                      field("box", &PassedKey::box, at_most(256),
-                            "the key, sealed to the receiver's vault encryption key"));
-  }
+  FIELDS(PassedKey){
+      FIELD(entry, at_most(128), "name in keystores"),
+      FIELD(box, at_most(256), "the key, sealed to the receiver's vault encryption key"),
+  };
 };
 
 /// A file with keys for one institution. The gateway of the sender signs it.
 struct PassedKeys {
-  static constexpr std::string_view kTypeName = "PassedKeys";
   Version<1> version;
   ChainId chain_id;
   InstitutionId from;
@@ -88,16 +84,11 @@ struct PassedKeys {
   PublicKey signer;
   Signature signature;
 
-  friend bool operator==(const PassedKeys&, const PassedKeys&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &PassedKeys::version, "format version"),
-                      field("chain_id", &PassedKeys::chain_id, "the chain of the keys"),
-                      field("from", &PassedKeys::from, "institution that passes them on"),
-                      field("to", &PassedKeys::to, "institution that can open them"),
-                      field("keys", &PassedKeys::keys, at_most(1000), "one per key"),
-                      field("signer", &PassedKeys::signer, "gateway of the sender"),
-                      field("signature", &PassedKeys::signature, "over all fields before"));
-  }
+  FIELDS(PassedKeys){
+      FIELD(chain_id, "the chain of the keys"),    FIELD(from, "institution that passes them on"),
+      FIELD(to, "institution that can open them"), FIELD(keys, at_most(1000), "one per key"),
+      FIELD(signer, "gateway of the sender"),      FIELD(signature, "over all fields before"),
+  };
 };
 
 /// Seals keys of the keystore to `to`. `names` are names of PseudonymKey, "own" for the sender's

@@ -12,19 +12,16 @@
 namespace baolian::node {
 
 struct ProvedNode {
-  static constexpr std::string_view kTypeName = "ProvedNode";
   contracts::NodeState node;
   ledger::StateProof proof;
 
-  friend bool operator==(const ProvedNode&, const ProvedNode&) = default;
-  static constexpr auto fields() {
-    return field_list(field("node", &ProvedNode::node, "row of the state"),
-                      field("proof", &ProvedNode::proof, "under the header's state_root"));
-  }
+  FIELDS(ProvedNode){
+      FIELD(node, "row of the state"),
+      FIELD(proof, "under the header's state_root"),
+  };
 };
 
 struct NetworkCard {
-  static constexpr std::string_view kTypeName = "NetworkCard";
   Version<1> version;
   ChainId chain_id;
   std::vector<ledger::EpochTransition> trail;  ///< from the genesis to the header's epoch
@@ -32,16 +29,13 @@ struct NetworkCard {
   crypto::ExecCertificate certificate;  ///< of the header
   std::vector<ProvedNode> nodes;
 
-  friend bool operator==(const NetworkCard&, const NetworkCard&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &NetworkCard::version, "format version"),
-                      field("chain_id", &NetworkCard::chain_id, "H(canonical genesis)"),
-                      field("trail", &NetworkCard::trail, at_most(ledger::kTrailLinksMax),
-                            "changes of validators since the genesis"),
-                      field("header", &NetworkCard::header, "of a recent block"),
-                      field("certificate", &NetworkCard::certificate, "of this block"),
-                      field("nodes", &NetworkCard::nodes, at_most(4096), "all nodes"));
-  }
+  FIELDS(NetworkCard){
+      FIELD(chain_id, "H(canonical genesis)"),
+      FIELD(trail, at_most(ledger::kTrailLinksMax), "changes of validators since the genesis"),
+      FIELD(header, "of a recent block"),
+      FIELD(certificate, "of this block"),
+      FIELD(nodes, at_most(4096), "all nodes"),
+  };
 };
 
 /// Makes the card of the newest state. Returns: Errc::unsupported on a chain of protocol version 1,

@@ -14,22 +14,19 @@ inline constexpr std::uint8_t kHistoryPart = 0xE7;
 
 /// Asks for a block from an offset on, and for the blocks above it as far as they fit.
 struct HistoryQuery {
-  static constexpr std::string_view kTypeName = "HistoryQuery";
   Version<kHistoryQuery> version;
   Height height;
   Height last;  ///< highest block that is wanted
   std::uint64_t offset = 0;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &HistoryQuery::version, "0xE6"),
-                      field("height", &HistoryQuery::height, "block that is wanted, not 0"),
-                      field("last", &HistoryQuery::last, "highest block that is wanted"),
-                      field("offset", &HistoryQuery::offset, "first byte that is wanted of it"));
-  }
+  FIELDS(HistoryQuery){
+      FIELD(height, "block that is wanted, not 0"),
+      FIELD(last, "highest block that is wanted"),
+      FIELD(offset, "first byte that is wanted of it"),
+  };
 };
 
 struct HistoryPart {
-  static constexpr std::string_view kTypeName = "HistoryPart";
   static constexpr std::uint32_t kBytesMax = 1024 * 1024;
   Version<kHistoryPart> version;
   Height height;
@@ -38,16 +35,14 @@ struct HistoryPart {
   Bytes bytes;
   std::vector<Bytes> next;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &HistoryPart::version, "0xE7"),
-        field("height", &HistoryPart::height, "of the query"),
-        field("offset", &HistoryPart::offset, "of the query"),
-        field("size", &HistoryPart::size, "size of the canonical StoredBlock; 0 = not here"),
-        field("bytes", &HistoryPart::bytes, at_most(kBytesMax), "the block from `offset` on"),
-        field("next", &HistoryPart::next, list_of_bytes(10'000, kBytesMax),
-              "the following blocks, whole; none unless `bytes` reaches the end"));
-  }
+  FIELDS(HistoryPart){
+      FIELD(height, "of the query"),
+      FIELD(offset, "of the query"),
+      FIELD(size, "size of the canonical StoredBlock; 0 = not here"),
+      FIELD(bytes, at_most(kBytesMax), "the block from `offset` on"),
+      FIELD(next, list_of_bytes(10'000, kBytesMax),
+            "the following blocks, whole; none unless `bytes` reaches the end"),
+  };
 };
 
 }  // namespace baolian::node

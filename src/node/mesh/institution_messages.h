@@ -30,7 +30,6 @@ inline constexpr std::uint8_t kConfirmReply = 0xDB;
 
 /// A part of a canonical vault::Delivery, which can be larger than a frame.
 struct DeliveryPart {
-  static constexpr std::string_view kTypeName = "DeliveryPart";
   static constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
   static constexpr std::uint16_t kPartsMax = 80;
   Version<kDeliveryPart> version;
@@ -39,19 +38,17 @@ struct DeliveryPart {
   std::uint16_t count = 0;
   Bytes bytes;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &DeliveryPart::version, "0xD1"),
-                      field("grant", &DeliveryPart::grant, "grant of the delivery"),
-                      field("index", &DeliveryPart::index, "from 0"),
-                      field("count", &DeliveryPart::count, "number of parts, 1 to 80"),
-                      field("bytes", &DeliveryPart::bytes, at_most(kPartBytesMax), "the piece"));
-  }
+  FIELDS(DeliveryPart){
+      FIELD(grant, "grant of the delivery"),
+      FIELD(index, "from 0"),
+      FIELD(count, "number of parts, 1 to 80"),
+      FIELD(bytes, at_most(kPartBytesMax), "the piece"),
+  };
 };
 
 /// A piece of a message that is larger than a frame. The pieces follow each other on one
 /// connection. Older programs ignore them.
 struct LongMessagePart {
-  static constexpr std::string_view kTypeName = "LongMessagePart";
   static constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
   static constexpr std::uint16_t kPartsMax = 8;
   Version<kLongMessagePart> version;
@@ -60,32 +57,27 @@ struct LongMessagePart {
   std::uint16_t count = 0;
   Bytes bytes;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &LongMessagePart::version, "0xED"),
-                      field("number", &LongMessagePart::number, "tells messages apart"),
-                      field("index", &LongMessagePart::index, "from 0"),
-                      field("count", &LongMessagePart::count, "number of pieces, 1 to 8"),
-                      field("bytes", &LongMessagePart::bytes, at_most(kPartBytesMax), "the piece"));
-  }
+  FIELDS(LongMessagePart){
+      FIELD(number, "tells messages apart"),
+      FIELD(index, "from 0"),
+      FIELD(count, "number of pieces, 1 to 8"),
+      FIELD(bytes, at_most(kPartBytesMax), "the piece"),
+  };
 };
 
 struct PartsWanted {
-  static constexpr std::string_view kTypeName = "PartsWanted";
   Version<kPartsWanted> version;
   GrantId grant;
   std::vector<std::uint16_t> parts;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &PartsWanted::version, "0xF0"),
-                      field("grant", &PartsWanted::grant, "grant of the delivery"),
-                      field("parts", &PartsWanted::parts, at_most(DeliveryPart::kPartsMax),
-                            "indexes of the parts to send"));
-  }
+  FIELDS(PartsWanted){
+      FIELD(grant, "grant of the delivery"),
+      FIELD(parts, at_most(DeliveryPart::kPartsMax), "indexes of the parts to send"),
+  };
 };
 
 /// Asks an attestor to cosign an operation that the requesting institution will submit.
 struct AttestRequest {
-  static constexpr std::string_view kTypeName = "AttestRequest";
   Version<kAttestRequest> version;
   RequestId request;
   std::uint16_t kind = 0;  ///< policies.enrol or consent.give
@@ -93,88 +85,70 @@ struct AttestRequest {
   /// KeptForms or ShownForms (consent_forms.h), sealed to the attestor institution's vault key
   Bytes evidence;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &AttestRequest::version, "0xD2"),
-                      field("request", &AttestRequest::request, "names the reply"),
-                      field("kind", &AttestRequest::kind, "operation kind"),
-                      field("content", &AttestRequest::content,
-                            at_most(ledger::kOperationContentBytesMax), "canonical content"),
-                      field("evidence", &AttestRequest::evidence, at_most(512 * 1024),
-                            "sealed KeptForms or ShownForms"));
-  }
+  FIELDS(AttestRequest){
+      FIELD(request, "names the reply"),
+      FIELD(kind, "operation kind"),
+      FIELD(content, at_most(ledger::kOperationContentBytesMax), "canonical content"),
+      FIELD(evidence, at_most(512 * 1024), "sealed KeptForms or ShownForms"),
+  };
 };
 
 struct AttestReply {
-  static constexpr std::string_view kTypeName = "AttestReply";
   Version<kAttestReply> version;
   RequestId request;
   std::optional<ledger::Cosignature> cosignature;  ///< nullopt: refused
   std::string reason;                              ///< of a refusal; no personal data
 
-  static constexpr auto fields() {
-    return field_list(field("version", &AttestReply::version, "0xD3"),
-                      field("request", &AttestReply::request, "of the request"),
-                      field("cosignature", &AttestReply::cosignature, "none: refused"),
-                      field("reason", &AttestReply::reason, at_most(512), "of a refusal"));
-  }
+  FIELDS(AttestReply){
+      FIELD(request, "of the request"),
+      FIELD(cosignature, "none: refused"),
+      FIELD(reason, at_most(512), "of a refusal"),
+  };
 };
 
 struct VotesIgnored {
-  static constexpr std::string_view kTypeName = "VotesIgnored";
   Version<kVotesIgnored> version;
   std::string reason;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &VotesIgnored::version, "0xEA"),
-                      field("reason", &VotesIgnored::reason, at_most(512), "for the operator"));
-  }
+  FIELDS(VotesIgnored){FIELD(reason, at_most(512), "for the operator")};
 };
 
 struct NewestVote {
-  static constexpr std::string_view kTypeName = "NewestVote";
   Version<kNewestVote> version;
   Bytes vote;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &NewestVote::version, "0xEB"),
-                      field("vote", &NewestVote::vote, at_most(512),
-                            "message with the newest signed vote, as received; empty if none"));
-  }
+  FIELDS(NewestVote){
+      FIELD(vote, at_most(512), "message with the newest signed vote, as received; empty if none"),
+  };
 };
 
 /// Asks an attestor to confirm consents on the chain for which it has evidence.
 struct ConfirmRequest {
-  static constexpr std::string_view kTypeName = "ConfirmRequest";
   Version<kConfirmRequest> version;
   RequestId request;
   Height height;   ///< height at which the chain has the consents
   Bytes evidence;  ///< ShownForms, sealed to the attestor institution's vault key
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConfirmRequest::version, "0xDA"),
-        field("request", &ConfirmRequest::request, "names the reply"),
-        field("height", &ConfirmRequest::height, "height at which the consents are there"),
-        field("evidence", &ConfirmRequest::evidence, at_most(512 * 1024), "sealed ShownForms"));
-  }
+  FIELDS(ConfirmRequest){
+      FIELD(request, "names the reply"),
+      FIELD(height, "height at which the consents are there"),
+      FIELD(evidence, at_most(512 * 1024), "sealed ShownForms"),
+  };
 };
 
 struct ConfirmReply {
-  static constexpr std::string_view kTypeName = "ConfirmReply";
   Version<kConfirmReply> version;
   RequestId request;
   Height height;                        ///< height of the confirmation; 0: none was written
   std::vector<AttestationState> lines;  ///< in the order of the request; empty: refused as a whole
   std::string reason;                   ///< of a refusal as a whole; no personal data
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConfirmReply::version, "0xDB"),
-        field("request", &ConfirmReply::request, "of the request"),
-        field("height", &ConfirmReply::height, "of the confirmation; 0 = none written"),
-        field("lines", &ConfirmReply::lines, at_most(1000), "one a form, in the same order"),
-        field("reason", &ConfirmReply::reason, at_most(512), "of a refusal as a whole"));
-  }
+  FIELDS(ConfirmReply){
+      FIELD(request, "of the request"),
+      FIELD(height, "of the confirmation; 0 = none written"),
+      FIELD(lines, at_most(1000), "one a form, in the same order"),
+      FIELD(reason, at_most(512), "of a refusal as a whole"),
+  };
 };
 
 }  // namespace baolian::node

@@ -6,14 +6,10 @@ namespace baolian::node {
 namespace {
 
 struct PeerFile {
-  static constexpr std::string_view kTypeName = "PeerFile";
   Version<2> version;
   std::vector<PeerBoot> peers;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &PeerFile::version, "format version"),
-                      field("peers", &PeerFile::peers, at_most(1000), "one a validator"));
-  }
+  FIELDS(PeerFile){FIELD(peers, at_most(1000), "one a validator")};
 };
 
 }  // namespace

@@ -16,22 +16,19 @@
 namespace baolian::node {
 
 struct PeerBoot {
-  static constexpr std::string_view kTypeName = "PeerBoot";
   PublicKey key;
   std::uint64_t incarnation = 0;
   std::uint64_t boot_counter = 0;
   net::ProcessId process;
   net::VotePosition last_vote;  ///< highest view and highest height in the highest epoch
 
-  friend bool operator==(const PeerBoot&, const PeerBoot&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("key", &PeerBoot::key, "consensus key of the peer"),
-        field("incarnation", &PeerBoot::incarnation, "of its consensus log"),
-        field("boot_counter", &PeerBoot::boot_counter, "highest seen"),
-        field("process", &PeerBoot::process, "process that showed it"),
-        field("last_vote", &PeerBoot::last_vote, "newest vote it said it had in its log"));
-  }
+  FIELDS(PeerBoot){
+      FIELD(key, "consensus key of the peer"),
+      FIELD(incarnation, "of its consensus log"),
+      FIELD(boot_counter, "highest seen"),
+      FIELD(process, "process that showed it"),
+      FIELD(last_vote, "newest vote it said it had in its log"),
+  };
 };
 
 /// Threads:     safe for concurrent use.

@@ -16,17 +16,14 @@ using consensus::MessageKind;
 constexpr std::size_t kRefusedMax = 1000;  ///< a service that starts again and again adds one each
 
 struct VotesFile {
-  static constexpr std::string_view kTypeName = "VotesFile";
   Version<1> version;
   std::vector<ReceivedVote> votes;
   std::vector<RefusedProcess> refused;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &VotesFile::version, "format version"),
-                      field("votes", &VotesFile::votes, at_most(1000), "one a validator"),
-                      field("refused", &VotesFile::refused, at_most(kRefusedMax),
-                            "processes whose votes are ignored, the oldest first"));
-  }
+  FIELDS(VotesFile){
+      FIELD(votes, at_most(1000), "one a validator"),
+      FIELD(refused, at_most(kRefusedMax), "processes whose votes are ignored, the oldest first"),
+  };
 };
 
 /// Order in which votes of one validator are sent, as far as the message shows it.

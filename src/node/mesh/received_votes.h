@@ -18,33 +18,28 @@ namespace baolian::node {
 inline constexpr std::size_t kVoteBytesMax = 512;  ///< a PREPARE, COMMIT or EXEC as it was sent
 
 struct ReceivedVote {
-  static constexpr std::string_view kTypeName = "ReceivedVote";
   PublicKey key;
   net::VotePosition newest;  ///< highest view and highest height in the highest epoch
   Bytes message;             ///< the newest signed vote, as proof for the validator itself
 
-  friend bool operator==(const ReceivedVote&, const ReceivedVote&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("key", &ReceivedVote::key, "consensus key of the validator"),
-        field("newest", &ReceivedVote::newest, "highest view and height in the highest epoch"),
-        field("message", &ReceivedVote::message, at_most(kVoteBytesMax),
-              "the newest signed vote as it was sent; empty if there was none"));
-  }
+  FIELDS(ReceivedVote){
+      FIELD(key, "consensus key of the validator"),
+      FIELD(newest, "highest view and height in the highest epoch"),
+      FIELD(message, at_most(kVoteBytesMax),
+            "the newest signed vote as it was sent; empty if there was none"),
+  };
 };
 
 /// A process that may have forgotten votes. It stays refused: if others accept its votes, its log
 /// grows past the forgotten ones, and nothing would show them any more.
 struct RefusedProcess {
-  static constexpr std::string_view kTypeName = "RefusedProcess";
   PublicKey key;
   net::ProcessId process;
 
-  friend bool operator==(const RefusedProcess&, const RefusedProcess&) = default;
-  static constexpr auto fields() {
-    return field_list(field("key", &RefusedProcess::key, "consensus key of the validator"),
-                      field("process", &RefusedProcess::process, "random id of the process"));
-  }
+  FIELDS(RefusedProcess){
+      FIELD(key, "consensus key of the validator"),
+      FIELD(process, "random id of the process"),
+  };
 };
 
 /// The position of the vote in a consensus message. nullopt: the message is no vote.

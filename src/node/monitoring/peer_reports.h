@@ -26,21 +26,17 @@ inline constexpr std::uint8_t kReportAnswer = 0xE5;
 inline constexpr std::uint8_t kVoterReport = 0xEC;
 
 struct ReportQuestion {
-  static constexpr std::string_view kTypeName = "ReportQuestion";
   Version<kReportQuestion> version;
   std::uint64_t asked_at_ms = 0;  ///< steady clock of the asking node, returned in the answer
   TimeMs time;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ReportQuestion::version, "0xE4"),
-        field("asked_at_ms", &ReportQuestion::asked_at_ms, "any number; the answer returns it"),
-        field("time", &ReportQuestion::time, "clock of the asking node"));
-  }
+  FIELDS(ReportQuestion){
+      FIELD(asked_at_ms, "any number; the answer returns it"),
+      FIELD(time, "clock of the asking node"),
+  };
 };
 
 struct ReportAnswer {
-  static constexpr std::string_view kTypeName = "ReportAnswer";
   static constexpr std::size_t kProgramBytesMax = 64;
   Version<kReportAnswer> version;
   std::uint64_t asked_at_ms = 0;
@@ -48,30 +44,24 @@ struct ReportAnswer {
   Height height;  ///< certified at the answering node
   std::string program;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ReportAnswer::version, "0xE5"),
-                      field("asked_at_ms", &ReportAnswer::asked_at_ms, "of the question"),
-                      field("time", &ReportAnswer::time, "clock of the answering node"),
-                      field("height", &ReportAnswer::height, "certified height"),
-                      field("program", &ReportAnswer::program, at_most(kProgramBytesMax),
-                            "version of the program"));
-  }
+  FIELDS(ReportAnswer){
+      FIELD(asked_at_ms, "of the question"),
+      FIELD(time, "clock of the answering node"),
+      FIELD(height, "certified height"),
+      FIELD(program, at_most(kProgramBytesMax), "version of the program"),
+  };
 };
 
 /// Sent with each answer, and to all when it changes.
 struct VoterReport {
-  static constexpr std::string_view kTypeName = "VoterReport";
   Version<kVoterReport> version;
   bool can_vote = false;
   bool has_leader = false;
 
-  friend bool operator==(const VoterReport&, const VoterReport&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &VoterReport::version, "0xEC"),
-        field("can_vote", &VoterReport::can_vote, "whether the sender is a validator that votes"),
-        field("has_leader", &VoterReport::has_leader, "whether the sender knows the leader"));
-  }
+  FIELDS(VoterReport){
+      FIELD(can_vote, "whether the sender is a validator that votes"),
+      FIELD(has_leader, "whether the sender knows the leader"),
+  };
 };
 
 /// Threads: thread-safe.

@@ -29,7 +29,6 @@ inline constexpr std::uint8_t kDepositAnswer = 0xE3;
 
 /// A part of a canonical vault::Delivery that is sent to the keeper.
 struct DepositPart {
-  static constexpr std::string_view kTypeName = "DepositPart";
   Version<kDepositPart> version;
   ClaimId claim;
   GrantId grant;
@@ -37,33 +36,28 @@ struct DepositPart {
   std::uint16_t count = 0;
   Bytes bytes;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &DepositPart::version, "0xE2"),
-        field("claim", &DepositPart::claim, "claim of the grant"),
-        field("grant", &DepositPart::grant, "grant of the delivery"),
-        field("index", &DepositPart::index, "from 0"),
-        field("count", &DepositPart::count, "number of parts, 1 to 80"),
-        field("bytes", &DepositPart::bytes, at_most(DeliveryPart::kPartBytesMax), "the piece"));
-  }
+  FIELDS(DepositPart){
+      FIELD(claim, "claim of the grant"),
+      FIELD(grant, "grant of the delivery"),
+      FIELD(index, "from 0"),
+      FIELD(count, "number of parts, 1 to 80"),
+      FIELD(bytes, at_most(DeliveryPart::kPartBytesMax), "the piece"),
+  };
 };
 
 struct DepositAnswer {
-  static constexpr std::string_view kTypeName = "DepositAnswer";
   Version<kDepositAnswer> version;
   ClaimId claim;
   GrantId grant;
   std::optional<ledger::Cosignature> cosignature;  ///< over records.deposit; nullopt: refused
   std::string reason;                              ///< of a refusal; no personal data
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &DepositAnswer::version, "0xE3"),
-        field("claim", &DepositAnswer::claim, "as in the parts"),
-        field("grant", &DepositAnswer::grant, "as in the parts"),
-        field("cosignature", &DepositAnswer::cosignature, "over records.deposit; none: refused"),
-        field("reason", &DepositAnswer::reason, at_most(512), "of a refusal"));
-  }
+  FIELDS(DepositAnswer){
+      FIELD(claim, "as in the parts"),
+      FIELD(grant, "as in the parts"),
+      FIELD(cosignature, "over records.deposit; none: refused"),
+      FIELD(reason, at_most(512), "of a refusal"),
+  };
 };
 
 /// Threads: only the dispatcher's thread.

@@ -14,39 +14,30 @@ namespace baolian::node {
 
 /// The commitment is commit("salted", salt, canonical AuditQuestion).
 struct AuditQuestion {
-  static constexpr std::string_view kTypeName = "AuditQuestion";
   static constexpr std::uint32_t kReasonBytesMax = 512;
   Version<1> version;
   std::string question;  ///< such as "person"
   std::string about;     ///< a person id, an invoice or a claim
   std::string reason;    ///< given by the auditor; may be empty
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &AuditQuestion::version, "format version"),
-        field("question", &AuditQuestion::question, at_most(32), "which question"),
-        field("about", &AuditQuestion::about, at_most(512), "person, invoice or claim"),
-        field("reason", &AuditQuestion::reason, at_most(kReasonBytesMax), "why it was asked"));
-  }
+  FIELDS(AuditQuestion){
+      FIELD(question, at_most(32), "which question"),
+      FIELD(about, at_most(512), "person, invoice or claim"),
+      FIELD(reason, at_most(kReasonBytesMax), "why it was asked"),
+  };
 };
 
 struct KeptQuestion {
-  static constexpr std::string_view kTypeName = "KeptQuestion";
   Version<1> version;
   AuditQuestion question;
   Salt salt;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &KeptQuestion::version, "format version"),
-                      field("question", &KeptQuestion::question, "what was asked"),
-                      field("salt", &KeptQuestion::salt, "opens its commitment"));
-  }
+  FIELDS(KeptQuestion){FIELD(question, "what was asked"), FIELD(salt, "opens its commitment")};
 };
 
 /// The order under which the bill of a claim is requested. The basis id of the request is
 /// commit("salted", salt, reference).
 struct KeptOrder {
-  static constexpr std::string_view kTypeName = "KeptOrder";
   static constexpr std::uint32_t kReferenceBytesMax = 128;
   Version<1> version;
   ClaimId claim;
@@ -54,14 +45,12 @@ struct KeptOrder {
   Salt salt;
   TimeMs prepared;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &KeptOrder::version, "format version"),
-        field("claim", &KeptOrder::claim, "whose bill is requested"),
-        field("reference", &KeptOrder::reference, between(1, kReferenceBytesMax), "of the order"),
-        field("salt", &KeptOrder::salt, "opens its commitment"),
-        field("prepared", &KeptOrder::prepared, "when it was prepared, ms"));
-  }
+  FIELDS(KeptOrder){
+      FIELD(claim, "whose bill is requested"),
+      FIELD(reference, between(1, kReferenceBytesMax), "of the order"),
+      FIELD(salt, "opens its commitment"),
+      FIELD(prepared, "when it was prepared, ms"),
+  };
 };
 
 Commitment commitment_of(const KeptQuestion& question);

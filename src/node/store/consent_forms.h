@@ -22,40 +22,30 @@ namespace baolian::node {
 
 /// The evidence commitment is commit("salted", salt, canonical ConsentForm).
 struct ConsentForm {
-  static constexpr std::string_view kTypeName = "ConsentForm";
   static constexpr std::uint32_t kReferenceBytesMax = 128;
   Version<1> version;
   ConsentId consent;
   std::string person;     ///< the person id as given to the API
   std::string reference;  ///< number of the paper, scan or recording; may be empty
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &ConsentForm::version, "format version"),
-        field("consent", &ConsentForm::consent,
-              "the consent given or revoked, or the claim; zeros in an enrolment, whose id is made "
-              "of the commitment"),
-        field("person", &ConsentForm::person, at_most(128),
-              "person id; empty if consent or claim exist already"),
-        field("reference", &ConsentForm::reference, at_most(kReferenceBytesMax),
-              "number of the paper, scan or recording"));
-  }
+  FIELDS(ConsentForm){
+      FIELD(consent,
+            "the consent given or revoked, or the claim; zeros in an enrolment, whose id is made "
+            "of the commitment"),
+      FIELD(person, at_most(128), "person id; empty if consent or claim exist already"),
+      FIELD(reference, at_most(kReferenceBytesMax), "number of the paper, scan or recording"),
+  };
 };
 
 struct KeptForm {
-  static constexpr std::string_view kTypeName = "KeptForm";
   ConsentForm form;
   Salt salt;
 
-  static constexpr auto fields() {
-    return field_list(field("form", &KeptForm::form, "the form"),
-                      field("salt", &KeptForm::salt, "opens its commitment"));
-  }
+  FIELDS(KeptForm){FIELD(form, "the form"), FIELD(salt, "opens its commitment")};
 };
 
 /// Forms of one operation, in the order of its lines.
 struct KeptForms {
-  static constexpr std::string_view kTypeName = "KeptForms";
   Version<1> version;
   std::vector<KeptForm> forms;
   PublicKey taken_by;  ///< the member who recorded them; not in version 1
@@ -64,42 +54,31 @@ struct KeptForms {
   Bytes stored() const;
   /// Reads every version.
   static Result<KeptForms> from_stored(BytesView bytes);
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &KeptForms::version, "format version"),
-        field("forms", &KeptForms::forms, at_most(1000), "one a line of the operation"));
-  }
+  FIELDS(KeptForms){FIELD(forms, at_most(1000), "one a line of the operation")};
 };
 
 /// Version 2 of the file: version 1 and the member who recorded the forms.
 struct KeptForms2 {
-  static constexpr std::string_view kTypeName = "KeptForms2";
   Version<2> version;
   KeptForms kept;
   PublicKey taken_by;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &KeptForms2::version, "format version"),
-                      field("kept", &KeptForms2::kept, "as in version 1"),
-                      field("taken_by", &KeptForms2::taken_by, "signing key of the member"));
-  }
+  FIELDS(KeptForms2){FIELD(kept, "as in version 1"), FIELD(taken_by, "signing key of the member")};
 };
 
 /// Version 3: a single form whose salt is commit("salted", taker_salt, taken_by). The commitment on
 /// the chain therefore also proves who took the form down.
 struct KeptForms3 {
-  static constexpr std::string_view kTypeName = "KeptForms3";
   Version<3> version;
   KeptForms kept;
   PublicKey taken_by;
   Salt taker_salt;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &KeptForms3::version, "format version"),
-                      field("kept", &KeptForms3::kept, "as in version 1"),
-                      field("taken_by", &KeptForms3::taken_by, "signing key of the member"),
-                      field("taker_salt", &KeptForms3::taker_salt, "opens the salt of the form"));
-  }
+  FIELDS(KeptForms3){
+      FIELD(kept, "as in version 1"),
+      FIELD(taken_by, "signing key of the member"),
+      FIELD(taker_salt, "opens the salt of the form"),
+  };
 };
 
 /// Makes a form with a new salt.
@@ -122,28 +101,23 @@ bool has_paper_number(const ConsentForm& form);
 
 /// A form as sent to an attestor, with the one-time code if the person has one.
 struct ShownForm {
-  static constexpr std::string_view kTypeName = "ShownForm";
   ConsentId consent;  ///< on the chain; zeros: the consent in the operation itself
   KeptForm kept;
   std::string code;
 
-  static constexpr auto fields() {
-    return field_list(field("consent", &ShownForm::consent, "consent on the chain, or zeros"),
-                      field("kept", &ShownForm::kept, "the form with its salt"),
-                      field("code", &ShownForm::code, at_most(64), "one-time code; may be empty"));
-  }
+  FIELDS(ShownForm){
+      FIELD(consent, "consent on the chain, or zeros"),
+      FIELD(kept, "the form with its salt"),
+      FIELD(code, at_most(64), "one-time code; may be empty"),
+  };
 };
 
 /// Sent sealed to the attestor. Nodes of version 0.1.0 send KeptForms instead.
 struct ShownForms {
-  static constexpr std::string_view kTypeName = "ShownForms";
   Version<2> version;
   std::vector<ShownForm> forms;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ShownForms::version, "format version"),
-                      field("forms", &ShownForms::forms, at_most(1000), "one a person"));
-  }
+  FIELDS(ShownForms){FIELD(forms, at_most(1000), "one a person")};
 };
 ShownForms shown(const KeptForms& kept);
 

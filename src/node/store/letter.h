@@ -18,7 +18,6 @@ constexpr auto enum_names(HandoverBy) {
 }
 
 struct Handover {
-  static constexpr std::string_view kTypeName = "Handover";
   HandoverBy by = HandoverBy::counter;
   InstitutionId place;  ///< institution of the counter
   MemberId member;      ///< the clerk; zeros: delivered by the program
@@ -27,21 +26,19 @@ struct Handover {
   RequestId request;  ///< request id of claims.explained; zeros: not required
   TimeMs at;          ///< by the node's clock
 
-  static constexpr auto fields() {
-    return field_list(field("by", &Handover::by, "counter or program"),
-                      field("place", &Handover::place, "whose counter"),
-                      field("member", &Handover::member, "who stood there; zeros: a program"),
-                      field("language", &Handover::language, "which text was given"),
-                      field("form", &Handover::form, at_most(128), "paper that the person signed"),
-                      field("request", &Handover::request, "id of claims.explained"),
-                      field("at", &Handover::at, "by the node's clock, ms"));
-  }
-  friend bool operator==(const Handover&, const Handover&) = default;
+  FIELDS(Handover){
+      FIELD(by, "counter or program"),
+      FIELD(place, "whose counter"),
+      FIELD(member, "who stood there; zeros: a program"),
+      FIELD(language, "which text was given"),
+      FIELD(form, at_most(128), "paper that the person signed"),
+      FIELD(request, "id of claims.explained"),
+      FIELD(at, "by the node's clock, ms"),
+  };
 };
 
 /// Contains medical facts and identifies a person: stored only sealed.
 struct Letter {
-  static constexpr std::string_view kTypeName = "Letter";
   static constexpr std::uint32_t kTextBytesMax = 1024 * 1024 + 16 * 1024;
   Version<1> version;
   ClaimId claim;
@@ -57,18 +54,16 @@ struct Letter {
   const std::string& text(contracts::Language language) const {
     return language == contracts::Language::en ? text_en : text_zh;
   }
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &Letter::version, "format version"),
-        field("claim", &Letter::claim, "claim"),
-        field("number", &Letter::number, "number of the decision"),
-        field("person", &Letter::person, at_most(128), "person id"),
-        field("due", &Letter::due, "by when it is owed, ms; 0 = not owed"),
-        field("asks_for_papers", &Letter::asks_for_papers, "the claim waits for papers"),
-        field("text_zh", &Letter::text_zh, at_most(kTextBytesMax), "in Chinese"),
-        field("text_en", &Letter::text_en, at_most(kTextBytesMax), "in English"),
-        field("handover", &Letter::handover, "the last one that was begun"));
-  }
+  FIELDS(Letter){
+      FIELD(claim, "claim"),
+      FIELD(number, "number of the decision"),
+      FIELD(person, at_most(128), "person id"),
+      FIELD(due, "by when it is owed, ms; 0 = not owed"),
+      FIELD(asks_for_papers, "the claim waits for papers"),
+      FIELD(text_zh, at_most(kTextBytesMax), "in Chinese"),
+      FIELD(text_en, at_most(kTextBytesMax), "in English"),
+      FIELD(handover, "the last one that was begun"),
+  };
 };
 
 }  // namespace baolian::node

@@ -16,7 +16,6 @@ using contracts::PayeeKind;
 
 /// A payment to be made. Identifies a person: never logged, stored only sealed.
 struct PaymentInstruction {
-  static constexpr std::string_view kTypeName = "PaymentInstruction";
   static constexpr std::uint32_t kPayeeBytesMax = 128;
   static constexpr std::uint32_t kCurrencyBytesMax = 8;
   Hash decision;  ///< id of the decision; idempotency key
@@ -25,17 +24,13 @@ struct PaymentInstruction {
   std::uint64_t amount = 0;  ///< minor units of the currency; above 0
   std::string currency;      ///< code, for example CNY
 
-  static constexpr auto fields() {
-    return field_list(
-        field("decision", &PaymentInstruction::decision, "id of the decision: idempotency key"),
-        field("kind", &PaymentInstruction::kind, "what the payee is"),
-        field("payee", &PaymentInstruction::payee, between(1, kPayeeBytesMax),
-              "person id, or name of the institution"),
-        field("amount", &PaymentInstruction::amount, "minor units"),
-        field("currency", &PaymentInstruction::currency, between(1, kCurrencyBytesMax),
-              "currency code"));
-  }
-  friend bool operator==(const PaymentInstruction&, const PaymentInstruction&) = default;
+  FIELDS(PaymentInstruction){
+      FIELD(decision, "id of the decision: idempotency key"),
+      FIELD(kind, "what the payee is"),
+      FIELD(payee, between(1, kPayeeBytesMax), "person id, or name of the institution"),
+      FIELD(amount, "minor units"),
+      FIELD(currency, between(1, kCurrencyBytesMax), "currency code"),
+  };
 };
 
 enum class PaymentOutcome : std::uint8_t { paid = 1, refused = 2 };
@@ -44,7 +39,6 @@ constexpr auto enum_names(PaymentOutcome) {
 }
 
 struct PaymentAnswer {
-  static constexpr std::string_view kTypeName = "PaymentAnswer";
   static constexpr std::uint32_t kReferenceBytesMax = 128;
   static constexpr std::uint32_t kReasonBytesMax = 256;
   PaymentOutcome outcome = PaymentOutcome::refused;
@@ -52,15 +46,12 @@ struct PaymentAnswer {
   std::string reason;     ///< of a refusal; may contain personal data, never logged
   TimeMs at;              ///< time of the payment or refusal, by the service's clock
 
-  static constexpr auto fields() {
-    return field_list(
-        field("outcome", &PaymentAnswer::outcome, "paid or refused"),
-        field("reference", &PaymentAnswer::reference, at_most(kReferenceBytesMax),
-              "the service's reference of a payment"),
-        field("reason", &PaymentAnswer::reason, at_most(kReasonBytesMax), "of a refusal"),
-        field("at", &PaymentAnswer::at, "by the service's clock, ms"));
-  }
-  friend bool operator==(const PaymentAnswer&, const PaymentAnswer&) = default;
+  FIELDS(PaymentAnswer){
+      FIELD(outcome, "paid or refused"),
+      FIELD(reference, at_most(kReferenceBytesMax), "the service's reference of a payment"),
+      FIELD(reason, at_most(kReasonBytesMax), "of a refusal"),
+      FIELD(at, "by the service's clock, ms"),
+  };
 };
 
 enum class PaymentState : std::uint8_t {
@@ -75,7 +66,6 @@ constexpr auto enum_names(PaymentState) {
 
 /// Identifies a person: stored only sealed, never logged.
 struct PaymentOrder {
-  static constexpr std::string_view kTypeName = "PaymentOrder";
   Version<1> version;
   PaymentInstruction instruction;
   ClaimId claim;
@@ -89,22 +79,18 @@ struct PaymentOrder {
   std::optional<PaymentAnswer> answer;  ///< of the service, once paid
   Salt reference_salt;                  ///< for claims.pay's commitment to the reference
 
-  static constexpr auto fields() {
-    return field_list(
-        field("version", &PaymentOrder::version, "format version"),
-        field("instruction", &PaymentOrder::instruction, "what the service is asked to pay"),
-        field("claim", &PaymentOrder::claim, "claim of the decision"),
-        field("number", &PaymentOrder::number, "number of the decision in its claim"),
-        field("state", &PaymentOrder::state, "how far it is"),
-        field("ordered_at", &PaymentOrder::ordered_at, "when it was taken here, ms"),
-        field("attempts", &PaymentOrder::attempts, "instructions sent, as far as durable"),
-        field("next_attempt", &PaymentOrder::next_attempt, "not before, ms; 0: at once"),
-        field("last_reason", &PaymentOrder::last_reason, at_most(PaymentAnswer::kReasonBytesMax),
-              "of the last refusal"),
-        field("answer", &PaymentOrder::answer, "of the payment, once paid"),
-        field("reference_salt", &PaymentOrder::reference_salt,
-              "drawn when paid, so that claims.pay says the same after a restart"));
-  }
+  FIELDS(PaymentOrder){
+      FIELD(instruction, "what the service is asked to pay"),
+      FIELD(claim, "claim of the decision"),
+      FIELD(number, "number of the decision in its claim"),
+      FIELD(state, "how far it is"),
+      FIELD(ordered_at, "when it was taken here, ms"),
+      FIELD(attempts, "instructions sent, as far as durable"),
+      FIELD(next_attempt, "not before, ms; 0: at once"),
+      FIELD(last_reason, at_most(PaymentAnswer::kReasonBytesMax), "of the last refusal"),
+      FIELD(answer, "of the payment, once paid"),
+      FIELD(reference_salt, "drawn when paid, so that claims.pay says the same after a restart"),
+  };
 };
 
 }  // namespace baolian::node

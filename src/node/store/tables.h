@@ -38,8 +38,7 @@ struct WrongCodes;
 
 /// Value of a table that only says which keys are in it.
 struct Mark {
-  static constexpr std::string_view kTypeName = "Mark";
-  static constexpr auto fields() { return field_list(); }
+  FIELDS(Mark){};
 };
 
 /// The person's number, by claim, encounter or bill.

@@ -28,7 +28,6 @@ BytesView whole_record(BytesView rest) {
 
 /// OutboxRecord in version 1.
 struct OutboxRecord1 {
-  static constexpr std::string_view kTypeName = "OutboxRecord";
   Version<1> version;
   PublicKey sender;
   Nonce nonce;
@@ -37,17 +36,14 @@ struct OutboxRecord1 {
   std::vector<RequestId> request_ids;
   Bytes transaction;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &OutboxRecord1::version, "format version"),
-                      field("sender", &OutboxRecord1::sender, "member key"),
-                      field("nonce", &OutboxRecord1::nonce, "of that key"),
-                      field("tx_id", &OutboxRecord1::tx_id, "H(body)"),
-                      field("expires_at", &OutboxRecord1::expires_at, "of the transaction, ms"),
-                      field("request_ids", &OutboxRecord1::request_ids, at_most(1000),
-                            "of its operations, in order"),
-                      field("transaction", &OutboxRecord1::transaction, at_most(256 * 1024),
-                            "canonical signed transaction"));
-  }
+  NAMED_FIELDS(OutboxRecord1, "OutboxRecord"){
+      FIELD(sender, "member key"),
+      FIELD(nonce, "of that key"),
+      FIELD(tx_id, "H(body)"),
+      FIELD(expires_at, "of the transaction, ms"),
+      FIELD(request_ids, at_most(1000), "of its operations, in order"),
+      FIELD(transaction, at_most(256 * 1024), "canonical signed transaction"),
+  };
 };
 
 Result<OutboxRecord> decode_record(BytesView body) {

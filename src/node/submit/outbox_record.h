@@ -17,7 +17,6 @@ namespace baolian::node {
 using RequestContent = FixedBytes<struct RequestContentTag, 16>;
 
 struct OutboxRecord {
-  static constexpr std::string_view kTypeName = "OutboxRecord";
   Version<2> version;
   PublicKey sender;
   Nonce nonce;
@@ -28,19 +27,16 @@ struct OutboxRecord {
   std::vector<RequestContent> contents;
   Bytes transaction;  ///< canonical signed transaction; empty once dropped
 
-  static constexpr auto fields() {
-    return field_list(field("version", &OutboxRecord::version, "format version"),
-                      field("sender", &OutboxRecord::sender, "member key"),
-                      field("nonce", &OutboxRecord::nonce, "of that key"),
-                      field("tx_id", &OutboxRecord::tx_id, "H(body)"),
-                      field("expires_at", &OutboxRecord::expires_at, "of the transaction, ms"),
-                      field("request_ids", &OutboxRecord::request_ids, at_most(1000),
-                            "of its operations, in order; none once forgotten"),
-                      field("contents", &OutboxRecord::contents, at_most(1000),
-                            "keyed hashes of what was asked under them; none if unknown"),
-                      field("transaction", &OutboxRecord::transaction, at_most(256 * 1024),
-                            "canonical signed transaction; empty once it is settled"));
-  }
+  FIELDS(OutboxRecord){
+      FIELD(sender, "member key"),
+      FIELD(nonce, "of that key"),
+      FIELD(tx_id, "H(body)"),
+      FIELD(expires_at, "of the transaction, ms"),
+      FIELD(request_ids, at_most(1000), "of its operations, in order; none once forgotten"),
+      FIELD(contents, at_most(1000), "keyed hashes of what was asked under them; none if unknown"),
+      FIELD(transaction, at_most(256 * 1024),
+            "canonical signed transaction; empty once it is settled"),
+  };
 };
 
 /// Appends length, checksum and record.

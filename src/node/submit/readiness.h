@@ -28,23 +28,16 @@ inline constexpr std::uint8_t kReadinessQuestion = 0xE0;
 inline constexpr std::uint8_t kReadinessAnswer = 0xE1;
 
 struct ReadinessQuestion {
-  static constexpr std::string_view kTypeName = "ReadinessQuestion";
   Version<kReadinessQuestion> version;
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ReadinessQuestion::version, "0xE0"));
-  }
+  FIELDS(ReadinessQuestion){};
 };
 
 struct ReadinessAnswer {
-  static constexpr std::string_view kTypeName = "ReadinessAnswer";
   Version<kReadinessAnswer> version;
   Height height;  ///< certified height up to which the node's agents have acted
 
-  static constexpr auto fields() {
-    return field_list(field("version", &ReadinessAnswer::version, "0xE1"),
-                      field("height", &ReadinessAnswer::height, "certified height"));
-  }
+  FIELDS(ReadinessAnswer){FIELD(height, "certified height")};
 };
 
 /// Threads: since() on any thread; the rest on the dispatcher's thread.

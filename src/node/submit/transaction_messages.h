@@ -15,17 +15,13 @@ inline constexpr std::uint32_t kSignedTransactionsMax = 1000;
 
 /// Transactions signed by members of the node's institution.
 struct SignedTransactions {
-  static constexpr std::string_view kTypeName = "SignedTransactions";
   Version<1> version;
   std::vector<Bytes> transactions;
 
-  friend bool operator==(const SignedTransactions&, const SignedTransactions&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &SignedTransactions::version, "format version"),
-                      field("transactions", &SignedTransactions::transactions,
-                            list_of_bytes(kSignedTransactionsMax, ledger::kTransactionBytesMax),
-                            "canonical transactions, in the order of their nonces"));
-  }
+  FIELDS(SignedTransactions){
+      FIELD(transactions, list_of_bytes(kSignedTransactionsMax, ledger::kTransactionBytesMax),
+            "canonical transactions, in the order of their nonces"),
+  };
 };
 
 /// What is known about a transaction when the call is answered.
@@ -39,7 +35,6 @@ constexpr auto enum_names(TransactionFate) {
 }
 
 struct TransactionOutcome {
-  static constexpr std::string_view kTypeName = "TransactionOutcome";
   TransactionFate fate{TransactionFate::open};
   std::uint16_t error = 0;         ///< refused: number of the Errc; else 0
   Height height;                   ///< certified: height of its block; else 0
@@ -50,33 +45,26 @@ struct TransactionOutcome {
   /// as a whole has a single code.
   std::vector<std::uint16_t> codes;
 
-  friend bool operator==(const TransactionOutcome&, const TransactionOutcome&) = default;
-  static constexpr auto fields() {
-    return field_list(
-        field("fate", &TransactionOutcome::fate, "what is known of it"),
-        field("error", &TransactionOutcome::error, "refused: the number of the error; else 0"),
-        field("height", &TransactionOutcome::height, "certified: of its block; else 0"),
-        field("leaf", &TransactionOutcome::leaf, "certified: of its first operation there"),
-        field("block_time", &TransactionOutcome::block_time, "certified: of that block, ms"),
-        field("status", &TransactionOutcome::status,
-              "certified: transaction_rejected if it was rejected as a whole, else applied"),
-        field("codes", &TransactionOutcome::codes, at_most(ledger::kOperationsMax),
-              "certified: the receipt's code of each operation, or the one of the whole"));
-  }
+  FIELDS(TransactionOutcome){
+      FIELD(fate, "what is known of it"),
+      FIELD(error, "refused: the number of the error; else 0"),
+      FIELD(height, "certified: of its block; else 0"),
+      FIELD(leaf, "certified: of its first operation there"),
+      FIELD(block_time, "certified: of that block, ms"),
+      FIELD(status, "certified: transaction_rejected if it was rejected as a whole, else applied"),
+      FIELD(codes, at_most(ledger::kOperationsMax),
+            "certified: the receipt's code of each operation, or the one of the whole"),
+  };
 };
 
 /// One outcome per transaction of the call, in the same order.
 struct TransactionOutcomes {
-  static constexpr std::string_view kTypeName = "TransactionOutcomes";
   Version<1> version;
   std::vector<TransactionOutcome> outcomes;
 
-  friend bool operator==(const TransactionOutcomes&, const TransactionOutcomes&) = default;
-  static constexpr auto fields() {
-    return field_list(field("version", &TransactionOutcomes::version, "format version"),
-                      field("outcomes", &TransactionOutcomes::outcomes,
-                            at_most(kSignedTransactionsMax), "in the order of the call"));
-  }
+  FIELDS(TransactionOutcomes){
+      FIELD(outcomes, at_most(kSignedTransactionsMax), "in the order of the call"),
+  };
 };
 
 }  // namespace baolian::node

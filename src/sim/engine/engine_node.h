@@ -20,19 +20,16 @@ TxHash transaction_hash(const Bytes& transaction);
 
 /// A header with the fields that the engine reads, without results of execution.
 struct BareHeader {
-  static constexpr std::string_view kTypeName = "BareHeader";
   Epoch epoch;
   Height height;
   Height epoch_last;  ///< last height of the epoch while a change of validators is pending, else 0
   Hash parent;
   Hash batch_digest;
 
-  static constexpr auto fields() {
-    return field_list(
-        field("epoch", &BareHeader::epoch, ""), field("height", &BareHeader::height, ""),
-        field("epoch_last", &BareHeader::epoch_last, ""), field("parent", &BareHeader::parent, ""),
-        field("batch_digest", &BareHeader::batch_digest, ""));
-  }
+  FIELDS(BareHeader){
+      FIELD(epoch, ""),  FIELD(height, ""),       FIELD(epoch_last, ""),
+      FIELD(parent, ""), FIELD(batch_digest, ""),
+  };
 };
 Bytes bare_header(Height height, const Hash& parent, const Hash& batch_digest,
                   Height epoch_last = {});
