@@ -5,6 +5,7 @@ single stays to the same insurer, one after the other.
 
 Five nodes on this machine, nothing else at work. Printed is the time from the call of `baolian discharge` until the insurer's
 node shows the claim as paid: alone, then beside the bulk. For a slow stay, the times of its blocks show which step waited."""
+import argparse
 import concurrent.futures
 import json
 import os
@@ -12,6 +13,7 @@ import pathlib
 import statistics
 import sys
 import time
+from typing import Callable
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
@@ -26,16 +28,16 @@ PAUSE_S = 1
 SLOW_S = 2
 
 
-def person(number):
+def person(number: int) -> str:
     return f"999999{number:012}"
 
 
-def seconds_until_paid(net, number):
+def seconds_until_paid(net: network.Network, number: int) -> float:
     begin, called = time.monotonic(), time.time()
     report = insured_stays.report(net, number, person(BULK + number), [("surgery", 4200.0, "A")], hospital="hospital-b")
     claim = report["claims"][0]["claim"]
 
-    def paid():
+    def paid() -> bool:
         state, _ = net.questions.ask(net.profile("insurer-a-adjuster"), f"/v1/claims/{claim}")
         return state and state["state"] in ("paid", "closed")
 
@@ -47,7 +49,7 @@ def seconds_until_paid(net, number):
     return seconds
 
 
-def bulk_files(folder):
+def bulk_files(folder: pathlib.Path) -> list[pathlib.Path]:
     """A node takes at most 1,000 stays in one file."""
     files = []
     for first in range(0, BULK, FILE):
@@ -57,20 +59,20 @@ def bulk_files(folder):
     return files
 
 
-def report_bulk(net, files):
+def report_bulk(net: network.Network, files: list[pathlib.Path]) -> int:
     """How many of the stays were filed."""
     answers = [net.run(net.programs.cli, "--profile", net.profile("hospital-a-registrar"), "--json", "discharge", file, timeout=3600)
                for file in files]
     return sum(bool(one.get("claims")) for answer in answers for one in json.loads(answer.stdout)["discharges"])
 
 
-def show(what, times):
+def show(what: str, times: list[float]) -> None:
     ordered = sorted(times)
     print(f"{what}: {len(times)} single stays, paid after {statistics.median(times):.2f} s (median), "
           f"{ordered[int(0.95 * (len(ordered) - 1))]:.2f} s (95 %), {ordered[-1]:.2f} s at most", flush=True)
 
 
-def test(make, options):
+def test(make: Callable[..., network.Network], options: argparse.Namespace) -> int:
     net = make()
     net.start()
     product = insured_stays.publish(net, "full-indemnity")
@@ -78,7 +80,7 @@ def test(make, options):
     show("alone", [seconds_until_paid(net, number) for number in range(ALONE)])
     files = bulk_files(net.root)
     begin = time.monotonic()
-    times = []
+    times: list[float] = []
     with concurrent.futures.ThreadPoolExecutor(1) as reporter:
         bulk = reporter.submit(report_bulk, net, files)
         while not bulk.done() and ALONE + len(times) < SINGLE:

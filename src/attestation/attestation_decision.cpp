@@ -56,7 +56,7 @@ AttestationState weigh(const AttestationQuestion& question, const PersonEvidence
 
 Result<PersonRequest> about_claim(AttestedAct act, const ClaimId& id, const Commitment& evidence,
                                   const ledger::StateReader& state) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(id));
+  const auto claim = contracts::find_claim(state, id);
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
   PersonRequest out{
       act,     contracts::id_cast<Hash>(id), claim->subject, claim->insurer(), claim->reporter,
@@ -132,8 +132,7 @@ Result<PersonRequest> request_in(const ledger::Operation& operation,
 
 bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
                   const ledger::StateReader& state) {
-  const auto found =
-      ledger::read_as<contracts::InstitutionState>(state, keys::institution(counter));
+  const auto found = contracts::find_institution(state, counter);
   if (!found || counter == request.affected) return false;
   if (found->is(ledger::InstitutionKind::medical_insurance)) return true;
   return found->is(ledger::InstitutionKind::hospital) &&

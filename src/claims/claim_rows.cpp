@@ -26,9 +26,8 @@ struct PayerPlace {
 
 /// nullopt if the claim is never decided, because its product has no content.
 std::optional<PayerPlace> place_of(const StateReader& state, const ClaimState& claim) {
-  const auto product =
-      read_as<contracts::ProductState>(state, keys::product(claim.product, claim.product_version));
-  const auto policy = read_as<contracts::PolicyState>(state, keys::policy(claim.policy));
+  const auto product = contracts::find_product(state, claim.product, claim.product_version);
+  const auto policy = contracts::find_policy(state, claim.policy);
   if (!product || product->content.is_zero() || !policy) return std::nullopt;
   return PayerPlace{product->payer_rank, policy->from_day, claim.policy};
 }
@@ -65,7 +64,7 @@ void add_stay(const StateReader& state, ClaimRows& rows) {
 void add_records(const StateReader& state, ClaimRows& rows) {
   rows.records.push_back({rows.claim.payload, rows.claim.reporter});
   for (const contracts::RecordRef& one : rows.claim.supplements) {
-    const auto record = read_as<contracts::RecordState>(state, keys::record(one.record));
+    const auto record = contracts::find_record(state, one.record);
     rows.records.push_back({one, record ? record->custodian : InstitutionId{}});
   }
 }
@@ -74,7 +73,7 @@ void add_decisions(const StateReader& state, ClaimRows& rows) {
   for (std::uint16_t number = 1; number < rows.claim.next_decision; ++number) {
     DecisionRow& row = rows.decisions.emplace_back();
     row.number = number;
-    row.payable = read_as<contracts::DecisionState>(state, keys::decision(rows.id, number));
+    row.payable = contracts::find_decision(state, rows.id, number);
     if (!row.payable || row.payable->countersigning == contracts::Countersigning::countersigned) {
       continue;
     }
@@ -134,7 +133,7 @@ std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::Epoc
 std::vector<ClaimId> claims_of(const StateReader& state, const ledger::Event& event) {
   using namespace contracts;
   if (const auto received = event_as<Received>(event)) {
-    const auto grant = read_as<GrantState>(state, keys::grant(received->grant));
+    const auto grant = contracts::find_grant(state, received->grant);
     if (!grant || grant->basis.kind != BasisKind::claim) return {};
     return {id_cast<ClaimId>(grant->basis.id)};
   }

@@ -1,6 +1,6 @@
 /// Types of the records in the consensus log (L1-L4). Their structs are in records.h,
-/// pbft/records.h and raft/messages.h. The node's WriteAheadLog (replica/wal.h) defines the file:
-/// framing, CRC, group commit and segments.
+/// pbft/records.h and raft/messages.h. The node's WriteAheadLog (replica/log/wal.h) defines the
+/// file: framing, CRC, group commit and segments.
 #pragma once
 
 #include <array>

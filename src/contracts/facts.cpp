@@ -1,6 +1,7 @@
 #include "contracts/facts.h"
 
 #include <algorithm>
+#include <array>
 
 #include "contracts/facts_writer.h"
 #include "contracts/membership/state.h"
@@ -9,6 +10,29 @@
 
 namespace baolian::contracts {
 namespace {
+
+// Published: no range may change.
+constexpr std::array kCodes1 = std::to_array<NumberRange>({{0, 8},
+                                                           {20, 23},
+                                                           {30, 45},
+                                                           {50, 59},
+                                                           {100, 122},
+                                                           {200, 210},
+                                                           {220, 231},
+                                                           {300, 304},
+                                                           {310, 316},
+                                                           {320, 322},
+                                                           {330, 332},
+                                                           {400, 420},
+                                                           {430, 433},
+                                                           {440, 457},
+                                                           {460, 466}});
+constexpr std::array kKinds1 = std::to_array<NumberRange>(
+    {{10, 15}, {101, 104}, {201, 214}, {301, 301}, {311, 315}, {321, 321}, {401, 414}, {901, 901}});
+
+constexpr std::array kCodes2 =
+    std::to_array<NumberRange>({{60, 62}, {70, 95}, {232, 234}, {317, 319}, {467, 470}});
+constexpr std::array kKinds2 = std::to_array<NumberRange>({{16, 19}, {215, 215}, {415, 416}});
 
 Error invalid(std::string what) { return fail(Errc::evidence_invalid, std::move(what)); }
 
@@ -78,17 +102,6 @@ std::string_view fact_kind_name(std::uint16_t kind, std::uint16_t texts) {
   return has_name(kind, texts, fact_kinds) ? kind_name(kind) : std::string_view{};
 }
 
-/// The rows of a kind in these texts. The table has them next to each other.
-std::span<const FactRule> rules_of(OperationKind kind, std::uint16_t texts) {
-  for (std::uint16_t version = texts; version > 0; --version) {
-    const auto all = fact_rules(version);
-    const auto is_of_kind = [&](const FactRule& rule) { return rule.kind == kind; };
-    const auto first = std::find_if(all.begin(), all.end(), is_of_kind);
-    if (first != all.end()) return {first, std::find_if_not(first, all.end(), is_of_kind)};
-  }
-  return {};
-}
-
 /// Adds an enforced fact about the whole operation, unless its value is empty.
 void add_unless_empty(std::vector<ledger::Fact>& facts, std::string name, std::string_view value) {
   if (value.empty()) return;
@@ -97,9 +110,14 @@ void add_unless_empty(std::vector<ledger::Fact>& facts, std::string name, std::s
 
 }  // namespace
 
-FactWriter::FactWriter(OperationKind kind, const ledger::Operation& operation,
-                       const ledger::Receipt& receipt, const ledger::FactForm& form)
-    : rules_(rules_of(kind, form.texts)), operation_(operation), receipt_(receipt), form_(form) {}
+std::span<const NumberRange> fact_codes(std::uint16_t texts) {
+  if (texts == 1) return kCodes1;
+  return kCodes2;
+}
+std::span<const NumberRange> fact_kinds(std::uint16_t texts) {
+  if (texts == 1) return kKinds1;
+  return kKinds2;
+}
 
 const ledger::Cosignature* FactWriter::find_cosignature(ledger::Capacity capacity) const {
   const auto& all = operation_.cosignatures;
@@ -120,15 +138,6 @@ std::string FactWriter::time(TimeMs time) const {
 std::string FactWriter::code(std::uint16_t code) const {
   const std::string name(fact_code_name(code, form_.texts));
   return name.empty() ? std::to_string(code) : name;
-}
-
-void FactWriter::add(std::string_view name, std::string value, ledger::Label label,
-                     std::string by) {
-  ledger::Fact fact{std::string(name), std::move(value), label, std::move(by), line_};
-  ASSERT(std::any_of(rules_.begin(), rules_.end(), [&](const FactRule& rule) {
-    return rule.name == name && rule.label == fact.label;
-  }));
-  facts_.push_back(std::move(fact));
 }
 
 std::string subject_text(const SubjectId& subject) {
@@ -162,7 +171,7 @@ Result<std::vector<ledger::Fact>> read_facts(const ledger::OperationLeaf& leaf,
       find_event<Denied>(*receipt)) {
     return invalid("a request is both granted and denied");
   }
-  FactWriter facts(kind, *operation, *receipt, form);
+  FactWriter facts(*operation, *receipt, form);
   TRY(write_facts(kind, facts));
   for (ledger::Fact& fact : facts.take()) out.push_back(std::move(fact));
   return out;

@@ -1,5 +1,5 @@
-/// The facts of an operation for evidence files. A numbered table labels each fact as enforced,
-/// agreed or stated (docs/contracts.md; formats.md).
+/// The facts of an operation for evidence files. Tables label each fact as enforced, agreed or
+/// stated (docs/formats.md, section 18). Tests compare the facts with these tables.
 /// Texts versions 1 and 2 are published: their names, values, labels and order never change.
 /// Corrections need a version 3.
 #pragma once
@@ -15,21 +15,6 @@
 #include "ledger/transaction.h"
 
 namespace baolian::contracts {
-
-/// One row of the table: one fact about one kind of operation. The order of the rows is the order
-/// of the facts. docs/formats.md prints the rows and explains the words in capitals.
-struct FactRule {
-  OperationKind kind;
-  std::string_view name;
-  std::string_view value;  ///< source field and form
-  ledger::Label label;
-  std::string_view by;    ///< who states or agrees to it; empty for enforced
-  std::string_view when;  ///< condition; empty = always
-};
-
-/// The table of one version of the texts. Version 2 lists only the kinds that it changes or adds;
-/// all other kinds keep their rows of version 1.
-std::span<const FactRule> fact_rules(std::uint16_t texts = 1);
 
 /// The facts of one operation leaf: first "operation", the name of its kind, then those of the
 /// table. A rejected operation has the name of its code instead of the table's facts, because its

@@ -1,4 +1,4 @@
-/// Collects the facts of one operation and checks them against the table. Internal to facts.
+/// Collects the facts of one operation. Internal to facts.
 #pragma once
 
 #include <string>
@@ -15,8 +15,9 @@ namespace baolian::contracts {
 /// Ownership: refers to operation, receipt and form, which must outlive it.
 class FactWriter {
  public:
-  FactWriter(OperationKind kind, const ledger::Operation& operation, const ledger::Receipt& receipt,
-             const ledger::FactForm& form);
+  FactWriter(const ledger::Operation& operation, const ledger::Receipt& receipt,
+             const ledger::FactForm& form)
+      : operation_(operation), receipt_(receipt), form_(form) {}
 
   const ledger::Operation& operation() const { return operation_; }
   const ledger::Receipt& receipt() const { return receipt_; }
@@ -64,9 +65,10 @@ class FactWriter {
   bool has_cosignature(ledger::Capacity capacity) const {
     return find_cosignature(capacity) != nullptr;
   }
-  void add(std::string_view name, std::string value, ledger::Label label, std::string by);
+  void add(std::string_view name, std::string value, ledger::Label label, std::string by) {
+    facts_.push_back({std::string(name), std::move(value), label, std::move(by), line_});
+  }
 
-  std::span<const FactRule> rules_;
   const ledger::Operation& operation_;
   const ledger::Receipt& receipt_;
   const ledger::FactForm& form_;

@@ -14,6 +14,11 @@ struct Rules {
   /// suspended or leave. Without this rule the genesis names them for good.
   bool has_governance = version >= 2;
 
+  /// All programs of such a chain tell a validator its newest vote that they hold.
+  bool peers_report_votes = version >= 2;
+  /// All programs of such a chain derive the tags of stays and invoices from normalized numbers.
+  bool normalizes_numbers = version >= 2;
+
   /// consent.confirm attests each consent; a signature on a whole enrolment attests none.
   bool confirms_each_consent = version >= 2;
   /// Hospitals attest what persons sign at their counters.

@@ -1,4 +1,5 @@
-/// All keys (state_keys.h) and values of the state of the native contracts.
+/// All keys (state_keys.h) and values of the state of the native contracts, and the look-ups
+/// of the most common rows.
 #pragma once
 
 #include "contracts/catalog/state.h"
@@ -9,3 +10,22 @@
 #include "contracts/policies/state.h"
 #include "contracts/records/state.h"
 #include "contracts/state_keys.h"
+#include "ledger/storage/state_view.h"
+
+namespace baolian::contracts {
+
+std::optional<InstitutionState> find_institution(const ledger::StateReader& state,
+                                                 const InstitutionId& id);
+std::optional<RecordState> find_record(const ledger::StateReader& state, const RecordId& id);
+std::optional<GrantState> find_grant(const ledger::StateReader& state, const GrantId& id);
+std::optional<ProductState> find_product(const ledger::StateReader& state, const ProductId& id,
+                                         std::uint32_t version);
+std::optional<PolicyState> find_policy(const ledger::StateReader& state, const PolicyId& id);
+std::optional<EncounterState> find_encounter(const ledger::StateReader& state,
+                                             const EncounterId& id);
+std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const InvoiceTag& tag);
+std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id);
+std::optional<DecisionState> find_decision(const ledger::StateReader& state, const ClaimId& claim,
+                                           std::uint16_t number);
+
+}  // namespace baolian::contracts

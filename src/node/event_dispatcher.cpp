@@ -155,6 +155,7 @@ bool EventDispatcher::take_turn(Height target) {
     for (const Occurred& one : events) act_on_reading(one.event, one.height, one.index);
     return true;
   });
+  parts_.index.reach_records(records_.done);
   read_events(claims_, records_.done, Steady::now() + kTurn,
               [this](std::vector<Occurred> events) { return queue(std::move(events)); });
   act_on_queue(Steady::now() + kTurn);

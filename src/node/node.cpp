@@ -15,52 +15,31 @@
 #include "net/pem_identity.h"
 #include "net/text_server.h"
 #include "node/api/api.h"
-#include "node/api/api_attestation.h"
-#include "node/api/case_routes.h"
-#include "node/api/letter_routes.h"
-#include "node/api/review_routes.h"
-#include "node/audit/audit_routes.h"
-#include "node/base/attested_consents.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
 #include "node/base/services.h"
 #include "node/base/version.h"
-#include "node/discharges/discharge_reporter.h"
-#include "node/event_dispatcher.h"
 #include "node/governance/governance_routes.h"
 #include "node/governance/network_card.h"
+#include "node/institution_parts.h"
 #include "node/maintenance/history_exchange.h"
-#include "node/maintenance/required_files.h"
 #include "node/mesh/mesh_transport.h"
 #include "node/monitoring/administrator_term.h"
 #include "node/monitoring/metrics.h"
 #include "node/monitoring/monitor.h"
-#include "node/records/record_access.h"
-#include "node/store/commitment_openings.h"
-#include "node/store/old_files.h"
-#include "node/store/store_copy.h"
 #include "node/submit/outbox.h"
-#include "node/submit/readiness.h"
 #include "node/submit/submission_queue.h"
+#include "node/submit/submitter.h"
+#include "replica/log/vote_files.h"
 #include "replica/pruner.h"
 #include "replica/replica.h"
-#include "replica/work_queue.h"
 
 namespace baolian::node {
 namespace {
 
-/// Threads that decide claims. Each mostly waits for blocks or for the hospital's countersignature.
-constexpr std::size_t kAdjudicationThreads = 8;
 /// Limits of the pruner's poll interval, which is 1 % of the retention.
 constexpr std::uint64_t kPrunePollMinMs = 200;
 constexpr std::uint64_t kPrunePollMaxMs = 60'000;
-
-Result<MemberId> vault_member_of(const ledger::StateReader& state, const InstitutionId& self,
-                                 const PublicKey& key) {
-  const auto member = member_of_key(state, key);
-  if (member && member->institution == self) return member->member.id;
-  return fail(Errc::config_invalid, "the vault key is no member of this institution");
-}
 
 }  // namespace
 
@@ -75,54 +54,12 @@ struct Node::State {
   std::shared_ptr<const ledger::Archive> archive;
   std::unique_ptr<Replica> replica;
   std::optional<MemberDirectory> directory;
-  std::optional<AttestedConsents> consents;
   std::unique_ptr<Pruner> pruner;  // null if blocks are never pruned
-  std::optional<vault::RecordStore> records;
-  std::unique_ptr<LocalStore> local;
-  std::optional<StoreCopier> copier;
-  std::unique_ptr<StaffLog> staff_log;
-  std::optional<RecordAccess> access;
-  std::optional<vault::ReleaseGate> gate;
-  std::optional<ConsentForms> forms;
-  std::optional<CommitmentOpenings> openings;
-  std::unique_ptr<PublicContents> contents;
-  std::optional<ClaimantIndex> claimants;
-  std::unique_ptr<PendingDecisions> pending_decisions;
   std::unique_ptr<PeerIncarnations> incarnations;
   std::unique_ptr<MeshTransport> mesh;
   std::unique_ptr<Monitor> monitor;
   std::unique_ptr<Submitter> submitter;
-  std::optional<Readiness> readiness;
-  std::optional<Services> services;
-  std::optional<FileChannel> notice_channel;
-  std::unique_ptr<NotificationOutbox> notices;
-  std::unique_ptr<Attestor> attestor;
-  std::unique_ptr<AttestationClient> attestation;
-  std::unique_ptr<AttestationApi> attestation_api;
-  std::unique_ptr<LetterOutbox> letters;
-  std::unique_ptr<LetterCounter> letter_counter;
-  std::unique_ptr<LetterRoutes> letter_routes;
-  std::optional<UnfiledEncounters> stays;
-  std::unique_ptr<ClaimFiler> filings;
-  std::optional<ReportedStays> reported;
-  std::optional<UnsentDischarges> unsent;
-  std::unique_ptr<DischargeReporter> discharges;
-  std::unique_ptr<RecordSender> sender;
-  std::unique_ptr<DeliveryReceiver> receiver;
-  std::unique_ptr<EmbeddedPaymentService> payment_service;
-  std::unique_ptr<PaymentOutbox> payments;
-  std::optional<ClaimWork> work;
-  std::optional<ClaimIndex> index;
-  std::unique_ptr<ClaimAdjudicator> adjudication;
-  std::unique_ptr<DecisionCountersigner> countersign;
-  std::unique_ptr<BillDeposits> deposits;
-  std::unique_ptr<ContentExchange> content_exchange;
-  std::unique_ptr<OpeningsRecovery> recovery;
-  std::unique_ptr<ClaimAgent> claims;
-  std::optional<ClaimNotices> claim_notices;
-  std::unique_ptr<AuditRoutes> audit;
-  std::optional<GovernanceAgent> governance;
-  std::unique_ptr<EventDispatcher> dispatcher;
+  std::unique_ptr<InstitutionParts> institution;
   std::unique_ptr<HistoryExchange> history;
   std::unique_ptr<SubmissionQueue> transactions;
   std::unique_ptr<Api> api;
@@ -137,7 +74,6 @@ struct Node::State {
   std::atomic<bool> failed{false};
   std::atomic<bool> needs_restart{false};
   std::atomic<bool> stopped{false};
-  WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
   WarningLog warning_log;
   std::uint64_t votes_saved_ms = 0;
   std::uint64_t said_waiting_ms = 0;
@@ -146,7 +82,6 @@ struct Node::State {
 
   void save_received_votes();
   void check_programs();
-  void watch_local_store();
   void say_what_it_waits_for();
   Result<void> load_keys(const crypto::Secret& passphrase);
   std::string kept_card() const { return config.data_directory + "/network-card.json"; }
@@ -157,10 +92,7 @@ struct Node::State {
   bool has_newer_keys(const ledger::Members& members) const;
   Result<void> open_submitter();
   Result<void> open_mesh();
-  Result<void> open_services();
-  Result<void> open_local_data();
   void open_transactions();
-  Result<void> open_claims();
   Result<void> open_api();
   Result<void> open_public_api();
   void open_metrics();
@@ -341,149 +273,27 @@ Result<void> Node::State::open_mesh() {
   return ok();
 }
 
-Result<void> Node::State::open_services() {
-  TRY(vault::RecordStore store, vault::RecordStore::open(config.data_directory + "/vault",
-                                                         keys->key_encryption_key().clone(), 1));
-  records.emplace(std::move(store));
-  gate.emplace(*records, keys->vault_encryption());
-  TRY(const MemberId vault_member, vault_member_of(replica->chain().state(), config.institution,
-                                                   keys->member(key_name::kVault).public_key()));
-  TRY(local, open_local_store(config.data_directory, keys->key_encryption_key(), wall_clock()));
-  copier.emplace(*local, config.data_directory);
-  TRY(staff_log,
-      StaffLog::open(config.data_directory + "/staff-log", keys->key_encryption_key().clone()));
-  TRY(staff_log->begin(vault_member, wall_clock(),
-                       std::filesystem::exists(config.data_directory + "/agents.cursor")));
-  access.emplace(RecordAccess::Parts{genesis, replica->chain(), *submitter, *records, *keys,
-                                     config.institution, vault_member, *local, *staff_log});
-  forms.emplace(*local);
-  TRY(open_local_data());
-  readiness.emplace(config.institution,
-                    Readiness::Ports{[this] { return mesh->connected_institutions(); },
-                                     [this](const InstitutionId& to, Bytes bytes) {
-                                       mesh->send_to_institution(to, std::move(bytes));
-                                     },
-                                     [this] { return replica->chain().certified_height(); }});
-  services.emplace(Services{config, genesis, config.institution, vault_member, *keys, *subjects,
-                            replica->chain(), *submitter, *records, *access, *local, *forms,
-                            *openings, *readiness,
-                            [this](const InstitutionId& to, Bytes bytes) {
-                              mesh->send_to_institution(to, std::move(bytes));
-                            },
-                            wall_clock, *directory, consents.emplace(replica->chain())});
-  TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
-  notice_channel.emplace(std::move(channel));
-  TRY(notices, NotificationOutbox::open(*local, *notice_channel));
-  TRY(attestor, Attestor::open(*services, *notices));
-  attestation = std::make_unique<AttestationClient>(*services, *attestor);
-  attestation_api = std::make_unique<AttestationApi>(*services, *attestation);
-  stays.emplace(*local, keys->key_encryption_key(), *subjects);
-  filings = std::make_unique<ClaimFiler>(*services, *stays, *claimants, *notices);
-  reported.emplace(*services, *stays, *claimants);
-  TRY(UnsentDischarges waiting,
-      UnsentDischarges::open(config.data_directory + "/unsent-discharges", *keys));
-  unsent.emplace(std::move(waiting));
-  discharges = std::make_unique<DischargeReporter>(
-      *services, DischargeReporter::Stores{*contents, *claimants, *stays, *reported, *unsent},
-      *filings);
-  sender = std::make_unique<RecordSender>(*services, *gate, *claimants);
-  receiver = std::make_unique<DeliveryReceiver>(*services, *gate, config.data_directory + "/vault");
-  open_transactions();
-  return open_claims();
-}
-
 void Node::State::open_transactions() {
   SubmissionQueue::Ports ports;
   ports.send = [this](Bytes bytes, std::function<void(Result<TxHash>)> done) {
     replica->submit(std::move(bytes), std::move(done));
   };
   ports.serves = [this](const ledger::TransactionBody& body) {
-    const auto member = member_of_key(services->state(), body.sender);
-    return member.has_value() && (member->institution == services->self || is_governance(body));
+    const auto member = member_of_key(replica->chain().state(), body.sender);
+    return member.has_value() && (member->institution == config.institution || is_governance(body));
   };
   ports.now_ms = steady_ms;
   transactions = std::make_unique<SubmissionQueue>(SubmissionQueue::Config{}, std::move(ports),
                                                    replica->chain());
 }
 
-/// Opens the stores that the institution keeps beside its medical records.
-Result<void> Node::State::open_local_data() {
-  const std::string& data = config.data_directory;
-  openings.emplace(*local);
-  TRY(contents, PublicContents::open(data + "/contents"));
-  claimants.emplace(*local);
-  TRY(pending_decisions, PendingDecisions::open(*local));
-  return ok();
-}
-
-Result<void> Node::State::open_claims() {
-  const std::string& data = config.data_directory;
-  TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
-  const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services->state(), one.claim, one.number) && monitor->has_caught_up();
-  };
-  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
-  work.emplace(wall_clock, [this](const InstitutionId& id) { return readiness->since(id); });
-  index.emplace(*services);
-  adjudication = std::make_unique<ClaimAdjudicator>(
-      *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions, *work},
-      kAdjudicationThreads);
-  TRY(deposits, BillDeposits::open(*services, *sender, data + "/deposits"));
-  countersign = std::make_unique<DecisionCountersigner>(
-      *services, [this](const ClaimId& claim) { work->look_at(claim); });
-  content_exchange = std::make_unique<ContentExchange>(
-      *services, *contents, [this](std::optional<std::string> problem) {
-        monitor->set_problem("contents", std::move(problem));
-      });
-  letters = std::make_unique<LetterOutbox>(
-      *services, *claimants,
-      LetterOutbox::Config{.program = config.letter_program,
-                           .program_limit_ms = config.letter_program_limit_ms});
-  letter_counter = std::make_unique<LetterCounter>(*services, *letters);
-  letter_routes = std::make_unique<LetterRoutes>(*services, *letters, *letter_counter);
-  monitor->set_problem("local", loss_warning(*local));
-  recovery = std::make_unique<OpeningsRecovery>(
-      *services, *contents, *claimants, [this](std::optional<std::string> problem) {
-        monitor->set_problem("openings", std::move(problem));
-      });
-  claims = std::make_unique<ClaimAgent>(
-      *services, ClaimAgent::Parts{*work, *index, *adjudication, *pending_decisions, *payments,
-                                   *claimants, *letters, *recovery});
-  claim_notices.emplace(*services, *claimants, *notices);
-  audit = std::make_unique<AuditRoutes>(*services, *receiver, *contents, *claimants);
-  governance.emplace(*services);
-  dispatcher = std::make_unique<EventDispatcher>(
-      *services,
-      EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation, *claims,
-                             *index, *claim_notices, *countersign, *adjudication, *deposits,
-                             *content_exchange, *notices, *letters, *letter_counter,
-                             audit->escrows(), *governance, *recovery});
-  return ok();
-}
-
 Result<void> Node::State::open_api() {
   TRY(const crypto::Secret* key, keystore.require(key_name::kHttps));
   TRY(const crypto::Secret* certificate, keystore.require(key_name::kHttpsCertificate));
   TRY(const HostPort listen, parse_host_port(config.api_listen));
-  ApiParts parts{
-      *discharges,
-      *receiver,
-      *attestation,
-      *adjudication,
-      *index,
-      *payments,
-      *contents,
-      *replica,
-      *monitor,
-      [this](const auto& call, const auto& log) { return audit->rights().admit(call, log); },
-      [this](const auto& facts) { return audit->rights().check_operation(facts); }};
-  const std::vector<ApiRoute> routes =
-      joined({attestation_api->routes(), attestation_api->enrolment_routes(),
-              letter_routes->routes(), review_routes(*adjudication),
-              case_routes(*services, *contents, *pending_decisions, *work), audit->routes(),
-              governance_routes(*services, [this] { return mesh->connected_institutions(); })});
-  api = std::make_unique<Api>(*services, std::move(parts), *transactions, known_certified,
-                              net::certificate_fingerprint(certificate->view()), routes);
+  api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
+                              known_certified, net::certificate_fingerprint(certificate->view()),
+                              institution->routes());
   net::HttpsServerConfig server_config;
   server_config.listen_address = listen.host;
   server_config.listen_port = listen.port;
@@ -585,15 +395,8 @@ void Node::State::run() {
   replica->on_certified([this](Height height) {
     submitter->on_certified(height);
     transactions->on_certified(height);
-    dispatcher->on_certified(height);
+    institution->on_certified(height);
   });
-  const auto missing =
-      missing_records_warning(config.data_directory, replica->chain().state(), config.institution);
-  monitor->set_problem("records", missing);
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      replica->chain().state(), contracts::keys::institution(config.institution));
-  monitor->set_lacks_keys(own && own->is(ledger::InstitutionKind::hospital) &&
-                          !discharges->can_report());
   check_programs();
   history = std::make_unique<HistoryExchange>(
       HistoryExchange::Config{},
@@ -605,18 +408,13 @@ void Node::State::run() {
   replica->start(*mesh);
   mesh->start([this](const InstitutionId& from, Bytes message) {
     if (HistoryExchange::takes(message)) return history->on_message(from, std::move(message));
-    dispatcher->on_message(from, std::move(message));
+    institution->on_message(from, std::move(message));
   });
   history->start();
   submitter->start();
   transactions->start();
-  dispatcher->start(known_certified);
-  dispatcher->on_certified(replica->chain().certified_height());
+  institution->start(known_certified);
   if (pruner) pruner->start();
-  // These folders have files for each claim, so the start does not wait for their listing.
-  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
-    sweeper.post([path = config.data_directory + folder] { (void)files::sweep_temporaries(path); });
-  }
 }
 
 MetricFigures Node::State::figures() const {
@@ -669,7 +467,11 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
     return std::unique_ptr<Node>(new Node(std::move(state)));
   }
   TRY(state->open_submitter());
-  TRY(state->open_services());
+  TRY(state->institution,
+      InstitutionParts::open({state->config, state->genesis, *state->keys, *state->subjects,
+                              *state->replica, *state->directory, *state->mesh, *state->monitor,
+                              *state->submitter}));
+  state->open_transactions();
   state->run();
   std::unique_ptr<Node> out(new Node(std::move(state)));
   TRY(out->state_->open_api());
@@ -693,14 +495,9 @@ void Node::stop() {
   if (state_->public_server) state_->public_server->stop();
   if (state_->server) state_->server->stop();
   if (state_->submitter) state_->submitter->stop();
-  if (state_->receiver) state_->receiver->stop();
+  if (state_->institution) state_->institution->end_waiting();
   if (state_->api) state_->api->stop();
-  if (state_->discharges) state_->discharges->stop();
-  if (state_->adjudication) state_->adjudication->stop();
-  if (state_->attestor) state_->attestor->stop();
-  if (state_->letters) state_->letters->stop();
-  if (state_->claims) state_->claims->stop();
-  if (state_->dispatcher) state_->dispatcher->stop();
+  if (state_->institution) state_->institution->stop();
   if (state_->pruner) state_->pruner->stop();
   if (state_->transactions) state_->transactions->stop();
   if (state_->history) state_->history->stop();
@@ -717,7 +514,7 @@ std::optional<std::string> Node::exclusion() const { return state_->mesh->exclus
 /// Too many peers ignore this node's votes: it would only disturb. It goes on as an observer.
 void Node::give_up_ignored_votes() {
   State& state = *state_;
-  if (!state.replica->is_validator() || state.replica->has_lost_votes() || state.needs_restart) {
+  if (!state.replica->is_validator() || state.replica->is_silenced() || state.needs_restart) {
     return;
   }
   if (!state.mesh->are_votes_ignored()) return;
@@ -747,15 +544,6 @@ void Node::State::save_received_votes() {
   if (auto saved = incarnations->votes().save(); !saved) spdlog::error("{}", saved.error().context);
 }
 
-void Node::State::watch_local_store() {
-  copier->watch();
-  monitor->set_problem("local rows", local->rows().problem());
-  if (failed || !is_store_lost(config.data_directory)) return;
-  // Rows would go to files that have no name any more.
-  spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");
-  failed = true;
-}
-
 /// For a node that only receives blocks.
 void Node::State::say_what_it_waits_for() {
   constexpr std::uint64_t kAgainMs = 300'000;
@@ -768,7 +556,7 @@ void Node::watch() {
   state_->save_received_votes();
   if (state_->submitter == nullptr) return state_->say_what_it_waits_for();
   give_up_ignored_votes();
-  state_->watch_local_store();
+  if (!state_->failed && !state_->institution->watch()) state_->failed = true;
   state_->check_programs();
   state_->keep_known_nodes();
   state_->monitor->watch();

@@ -28,24 +28,24 @@ EpochEngines::EpochEngines(const consensus::EngineConfig& config,
 
 /// Splits the log by epochs. Records behind an EPOCH record, or behind a SNAPSHOT of a later epoch,
 /// belong to that epoch.
-Result<std::vector<EpochEngines::Part>> EpochEngines::split(std::vector<LogRecord> log) {
-  std::vector<Part> parts;
+Result<std::vector<EpochEngines::EpochLog>> EpochEngines::split(std::vector<LogRecord> log) {
+  std::vector<EpochLog> logs;
   for (LogRecord& record : log) {
     if (record.type == RecordType::epoch) {
       TRY(EpochStart start, decode<EpochStart>(*record.body));
-      parts.push_back({std::move(start), {}});
+      logs.push_back({std::move(start), {}});
       continue;
     }
     if (record.type == RecordType::snapshot) {
       TRY(consensus::Snapshot snapshot, decode<consensus::Snapshot>(*record.body));
       const bool is_later =
-          snapshot.epoch.has_value() && (parts.empty() || parts.back().start != snapshot.epoch);
-      if (is_later) parts.push_back({std::move(snapshot.epoch), {}});
+          snapshot.epoch.has_value() && (logs.empty() || logs.back().start != snapshot.epoch);
+      if (is_later) logs.push_back({std::move(snapshot.epoch), {}});
     }
-    if (parts.empty()) parts.emplace_back();  // the epoch of the genesis
-    parts.back().records.push_back(std::move(record));
+    if (logs.empty()) logs.emplace_back();  // the epoch of the genesis
+    logs.back().records.push_back(std::move(record));
   }
-  return parts;
+  return logs;
 }
 
 EpochEngines::Recovered EpochEngines::recovered_from(const ledger::Chain& chain,
@@ -72,7 +72,7 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
   ASSERT(!recovered.epochs.empty());
   EpochEngines out;
   out.config_ = std::move(config);
-  TRY(std::vector<Part> parts, split(std::move(recovered.log)));
+  TRY(std::vector<EpochLog> logs, split(std::move(recovered.log)));
   const Height next = recovered.executed.next();
   const auto has_begun = [&](const crypto::EpochRecord& one) { return one.first_height <= next; };
   const auto pending =
@@ -89,8 +89,8 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
                         [&](const EpochStart& one) { return one.epoch == epoch; });
   };
   const auto is_logged = [&](const crypto::EpochRecord& epoch) {
-    return std::any_of(parts.begin(), parts.end(),
-                       [&](const Part& part) { return part.epoch() == epoch.epoch; });
+    return std::any_of(logs.begin(), logs.end(),
+                       [&](const EpochLog& epoch_log) { return epoch_log.epoch() == epoch.epoch; });
   };
   // The last block of an epoch may be executed while the certificate that starts the next epoch is
   // still missing.
@@ -101,9 +101,9 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
   Beginning beginning;
   beginning.executed = recovered.executed;
   beginning.executed_header_hash = recovered.executed_header_hash;
-  std::optional<Part> part = out.take_part(std::move(parts), present->epoch);
-  if (part.has_value()) {
-    beginning.part = *std::move(part);
+  std::optional<EpochLog> epoch_log = out.take_log(std::move(logs), present->epoch);
+  if (epoch_log.has_value()) {
+    beginning.epoch_log = *std::move(epoch_log);
   } else if (present != recovered.epochs.begin()) {
     const auto start = start_of(*present);
     if (start == recovered.starts.end() || is_unknown) {
@@ -111,9 +111,9 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
                                          std::to_string(present->epoch.value) +
                                          ", in which the store is");
     }
-    beginning.part.start = *start;
+    beginning.epoch_log.start = *start;
   }
-  const auto& start = beginning.part.start;
+  const auto& start = beginning.epoch_log.start;
   if (start.has_value() && start->epoch != *present) {
     return fail(Errc::log_corrupt, "the consensus log holds another epoch " +
                                        std::to_string(present->epoch.value) + " than the store");
@@ -121,7 +121,7 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
   // The store may have lost a certificate that the log still has.
   if (start.has_value()) out.remember(*std::prev(present), *start);
   out.silence_if_left(beginning, present->epoch);
-  if (!part.has_value() && !beginning.silent && start.has_value()) {
+  if (!epoch_log.has_value() && !beginning.silent && start.has_value()) {
     out.opening_ = opening_of(*start);
   }
   if (std::next(present) != recovered.epochs.end()) beginning.pending = *std::next(present);
@@ -137,17 +137,18 @@ void EpochEngines::silence_if_left(Beginning& beginning, Epoch epoch) const {
   const std::optional<EpochStart>& next = later_.front().start;
   ASSERT(next.has_value());
   const consensus::ExecCert end{next->header, next->certificate};
-  beginning.part.records.push_back(
+  beginning.epoch_log.records.push_back(
       {RecordType::exec_cert, std::make_shared<const Bytes>(encode(end))});
 }
 
-std::optional<EpochEngines::Part> EpochEngines::take_part(std::vector<Part> parts, Epoch epoch) {
-  std::optional<Part> out;
-  for (Part& part : parts) {
-    if (part.epoch() == epoch)
-      out = std::move(part);
-    else if (part.epoch() > epoch)
-      later_.push_back(std::move(part));
+std::optional<EpochEngines::EpochLog> EpochEngines::take_log(std::vector<EpochLog> logs,
+                                                             Epoch epoch) {
+  std::optional<EpochLog> out;
+  for (EpochLog& epoch_log : logs) {
+    if (epoch_log.epoch() == epoch)
+      out = std::move(epoch_log);
+    else if (epoch_log.epoch() > epoch)
+      later_.push_back(std::move(epoch_log));
   }
   return out;
 }
@@ -194,7 +195,7 @@ consensus::EngineConfig EpochEngines::config_of(const Names& names,
 EpochEngines::NewestVote EpochEngines::newest_vote() const {
   consensus::Status status = engine_->status();
   if (!later_.empty()) {
-    const Part& last = later_.back();
+    const EpochLog& last = later_.back();
     ASSERT(last.start.has_value());
     consensus::EngineConfig config = config_of(names_in(last.start->epoch), last.start->epoch);
     config.start = last.start;
@@ -212,10 +213,11 @@ void EpochEngines::start_engine(Beginning beginning, const crypto::EpochRecord& 
   engine.silent = beginning.silent || config_.has_lost_votes;
   const bool votes = names.self != consensus::kObserver && !engine.silent;
   engine.signer = votes ? config_.signer : nullptr;
-  if (beginning.part.start.has_value()) start_certificate_ = beginning.part.start->certificate;
-  engine.start = std::move(beginning.part.start);
+  if (beginning.epoch_log.start.has_value())
+    start_certificate_ = beginning.epoch_log.start->certificate;
+  engine.start = std::move(beginning.epoch_log.start);
   engine.next_epoch = std::move(beginning.pending);
-  engine_ = consensus::make_engine(engine, header_reader(), std::move(beginning.part.records),
+  engine_ = consensus::make_engine(engine, header_reader(), std::move(beginning.epoch_log.records),
                                    beginning.executed, beginning.executed_header_hash);
   epoch_ = epoch;
   self_replica_ = names.self;
@@ -242,13 +244,13 @@ Result<void> EpochEngines::begin(EpochStart next) {
   Beginning beginning{{}, last.height, last.header_hash};
   if (later_.empty()) {
     opening_ = opening_of(next);
-    beginning.part.start = std::move(next);
+    beginning.epoch_log.start = std::move(next);
   } else if (later_.front().epoch() > epoch.epoch) {
-    beginning.part.start = std::move(next);
+    beginning.epoch_log.start = std::move(next);
   } else {
-    beginning.part = std::move(later_.front());
+    beginning.epoch_log = std::move(later_.front());
     later_.erase(later_.begin());
-    if (!beginning.part.start.has_value() || beginning.part.start->epoch != epoch) {
+    if (!beginning.epoch_log.start.has_value() || beginning.epoch_log.start->epoch != epoch) {
       return fail(Errc::log_corrupt, "the consensus log holds another epoch " +
                                          std::to_string(epoch.epoch.value) +
                                          " than the chain made");

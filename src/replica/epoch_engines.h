@@ -113,7 +113,7 @@ class EpochEngines {
     std::vector<ReplicaId> node_of;
     ValidatorIndex self = consensus::kObserver;
   };
-  struct Part {
+  struct EpochLog {
     std::optional<consensus::EpochStart> start;
     std::vector<consensus::LogRecord> records;
 
@@ -121,13 +121,13 @@ class EpochEngines {
   };
   /// State from which an engine starts.
   struct Beginning {
-    Part part;
+    EpochLog epoch_log;
     Height executed;
     Hash executed_header_hash;
     std::optional<crypto::EpochRecord> pending{};
     bool silent = false;
   };
-  static Result<std::vector<Part>> split(std::vector<consensus::LogRecord> log);
+  static Result<std::vector<EpochLog>> split(std::vector<consensus::LogRecord> log);
   void silence_if_left(Beginning& beginning, Epoch epoch) const;
   static consensus::LogRecord opening_of(const consensus::EpochStart& start);
   Names names_in(const crypto::EpochRecord& epoch) const;
@@ -135,7 +135,7 @@ class EpochEngines {
   void start_engine(Beginning beginning, const crypto::EpochRecord& epoch);
   /// Removes the part of the log that belongs to `epoch` and moves later parts into later_. Returns
   /// nothing if the log has no such part.
-  std::optional<Part> take_part(std::vector<Part> parts, Epoch epoch);
+  std::optional<EpochLog> take_log(std::vector<EpochLog> logs, Epoch epoch);
   void remember(const crypto::EpochRecord& ended, const consensus::EpochStart& next);
 
   Config config_;
@@ -145,7 +145,7 @@ class EpochEngines {
   std::vector<ReplicaId> replica_of_;
   std::vector<ReplicaId> node_of_;
   std::vector<ReplicaId> other_validators_;
-  std::vector<Part> later_;
+  std::vector<EpochLog> later_;
   std::optional<consensus::LogRecord> opening_;
   std::optional<crypto::ExecCertificate> start_certificate_;
   std::map<Epoch, Past> past_;

@@ -1,9 +1,6 @@
 /// Messages by which nodes distribute transaction bodies (RULES.md B2, X4). They travel in the
 /// class `transaction` and are unsigned: TLS authenticates the peer, and each body carries its own
 /// signature.
-///
-/// The first byte distinguishes them from consensus envelopes, which begin with version 1: 0xC1
-/// PUSH, 0xC2 FETCH, 0xC3 REPLY.
 #pragma once
 
 #include <vector>
@@ -11,12 +8,9 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "ledger/transaction.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kPushTransactions = 0xC1;
-inline constexpr std::uint8_t kFetchTransactions = 0xC2;
-inline constexpr std::uint8_t kReplyTransactions = 0xC3;
 
 /// Limit for the bodies of one message, well below the frame limit of 4 MiB.
 inline constexpr std::size_t kPoolMessageBytesMax = 1024 * 1024;

@@ -5,7 +5,6 @@
 #include <atomic>
 #include <chrono>
 #include <cstring>
-#include <filesystem>
 #include <future>
 #include <thread>
 
@@ -22,6 +21,7 @@
 #include "ledger/storage/write_behind.h"
 #include "replica/divergence.h"
 #include "replica/executor.h"
+#include "replica/log/vote_files.h"
 #include "replica/snapshot_manager.h"
 #include "replica/work_queue.h"
 
@@ -35,77 +35,6 @@ using Steady = std::chrono::steady_clock;
 constexpr int kFlushNiceness = 5;
 
 }  // namespace
-
-namespace {
-
-/// The consensus log holds the votes of one key. A node with a new key begins a new log, and keeps
-/// the old one beside it until somebody deletes it. With the old key it takes the old log back. A
-/// crash at any point leaves each log under its name.
-Result<void> take_own_log(const std::string& directory, const PublicKey& key) {
-  const std::string name_file = directory + "/log.key";
-  const std::string log = directory + "/log";
-  const auto aside_of = [&](std::string_view hex) {
-    return log + "-of-" + std::string(hex.substr(2, 16));
-  };
-  const auto known = files::read_file(name_file);
-  if (!known && known.error().code != Errc::not_found) return known.error();
-  if (known && known->size() != 2 * PublicKey::kSize + 1) {
-    return fail(Errc::io_failed,
-                name_file +
-                    " is damaged. If this node's key has not changed since its "
-                    "last start, remove this file; else give the node a new key: `baolian "
-                    "gov renew-node`");
-  }
-  const std::string own = key.hex() + "\n";
-  std::error_code error;
-  if (known && as_text(*known) != own && std::filesystem::exists(log, error)) {
-    std::string aside = aside_of(as_text(*known));
-    while (std::filesystem::exists(aside, error)) aside += "-again";
-    std::filesystem::rename(log, aside, error);
-    if (error) return fail(Errc::io_failed, "cannot rename " + log + ": " + error.message());
-  }
-  if (!known || as_text(*known) != own) TRY(files::replace_file(name_file, to_bytes(own)));
-  if (std::filesystem::exists(log, error) || !std::filesystem::exists(aside_of(own), error)) {
-    return ok();
-  }
-  std::filesystem::rename(aside_of(own), log, error);
-  if (error) return fail(Errc::io_failed, "cannot rename " + aside_of(own));
-  return files::sync_directory(directory);
-}
-
-}  // namespace
-
-namespace {
-
-std::string lost_votes_file(const std::string& directory) { return directory + "/votes.lost"; }
-
-/// The file names a key: a node with a new key votes again.
-Result<bool> has_given_up_votes(const std::string& directory, const PublicKey& key) {
-  const auto text = files::read_file(lost_votes_file(directory));
-  if (!text && text.error().code == Errc::not_found) return false;
-  if (!text) return text.error();
-  return as_text(*text) == key.hex() + "\n";
-}
-
-std::string ended_votes_file(const std::string& directory) { return directory + "/votes.ended"; }
-
-Result<bool> has_ended_votes(const std::string& directory, const PublicKey& key, Epoch epoch) {
-  const auto text = files::read_file(ended_votes_file(directory));
-  if (!text && text.error().code == Errc::not_found) return false;
-  if (!text) return text.error();
-  return as_text(*text) == key.hex() + " " + std::to_string(epoch.value) + "\n";
-}
-
-}  // namespace
-
-Result<void> end_votes(const std::string& directory, const PublicKey& key, Epoch epoch) {
-  return files::replace_file(ended_votes_file(directory),
-                             to_bytes(key.hex() + " " + std::to_string(epoch.value) + "\n"));
-}
-
-Result<void> give_up_votes(const std::string& directory, const PublicKey& key) {
-  return files::replace_file(lost_votes_file(directory), to_bytes(key.hex() + "\n"));
-}
 
 /// The state of a replica. It also implements the driver's ports, except for the log and snapshots.
 struct Replica::State final : Application, BodyVerifier, StopListener {
@@ -644,7 +573,7 @@ std::string_view Replica::silent_because() const {
   if (!is_validator()) return {};
   return state_->has_lost_votes ? kLostVotes : state_->has_ended_votes ? kEndedVotes : "";
 }
-bool Replica::has_lost_votes() const { return !silent_because().empty(); }
+bool Replica::is_silenced() const { return !silent_because().empty(); }
 bool Replica::is_validator() const {
   const ledger::Chain& chain = *state_->chain;
   return crypto::validator_index(chain.epoch_at(chain.height().next()),

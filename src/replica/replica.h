@@ -22,9 +22,9 @@
 #include "crypto/signing.h"
 #include "ledger/chain/chain.h"
 #include "ledger/genesis.h"
+#include "replica/log/wal.h"
 #include "replica/ports.h"
 #include "replica/replica_driver.h"
-#include "replica/wal.h"
 
 namespace baolian::node {
 
@@ -45,10 +45,6 @@ inline constexpr std::string_view kLostVotes =
 inline constexpr std::string_view kEndedVotes =
     "this node votes no more in this epoch, because it reported for an emergency plan. Add the "
     "plan's block: baolian emergency install";
-/// Makes a node not vote with this key in an epoch. Returns: Errc::io_failed.
-Result<void> end_votes(const std::string& directory, const PublicKey& key, Epoch epoch);
-/// Makes a node not vote with this key from its next start on. Returns: Errc::io_failed.
-Result<void> give_up_votes(const std::string& directory, const PublicKey& key);
 
 /// A running validator or observer.
 ///
@@ -154,7 +150,7 @@ class Replica {
   EpochEngines::NewestVote newest_vote_at_start() const;
   ReplicaId self() const;
   /// Whether this node is a validator that does not vote.
-  bool has_lost_votes() const;
+  bool is_silenced() const;
   /// kLostVotes or kEndedVotes; empty if it votes or observes.
   std::string_view silent_because() const;
   /// Whether this node votes in the epoch of the next block.

@@ -1,22 +1,15 @@
 /// Messages by which a node fetches the state from its peers (RULES.md J2). They travel in the
 /// class `sync` and are unsigned: TLS authenticates the peer, and the content is checked against a
 /// certified header.
-///
-/// The first byte distinguishes them from messages of consensus (1), the pool (0xC1..0xC3) and
-/// institutions (0xD1..): 0xC8 OFFER, 0xC9 QUERY, 0xCA FETCH, 0xCB PART.
 #pragma once
 
 #include "core/codec.h"
 #include "core/ids.h"
 #include "ledger/files/snapshot.h"
 #include "ledger/files/state_chunk.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kSnapshotOffer = 0xC8;
-inline constexpr std::uint8_t kSnapshotQuery = 0xC9;
-inline constexpr std::uint8_t kFetchChunk = 0xCA;
-inline constexpr std::uint8_t kChunkPart = 0xCB;
 
 inline constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
 

@@ -230,12 +230,6 @@ std::optional<Hash> Checker::certified_header(Height height) const {
   return at_height->second;
 }
 
-std::optional<Height> Checker::executed_at(const TxId& id) const {
-  const auto found = executed_.find(id);
-  if (found == executed_.end()) return std::nullopt;
-  return found->second;
-}
-
 bool Checker::is_settled(const TxId& id) const {
   const auto found = seen_in_.find(id);
   return found != seen_in_.end() && found->second <= certified_height();

@@ -84,9 +84,6 @@ class Checker {
   }
   Height executed_height() const { return blocks_.empty() ? Height{} : blocks_.rbegin()->first; }
   std::optional<Hash> certified_header(Height height) const;
-  /// The height at which a transaction was executed, if any. Transactions rejected as a whole do
-  /// not count.
-  std::optional<Height> executed_at(const TxId& id) const;
   /// True if the transaction is in a certified block, executed or rejected.
   bool is_settled(const TxId& id) const;
   std::size_t rejected_count() const { return rejected_; }

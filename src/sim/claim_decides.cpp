@@ -69,8 +69,7 @@ std::optional<std::vector<Opening>> Insurer::balances(ClaimWork& work,
   for (std::size_t i = 0; i < work.bill->tags.size(); ++i) {
     const contracts::BalanceOpening& first = work.bill->payload.openings.balances[i];
     const Opening reported{first.amount, first.blinding};
-    const auto invoice = ledger::read_as<contracts::InvoiceState>(
-        state, contracts::keys::invoice(work.bill->tags[i]));
+    const auto invoice = contracts::find_invoice(state, work.bill->tags[i]);
     if (!invoice || (invoice->frozen && !coverage_counters)) return std::nullopt;
     if (coverage_counters || invoice->balance == committed(reported)) {
       out.push_back(reported);

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/prng.h"
+#include "replica/log/wal_format.h"
 #include "replica/ports.h"
-#include "replica/wal_format.h"
 #include "sim/event_queue.h"
 
 namespace baolian::sim {

@@ -26,8 +26,7 @@ bool is_known_gap(const ledger::StateReader& state, const ledger::Operation& ope
   auto id = claim_of<contracts::ClaimsSupplement>(operation);
   if (!id) id = claim_of<contracts::ClaimsLateCountersign>(operation);
   if (!id) id = claim_of<contracts::ClaimsChallenge>(operation);
-  const auto claim =
-      id ? ledger::read_as<contracts::ClaimState>(state, keys::claim(*id)) : std::nullopt;
+  const auto claim = id ? contracts::find_claim(state, *id) : std::nullopt;
   if (!claim) return false;
   const Bytes prefix = keys::encounter_claims(claim->encounter);
   constexpr std::size_t kRead = contracts::kAmendedClaimsMax + 1;

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "contracts/decision_fixture.h"
+#include "contracts/fact_rules.h"
 #include "contracts/proved_chain.h"
 #include "ledger/evidence/evidence_report.h"
 #include "ledger/genesis_json.h"
@@ -282,6 +283,10 @@ TEST_CASE("evidence 2: the new operations have all facts of their tables", "[evi
       std::string kind;
       for (const ledger::Fact& fact : group.facts) {
         if (fact.name == "operation") kind = fact.value;
+        const bool is_of_table =
+            !kind.empty() && fact.name != "operation" && fact.name != "code_name";
+        INFO(name << ": " << kind << " " << fact.name);
+        CHECK((!is_of_table || has_rule(kind, fact, 2)));
         found.insert(kind + " " + fact.name);
       }
     }

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "contracts/decision_fixture.h"
+#include "contracts/fact_rules.h"
 #include "contracts/facts.h"
 #include "core/errc.h"
 #include "ledger/evidence/evidence_texts.h"
@@ -287,7 +288,7 @@ TEST_CASE("facts: every applied operation gives its facts in the order of the ta
       INFO(kind_name(operation->kind) << " " << fact.name);
       if (fact.line != line) at = 0;  // the rows of the next line begin
       line = fact.line;
-      const auto rules = fact_rules();
+      static const auto rules = fact_rules();
       while (at < rules.size() && !(static_cast<std::uint16_t>(rules[at].kind) == operation->kind &&
                                     rules[at].name == fact.name && rules[at].label == fact.label)) {
         ++at;

@@ -51,6 +51,7 @@ def name_wrong_fields(net, record):
     refuse(net, OFFICER, "POST", "/v1/consents", {**consent, "To": "2027-01-01"}, 400, "'To'")
     refuse(net, OFFICER, "POST", "/v1/consents", {**consent, "encounter_number": "1"}, 400, "'encounter_number'")
     refuse(net, OFFICER, "POST", "/v1/consents", {**consent, "classes": ["bil"]}, 400, "'classes'", "clinical_summary")
+    refuse(net, OFFICER, "POST", "/v1/consents/query", {}, 400, "'person'", "missing")
     refuse(net, COMPLIANCE, "GET", log + "&form_ms=1", "", 400, "'form_ms'", "from_ms")
     refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")
     refuse(net, COMPLIANCE, "GET", log + "&from_ms=2&to_ms=1", "", 400, "'to_ms'")

@@ -31,7 +31,7 @@ add_library(baolian_fuzz_parts STATIC
   ${source}/consensus/batch.cpp ${source}/consensus/envelope.cpp ${source}/consensus/pbft/records.cpp ${source}/consensus/raft/messages.cpp
   ${source}/consensus/records.cpp ${source}/ledger/files/archive_frame.cpp
   ${source}/net/frame_queue.cpp ${source}/net/hello.cpp ${source}/net/http_target.cpp
-  ${source}/replica/wal_format.cpp)
+  ${source}/replica/log/wal_format.cpp)
 target_link_libraries(baolian_fuzz_parts PUBLIC baolian::core baolian::crypto PRIVATE baolian_options)
 baolian_unity(baolian_fuzz_parts)
 

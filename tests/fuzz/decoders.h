@@ -22,9 +22,9 @@
 #include "node/correspondence/letter_messages.h"
 #include "node/mesh/institution_messages.h"
 #include "node/submit/transaction_messages.h"
+#include "replica/log/wal.h"
 #include "replica/pool_messages.h"
 #include "replica/snapshot_messages.h"
-#include "replica/wal.h"
 
 namespace baolian::fuzz {
 

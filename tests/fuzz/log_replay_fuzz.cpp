@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "fuzz/input_bytes.h"
-#include "replica/wal_format.h"
+#include "replica/log/wal_format.h"
 
 namespace baolian::fuzz {
 namespace {

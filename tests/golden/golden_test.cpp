@@ -17,8 +17,8 @@
 #include "node/base/node_keys.h"
 #include "node/load_checked.h"
 #include "replica/executor.h"
-#include "replica/wal.h"
-#include "replica/wal_format.h"
+#include "replica/log/wal.h"
+#include "replica/log/wal_format.h"
 #include "support/catch.h"
 
 namespace baolian {

@@ -1,6 +1,9 @@
 #include "node/claims/claim_index.h"
 
+#include "node/audit/person_accesses.h"
+#include "node/correspondence/claimant_index.h"
 #include "node/hospital_node.h"
+#include "node/records/corrected_reports.h"
 #include "node/records/record_index.h"
 #include "node/store/tables.h"
 
@@ -90,6 +93,60 @@ TEST_CASE("the claims of a record are found before, by and after building the in
   index_records(node.services(), {static_cast<std::uint16_t>(filed.kKind), encode(filed)});
   CHECK(found().size() == 2);
   CHECK(claims_of_record(node.services(), numbered<RecordId>(8)).empty());
+}
+
+TEST_CASE("the index finds a person's records, and an own bill without a claim", "[node][index]") {
+  const bool is_by_events = GENERATE(false, true);
+  Indexed node;
+  const Services& services = node.services();
+  const auto care = [&](const char* number) { return services.subjects.subject({}, number).value(); };
+  const RecordId letter = numbered<RecordId>(1);
+  const RecordId bill = numbered<RecordId>(2);
+  const EncounterId stay = numbered<EncounterId>(3);
+  if (is_by_events) node.index.open(Height{0});
+  node.write(contracts::keys::record(letter),
+             contracts::RecordState{{}, node.insurer(), care("999999198504040046")});
+  node.write(contracts::keys::record(bill),
+             contracts::RecordState{{}, node.self(), std::nullopt, contracts::RecordClass::bill});
+  contracts::EncounterState report;
+  report.reporter = node.self();
+  report.payload.record = bill;
+  node.write(contracts::keys::encounter(stay), report);
+  ClaimantIndex(services.store).keep(stay, "999999197003030038");
+  if (is_by_events) {
+    CHECK_FALSE(has_record(services, care("999999198504040046")).value());  // reads no other rows
+    contracts::RecordRegistered registered;
+    registered.record = {letter, 1};
+    index_records(services, {static_cast<std::uint16_t>(registered.kKind), encode(registered)});
+    const contracts::Reported reported{{}, stay, node.self(), 0, {}};
+    index_records(services, {static_cast<std::uint16_t>(reported.kKind), encode(reported)});
+  } else {
+    node.index.open(Height{0});
+  }
+  CHECK(records_of_person(services, care("999999198504040046")).value() == std::vector{letter});
+  CHECK(records_of_person(services, care("999999197003030038")).value() == std::vector{bill});
+  CHECK(has_record(services, care("999999197003030038")).value());
+  CHECK_FALSE(has_record(services, care("999999198806150011")).value());
+}
+
+TEST_CASE("the index has the claims whose report may have been corrected", "[node][index]") {
+  Indexed node;
+  const auto file = [&](std::uint64_t number, ClaimPhase phase) {
+    node.rows.claim.phase = phase;
+    node.rows.claim.payload = {numbered<RecordId>(number), 1};
+    node.write(contracts::keys::claim(numbered<ClaimId>(number)), node.rows.claim);
+  };
+  file(1, ClaimPhase::void_);
+  file(2, ClaimPhase::filed);
+  node.index.open(Height{0});
+  CHECK(node.keys(kIrregularClaims) == std::vector{numbered<ClaimId>(1)});
+  file(2, ClaimPhase::withdrawn);
+  contracts::ClaimWithdrawn event;
+  event.claim = numbered<ClaimId>(2);
+  index_records(node.services(), {static_cast<std::uint16_t>(event.kKind), encode(event)});
+  std::size_t corrected = 0;
+  REQUIRE(for_each_corrected_record(node.services(), [&](const auto&) { ++corrected; }));
+  CHECK(corrected == 2);
 }
 
 }  // namespace

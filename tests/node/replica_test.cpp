@@ -129,7 +129,7 @@ TEST_CASE("replica: a validator whose log is gone while its chain is not does no
   std::filesystem::remove_all(directory.path / "log");
   const auto again = Replica::open(config_in(directory));
   REQUIRE(again.has_value());
-  CHECK((*again)->has_lost_votes());
+  CHECK((*again)->is_silenced());
   CHECK((*again)->chain().height() == Height{1});
 }
 
@@ -143,7 +143,7 @@ TEST_CASE("replica: a validator that gets its old key back has the votes of that
     {
       auto opened = Replica::open(config_in(directory));
       REQUIRE(opened.has_value());
-      CHECK_FALSE((*opened)->has_lost_votes());
+      CHECK_FALSE((*opened)->is_silenced());
       CHECK((*opened)->boot().boot_counter == start);
       (*opened)->start(transport);
       REQUIRE((*opened)->submit(transaction(start)).has_value());

@@ -8,7 +8,7 @@
 #include "ledger/files/snapshot_files.h"
 #include "node/submit/outbox.h"
 #include "node/verify_fixture.h"
-#include "replica/wal.h"
+#include "replica/log/wal.h"
 #include "support/catch.h"
 #include "vault/record_store.h"
 #include "vault/sealed_directory.h"

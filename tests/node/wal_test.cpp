@@ -1,4 +1,4 @@
-#include "replica/wal.h"
+#include "replica/log/wal.h"
 
 #include <algorithm>
 #include <condition_variable>
@@ -7,7 +7,7 @@
 #include <mutex>
 
 #include "crypto/random.h"
-#include "replica/wal_format.h"
+#include "replica/log/wal_format.h"
 #include "support/catch.h"
 
 namespace baolian::node {

@@ -117,7 +117,8 @@ Result<json> make_block(const Arguments& arguments) {
   const std::string probe = arguments.output + ".probe";
   TRY(files::replace_file(probe, {}));
   std::remove(probe.c_str());
-  TRY(const node::EmergencyBlock block, node::make_emergency_block(config, passphrase, found));
+  TRY(const node::EmergencyBlock block,
+      node::make_emergency_block_on_disk(config, passphrase, found));
   TRY(files::replace_file(arguments.output, encode(block)));
   return describe(block, arguments.output);
 }
@@ -134,7 +135,7 @@ Result<json> sign(const Arguments& arguments) {
     return fail(Errc::bad_argument, "name the validator's keystore: --config or --keystore");
   }
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
-  TRY(node::sign_emergency_block(block, config, passphrase));
+  TRY(node::sign_emergency_block_on_disk(block, config, passphrase));
   TRY(files::replace_file(file, encode(block)));
   return describe(block, file);
 }
@@ -142,7 +143,7 @@ Result<json> sign(const Arguments& arguments) {
 Result<json> install(const Arguments& arguments) {
   TRY(const node::EmergencyBlock block, read_block_file(arguments.files.front()));
   TRY(const node::Config config, node::load_config(arguments.config));
-  TRY(const Height height, node::install_emergency_block(config, block));
+  TRY(const Height height, node::install_emergency_block_on_disk(config, block));
   return json{{"height", height.value}};
 }
 

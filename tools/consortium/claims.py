@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import pathlib
 import sys
-from typing import Any
 
 from hosts import FOLLOW_S, Claim, Consortium, Host, expect, wait_for
 

@@ -9,10 +9,6 @@ namespace baolian::contracts {
 
 using ledger::LogKind;
 
-std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id) {
-  return ledger::read_as<ClaimState>(state, keys::claim(id));
-}
-
 bool names_record(const ClaimState& claim, const RecordRef& record) {
   return claim.payload == record ||
          std::binary_search(claim.records.begin(), claim.records.end(), record) ||

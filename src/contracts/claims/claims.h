@@ -3,6 +3,7 @@
 #pragma once
 
 #include "contracts/context.h"
+#include "contracts/state.h"
 
 namespace baolian::contracts {
 
@@ -24,7 +25,6 @@ Code deposit_record(OperationContext& context, const RecordsDeposit& content);
 Code challenge_decision(OperationContext& context, const ClaimsChallenge& content);
 Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& content);
 
-std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id);
 /// Whether the claim includes this record version: as its bill, in its record list or as a
 /// supplement.
 bool names_record(const ClaimState& claim, const RecordRef& record);

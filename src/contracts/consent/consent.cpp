@@ -4,6 +4,7 @@
 
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
+#include "contracts/state.h"
 
 namespace baolian::contracts {
 namespace {
@@ -144,7 +145,7 @@ std::optional<ConsentState> find_consent(const ledger::StateReader& state, const
   auto given = ledger::read_as<ConsentState>(state, keys::consent(id));
   if (given) return given;
   const PolicyId policy_id = enrolled_policy(id);
-  const auto policy = ledger::read_as<PolicyState>(state, keys::policy(policy_id));
+  const auto policy = find_policy(state, policy_id);
   if (!policy) return std::nullopt;
   return consent_of(policy_id, *policy);
 }

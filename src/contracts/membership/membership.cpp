@@ -16,11 +16,6 @@ bool MemberState::has(Role role) const {
   return std::find(member.roles.begin(), member.roles.end(), role) != member.roles.end();
 }
 
-std::optional<InstitutionState> find_institution(const ledger::StateReader& state,
-                                                 const InstitutionId& id) {
-  return ledger::read_as<InstitutionState>(state, keys::institution(id));
-}
-
 std::optional<MemberState> find_member(const ledger::StateReader& state, const PublicKey& key) {
   return ledger::read_as<MemberState>(state, keys::member(key));
 }

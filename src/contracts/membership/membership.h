@@ -6,11 +6,10 @@
 
 #include "contracts/context.h"
 #include "contracts/membership/governance_state.h"
+#include "contracts/state.h"
 
 namespace baolian::contracts {
 
-std::optional<InstitutionState> find_institution(const ledger::StateReader& state,
-                                                 const InstitutionId& id);
 std::optional<MemberState> find_member(const ledger::StateReader& state, const PublicKey& key);
 std::optional<MemberState> find_member(const ledger::StateReader& state,
                                        const InstitutionId& institution, const MemberId& member);

@@ -368,9 +368,8 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
   const std::vector<std::string> path = segments(request.path);
   const ApiRoute* const route = find_route(routed_method(request), path);
   if (route == nullptr) return no_route(path);
-  if (auto checked = api::check_fields(*route, request); !checked) {
-    return error_response(checked.error());
-  }
+  const Result<json> body = api::check_fields(*route, request);
+  if (!body) return error_response(body.error());
   if (route->method == "GET") {
     if (auto reached = reach_min_height(request); !reached) {
       return error_response(reached.error());
@@ -385,7 +384,7 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
   if (!route->names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
-  return answer_route(*route, {services_, parts_, request, std::move(*member), path});
+  return answer_route(*route, {services_, parts_, request, *body, std::move(*member), path});
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
@@ -402,9 +401,9 @@ Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const 
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
 net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
-  if (const auto allowed = route.roles.require(call.member); !allowed) {
-    return error_response(allowed.error(), {});
-  }
+  auto allowed = route.roles.require(call.member);
+  if (allowed) allowed = api::check_required(route, call.body);
+  if (!allowed) return error_response(allowed.error(), {});
   RequestEnd end(services_.submitter, call);
   call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {

@@ -72,7 +72,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/authorizations",
        .summary = "Issues a one-time code to a person.",
        .roles = {Role::data_officer, Role::attestor},
-       .members = api::scope_fields() + Fields{api::person_field(),
+       .members = api::scope_fields() + Fields{required(api::person_field()),
                                                {"grantee"},
                                                {"to"},
                                                {"guardian"},
@@ -105,19 +105,18 @@ std::vector<ApiRoute> AttestationApi::routes() {
 
 Result<std::string> AttestationApi::authorize(const ApiCall& call) {
   TRY(client_.attestor().require_key());
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string typed, api::person(body));
+  TRY(const std::string typed, api::person(call.body));
   const auto person = read_person_number(typed, services_.genesis.person_id_systems);
   if (!person) return api::bad_body("the person's number: " + person.error().context);
   Authorization authorization;
-  TRY(const bool for_key, api::flag_or(body, "register_key", false));
+  TRY(const bool for_key, api::flag_or(call.body, "register_key", false));
   TRY(authorization.act,
-      api::one_of<AttestedAct>(api::text_or(body, "for", for_key ? "register_key" : "consent"),
+      api::one_of<AttestedAct>(api::text_or(call.body, "for", for_key ? "register_key" : "consent"),
                                "for"));
-  TRY(authorization.scope, scope_of_code(services_, body, authorization.act));
+  TRY(authorization.scope, scope_of_code(services_, call.body, authorization.act));
   const InstitutionId audience = api::audience_of(services_.state(), authorization.scope.grantee);
   TRY(authorization.subject, services_.subjects.subject(audience, typed));
-  TRY(const auto guardian, api::read_guardian(services_, body, typed));
+  TRY(const auto guardian, api::read_guardian(services_, call.body, typed));
   if (guardian) {
     authorization.giver = contracts::Giver::guardian;
     TRY(const contracts::SubjectId of_guardian, services_.subjects.subject(audience, *guardian));
@@ -126,7 +125,7 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
     return api::bad_body("the person is under 18: name the guardian who agrees (--guardian)");
   }
   if (authorization.act == AttestedAct::register_key) {
-    TRY(const std::string key, api::text(body, "key"));
+    TRY(const std::string key, api::text(call.body, "key"));
     TRY(const PublicKey named, api::id_from<PublicKey>(key, "'key'"));
     authorization.used_for = crypto::sha256(named.view());
   }
@@ -152,24 +151,22 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
 
 Result<std::string> AttestationApi::take_list(const ApiCall& call) {
   TRY(client_.attestor().require_key());
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services_.state(), contracts::keys::institution(services_.self));
+  const auto own = contracts::find_institution(services_.state(), services_.self);
   if (!own || !own->is(ledger::InstitutionKind::medical_insurance)) {
     return fail(Errc::not_authorized, "only the medical-insurance bureau's own lists count");
   }
-  TRY(const json body, api::body_object(call.http));
   AgreedListHead head;
-  TRY(head.scope, api::read_scope(services_, body));
+  TRY(head.scope, api::read_scope(services_, call.body));
   if (head.scope.grantee == services_.self) {
     return api::bad_body("'grantee' is the bureau itself, which cannot vouch for its own consents");
   }
-  TRY(const std::uint32_t agreed_on, api::civil_day_or(body, "agreed_on", 0));
+  TRY(const std::uint32_t agreed_on, api::civil_day_or(call.body, "agreed_on", 0));
   if (agreed_on > api::civil_today(services_)) return api::bad_body("'agreed_on' is yet to come");
   if (agreed_on != 0) head.agreed_at = api::day_start(services_, agreed_on);
   head.taken_at = client_.attestor().newest_block();
   head.officer = call.member.member.id;
-  const auto persons = body.find("persons");
-  const bool is_list = persons != body.end() && persons->is_array() && !persons->empty() &&
+  const auto persons = call.body.find("persons");
+  const bool is_list = persons != call.body.end() && persons->is_array() && !persons->empty() &&
                        persons->size() <= AgreedLists::kPersonsOfPartMax;
   if (!is_list) return api::bad_body("'persons' must be a list of 1 to 100,000 numbers");
   const InstitutionId audience = api::audience_of(services_.state(), head.scope.grantee);
@@ -233,14 +230,13 @@ Result<std::string> AttestationApi::list_keys(const ApiCall& call) {
 Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
   TRY(client_.attestor().require_key());
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(std::optional<api::Written<contracts::ConsentRegisterKey>> written,
       api::written_before<contracts::ConsentRegisterKey>(services_, id));
   if (!written) {
     TRY(const PublicKey key, api::id_from<PublicKey>(call.path[2], "the key"));
     TRY(const RegisteredKey registered, find_key(services_.state(), key));
-    TRY(std::string reference, api::form_reference(body));
+    TRY(std::string reference, api::form_reference(call.body));
     const KeptForms forms =
         taken_form(ConsentId{}, "", std::move(reference), call.member.member.signing_key);
     // An attestor may correct its own attestation. Otherwise the person must want it.

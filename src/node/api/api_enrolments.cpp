@@ -40,8 +40,7 @@ class OpenPolicies {
       if (!subject) continue;
       const PolicyId id = contracts::policy_id(*subject, commitment_of(form));
       if (wanted != nullptr && !wanted->contains(id)) continue;
-      const auto policy =
-          ledger::read_as<contracts::PolicyState>(services_.state(), contracts::keys::policy(id));
+      const auto policy = contracts::find_policy(services_.state(), id);
       if (!policy) continue;
       found_.insert(id);
       const auto& consent = policy->consent;
@@ -102,8 +101,7 @@ Result<std::set<PolicyId>> read_policies(const json& body) {
 Result<void> find_named(const Services& services, const std::set<PolicyId>& wanted,
                         OpenPolicies& open) {
   for (const PolicyId& id : wanted) {
-    const auto policy =
-        ledger::read_as<contracts::PolicyState>(services.state(), contracts::keys::policy(id));
+    const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || policy->insurer() != services.self) {
       return fail(Errc::not_found, "this institution has no policy " + id.hex());
     }
@@ -147,13 +145,12 @@ std::uint64_t officer_signature_ms(const Services& services) {
 }  // namespace
 
 Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::set<PolicyId> wanted, read_policies(body));
-  TRY(auto codes, read_codes_of_persons(services_, body));
+  TRY(const std::set<PolicyId> wanted, read_policies(call.body));
+  TRY(auto codes, read_codes_of_persons(services_, call.body));
   OpenPolicies open(services_, std::move(codes));
   json out = {{"next", nullptr}, {"lines", json::array()}};
   if (wanted.empty()) {
-    TRY(const std::string next, find_next(services_, api::text_or(body, "after", ""), open));
+    TRY(const std::string next, find_next(services_, api::text_or(call.body, "after", ""), open));
     if (!next.empty()) out["next"] = next;
   } else {
     TRY(find_named(services_, wanted, open));
@@ -174,11 +171,10 @@ Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
 // Cover that starts in the past -------------------------------------------------------------------
 
 Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
-  TRY(std::vector<std::string> codes, api::read_line_codes(body));
-  TRY(api::EnrolmentRequest enrolment, api::read_enrolment(services_, body));
-  TRY(const bool may_skip, api::flag_or(body, "skip_enrolled", false));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(std::vector<std::string> codes, api::read_line_codes(call.body));
+  TRY(api::EnrolmentRequest enrolment, api::read_enrolment(services_, call.body));
+  TRY(const bool may_skip, api::flag_or(call.body, "skip_enrolled", false));
   TRY(api::leave_out_enrolled(services_, may_skip, enrolment, codes));
   if (enrolment.content.lines.empty()) {
     return fail(Errc::already_exists, "every person of the list has a policy of this product");
@@ -201,12 +197,11 @@ Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string institution, api::text(body, "institution"));
+  TRY(const std::string institution, api::text(call.body, "institution"));
   TRY(const InstitutionId insurer, api::id_from<InstitutionId>(institution, "'institution'"));
-  TRY(const std::string content, api::text(body, "content_base64"));
+  TRY(const std::string content, api::text(call.body, "content_base64"));
   TRY(const Bytes content_bytes, crypto::base64_decode(content));
-  TRY(const std::string forms, api::text(body, "forms_base64"));
+  TRY(const std::string forms, api::text(call.body, "forms_base64"));
   TRY(const Bytes forms_bytes, crypto::base64_decode(forms));
   TRY(const Attestor::PastCover cover,
       client_.attestor().check_past_cover(insurer, content_bytes, forms_bytes));
@@ -233,12 +228,11 @@ Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
 
 Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
-  TRY(const std::string content, api::text(body, "content_base64"));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const std::string content, api::text(call.body, "content_base64"));
   TRY(const Bytes content_bytes, crypto::base64_decode(content));
   TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
-  TRY(const std::string forms, api::text(body, "forms_base64"));
+  TRY(const std::string forms, api::text(call.body, "forms_base64"));
   TRY(Bytes forms_bytes, crypto::base64_decode(forms));
   TRY(std::optional<api::Written<PoliciesEnrol>> written,
       api::written_before<PoliciesEnrol>(services_, id));
@@ -251,7 +245,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
           "was enrolled: prepare it again with 'policy enrol-past --skip-enrolled'");
     }
     ledger::Operation operation = contracts::make_operation(enrolment, id);
-    TRY(const std::string signature, api::text(body, "cosignature"));
+    TRY(const std::string signature, api::text(call.body, "cosignature"));
     TRY(const Bytes signature_bytes, from_hex(signature));
     TRY(ledger::Cosignature cosignature, decode<ledger::Cosignature>(signature_bytes));
     operation.cosignatures.push_back(cosignature);
@@ -293,13 +287,14 @@ std::vector<ApiRoute> AttestationApi::enrolment_routes() {
        .path = "/v1/policies/past/check",
        .summary = "Shows such an enrolment to the officer who signs it.",
        .roles = {Role::attestor},
-       .members = {{"institution"}, {"content_base64"}, {"forms_base64"}},
+       .members = {required({"institution"}), required({"content_base64"}),
+                   required({"forms_base64"})},
        .handler = std::bind_front(&AttestationApi::check_past_cover, this)},
       {.method = "POST",
        .path = "/v1/policies/past/send",
        .summary = "Sends an enrolment that the officer has signed.",
        .roles = {Role::claims_adjuster, Role::data_officer},
-       .members = {{"content_base64"}, {"forms_base64"}, {"cosignature"}},
+       .members = {required({"content_base64"}), required({"forms_base64"}), {"cosignature"}},
        .handler = std::bind_front(&AttestationApi::send_past_cover, this)},
   };
 }

@@ -134,18 +134,25 @@ Fields enrolment_fields() {
                                  {"lines", Field::objects, line}};
 }
 
-Result<void> check_fields(const ApiRoute& route, const net::HttpRequest& request) {
+Result<json> check_fields(const ApiRoute& route, const net::HttpRequest& request) {
   const bool is_question = route.method == "GET";
   TRY(check_parameters(request, is_question
                                     ? route.parameters + Fields{{"min_height", Field::number}}
                                     : route.parameters));
-  if (is_question) {
-    return request.body.empty() ? Result<void>(ok())
-                                : bad_body("a GET has no body; use parameters");
+  if (is_question && !request.body.empty()) return bad_body("a GET has no body; use parameters");
+  if (is_question || route.takes_file) return json::object();
+  TRY(json body, body_object(request));
+  TRY(check_object(body, route.members + Fields{{"request_id"}}, ""));
+  return body;
+}
+
+Result<void> check_required(const ApiRoute& route, const json& body) {
+  for (const Field& field : route.members) {
+    if (!field.is_required || body.contains(field.name)) continue;
+    return bad_body("'" + std::string(field.name) + "' must be " +
+                    std::string(kind_words(field.kind)) + "; it is missing");
   }
-  if (route.takes_file) return ok();
-  TRY(const json body, body_object(request));
-  return check_object(body, route.members + Fields{{"request_id"}}, "");
+  return ok();
 }
 
 }  // namespace baolian::node::api

@@ -17,7 +17,10 @@ Fields enrolment_fields();
 
 /// Checks names and types of all parameters and members; handlers check the values. Every GET
 /// accepts min_height, every POST request_id.
-/// Returns: Errc::bad_argument with the field and what is allowed; the errors of body_object().
-Result<void> check_fields(const ApiRoute& route, const net::HttpRequest& request);
+/// Returns: the body; Errc::bad_argument with the field and what is allowed; the errors of
+/// body_object().
+Result<nlohmann::json> check_fields(const ApiRoute& route, const net::HttpRequest& request);
+/// Returns: Errc::bad_argument with the first member that is missing.
+Result<void> check_required(const ApiRoute& route, const nlohmann::json& body);
 
 }  // namespace baolian::node::api

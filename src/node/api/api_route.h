@@ -5,6 +5,7 @@
 #include <chrono>
 #include <functional>
 #include <initializer_list>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@ struct ApiCall {
   const Services& services;
   const ApiParts& node;
   const net::HttpRequest& http;
+  const nlohmann::json& body;  ///< an object with the route's members; empty for a GET or a file
   contracts::MemberState member;
   std::vector<std::string> path;  ///< segments, "v1" first
   /// Binds a request id to the content of the request, until the call ends and for everything
@@ -84,7 +86,12 @@ struct Field {
   std::string_view name;
   Kind kind = text;
   std::vector<Field> members = {};
+  bool is_required = false;  ///< only for members of the body itself
 };
+inline Field required(Field field) {
+  field.is_required = true;
+  return field;
+}
 using Fields = std::vector<Field>;
 Fields operator+(Fields left, const Fields& right);
 

@@ -1,5 +1,5 @@
-#include "node/api/case_routes.h"
-
+/// Routes by which an insurer's staff finds work that needs a person: open cases, and the policies
+/// whose claims are never decided automatically.
 #include <charconv>
 
 #include "contracts/claims/state.h"
@@ -7,6 +7,9 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/claims/claim_index.h"
+#include "node/claims/claim_work.h"
+#include "node/claims/pending_decisions.h"
+#include "node/claims/public_contents.h"
 #include "node/correspondence/corrected_cases.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
@@ -17,7 +20,6 @@ namespace {
 using api::json;
 using contracts::ClaimState;
 using CaseKey = std::pair<TimeMs, ClaimId>;
-namespace keys = contracts::keys;
 
 constexpr std::size_t kPoliciesMax = 1'000;
 
@@ -40,8 +42,8 @@ const char* case_name(const claims::Step& step, const ClaimState& claim) {
 }
 
 std::string product_name(const Staff& staff, const ClaimState& claim) {
-  const auto state = ledger::read_as<contracts::ProductState>(
-      staff.services.state(), keys::product(claim.product, claim.product_version));
+  const auto state =
+      contracts::find_product(staff.services.state(), claim.product, claim.product_version);
   const auto product = state ? staff.contents.product(state->content)
                              : Result<contracts::Product>(fail(Errc::not_found, "no such product"));
   return product ? product->name.zh : "";
@@ -103,12 +105,11 @@ Result<StaffNote> note_of(const Staff& staff, const ApiCall& call, const json& b
 
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const json body, api::body_object(call.http));
   const auto rows = claims::read_claim(staff.services.state(), staff.services.epoch(), id);
   if (!rows || rows->claim.insurer() != staff.services.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
-  TRY(const bool is_same_person, api::flag_or(body, "same_person", false));
+  TRY(const bool is_same_person, api::flag_or(call.body, "same_person", false));
   // The hospital's answer may come after the case was closed, and an adjuster may have erred.
   const LocalStore& store = staff.services.store;
   const bool changes_answer =
@@ -121,7 +122,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
                 "the claim has no corrected bill to look at; a claim in review ends with a "
                 "decision");
   }
-  TRY(StaffNote note, note_of(staff, call, body));
+  TRY(StaffNote note, note_of(staff, call, call.body));
   // is_case_closed() compares it with the times of blocks.
   note.since = staff.services.chain.header(staff.services.chain.height())->timestamp;
   TRY(api::log_action(staff.services, call.member, "claim close-case", contracts::id_cast<Hash>(id),
@@ -156,8 +157,7 @@ Result<std::vector<PolicyId>> named_policies(const Staff& staff, const json& bod
   for (const json& one : *found) {
     TRY(const PolicyId id,
         api::id_from<PolicyId>(one.is_string() ? one.get<std::string>() : "", "a policy"));
-    const auto policy =
-        ledger::read_as<contracts::PolicyState>(staff.services.state(), keys::policy(id));
+    const auto policy = contracts::find_policy(staff.services.state(), id);
     if (!policy || policy->insurer() != staff.services.self) {
       return fail(Errc::not_found, "this insurer has no policy " + id.hex() + "; nothing changed");
     }
@@ -167,9 +167,8 @@ Result<std::vector<PolicyId>> named_policies(const Staff& staff, const json& bod
 }
 
 Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::vector<PolicyId> policies, named_policies(staff, body));
-  TRY(const bool ends, api::flag_or(body, "end", false));
+  TRY(const std::vector<PolicyId> policies, named_policies(staff, call.body));
+  TRY(const bool ends, api::flag_or(call.body, "end", false));
   for (const PolicyId& policy : policies) {
     TRY(api::log_action(staff.services, call.member, "policy manual-review",
                         contracts::id_cast<Hash>(policy), ends ? "end" : ""));
@@ -178,7 +177,7 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
   if (ends) {
     for (const PolicyId& policy : policies) changes.erase(kHeldPolicies, policy);
   } else {
-    TRY(const StaffNote note, note_of(staff, call, body));
+    TRY(const StaffNote note, note_of(staff, call, call.body));
     for (const PolicyId& policy : policies) changes.put(kHeldPolicies, policy, note);
   }
   staff.services.store.commit(std::move(changes));
@@ -201,7 +200,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .path = "/v1/claims/*/close-case",
        .summary = "Ends the case of a bill that was corrected too late.",
        .roles = {Role::claims_adjuster},
-       .members = {{"reason"}, {"same_person", Field::flag}},
+       .members = {required({"reason"}), {"same_person", Field::flag}},
        .handler = std::bind_front(close_case, staff)},
       {.method = "GET",
        .path = "/v1/manual-reviews",

@@ -33,7 +33,6 @@ namespace baolian::node {
 
 using api::json;
 using contracts::ClaimPhase;
-namespace keys = contracts::keys;
 
 namespace {
 
@@ -57,7 +56,7 @@ json claim_json(const ledger::StateReader& state, const ClaimId& id,
 }
 
 Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
-  auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+  auto claim = contracts::find_claim(services.state(), id);
   if (!claim || !may_see(services, *claim)) return fail(Errc::not_found, "no such claim here");
   if (claim->insurer() != services.self && claim->reporter != services.self) {
     return fail(Errc::not_found,
@@ -100,7 +99,7 @@ Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) 
   constexpr int kLooks = 20;
   constexpr auto kLookEvery = std::chrono::milliseconds(100);
   for (int look = 0; look < kLooks; ++look) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(services.state(), id);
     if (claim && claim->phase == contracts::ClaimPhase::waiting_paper) return ok();
     std::this_thread::sleep_for(kLookEvery);
   }
@@ -158,16 +157,14 @@ Result<std::string> list_claims(const ApiCall& call) {
 
 Result<std::string> show_claim(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(call.services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(call.services.state(), id);
   if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
   return claim_json(call.services.state(), id, *claim).dump();
 }
 
 Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(call.services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(call.services.state(), id);
   if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
@@ -237,20 +234,18 @@ Result<std::string> explain_claim(const ApiCall& call) {
 Result<std::string> supplement_claim(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId request, api::request_id(call, body));
+  TRY(const RequestId request, api::request_id(call, call.body));
   TRY(const std::optional<api::Written<contracts::ClaimsSupplement>> before,
       api::written_before<contracts::ClaimsSupplement>(call.services, request));
   if (before) return api::write_fields(*before, watch.ms()).dump();
-  const auto claim = ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(id));
-  const auto encounter = claim ? ledger::read_as<contracts::EncounterState>(
-                                     call.services.state(), keys::encounter(claim->encounter))
-                               : std::nullopt;
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  const auto encounter =
+      claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;
   if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
-  TRY(const std::string encoded, api::text(body, "content_base64"));
+  TRY(const std::string encoded, api::text(call.body, "content_base64"));
   TRY(const Bytes plain, crypto::base64_decode(encoded));
-  TRY(const std::string reference, api::form_reference(body));
+  TRY(const std::string reference, api::form_reference(call.body));
   if (const auto waits = check_waits_for_paper(call.services, id); !waits) {
     return api::log_refusal(call.services, call.member, "claim supplement",
                             contracts::id_cast<Hash>(id), waits.error());
@@ -304,8 +299,7 @@ Result<std::string> withdraw_claim(const ApiCall& call) {
 Result<std::string> request_review(const ApiCall& call) {
   contracts::ClaimsRequestReview content;
   TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(content.claim));
+  const auto claim = contracts::find_claim(call.services.state(), content.claim);
   if (claim) TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const json answer,
       api::write_request(call.services, call.node.attestation, call, content,
@@ -381,7 +375,7 @@ std::vector<ApiRoute> claim_routes() {
        .path = "/v1/claims/*/supplement",
        .summary = "Adds a paper to a claim.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {{"content_base64"}, {"form"}},
+       .members = {required({"content_base64"}), {"form"}},
        .handler = supplement_claim},
       {.method = "POST",
        .path = "/v1/claims/*/withdraw",

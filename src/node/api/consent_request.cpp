@@ -69,8 +69,7 @@ Result<contracts::EnrolLine> read_enrol_line(const Services& services, const jso
 }  // namespace
 
 InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId& grantee) {
-  const auto found =
-      ledger::read_as<contracts::InstitutionState>(state, contracts::keys::institution(grantee));
+  const auto found = contracts::find_institution(state, grantee);
   return found && found->is(ledger::InstitutionKind::insurer) ? grantee : InstitutionId{};
 }
 
@@ -280,7 +279,7 @@ bool is_enrolled(const Services& services, const ProductId& product,
                                contracts::kPoliciesScannedMax);
   return std::any_of(rows.begin(), rows.end(), [&](const ledger::KeyValue& row) {
     const auto id = contracts::keys::last_id<PolicyId>(row.key);
-    const auto policy = ledger::read_as<contracts::PolicyState>(state, contracts::keys::policy(id));
+    const auto policy = contracts::find_policy(state, id);
     return policy && policy->product == product &&
            policy->phase == contracts::PolicyPhase::active && policy->from_day <= line.to_day;
   });

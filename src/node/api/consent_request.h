@@ -76,11 +76,10 @@ Result<json> write_request(const Services& services, AttestationClient& attestat
                            const ApiCall& call, Content content, const Hash& about,
                            std::string action, bool needs_attestor = true) {
   const Stopwatch watch;
-  TRY(const json body, body_object(call.http));
-  TRY(const RequestId id, request_id(call, body));
+  TRY(const RequestId id, request_id(call, call.body));
   TRY(std::optional<Written<Content>> written, written_before<Content>(services, id));
   if (!written) {
-    TRY(const RequestEvidence evidence, take_evidence(services, call, body, about, action));
+    TRY(const RequestEvidence evidence, take_evidence(services, call, call.body, about, action));
     content.evidence = commitment_of(evidence.kept.forms.front());
     ledger::Operation operation = contracts::make_operation(content, id);
     if (evidence.person_signs) return to_sign(call, services, operation);

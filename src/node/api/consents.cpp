@@ -56,8 +56,7 @@ Result<std::string> attest_consent(AttestationClient& client, const api::Consent
 /// recorded the consent, and another institution is the grantee.
 bool may_revoke_alone(const Services& services, const ConsentId& id) {
   const auto consent = contracts::find_consent(services.state(), id);
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services.state(), contracts::keys::institution(services.self));
+  const auto own = contracts::find_institution(services.state(), services.self);
   return consent && own && own->is(ledger::InstitutionKind::hospital) &&
          consent->submitted_by == services.self && consent->terms.grantee != services.self;
 }
@@ -82,22 +81,21 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
 
 Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(std::optional<api::Written<ConsentGive>> written,
       api::written_before<ConsentGive>(call.services, id));
   std::string reason;
   if (!written) {
     TRY(const api::ConsentRequest request,
-        api::read_consent(call.services, body, id, call.member.member.signing_key));
+        api::read_consent(call.services, call.body, id, call.member.member.signing_key));
     const ConsentGive content{{}, request.terms};
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
-    TRY(const bool person_signs, api::flag_or(body, "person_signs", false));
+    TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
     TRY(api::log_action(call.services, call.member, "consent give", request.terms.id.hex(),
                         request.forms.forms.front(), person_signs));
     if (person_signs) return api::to_sign(call, call.services, operation).dump();
-    TRY(const bool attest, api::flag_or(body, "attest", false));
+    TRY(const bool attest, api::flag_or(call.body, "attest", false));
     const Hash about = contracts::id_cast<Hash>(request.terms.id);
     auto attested = attest_consent(call.node.attestation, request, attest, operation);
     if (!attested) {
@@ -176,9 +174,8 @@ Result<std::string> consent_form(const ApiCall& call) {
 }
 
 Result<std::string> query_consents(const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string person, api::person_number(call.services, body));
-  const std::string wanted = api::text_or(body, "grantee", "");
+  TRY(const std::string person, api::person_number(call.services, call.body));
+  const std::string wanted = api::text_or(call.body, "grantee", "");
   InstitutionId grantee;
   if (!wanted.empty()) {
     TRY(grantee, api::id_from<InstitutionId>(wanted, "'grantee'"));
@@ -240,7 +237,7 @@ std::vector<ApiRoute> consent_routes() {
        .path = "/v1/consents/query",
        .summary = "The consents of a person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .members = {api::person_field(), {"grantee"}},
+       .members = {required(api::person_field()), {"grantee"}},
        .handler = query_consents},
       {.method = "POST",
        .path = "/v1/consents/*/revoke",

@@ -119,20 +119,20 @@ Result<std::string> audit_log(const ApiCall& call) {
 /// recorded question (audit/person_questions.h). It is in the body because it is too private for a
 /// URL.
 Result<std::string> person_evidence(const ApiCall& call) {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string kind, api::text(body, "kind"));
-  TRY(const std::string id, api::text(body, "id"));
+  TRY(const std::string kind, api::text(call.body, "kind"));
+  TRY(const std::string id, api::text(call.body, "id"));
   TRY(const ledger::LogId log, log_named(kind, id));
-  TRY(const std::string hex, api::text(body, "statement"));
+  TRY(const std::string hex, api::text(call.body, "statement"));
   const auto canonical = from_hex(hex);
   const auto statement = canonical ? decode<ledger::PersonStatement>(*canonical)
                                    : Result<ledger::PersonStatement>(canonical.error());
   if (!statement) return api::bad_body("'statement' is not one that a node answered");
   TRY(call.node.admit_list(call, log));
-  TRY(const std::uint64_t from, api::number_or(body, "from_ms", 0, 0, UINT64_MAX));
-  TRY(const std::uint64_t to, api::number_or(body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
+  TRY(const std::uint64_t from, api::number_or(call.body, "from_ms", 0, 0, UINT64_MAX));
+  TRY(const std::uint64_t to, api::number_or(call.body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
   constexpr std::uint16_t kVersion = 2;  // the first version with a field for the statement
-  TRY(const std::uint64_t version, api::number_or(body, "version", kVersion, kVersion, UINT16_MAX));
+  TRY(const std::uint64_t version,
+      api::number_or(call.body, "version", kVersion, kVersion, UINT16_MAX));
   TRY(ledger::EvidenceDraft draft,
       draft_list(call, log, TimeMs{from}, TimeMs{to}, static_cast<std::uint16_t>(version)));
   TRY(draft.add_person(*statement, call.services.chain, crypto::ed25519_verifier()));
@@ -186,8 +186,10 @@ std::vector<ApiRoute> evidence_routes() {
        .path = "/v1/audit/evidence",
        .summary = "Evidence of a list that names its person.",
        .roles = kAuditRoles,
-       .members = api::window_fields() +
-                  Fields{{"kind"}, {"id"}, {"statement"}, {"version", Field::number}},
+       .members = api::window_fields() + Fields{required({"kind"}),
+                                                required({"id"}),
+                                                required({"statement"}),
+                                                {"version", Field::number}},
        .handler = person_evidence},
   };
 }

@@ -24,8 +24,7 @@ json letter_state(const Services& services, const ClaimId& id, const contracts::
               {"letter", "none"},
               {"due_ms", nullptr}};
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
-    const auto decision = ledger::read_as<contracts::DecisionState>(
-        services.state(), contracts::keys::decision(id, n));
+    const auto decision = contracts::find_decision(services.state(), id, n);
     if (!decision) continue;
     const bool waits = decision->owes_explanation();
     out["letter"] = waits ? "waits" : "given";
@@ -52,7 +51,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .path = "/v1/letters/query",
        .summary = "The letters for a person at the counter.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {api::person_field()},
+       .members = {required(api::person_field())},
        .handler = std::bind_front(&LetterRoutes::find, this)},
       {.method = "POST",
        .path = "/v1/claims/*/letter",
@@ -65,8 +64,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
 }
 
 Result<std::string> LetterRoutes::list(const ApiCall& call) const {
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services_.state(), contracts::keys::institution(services_.self));
+  const auto own = contracts::find_institution(services_.state(), services_.self);
   if (!own || !own->is(ledger::InstitutionKind::insurer)) {
     return fail(Errc::bad_argument,
                 "insurers write letters; ask for those of the person in front of you by his "
@@ -95,17 +93,14 @@ Result<std::string> LetterRoutes::list(const ApiCall& call) const {
 }
 
 Result<std::string> LetterRoutes::find(const ApiCall& call) const {
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string person, api::person_number(services_, body));
+  TRY(const std::string person, api::person_number(services_, call.body));
   TRY(const Height recorded, services_.access.record_question(call.member, "letter list", person));
   TRY(const std::vector<ClaimId> claims, claims_of_person(services_, letters_, person));
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services_.state(), contracts::keys::institution(services_.self));
+  const auto own = contracts::find_institution(services_.state(), services_.self);
   const bool serves_everyone = own && own->is(ledger::InstitutionKind::medical_insurance);
   json letters = json::array();
   for (const ClaimId& id : claims) {
-    const auto claim =
-        ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
+    const auto claim = contracts::find_claim(services_.state(), id);
     const bool may_ask = claim && (serves_everyone || claim->reporter == services_.self ||
                                    claim->insurer() == services_.self);
     if (may_ask) letters.push_back(letter_state(services_, id, *claim));
@@ -116,17 +111,16 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
 }
 
 Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
-  TRY(const json body, api::body_object(call.http));
   LetterVisit visit;
-  TRY(visit.request, api::request_id(call, body));
+  TRY(visit.request, api::request_id(call, call.body));
   TRY(visit.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const std::uint64_t number, api::number_or(body, "decision", 0, 0, UINT16_MAX));
+  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 0, UINT16_MAX));
   visit.number = static_cast<std::uint16_t>(number);
-  const std::string language = api::text_or(body, "language", "zh");
+  const std::string language = api::text_or(call.body, "language", "zh");
   const auto known = enum_from_name<contracts::Language>(language);
   if (!known) return api::bad_body("'language' must be zh or en");
   visit.language = *known;
-  TRY(visit.form, api::form_reference(body));
+  TRY(visit.form, api::form_reference(call.body));
   visit.member = call.member;
   const Hash about = contracts::id_cast<Hash>(visit.claim);
   visit.log = [&] {

@@ -81,17 +81,16 @@ std::pair<std::string, std::string> staff_entry_of(const ledger::Operation& oper
 
 Result<std::string> register_person_key(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const std::optional<api::Written<ConsentRegisterKey>> before,
       api::written_before<ConsentRegisterKey>(call.services, id));
   if (before) return api::write_fields(*before, watch.ms()).dump();
-  TRY(const std::string person, api::person_number(call.services, body));
-  TRY(const InstitutionId audience, read_audience(body));
-  TRY(const std::string reference, api::form_reference(body));
+  TRY(const std::string person, api::person_number(call.services, call.body));
+  TRY(const InstitutionId audience, read_audience(call.body));
+  TRY(const std::string reference, api::form_reference(call.body));
   ConsentRegisterKey content;
   TRY(content.subject, call.services.subjects.subject(audience, person));
-  TRY(const std::string key, api::text(body, "key"));
+  TRY(const std::string key, api::text(call.body, "key"));
   TRY(content.key, api::id_from<PublicKey>(key, "'key'"));
   const KeptForms forms =
       taken_form(ConsentId{}, person, reference, call.member.member.signing_key);
@@ -99,7 +98,7 @@ Result<std::string> register_person_key(const ApiCall& call) {
   call.services.forms.keep(forms);
   ledger::Operation operation = contracts::make_operation(content, id);
   ShownForms asked = shown(forms);
-  TRY(asked.forms.front().code, api::read_one_time_code(body));
+  TRY(asked.forms.front().code, api::read_one_time_code(call.body));
   const bool is_own_counter =
       asked.forms.front().code.empty() && call.node.attestation.attestor().may_attest_for(audience);
   if (is_own_counter && reference.empty()) {
@@ -122,10 +121,9 @@ Result<std::string> register_person_key(const ApiCall& call) {
 
 Result<std::string> send_cosigned(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
   call.is_signed_by_person = true;
-  TRY(const RequestId id, api::request_id(call, body));
-  TRY(ledger::Operation operation, read_operation(body, id));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(ledger::Operation operation, read_operation(call.body, id));
   TRY(std::optional<api::Earlier> earlier, api::find_earlier(call.services, id));
   const bool repeated = earlier.has_value();
   if (repeated && (earlier->operation.kind != operation.kind ||
@@ -158,7 +156,7 @@ std::vector<ApiRoute> person_key_routes() {
        .path = "/v1/person-keys",
        .summary = "Prepares the registration of the key of a person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {api::person_field(),
+       .members = {required(api::person_field()),
                    {"audience"},
                    {"key"},
                    {"form"},
@@ -169,7 +167,7 @@ std::vector<ApiRoute> person_key_routes() {
        .path = "/v1/operations",
        .summary = "Sends an operation that a person has signed.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {{"kind", Field::number}, {"content"}, {"cosignatures", Field::texts}},
+       .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
        .handler = send_cosigned},
   };
 }

@@ -30,8 +30,7 @@ Result<std::vector<ClaimId>> decided_claims(const ApiCall& call, const PolicyId&
   std::vector<ClaimId> out;
   for (const auto& row : rows) {
     const ClaimId& id = row.key.second;
-    const auto claim =
-        ledger::read_as<contracts::ClaimState>(call.services.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(call.services.state(), id);
     if (claim && claim->next_decision > 1 && !contracts::is_over(claim->phase)) out.push_back(id);
   }
   return out;
@@ -58,16 +57,15 @@ json nobody_enrolled(const Services& services, std::size_t skipped) {
 
 Result<std::string> enrol_persons(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(std::optional<api::Written<PoliciesEnrol>> written,
       api::written_before<PoliciesEnrol>(call.services, id));
-  TRY(const bool attest, api::flag_or(body, "attest", true));
-  TRY(std::vector<std::string> codes, api::read_line_codes(body));
+  TRY(const bool attest, api::flag_or(call.body, "attest", true));
+  TRY(std::vector<std::string> codes, api::read_line_codes(call.body));
   std::size_t skipped = 0;
   if (!written) {
-    TRY(api::EnrolmentRequest enrolment, api::read_enrolment(call.services, body));
-    TRY(const bool may_skip, api::flag_or(body, "skip_enrolled", false));
+    TRY(api::EnrolmentRequest enrolment, api::read_enrolment(call.services, call.body));
+    TRY(const bool may_skip, api::flag_or(call.body, "skip_enrolled", false));
     TRY(const auto turn, call.node.attestation.turns().begin(enrolment.content));
     TRY(skipped, api::leave_out_enrolled(call.services, may_skip, enrolment, codes));
     if (enrolment.content.lines.empty()) return nobody_enrolled(call.services, skipped).dump();
@@ -112,8 +110,7 @@ Result<std::string> enrol_persons(const ApiCall& call) {
 
 Result<std::string> show_policy(const ApiCall& call) {
   TRY(const PolicyId id, api::id_from<PolicyId>(call.path[2], "the policy"));
-  const auto policy =
-      ledger::read_as<contracts::PolicyState>(call.services.state(), keys::policy(id));
+  const auto policy = contracts::find_policy(call.services.state(), id);
   if (!policy || policy->insurer() != call.services.self) {
     return fail(Errc::not_found, "no such policy here");
   }

@@ -87,22 +87,22 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call,
 Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishing,
                                      const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  if (body.contains("content_base64")) return publish_product(*publishing, call, body);
+  if (call.body.contains("content_base64")) return publish_product(*publishing, call, call.body);
   contracts::ProductRegister content;
   content.product = crypto::random_id<ProductId>();
   content.insurer = call.services.self;
   TRY(content.cover_basis, api::one_of<contracts::CoverBasis>(
-                               api::text_or(body, "cover_basis", "discharge"), "cover_basis"));
-  TRY(const bool per_claim, api::flag_or(body, "per_claim_authorization", false));
+                               api::text_or(call.body, "cover_basis", "discharge"), "cover_basis"));
+  TRY(const bool per_claim, api::flag_or(call.body, "per_claim_authorization", false));
   content.authorization = per_claim ? contracts::ClaimAuthorization::per_claim
                                     : contracts::ClaimAuthorization::standing;
-  TRY(const std::uint64_t rank, api::number_or(body, "payer_rank", 10, 0, 1000));
+  TRY(const std::uint64_t rank, api::number_or(call.body, "payer_rank", 10, 0, 1000));
   content.payer_rank = static_cast<std::uint16_t>(rank);
-  TRY(content.premium_sources, api::enum_set<contracts::PremiumSource>(body, "premium_sources"));
-  TRY(content.from_day, api::civil_day_or(body, "from", std::nullopt));
-  TRY(content.to_day, api::civil_day_or(body, "to", std::nullopt));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(content.premium_sources,
+      api::enum_set<contracts::PremiumSource>(call.body, "premium_sources"));
+  TRY(content.from_day, api::civil_day_or(call.body, "from", std::nullopt));
+  TRY(content.to_day, api::civil_day_or(call.body, "to", std::nullopt));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const api::Written<contracts::ProductRegister> written,
       api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
@@ -112,19 +112,18 @@ Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishi
 
 Result<std::string> publish_catalog(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
-  TRY(const std::string encoded, api::text(body, "content_base64"));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const std::string encoded, api::text(call.body, "content_base64"));
   TRY(const Bytes bytes, crypto::base64_decode(encoded));
   TRY(const contracts::CodeMap map, decode<contracts::CodeMap>(bytes));
   TRY(contracts::check_code_map(map));
   contracts::CatalogPublish content;
   content.catalog = crypto::random_id<CatalogId>();
-  const std::string known = api::text_or(body, "catalog", "");
+  const std::string known = api::text_or(call.body, "catalog", "");
   if (!known.empty()) {
     TRY(content.catalog, api::id_from<CatalogId>(known, "'catalog'"));
   }
-  TRY(const std::uint64_t version, api::number_or(body, "version", 1, 1, UINT32_MAX));
+  TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));
   content.catalog_version = static_cast<std::uint32_t>(version);
   TRY(content.content, call.node.contents.put(bytes));
   TRY(const api::Written<contracts::CatalogPublish> written,
@@ -159,7 +158,7 @@ std::vector<ApiRoute> product_routes() {
        .path = "/v1/catalog",
        .summary = "Publishes a code map.",
        .roles = {Role::compliance, Role::data_officer},
-       .members = {{"content_base64"}, {"catalog"}, {"version", Field::number}},
+       .members = {required({"content_base64"}), {"catalog"}, {"version", Field::number}},
        .handler = publish_catalog},
   };
 }

@@ -52,13 +52,10 @@ struct NamedRecord {
 Result<NamedRecord> read_ref(const Services& services, const ApiCall& call, const json& body) {
   NamedRecord out;
   TRY(out.record.record, api::id_from<RecordId>(call.path[2], "the record"));
-  const auto record = ledger::read_as<contracts::RecordState>(
-      services.state(), contracts::keys::record(out.record.record));
+  const auto record = contracts::find_record(services.state(), out.record.record);
   std::uint64_t newest = record ? record->newest_version : 1;
   const auto claim = contracts::id_cast<ClaimId>(out.record.record);
-  const auto claim_state = record ? std::nullopt
-                                  : ledger::read_as<contracts::ClaimState>(
-                                        services.state(), contracts::keys::claim(claim));
+  const auto claim_state = record ? std::nullopt : contracts::find_claim(services.state(), claim);
   if (claim_state) {
     out.claim = claim;
     out.record = claim_state->payload;
@@ -95,7 +92,7 @@ Result<std::optional<ClaimId>> claim_of_record(const ApiCall& call, const NamedR
   if (named.claim) {
     look_at(*named.claim);
   } else {
-    TRY(call.node.index.wait());
+    TRY(call.node.index.wait_for_records());
     for (const ClaimId& id : claims_of_record(call.services, named.record.record)) look_at(id);
   }
   return fitting ? fitting : any;
@@ -171,10 +168,12 @@ Result<contracts::Basis> basis_of(const ApiCall& call, const NamedRecord& named,
 
 /// Why a consent does not open this record although the chain would allow it; empty if it does. The
 /// consent is then left out of `basis`, so that the chain refuses and records the attempt.
-std::string check_consent_basis(const Services& services, const RecordRef& record, bool is_copy,
-                                contracts::Basis& basis) {
+Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& record, bool is_copy,
+                                        contracts::Basis& basis) {
+  const Services& services = call.services;
   const auto facts = record_facts(services.state(), record);
-  if (!facts || basis.kind != contracts::BasisKind::consent) return "";
+  if (!facts || basis.kind != contracts::BasisKind::consent) return std::string();
+  TRY(call.node.index.wait_for_records());
   std::string out;
   if (is_paper_of_claim(services, record)) {
     out = "this paper was brought for a claim, and opens only under that claim";
@@ -191,8 +190,7 @@ std::string check_consent_basis(const Services& services, const RecordRef& recor
 /// Supplementary records of a claim.
 json papers_of(const Services& services, const ClaimId& id) {
   json out = json::array();
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return out;
   for (const RecordRef& paper : claim->supplements) {
     out.push_back({{"record", paper.record.hex()}, {"version", paper.version}});
@@ -258,17 +256,6 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
   return api::Written<contracts::RecordsRegister>{std::move(outcome), content, false};
 }
 
-/// The person of a record of this institution. The chain knows them only if a claim was filed.
-std::optional<contracts::SubjectId> person_of(const Services& services,
-                                              const DischargeReporter& discharges,
-                                              const RecordId& record) {
-  const auto state =
-      ledger::read_as<contracts::RecordState>(services.state(), contracts::keys::record(record));
-  if (!state || state->subject) return state ? state->subject : std::nullopt;
-  const auto stay = stay_of_bill(services, record);
-  return stay ? discharges.person_of(*stay) : std::nullopt;
-}
-
 /// A commitment to the patient's registration that the reader names; zeros if none is named. The
 /// staff log keeps the registration, and whether a stay with this number was reported: a patient
 /// who is still here has none yet.
@@ -288,13 +275,13 @@ Result<Hash> read_registration(const ApiCall& call, const json& body, const Reco
   if (services.subjects.can_tag()) {
     const EncounterId named =
         contracts::encounter_id(services.self, stay_tag(services, registration));
-    stay = ledger::read_as<contracts::EncounterState>(services.state(),
-                                                      contracts::keys::encounter(named));
+    stay = contracts::find_encounter(services.state(), named);
     if (stay) patient = stay->care_subject ? stay->care_subject : discharges.person_of(named);
   }
+  const auto kept = contracts::find_record(services.state(), record);
   // The record may have been reported a moment ago. An urgent read goes on without the index.
-  if (patient && !person_of(services, discharges, record)) (void)call.node.index.wait();
-  const auto owner = patient ? person_of(services, discharges, record) : std::nullopt;
+  if (patient && kept && !person_of_record(services, record, *kept)) (void)call.node.index.wait();
+  const auto owner = patient && kept ? person_of_record(services, record, *kept) : std::nullopt;
   if (owner && *owner != *patient) {
     TRY(services.access.staff_log().add(
         {services.clock(),
@@ -328,13 +315,12 @@ Result<void> refuse_unrecorded(const Services& services, const contracts::Member
 
 Result<std::string> put_record(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string person, api::person_number(call.services, body));
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const std::string person, api::person_number(call.services, call.body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(std::optional<api::Written<contracts::RecordsRegister>> written,
       api::written_before<contracts::RecordsRegister>(call.services, id));
   if (!written) {
-    TRY(written, register_record(call.services, body, person, id));
+    TRY(written, register_record(call.services, call.body, person, id));
   }
   json out = api::write_fields(*written, watch.ms());
   out["record"] = written->content.record.record.hex();
@@ -345,12 +331,11 @@ Result<std::string> put_record(const ApiCall& call) {
 
 Result<std::string> read_record(const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
   contracts::RecordsRead content;
-  TRY(content.purpose, read_purpose(body));
-  TRY(const NamedRecord named, read_ref(call.services, call, body));
+  TRY(content.purpose, read_purpose(call.body));
+  TRY(const NamedRecord named, read_ref(call.services, call, call.body));
   content.record = named.record;
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const std::optional<api::Written<contracts::RecordsRead>> before,
       api::written_before<contracts::RecordsRead>(call.services, id));
   if (before) {
@@ -378,11 +363,11 @@ Result<std::string> read_record(const ApiCall& call) {
     content.basis = {contracts::BasisKind::claim,
                      contracts::id_cast<Hash>(claim.value_or(ClaimId{}))};
   } else if (is_own) {
-    TRY(const Hash registration, read_registration(call, body, content.record.record, id));
+    TRY(const Hash registration, read_registration(call, call.body, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
-    advice = check_consent_basis(call.services, content.record, /*is_copy=*/true, content.basis);
+    TRY(advice, check_consent_basis(call, content.record, /*is_copy=*/true, content.basis));
   }
   content.mode = mode_of(call.member);
   content.originator = {call.services.self, call.member.member.id,
@@ -438,22 +423,21 @@ Error still_arrives(const ApiCall& call, const GrantId& grant) {
 Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arriving,
                                    const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
   if (!call.services.access.records_denials()) {
     TRY(Roles({Role::clinician, Role::claims_adjuster}).require(call.member));
   }
   contracts::RecordsRequest content;
-  TRY(content.purpose, read_purpose(body));
-  TRY(const NamedRecord named, read_ref(call.services, call, body));
+  TRY(content.purpose, read_purpose(call.body));
+  TRY(const NamedRecord named, read_ref(call.services, call, call.body));
   content.record = named.record;
   TRY(content.basis, basis_of(call, named, content.purpose, contracts::is_readable));
-  const std::string advice =
-      check_consent_basis(call.services, content.record, /*is_copy=*/false, content.basis);
+  TRY(const std::string advice,
+      check_consent_basis(call, content.record, /*is_copy=*/false, content.basis));
   content.mode = mode_of(call.member);
   content.recipient = call.services.vault_member;
   content.originator = {call.services.self, call.member.member.id,
                         contracts::SignedBy::institution};
-  TRY(const RequestId id, api::request_id(call, body));
+  TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const api::Written<contracts::RecordsRequest> written,
       api::write_once(call.services, content, id));
   TRY(check_same_member(written, call.member));
@@ -519,7 +503,10 @@ std::vector<ApiRoute> record_routes() {
        .path = "/v1/records",
        .summary = "Seals a medical record and registers it.",
        .roles = {Role::clinician, Role::data_officer},
-       .members = {api::person_field(), {"class"}, {"level", Field::number}, {"content_base64"}},
+       .members = {required(api::person_field()),
+                   {"class"},
+                   {"level", Field::number},
+                   required({"content_base64"})},
        .handler = put_record},
       {.method = "GET",
        .path = "/v1/records",

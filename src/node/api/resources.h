@@ -1,4 +1,4 @@
-/// The routes of the API whose handlers need only ApiParts. Each file has those of one resource.
+/// The routes of the API. Each file has those of one resource. Parameters must outlive the routes.
 #pragma once
 
 #include <functional>
@@ -12,10 +12,12 @@ namespace baolian::node {
 class AttestationClient;
 class ClaimAdjudicator;
 class ClaimIndex;
+class ClaimWork;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
 class PaymentOutbox;
+class PendingDecisions;
 class PublicContents;
 class Replica;
 
@@ -43,6 +45,9 @@ std::vector<ApiRoute> person_key_routes();
 std::vector<ApiRoute> record_routes();
 std::vector<ApiRoute> discharge_routes();
 std::vector<ApiRoute> claim_routes();
+std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
+                                  const PendingDecisions& pending, ClaimWork& work);
+std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator);
 std::vector<ApiRoute> payment_routes();
 std::vector<ApiRoute> evidence_routes();
 

@@ -1,12 +1,13 @@
-#include "node/api/review_routes.h"
-
+/// Routes by which an insurer's staff decides claims.
 #include "contracts/claims/decision_operations.h"
 #include "core/clock.h"
 #include "crypto/base64.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
+#include "node/api/resources.h"
 #include "node/api/ruling_json.h"
+#include "node/claims/claim_adjudicator.h"
 #include "node/records/record_access.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
@@ -31,15 +32,14 @@ Result<ledger::Cosignature> approval_of(const ApiCall& call, const json& body, c
 
 Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const json body, api::body_object(call.http));
-  TRY(const bool with_bill, api::flag_or(body, "with_bill", false));
+  TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
   Proposal proposal;
-  if (body.contains("content_hash")) {
-    TRY(const std::string name, api::text(body, "content_hash"));
+  if (call.body.contains("content_hash")) {
+    TRY(const std::string name, api::text(call.body, "content_hash"));
     TRY(const Hash content_hash, api::id_from<Hash>(name, "'content_hash'"));
     TRY(proposal, adjudicator.proposed(id, content_hash, call.member));
   } else {
-    TRY(const contracts::Ruling ruling, read_ruling(body));
+    TRY(const contracts::Ruling ruling, read_ruling(call.body));
     TRY(proposal, adjudicator.propose(id, ruling, call.member));
   }
   json out = decision_json(proposal.decision);
@@ -57,8 +57,7 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
   out["explanation_zh"] = proposal.explanation_zh;
   out["explanation_en"] = proposal.explanation_en;
   const Services& services = adjudicator.services();
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services.state(), id);
   TRY(const auto note, services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
   if (note) out["policy_note"] = note->reason;
   if (with_bill) {
@@ -71,13 +70,12 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
 
 Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string name, api::text(body, "content_hash"));
+  TRY(const std::string name, api::text(call.body, "content_hash"));
   TRY(const Hash content_hash, api::id_from<Hash>(name, "'content_hash'"));
-  TRY(const ledger::Cosignature cosignature, approval_of(call, body, "cosignature"));
+  TRY(const ledger::Cosignature cosignature, approval_of(call, call.body, "cosignature"));
   std::optional<ledger::Cosignature> alone;
-  if (body.contains("cosignature_alone")) {
-    TRY(alone, approval_of(call, body, "cosignature_alone"));
+  if (call.body.contains("cosignature_alone")) {
+    TRY(alone, approval_of(call, call.body, "cosignature_alone"));
   }
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   // The insurer's auditors see this entry also if the chain never gets a decision.
@@ -136,7 +134,7 @@ std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
        .path = "/v1/claims/*/decision",
        .summary = "Signs a proposed decision.",
        .roles = {Role::claims_adjuster},
-       .members = {{"content_hash"}, {"cosignature"}, {"cosignature_alone"}},
+       .members = {required({"content_hash"}), {"cosignature"}, {"cosignature_alone"}},
        .handler = std::bind_front(approve, std::ref(adjudicator))},
       {.method = "POST",
        .path = "/v1/claims/*/to-person",

@@ -3,6 +3,7 @@
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
 #include "ledger/json.h"
+#include "node/api/api_answer.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/base/version.h"
@@ -176,7 +177,25 @@ Result<std::string> show_status(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> show_header(const ApiCall& call) {
+struct HeaderAnswer {
+  Height height;
+  Hash header_hash;
+  Hash state_root;
+  Hash operations_root;
+  TimeMs timestamp_ms;
+  bool certified = false;
+
+  FIELDS(HeaderAnswer){
+      FIELD(height, "of the block"),
+      FIELD(header_hash, "hash of its header"),
+      FIELD(state_root, "root of the state after it"),
+      FIELD(operations_root, "root of its operations"),
+      FIELD(timestamp_ms, "block time"),
+      FIELD(certified, "whether a quorum has confirmed its results"),
+  };
+};
+
+Result<HeaderAnswer> show_header(const ApiCall& call) {
   std::uint64_t height = 0;
   const std::string& digits = call.path[2];
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), height);
@@ -185,13 +204,9 @@ Result<std::string> show_header(const ApiCall& call) {
   }
   const auto found = call.services.chain.header(Height{height});
   if (!found) return fail(Errc::not_found, "this height is not executed here yet");
-  return json{{"height", height},
-              {"header_hash", ledger::header_hash(*found).hex()},
-              {"state_root", found->state_root.hex()},
-              {"operations_root", found->operations_root.hex()},
-              {"timestamp_ms", found->timestamp.value},
-              {"certified", height <= call.services.chain.certified_height().value}}
-      .dump();
+  return HeaderAnswer{Height{height},    ledger::header_hash(*found),
+                      found->state_root, found->operations_root,
+                      found->timestamp,  height <= call.services.chain.certified_height().value};
 }
 
 /// Validators that signed two contradictory messages. The response includes bodies and signatures,
@@ -240,7 +255,7 @@ std::vector<ApiRoute> status_routes() {
        .summary = "The header of a block.",
        .roles = kAnyMember,
        .names_its_height = true,
-       .handler = show_header},
+       .handler = api::answer(show_header)},
       {.method = "GET",
        .path = "/v1/checkpoint",
        .summary = "The newest certified header with its certificate.",

@@ -376,8 +376,7 @@ bool Attestor::write_confirmation(Confirmation& confirmation) {
 /// Whether persons appear and sign at this institution: this node's own institution or a hospital.
 bool Attestor::has_counter(const InstitutionId& institution) const {
   if (institution == services_.self) return true;
-  const auto found = ledger::read_as<contracts::InstitutionState>(
-      services_.state(), contracts::keys::institution(institution));
+  const auto found = contracts::find_institution(services_.state(), institution);
   return found && found->is(ledger::InstitutionKind::hospital);
 }
 
@@ -476,8 +475,8 @@ Result<std::string> Attestor::give_code(Authorization authorization) {
 Result<void> Attestor::remember_enrolled(const ShownForms& forms) const {
   ShownForms enrolled;
   for (const ShownForm& form : forms.forms) {
-    const auto policy = ledger::read_as<contracts::PolicyState>(
-        services_.state(), contracts::keys::policy(contracts::enrolled_policy(form.consent)));
+    const auto policy =
+        contracts::find_policy(services_.state(), contracts::enrolled_policy(form.consent));
     // Otherwise an insurer could have any stranger informed, as often as it wants.
     const auto subject =
         policy ? services_.subjects.subject(policy->subject.audience, form.kept.form.person)

@@ -160,8 +160,7 @@ class AccessCollector {
       row.originator.institution = event.reader;
       row.custodian = event.custodian;
       row.grant = event.grant;
-      const auto state = ledger::read_as<contracts::GrantState>(
-          chain_.state(), contracts::keys::grant(event.grant));
+      const auto state = contracts::find_grant(chain_.state(), event.grant);
       if (state) {
         row.time = state->granted_at;
         row.originator = state->originator;

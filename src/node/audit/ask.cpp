@@ -78,13 +78,11 @@ void add_window(json& answer, const Window& window) {
 }
 
 std::optional<contracts::InstitutionState> own_institution(const Services& services) {
-  return ledger::read_as<contracts::InstitutionState>(services.state(),
-                                                      contracts::keys::institution(services.self));
+  return contracts::find_institution(services.state(), services.self);
 }
 
 bool is_authority(const Services& services, const InstitutionId& id) {
-  const auto found = ledger::read_as<contracts::InstitutionState>(services.state(),
-                                                                  contracts::keys::institution(id));
+  const auto found = contracts::find_institution(services.state(), id);
   return found &&
          (found->is(InstitutionKind::medical_insurance) || found->is(InstitutionKind::regulator));
 }

@@ -5,11 +5,11 @@
 namespace baolian::node {
 
 AuditRoutes::AuditRoutes(const Services& services, DeliveryReceiver& reading,
-                         const PublicContents& contents, const ClaimantIndex& claimants)
+                         const PublicContents& contents)
     : rights_(services),
       escrows_(services),
       lists_(services, rights_),
-      persons_(services, rights_, claimants),
+      persons_(services, rights_),
       claims_(services, {contents, escrows_, reading}) {}
 
 std::vector<ApiRoute> AuditRoutes::routes() {

@@ -13,8 +13,7 @@ namespace baolian::node {
 class AuditRoutes {
  public:
   /// All parameters must outlive this object.
-  AuditRoutes(const Services& services, DeliveryReceiver& reading, const PublicContents& contents,
-              const ClaimantIndex& claimants);
+  AuditRoutes(const Services& services, DeliveryReceiver& reading, const PublicContents& contents);
 
   /// API routes. This object must outlive them.
   std::vector<ApiRoute> routes();

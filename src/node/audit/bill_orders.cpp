@@ -121,14 +121,12 @@ Result<void> require_regulator(const Services& services) {
 Result<std::string> ClaimQuestions::prepare_order(const ApiCall& call) {
   TRY(require_orders(services_));
   TRY(require_regulator(services_));
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string reference, api::text(body, "order"));
+  TRY(const std::string reference, api::text(call.body, "order"));
   if (reference.empty() || reference.size() > KeptOrder::kReferenceBytesMax) {
     return api::bad_body("'order' must be the reference of the order, 1 to 128 bytes");
   }
   TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   const std::vector<contracts::RecordRef> records = wanted_records(services_, id, *claim);
   if (records.empty()) {
@@ -163,20 +161,19 @@ Result<std::string> ClaimQuestions::prepare_order(const ApiCall& call) {
 Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
   TRY(require_orders(services_));
   const Stopwatch watch;
-  TRY(const json body, api::body_object(call.http));
-  TRY(const RequestId id, api::request_id(call, body));
-  const auto list = body.find("requests");
-  if (list == body.end() || !list->is_array() || list->empty() || list->size() > kRequestsMax) {
+  TRY(const RequestId id, api::request_id(call, call.body));
+  const auto list = call.body.find("requests");
+  if (list == call.body.end() || !list->is_array() || list->empty() ||
+      list->size() > kRequestsMax) {
     return api::bad_body("'requests' must be those that the first person signed");
   }
   json out = json::object();
   ClaimId about;
   std::optional<contracts::ClaimState> claim;
-  if (body.contains("claim")) {
-    TRY(const std::string text, api::text(body, "claim"));
+  if (call.body.contains("claim")) {
+    TRY(const std::string text, api::text(call.body, "claim"));
     TRY(about, audit::find_claim_id(services_.state(), text));
-    claim =
-        ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(about));
+    claim = contracts::find_claim(services_.state(), about);
     if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
     out = {{"claim", about.hex()},
            {"insurer_name", institution_name(services_.state(), claim->insurer())},

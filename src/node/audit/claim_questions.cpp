@@ -127,7 +127,7 @@ std::vector<ApiRoute> ClaimQuestions::routes() {
        .path = "/v1/audit/claims/*/order",
        .summary = "Prepares an order for the bill of a claim.",
        .roles = {Role::lawful_access},
-       .members = {{"order"}},
+       .members = {required({"order"})},
        .handler = std::bind_front(&ClaimQuestions::prepare_order, this)},
       {.method = "POST",
        .path = "/v1/audit/orders",
@@ -145,19 +145,17 @@ std::vector<ApiRoute> ClaimQuestions::routes() {
 /// person.
 Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
   TRY(require_escrow_reader(services_));
-  TRY(const json body, api::body_object(call.http));
   TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
   TRY(const auto decided, payable_decisions(services_.chain, id));
-  TRY(const bool with_openings, api::flag_or(body, "openings", false));
+  TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
   json recorded = nullptr;
   if (audit::can_record(services_)) {
     TRY(const audit::RecordedQuestion question,
-        audit::record_question(services_, call, body, {{}, "claim", id.hex(), {}},
+        audit::record_question(services_, call, call.body, {{}, "claim", id.hex(), {}},
                                contracts::Purpose::hoperat));
     recorded = audit::recorded_json(question);
   }
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(log_reader(services_, call.member, id));
   json decisions = json::array();
@@ -184,10 +182,9 @@ Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
 
 Result<std::string> ClaimQuestions::recompute(const ApiCall& call) {
   TRY(require_escrow_reader(services_));
-  TRY(const json body, api::body_object(call.http));
   TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
   TRY(const auto decided, payable_decisions(services_.chain, id));
-  TRY(const bool with_openings, api::flag_or(body, "openings", false));
+  TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
   TRY(CaseFile file, open_ordered_case(services_, parts_.contents, call.member, id));
   TRY(log_reader(services_, call.member, id));
   json decisions = json::array();
@@ -196,7 +193,7 @@ Result<std::string> ClaimQuestions::recompute(const ApiCall& call) {
   for (const PostedDecision& posted : decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, parts_.escrows.fetch(file.claim, content.decision, content.escrow));
-    TRY(const KeptDecision kept, opened_by(services_, body, content.number, sealed));
+    TRY(const KeptDecision kept, opened_by(services_, call.body, content.number, sealed));
     TRY(json one, recompute_decision(parts_.contents, file, content, kept, paid));
     if (with_openings) one["opening"] = opening_json(kept);
     one["number"] = content.number;

@@ -21,8 +21,7 @@ bool is_open(const ledger::StateReader& state, const Alarm& alarm,
     return claim.due_kind == alarm.kind && claim.due == alarm.due;
   }
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto decision = ledger::read_as<contracts::DecisionState>(
-        state, contracts::keys::decision(alarm.claim, number));
+    const auto decision = contracts::find_decision(state, alarm.claim, number);
     if (!decision) continue;
     const bool is_pay = alarm.kind == DeadlineKind::insurer_pay;
     const TimeMs due = is_pay ? decision->pay_due : decision->explain_due;
@@ -34,8 +33,7 @@ bool is_open(const ledger::StateReader& state, const Alarm& alarm,
 
 json alarm_json(const ledger::StateReader& state, const Alarm& alarm,
                 const ledger::PositionedEntry& place) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(state, contracts::keys::claim(alarm.claim));
+  const auto claim = contracts::find_claim(state, alarm.claim);
   const bool is_person = alarm.debtor.is_zero();
   json out = {{"index", place.index},
               {"claim", alarm.claim.hex()},

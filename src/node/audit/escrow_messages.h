@@ -6,11 +6,9 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kEscrowRequest = 0xDC;
-inline constexpr std::uint8_t kEscrowReply = 0xDD;
 
 struct EscrowRequest {
   Version<kEscrowRequest> version;

@@ -66,11 +66,9 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
                             Height after, Height last) {
   std::vector<contracts::EncounterState> stays;
   for (const InvoiceTag& tag : tags) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services.state(), contracts::keys::invoice(tag));
-    auto stay = invoice ? ledger::read_as<contracts::EncounterState>(
-                              services.state(), contracts::keys::encounter(invoice->encounter))
-                        : std::nullopt;
+    const auto invoice = contracts::find_invoice(services.state(), tag);
+    auto stay =
+        invoice ? contracts::find_encounter(services.state(), invoice->encounter) : std::nullopt;
     if (stay) stays.push_back(*std::move(stay));
   }
   if (stays.empty()) {

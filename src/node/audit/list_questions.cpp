@@ -72,15 +72,13 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
   if (!paid) return std::nullopt;
   row["claim"] = paid->claim.hex();
   row["decision"] = paid->number;
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(paid->claim));
+  const auto claim = contracts::find_claim(services.state(), paid->claim);
   if (claim) row["reporter_name"] = institution_name(services.state(), claim->reporter);
   return paid;
 }
 
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
-  const auto decision = ledger::read_as<contracts::DecisionState>(
-      services.state(), contracts::keys::decision(paid.claim, paid.number));
+  const auto decision = contracts::find_decision(services.state(), paid.claim, paid.number);
   const auto kept = decision ? services.openings.find(decision->decision)
                              : Result<KeptDecision>(fail(Errc::not_found, "no such decision"));
   if (!kept) return;
@@ -288,8 +286,7 @@ Result<std::string> ListQuestions::record(const ApiCall& call) {
   // Without a number, the refused accesses were not all read.
   out["refused"] = refused.more_from ? json(nullptr) : json(refused.rows.size());
   out["left_out"] = json::array();
-  const auto state =
-      ledger::read_as<contracts::RecordState>(services_.state(), contracts::keys::record(id));
+  const auto state = contracts::find_record(services_.state(), id);
   const bool has_claim =
       state && state->subject && state->record_class == contracts::RecordClass::bill;
   if (has_claim) audit::add_letter_readers(services_, out["left_out"]);
@@ -377,8 +374,7 @@ Result<std::string> ListQuestions::members(const ApiCall& call) {
   json institutions = json::array();
   for (const InstitutionId& id : audit::all_institutions(services_.state())) {
     if (page.only && id != *page.only) continue;
-    const auto institution = ledger::read_as<contracts::InstitutionState>(
-        services_.state(), contracts::keys::institution(id));
+    const auto institution = contracts::find_institution(services_.state(), id);
     const auto joined = since.find(id);
     const bool came_later = joined != since.end() && joined->second >= window.to;
     const auto removed = removed_at(services_.state(), id);

@@ -15,8 +15,7 @@ constexpr std::uint64_t kQuestionMs = 10ULL * 60 * 1000;
 constexpr std::size_t kQuestionsMax = 1'000;
 
 bool takes_part(const Services& services, const ClaimId& id) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services.state(), id);
   return claim && (claim->insurer() == services.self || claim->reporter == services.self);
 }
 
@@ -24,7 +23,7 @@ bool takes_part(const Services& services, const ClaimId& id) {
 
 bool ListRights::holds_record(const RecordId& id) const {
   const ledger::StateReader& state = services_.state();
-  const auto record = ledger::read_as<contracts::RecordState>(state, contracts::keys::record(id));
+  const auto record = contracts::find_record(state, id);
   if (!record || record->custodian == services_.self) return record.has_value();
   Bytes holders = to_bytes("holder/");
   append(holders, id.view());

@@ -4,7 +4,10 @@
 #include <set>
 
 #include "contracts/operations.h"
+#include "node/correspondence/claimant_index.h"
 #include "node/records/corrected_reports.h"
+#include "node/records/record_index.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -20,141 +23,110 @@ LogId reads_of(const RecordId& record) {
   return {LogKind::reads_of_record, contracts::id_cast<Hash>(record)};
 }
 
+/// Finds the records of a person that the lists about the person do not cover.
+class PersonRecords {
+ public:
+  /// Bills of the person, and records that were reported under another number at first.
+  std::set<RecordId> bills;
+  bool has_others = false;  ///< the person has records that are no bills
+  bool has_claim = false;
+  std::set<InstitutionId> left_out;
+
+  PersonRecords(const Services& services, const SubjectId& care)
+      : services_(services), care_(care) {}
+
+  Result<void> find() {
+    TRY(add_own_corrections());
+    TRY(const std::vector<RecordId> indexed, records_of_person(services_, care_));
+    for (const RecordId& id : indexed) add(id, /*was_asked_for=*/false);
+    for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+      TRY(add_unassigned(id));
+      // The list of a record has no refused accesses.
+      each_access(services_.chain, {LogKind::denials_by_institution, contracts::id_cast<Hash>(id)},
+                  [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
+    }
+    return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
+      if (bills.contains(one.record) || one.hospital == services_.self) return;
+      if (one.person == care_) bills.insert(one.record);
+      if (!one.person && was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
+    });
+  }
+
+ private:
+  std::optional<contracts::RecordState> read(const RecordId& id) const {
+    return contracts::find_record(services_.state(), id);
+  }
+
+  void add(const RecordId& id, bool was_asked_for) {
+    const auto record = read(id);
+    if (!record || bills.contains(id)) return;
+    const auto person = person_of_record(services_, id, *record);
+    if (!person && was_asked_for) left_out.insert(record->custodian);
+    if (person != care_) return;
+    const bool is_bill = record->record_class == contracts::RecordClass::bill;
+    if (is_bill) bills.insert(id);
+    has_claim = has_claim || (is_bill && record->subject);
+    has_others = has_others || !is_bill;
+  }
+
+  /// One is enough to name another custodian. The persons of own ones can come with a restore.
+  Result<void> add_unassigned(const InstitutionId& custodian) {
+    const std::pair first{custodian, RecordId{}};
+    return services_.store.find_key(kUnassignedRecords, first, [&](const auto& key) {
+      if (key.first != custodian) return true;
+      add(key.second, /*was_asked_for=*/true);
+      return custodian != services_.self && left_out.contains(custodian);
+    });
+  }
+
+  /// Records that this institution first reported under another person's number.
+  Result<void> add_own_corrections() {
+    TRY(const auto corrected, ClaimantIndex(services_.store).corrected());
+    const auto is_person = [&](const std::string& number) {
+      const auto subject = services_.subjects.subject(InstitutionId{}, number);
+      return subject && *subject == care_;
+    };
+    for (const auto& [id, persons] : corrected) {
+      const auto record = std::ranges::any_of(persons, is_person) ? read(id) : std::nullopt;
+      if (!record || record->subject == care_) continue;
+      bills.insert(id);
+      has_claim = has_claim || record->subject.has_value();
+    }
+    return ok();
+  }
+
+  const Services& services_;
+  const SubjectId care_;
+};
+
 }  // namespace
 
-bool PersonAccesses::was_accessed(const RecordId& record) const {
-  return services_.chain.log_frontier(reads_of(record)).count > 0;
-}
-
-/// The records of all refused accesses. The list of a record has only the others.
-std::set<RecordId> PersonAccesses::refused_records() const {
-  std::set<RecordId> out;
-  const auto add = [&](const AccessRow& row) {
-    // A member can ask for any number of ids that name nothing.
-    const RecordId& id = row.record.record;
-    if (services_.state().read(contracts::keys::record(id))) out.insert(id);
-  };
-  for (const InstitutionId& id : audit::all_institutions(services_.state())) {
-    each_access(services_.chain, {LogKind::denials_by_institution, contracts::id_cast<Hash>(id)},
-                add);
-  }
-  return out;
-}
-
-/// Finds the persons of bills that this institution reported and that led to no claim.
-void PersonAccesses::find_owners(const std::vector<RecordId>& bills) {
-  const std::lock_guard lock(mutex_);
-  std::set<RecordId> open;
-  for (const RecordId& bill : bills) {
-    if (!owners_.contains(bill)) open.insert(bill);
-  }
-  const auto keep = [&](const RecordId& bill, const Result<std::string>& person) {
-    const auto care = person ? services_.subjects.subject(InstitutionId{}, *person)
-                             : Result<SubjectId>(person.error());
-    owners_[bill] = care ? std::optional(*care) : std::nullopt;
-  };
-  for (const RecordId& bill : open) keep(bill, claimants_.find(bill));  // replaced by a correction
-  if (open.empty()) return;
-  ledger::for_each_row(services_.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
-    const auto encounter = decode<contracts::EncounterState>(row.value);
-    if (!encounter || !open.contains(encounter->payload.record)) return;
-    if (owners_[encounter->payload.record]) return;
-    keep(encounter->payload.record,
-         claimants_.find(contracts::keys::last_id<EncounterId>(row.key)));
-  });
-}
-
-/// Records that this institution first reported under another person's number.
-std::set<RecordId> PersonAccesses::corrected_to(const SubjectId& care) const {
-  std::set<RecordId> out;
-  const auto corrected = claimants_.corrected();
-  if (!corrected) return out;
-  for (const auto& [record, persons] : *corrected) {
-    for (const std::string& person : persons) {
-      const auto subject = services_.subjects.subject(InstitutionId{}, person);
-      if (subject && *subject == care) out.insert(record);
-    }
-  }
-  return out;
-}
-
-/// Reports that were corrected to or from another person, as the chain shows them.
-void PersonAccesses::add_corrected(const SubjectId& care, Records& to) const {
-  for_each_corrected_record(services_.state(), [&](const CorrectedRecord& one) {
-    const bool is_listed =
-        std::find(to.bills.begin(), to.bills.end(), one.record) != to.bills.end();
-    if (is_listed || one.hospital == services_.self) return;
-    if (one.person == care) {
-      to.bills.push_back(one.record);
-    } else if (!one.person && !to.left_out.contains(one.hospital) && was_accessed(one.record)) {
-      to.left_out.insert(one.hospital);
-    }
-  });
-}
-
-PersonAccesses::Records PersonAccesses::records_of(const SubjectId& care) {
-  Records out;
-  std::vector<RecordId> unclaimed;
-  const std::set<RecordId> corrected = corrected_to(care);
-  const std::set<RecordId> refused = refused_records();
-  const auto was_asked_for = [&](const RecordId& id) {
-    return was_accessed(id) || refused.contains(id);
-  };
-  ledger::for_each_row(services_.state(), to_bytes("record/"), [&](const ledger::KeyValue& row) {
-    const auto record = decode<contracts::RecordState>(row.value);
-    if (!record) return;
-    const auto id = contracts::keys::last_id<RecordId>(row.key);
-    if (record->subject != care && corrected.contains(id)) {
-      out.bills.push_back(id);
-      out.has_claim = out.has_claim || record->subject.has_value();
-    } else if (record->subject == care) {
-      const bool is_bill = record->record_class == contracts::RecordClass::bill;
-      if (is_bill) out.bills.push_back(id);
-      out.has_claim = out.has_claim || is_bill;
-      out.has_others = out.has_others || !is_bill;
-    } else if (!record->subject && record->custodian == services_.self) {
-      unclaimed.push_back(id);
-    } else if (!record->subject && !out.left_out.contains(record->custodian) && was_asked_for(id)) {
-      out.left_out.insert(record->custodian);
-    }
-  });
-  add_corrected(care, out);
-  find_owners(unclaimed);
-  const std::lock_guard lock(mutex_);
-  for (const RecordId& id : unclaimed) {
-    const auto& owner = owners_.at(id);
-    if (owner == care) {
-      out.bills.push_back(id);
-    } else if (!owner && was_asked_for(id)) {
-      out.left_out.insert(services_.self);
-    }
-  }
-  return out;
-}
-
-bool PersonAccesses::has_record(const SubjectId& care) {
-  const Records records = records_of(care);
+Result<bool> has_record(const Services& services, const SubjectId& care) {
+  PersonRecords records(services, care);
+  TRY(records.find());
   return records.has_others || !records.bills.empty();
 }
 
-PersonAccesses::Found PersonAccesses::find(const SubjectId& care, const audit::Window& window) {
+Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& care,
+                                     const audit::Window& window) {
   const Hash person = contracts::subject_log_id(care);
-  const Records records = records_of(care);
-  Found out;
+  PersonRecords records(services, care);
+  TRY(records.find());
+  PersonAccesses out;
   out.left_out = {records.left_out.begin(), records.left_out.end()};
   out.has_claim = records.has_claim;
   out.lists = {{LogKind::reads_of_subject, person}, {LogKind::denials_of_subject, person}};
-  out.accesses = accesses_of(services_.chain, out.lists, window.from, window.to);
+  out.accesses = accesses_of(services.chain, out.lists, window.from, window.to);
   if (records.bills.empty()) return out;
 
   std::set<Place> known;
   for (const AccessRow& row : out.accesses.rows) known.insert(place_of(row));
   std::vector<LogId> all = out.lists;
   for (const RecordId& bill : records.bills) all.push_back(reads_of(bill));
-  for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+  for (const InstitutionId& id : audit::all_institutions(services.state())) {
     all.push_back({LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
   }
-  out.accesses = accesses_of(services_.chain, all, window.from, window.to);
+  out.accesses = accesses_of(services.chain, all, window.from, window.to);
   std::set<RecordId> added;
   std::erase_if(out.accesses.rows, [&](const AccessRow& row) {
     if (known.contains(place_of(row))) return false;
@@ -164,7 +136,7 @@ PersonAccesses::Found PersonAccesses::find(const SubjectId& care, const audit::W
       return false;
     }
     // The lists of refusals are about all persons.
-    return std::find(records.bills.begin(), records.bills.end(), record) == records.bills.end();
+    return !records.bills.contains(record);
   });
   for (const AccessRow& row : out.accesses.rows) {
     const bool is_elsewhere =

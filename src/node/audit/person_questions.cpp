@@ -7,10 +7,12 @@
 #include "contracts/operations.h"
 #include "ledger/evidence/person_statement.h"
 #include "node/api/api_fields.h"
+#include "node/api/resources.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/invoice_search.h"
 #include "node/audit/staff_log_routes.h"
+#include "node/claims/claim_index.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/records/record_access.h"
 #include "vault/subject_keys.h"
@@ -68,7 +70,7 @@ json rows_json(const ledger::StateReader& state, const AccessList& list) {
 /// Who has accesses that this node does not know: institutions whose bills without a claim may be
 /// about the person, and authorities, which have a list of their staff who read letters or
 /// decisions.
-json left_out_json(const Services& services, const PersonAccesses::Found& found,
+json left_out_json(const Services& services, const PersonAccesses& found,
                    const audit::Window& window) {
   json out = json::array();
   audit::add_unrecorded_denials(services.chain, window, out);
@@ -101,6 +103,19 @@ json ended_json(const ledger::StateReader& state, const contracts::ConsentState&
           {"accesses", std::move(after)}};
 }
 
+/// Whether this node knows anything about the person. Without this check, "no access" for a
+/// mistyped person id would look correct.
+Result<bool> is_known(const Services& services, const std::vector<SubjectId>& subjects) {
+  for (const SubjectId& subject : subjects) {
+    for (const LogKind kind :
+         {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
+      if (services.chain.log_frontier(log_of(kind, subject)).count > 0) return true;
+    }
+    if (!consents_of(services.state(), subject).empty()) return true;
+  }
+  return has_record(services, subjects.front());
+}
+
 }  // namespace
 
 struct PersonQuestions::PersonQuestion {
@@ -109,42 +124,32 @@ struct PersonQuestions::PersonQuestion {
   json answer;
 };
 
-/// Whether this node knows anything about the person. Without this check, "no access" for a
-/// mistyped person id would look correct.
-bool PersonQuestions::is_known(const std::vector<SubjectId>& subjects) {
-  for (const SubjectId& subject : subjects) {
-    for (const LogKind kind :
-         {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
-      if (services_.chain.log_frontier(log_of(kind, subject)).count > 0) return true;
-    }
-    if (!consents_of(services_.state(), subject).empty()) return true;
-  }
-  return persons_.has_record(subjects.front());
-}
-
 /// Records the question, then checks that the person is known. The response covers the time until
 /// the question was recorded, even if the question is repeated under the same request id.
 Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const ApiCall& call,
                                                                           const char* question) {
   TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
-  TRY(const json body, api::body_object(call.http));
-  TRY(std::string number, api::known_person(services_, body));
+  TRY(std::string number, api::known_person(services_, call.body));
   PersonQuestion out;
-  TRY(const bool names_person, api::flag_or(body, "statement", false));
-  TRY(out.window, audit::read_window(body));
+  TRY(const bool names_person, api::flag_or(call.body, "statement", false));
+  TRY(out.window, audit::read_window(call.body));
   TRY(out.subjects, pseudonyms_of(services_, number));
-  if (!is_known(out.subjects)) {
+  TRY(call.node.index.wait_for_records());
+  TRY(bool knows, is_known(services_, out.subjects));
+  if (!knows) {
     // Programs of version 0.1.0 stored records under a number of 15 digits as it was typed.
-    TRY(std::string typed, api::person(body));
+    TRY(std::string typed, api::person(call.body));
     TRY(std::vector<SubjectId> as_typed, pseudonyms_of(services_, typed));
-    if (is_known(as_typed)) {
+    TRY(knows, is_known(services_, as_typed));
+    if (knows) {
       number = std::move(typed);
       out.subjects = std::move(as_typed);
     }
   }
   TRY(const audit::RecordedQuestion recorded,
-      audit::record_question(services_, call, body, {{}, question, number, {}}, purpose));
-  if (!is_known(out.subjects)) {
+      audit::record_question(services_, call, call.body, {{}, question, number, {}}, purpose));
+  TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
+  if (!knows) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "
                 "it. Bills that led to no claim are known only to the hospital that reported them: "
@@ -172,20 +177,20 @@ std::vector<ApiRoute> PersonQuestions::routes() {
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
        .members = api::window_fields() +
-                  Fields{api::person_field(), {"statement", Field::flag}, {"reason"}},
+                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
        .handler = with_staff(std::bind_front(&PersonQuestions::accesses, this))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",
        .summary = "Accesses after a consent of a person ended.",
        .roles = kAuditRoles,
        .members = api::window_fields() +
-                  Fields{api::person_field(), {"statement", Field::flag}, {"reason"}},
+                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
        .handler = std::bind_front(&PersonQuestions::after_revocation, this)},
       {.method = "POST",
        .path = "/v1/audit/invoice",
        .summary = "Who reported an invoice, and who tried to.",
        .roles = kAuditRoles,
-       .members = {{"code"}, {"number"}, {"reason"}, {"after", Field::number}},
+       .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
        .handler = std::bind_front(&PersonQuestions::invoice, this)},
       {.method = "GET",
        .path = "/v1/audit/questions/*/*",
@@ -204,8 +209,7 @@ void PersonQuestions::add_lists(json& answer, const std::vector<LogId>& lists) c
                            audit::is_authority(services_) || rights_.holds_record(record);
     if (may_prove) {
       answer["lists"].push_back(audit::log_json(services_.chain, list));
-    } else if (const auto facts = ledger::read_as<contracts::RecordState>(
-                   services_.state(), contracts::keys::record(record))) {
+    } else if (const auto facts = contracts::find_record(services_.state(), record)) {
       elsewhere.insert(institution_name(services_.state(), facts->custodian));
     }
   }
@@ -214,7 +218,7 @@ void PersonQuestions::add_lists(json& answer, const std::vector<LogId>& lists) c
 
 Result<std::string> PersonQuestions::accesses(const ApiCall& call) {
   TRY(PersonQuestion asked, ask_about_person(call, "person"));
-  const PersonAccesses::Found found = persons_.find(asked.subjects.front(), asked.window);
+  TRY(const PersonAccesses found, find_accesses(services_, asked.subjects.front(), asked.window));
   asked.answer["accesses"] = rows_json(services_.state(), found.accesses);
   asked.answer["left_out"] = left_out_json(services_, found, asked.window);
   add_lists(asked.answer, found.lists);
@@ -225,7 +229,7 @@ Result<std::string> PersonQuestions::accesses(const ApiCall& call) {
 
 Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
   TRY(PersonQuestion asked, ask_about_person(call, "after-revocation"));
-  const PersonAccesses::Found found = persons_.find(asked.subjects.front(), asked.window);
+  TRY(const PersonAccesses found, find_accesses(services_, asked.subjects.front(), asked.window));
   json revocations = json::array();
   json expired = json::array();
   add_lists(asked.answer, found.lists);
@@ -265,16 +269,15 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
 
 Result<std::string> PersonQuestions::invoice(const ApiCall& call) {
   TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string number, api::text(body, "number"));
-  const std::string code = api::text_or(body, "code", "");
-  TRY(const std::uint64_t after, api::number_or(body, "after", 0, 0, UINT64_MAX));
+  TRY(const std::string number, api::text(call.body, "number"));
+  const std::string code = api::text_or(call.body, "code", "");
+  TRY(const std::uint64_t after, api::number_or(call.body, "after", 0, 0, UINT64_MAX));
   if (number.empty()) return api::bad_body("'number' must be the number of the invoice");
   if (!services_.subjects.can_tag()) {
     return fail(Errc::not_authorized, "this node has no key for the tags of invoices");
   }
   TRY(const audit::RecordedQuestion recorded,
-      audit::record_question(services_, call, body, {{}, "invoice", code + "/" + number, {}},
+      audit::record_question(services_, call, call.body, {{}, "invoice", code + "/" + number, {}},
                              purpose));
   const auto hospital =
       code.empty() ? Result<InstitutionId>(InstitutionId{}) : InstitutionId::from_hex_text(code);

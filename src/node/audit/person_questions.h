@@ -15,16 +15,15 @@ namespace baolian::node {
 
 class PersonQuestions {
  public:
-  /// All must outlive this object.
-  PersonQuestions(const Services& services, ListRights& rights, const ClaimantIndex& claimants)
-      : services_(services), rights_(rights), persons_(services, claimants) {}
+  /// Both must outlive this object.
+  PersonQuestions(const Services& services, ListRights& rights)
+      : services_(services), rights_(rights) {}
 
   std::vector<ApiRoute> routes();
 
  private:
   struct PersonQuestion;
   Result<PersonQuestion> ask_about_person(const ApiCall& call, const char* question);
-  bool is_known(const std::vector<contracts::SubjectId>& subjects);
   /// Sets the lists that `--prove` asks for. Other institutions prove the lists of their records.
   void add_lists(audit::json& answer, const std::vector<ledger::LogId>& lists) const;
   Result<std::string> accesses(const ApiCall& call);
@@ -34,7 +33,6 @@ class PersonQuestions {
 
   const Services& services_;
   ListRights& rights_;
-  PersonAccesses persons_;
 };
 
 }  // namespace baolian::node

@@ -23,8 +23,7 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   const auto id = ClaimId::from_hex_text(entry.about);
   const bool is_letter = entry.action == "letter deliver";
   if ((!is_letter && entry.action != "audit claim") || !id) return std::nullopt;
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(*id));
+  const auto claim = contracts::find_claim(services.state(), *id);
   if (!claim || !is_asked(*claim)) return std::nullopt;
   AccessRow row;
   row.time = entry.at;
@@ -48,13 +47,11 @@ Result<IsAsked> claims_asked(const Services& services, const ApiCall& call, cons
     TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
     return IsAsked([record](const auto& claim) { return claim.payload.record == record; });
   }
-  TRY(const json body, api::body_object(call.http));
-  TRY(const std::string number, api::known_person(services, body));
+  TRY(const std::string number, api::known_person(services, call.body));
   TRY(const contracts::SubjectId care, services.subjects.subject(InstitutionId{}, number));
   return IsAsked([&services, care](const contracts::ClaimState& claim) {
     // The hospital may have corrected whose stay it was after the look.
-    const auto stay = ledger::read_as<contracts::EncounterState>(
-        services.state(), contracts::keys::encounter(claim.encounter));
+    const auto stay = contracts::find_encounter(services.state(), claim.encounter);
     const auto bill = record_facts(services.state(), claim.payload);
     return (stay && stay->care_subject == care) || (bill && bill->record.subject == care);
   });

@@ -109,7 +109,7 @@ std::optional<InstitutionId> escrow_institution_of(const ledger::Members& member
 }
 
 std::string institution_name(const ledger::StateReader& state, const InstitutionId& id) {
-  const auto found = ledger::read_as<contracts::InstitutionState>(state, keys::institution(id));
+  const auto found = contracts::find_institution(state, id);
   return found ? found->name : id.hex().substr(0, 12);
 }
 
@@ -123,14 +123,14 @@ Result<void> check_insurer_stays(const ledger::StateReader& state, const Institu
 
 std::optional<RecordFacts> record_facts(const ledger::StateReader& state,
                                         const contracts::RecordRef& record) {
-  auto base = ledger::read_as<contracts::RecordState>(state, keys::record(record.record));
+  auto base = contracts::find_record(state, record.record);
   auto version = ledger::read_as<contracts::RecordVersion>(state, keys::record_version(record));
   if (!base || !version) return std::nullopt;
   return RecordFacts{std::move(*base), std::move(*version)};
 }
 
 std::optional<GrantView> grant_view(const ledger::StateReader& state, const GrantId& id) {
-  auto grant = ledger::read_as<contracts::GrantState>(state, keys::grant(id));
+  auto grant = contracts::find_grant(state, id);
   if (!grant) return std::nullopt;
   const auto record = record_facts(state, grant->record);
   if (!record) return std::nullopt;
@@ -229,8 +229,7 @@ Result<std::vector<PostedDecision>> decisions_of(const ledger::Chain& chain, con
 }
 
 bool is_unpaid(const ledger::StateReader& state, const ClaimId& claim, std::uint16_t number) {
-  const auto decision =
-      ledger::read_as<contracts::DecisionState>(state, contracts::keys::decision(claim, number));
+  const auto decision = contracts::find_decision(state, claim, number);
   return decision && decision->paid_at == TimeMs{};
 }
 
@@ -238,9 +237,7 @@ bool is_corrected_too_late(const ledger::StateReader& state, const EncounterId& 
   return ledger::find_row(
       state, contracts::keys::encounter_claims(encounter), [&](const ledger::KeyValue& row) {
         const auto pointer = decode<contracts::ClaimPointer>(row.value);
-        const auto claim = pointer ? ledger::read_as<contracts::ClaimState>(
-                                         state, contracts::keys::claim(pointer->claim))
-                                   : std::nullopt;
+        const auto claim = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
         return claim && claim->has_flag(contracts::FlagRule::corrected_too_late);
       });
 }

@@ -163,8 +163,7 @@ bool states_facts(const Services& services, const contracts::ClaimState& claim,
   if (!facts) return false;
   const InstitutionId& by = facts->record.custodian;
   if (by == claim.reporter || by == claim.insurer()) return true;
-  const auto institution =
-      ledger::read_as<contracts::InstitutionState>(services.state(), keys::institution(by));
+  const auto institution = contracts::find_institution(services.state(), by);
   return institution && institution->is(ledger::InstitutionKind::medical_insurance);
 }
 
@@ -177,8 +176,7 @@ void CaseFile::add_supplement(const Services& services, std::size_t place,
 std::uint64_t paid_before(const Services& services, const ClaimId& id, std::uint16_t number) {
   std::uint64_t out = 0;
   for (std::uint16_t earlier = 1; earlier < number; ++earlier) {
-    const auto state =
-        ledger::read_as<contracts::DecisionState>(services.state(), keys::decision(id, earlier));
+    const auto state = contracts::find_decision(services.state(), id, earlier);
     if (state) out += services.openings.payout(state->decision).value_or(0);
   }
   return out;

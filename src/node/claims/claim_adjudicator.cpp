@@ -44,8 +44,7 @@ constexpr const char* kNotOpened =
 bool was_reported_before_enrolment(const ledger::Chain& chain, const CaseFile& file) {
   constexpr std::uint64_t kDayMs = 24 * 3'600'000ULL;
   const contracts::ClaimState& claim = file.claim;
-  const auto policy =
-      ledger::read_as<contracts::PolicyState>(chain.state(), keys::policy(claim.policy));
+  const auto policy = contracts::find_policy(chain.state(), claim.policy);
   if (!policy) return false;
   bool is_before = file.encounter.reported_at < policy->enrolled_at;
   if (is_before || file.payload.admitted_day != file.policy.enrolled_day) return is_before;
@@ -68,7 +67,7 @@ bool may_have_lost_mark(const Services& services, const PolicyId& id) {
   constexpr std::uint64_t kTimeToRestoreMs = 7 * 24 * 3'600'000ULL;
   const std::optional<TimeMs> lost = lost_at(services.store);
   if (!lost || services.clock() >= *lost + kTimeToRestoreMs) return false;
-  const auto policy = ledger::read_as<contracts::PolicyState>(services.state(), keys::policy(id));
+  const auto policy = contracts::find_policy(services.state(), id);
   return policy && policy->enrolled_at < *lost;
 }
 
@@ -164,7 +163,7 @@ void ClaimAdjudicator::stop() {
 }
 
 void ClaimAdjudicator::consider(const ClaimId& id) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   ASSERT(claim.has_value());  // it has a step, and claims stay in the state
   const std::lock_guard lock(mutex_);
   if (stopping_ || !waiting_.push(claim->reporter, id) || idle_workers_ == 0) return;
@@ -361,8 +360,7 @@ Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
   const CaseFile& file = draft.file;
   TRY(const std::vector<InvoiceTag> tags, contracts::match_invoices(file.payload, file.reported));
   for (std::size_t i = 0; i < tags.size(); ++i) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tags[i]));
+    const auto invoice = contracts::find_invoice(services_.state(), tags[i]);
     if (!invoice) return fail(Errc::not_found, "an invoice is not on the chain");
     if (invoice->frozen && invoice->frozen->claim != file.id) {
       return fail(Errc::busy, "an invoice is held by an uncountersigned decision");
@@ -395,8 +393,7 @@ void ClaimAdjudicator::leave_to_staff(const PolicyId& policy) const {
 }
 
 void ClaimAdjudicator::on_voided(const contracts::DecisionVoided& event) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(event.claim));
+  const auto claim = contracts::find_claim(services_.state(), event.claim);
   const auto decisions = decisions_of(services_.chain, event.claim);
   if (event.insurer != services_.self || !claim || !decisions) return;
   const auto is_left = [&](const contracts::AccumulatorLine& line) {
@@ -450,7 +447,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
     const contracts::MemberState* person) {
   Draft out;
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   TRY(check_maps(services_, contents_, claim ? claim->opened_at : TimeMs{}));
   TRY(out.file, open_case(services_, contents_, id, person));
   choose_map(services_, contents_, out.file);
@@ -488,8 +485,7 @@ void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState&
 bool ClaimAdjudicator::is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const {
   const auto held = services_.store.scan_of(kHeldStays, claim.encounter, SIZE_MAX);
   return !held || std::any_of(held->begin(), held->end(), [&](const auto& row) {
-    const auto other =
-        ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(row.key.second));
+    const auto other = contracts::find_claim(services_.state(), row.key.second);
     return row.key.second == id || (other && contracts::is_over(other->phase));
   });
 }
@@ -604,7 +600,7 @@ Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
 
 Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
                                                           const contracts::MemberState& adjuster) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim || claim->insurer() != services_.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }

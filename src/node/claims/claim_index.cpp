@@ -10,7 +10,7 @@ namespace baolian::node {
 namespace {
 
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{2};
+constexpr Height kIndexVersion{3};
 constexpr auto kLagMax = std::chrono::seconds(2);
 constexpr auto kBuildingMax = std::chrono::seconds(10);
 
@@ -37,8 +37,7 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
 
 bool may_see(const Services& services, const contracts::ClaimState& claim) {
   if (claim.insurer() == services.self || claim.reporter == services.self) return true;
-  const auto own = ledger::read_as<contracts::InstitutionState>(
-      services.state(), contracts::keys::institution(services.self));
+  const auto own = contracts::find_institution(services.state(), services.self);
   return own && (own->is(ledger::InstitutionKind::regulator) ||
                  own->is(ledger::InstitutionKind::medical_insurance));
 }
@@ -96,6 +95,12 @@ void ClaimIndex::reach(Height height) {
   changed_.notify_all();
 }
 
+void ClaimIndex::reach_records(Height height) {
+  const MutexLock lock(mutex_);
+  records_reached_ = height;
+  changed_.notify_all();
+}
+
 void ClaimIndex::save() const {
   const MutexLock lock(mutex_);
   if (!is_complete_) return;
@@ -119,6 +124,18 @@ Result<void> ClaimIndex::wait() const {
   while (reached_ < wanted && changed_.wait_until(mutex_, start + kLagMax)) {
   }
   return ok();
+}
+
+Result<void> ClaimIndex::wait_for_records() const {
+  const Height wanted = services_.chain.certified_height();
+  const auto end = std::chrono::steady_clock::now() + kBuildingMax;
+  const MutexLock lock(mutex_);
+  while (records_reached_ < wanted && changed_.wait_until(mutex_, end)) {
+  }
+  if (records_reached_ >= wanted) return ok();
+  return fail(Errc::busy,
+              "this node is catching up or building its indexes, as it does after an update, a "
+              "restore or a long stop; try again in a minute");
 }
 
 }  // namespace baolian::node

@@ -6,7 +6,7 @@
 /// The tables follow from the chain and from the other rows of the local store. A key says where to
 /// look; the reader checks it against the chain's state.
 ///
-/// Threads:     wait() on any thread; the rest on the dispatcher's thread.
+/// Threads:     the waits on any thread; the rest on the dispatcher's thread.
 /// Persistence: without syncs. kIndexedUpTo is written after the rows that it covers, and a crash
 ///              loses only the last writes.
 #pragma once
@@ -49,10 +49,15 @@ class ClaimIndex {
   void reach(Height height);
   /// Stores that height.
   void save() const;
+  /// index_records() was called for the events of all blocks up to this one.
+  void reach_records(Height height);
 
   /// Waits a moment until the index has the newest block. Returns: Errc::busy while it is not
   /// complete.
   Result<void> wait() const;
+  /// For checks and complete lists: waits until the index of records has the newest certified
+  /// block. Returns: Errc::busy if that takes long.
+  Result<void> wait_for_records() const;
 
  private:
   const Services& services_;
@@ -60,6 +65,7 @@ class ClaimIndex {
   mutable ConditionVariable changed_;
   bool is_complete_ GUARDED_BY(mutex_) = false;
   Height reached_ GUARDED_BY(mutex_);
+  Height records_reached_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::node

@@ -9,21 +9,13 @@
 #include "contracts/claims/state.h"
 #include "node/base/decision_file.h"
 #include "node/mesh/institution_messages.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
 
 /// Returns the sealed escrow of a decision: of this claim, with this commitment and escrow hash.
 using FetchEscrow =
     std::function<Result<Bytes>(const contracts::ClaimState&, const Commitment&, const Hash&)>;
-
-inline constexpr std::uint8_t kCountersignRequest = 0xD4;
-inline constexpr std::uint8_t kCountersignReply = 0xD5;
-inline constexpr std::uint8_t kBalanceRequest = 0xD6;
-inline constexpr std::uint8_t kBalanceReply = 0xD7;
-inline constexpr std::uint8_t kContentRequest = 0xD8;
-inline constexpr std::uint8_t kContentReply = 0xD9;
-inline constexpr std::uint8_t kOpeningsRequest = 0xEE;
-inline constexpr std::uint8_t kOpeningsReply = 0xEF;
 
 /// Prefix of a refusal's reason if the decision is already on the chain: the openings were stored
 /// and no signature is needed. Nodes of an earlier release use the second text.

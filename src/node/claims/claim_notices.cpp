@@ -14,7 +14,6 @@ namespace {
 using contracts::event_as;
 using contracts::find_claim;
 using contracts::id_cast;
-namespace keys = contracts::keys;
 
 /// A claim goes to a person for three reasons, whose notices need different numbers. That of a
 /// decision is the decision's number.
@@ -48,8 +47,7 @@ void ClaimNotices::on_event(const ledger::Event& event, Height height) {
 
 void ClaimNotices::on_released(const contracts::Released& event) {
   if (event.custodian != services_.self) return;
-  const auto grant =
-      ledger::read_as<contracts::GrantState>(services_.state(), keys::grant(event.grant));
+  const auto grant = contracts::find_grant(services_.state(), event.grant);
   if (!grant || grant->basis.kind != contracts::BasisKind::claim) return;
   const auto claim = find_claim(services_.state(), id_cast<ClaimId>(grant->basis.id));
   if (claim && claim->payload == event.record) {
@@ -104,14 +102,12 @@ void ClaimNotices::on_alarm(const contracts::Alarm& alarm) {
 /// nullopt if the decision is void, or if this node has lost its openings.
 std::optional<std::uint64_t> ClaimNotices::payout_of(const ClaimId& claim,
                                                      std::uint16_t number) const {
-  const auto decision =
-      ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(claim, number));
+  const auto decision = contracts::find_decision(services_.state(), claim, number);
   return decision ? services_.openings.payout(decision->decision) : std::nullopt;
 }
 
 void ClaimNotices::as_hospital(NoticeKind kind, const EncounterId& stay, std::uint32_t number) {
-  const auto reported =
-      ledger::read_as<contracts::EncounterState>(services_.state(), keys::encounter(stay));
+  const auto reported = contracts::find_encounter(services_.state(), stay);
   if (reported && reported->reporter != services_.self) return;
   if (const auto person = claimants_.find(stay)) post(kind, id_cast<Hash>(stay), number, *person);
 }

@@ -96,8 +96,7 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
   }
   if (rows.claim.phase == contracts::ClaimPhase::filed) {
     if (const auto grant = granted_claim_record(services_, id, rows.claim.payload)) {
-      facts.bill_grant =
-          ledger::read_as<contracts::GrantState>(services_.state(), contracts::keys::grant(*grant));
+      facts.bill_grant = contracts::find_grant(services_.state(), *grant);
     }
   }
   for (const claims::DecisionRow& one : rows.decisions) {

@@ -59,8 +59,8 @@ void ContentExchange::want_again(const Hash& content) {
 }
 
 void ContentExchange::on_product(const contracts::ProductRegistered& event) {
-  const auto product = ledger::read_as<contracts::ProductState>(
-      services_.state(), contracts::keys::product(event.product, event.product_version));
+  const auto product =
+      contracts::find_product(services_.state(), event.product, event.product_version);
   if (product) want(product->content, event.insurer);
 }
 

@@ -29,7 +29,7 @@ constexpr std::uint64_t kReplyMs = 3'000;
 constexpr std::uint64_t kBlockTimeMarginMs = 1'000;
 
 std::optional<ClaimState> claim_of(const Services& services, const ClaimId& id) {
-  return ledger::read_as<ClaimState>(services.state(), keys::claim(id));
+  return contracts::find_claim(services.state(), id);
 }
 
 }  // namespace
@@ -132,9 +132,8 @@ bool Countersignatures::is_current(const ClaimState& claim, const ClaimsDecide& 
     return false;
   }
   return std::all_of(content.lines.begin(), content.lines.end(), [&](const auto& line) {
-    const auto invoice = line.invoice ? ledger::read_as<contracts::InvoiceState>(
-                                            services_.state(), keys::invoice(*line.invoice))
-                                      : std::nullopt;
+    const auto invoice =
+        line.invoice ? contracts::find_invoice(services_.state(), *line.invoice) : std::nullopt;
     return invoice && invoice->balance == line.balance_before &&
            (!invoice->frozen || invoice->frozen->claim == content.claim);
   });
@@ -217,12 +216,11 @@ Result<void> Countersignatures::ask_balances_of(const InstitutionId& whom, const
 }
 
 bool Countersignatures::has_balances(const ClaimState& claim) const {
-  const auto encounter = ledger::read_as<contracts::EncounterState>(
-      services_.state(), keys::encounter(claim.encounter));
+  const auto encounter = contracts::find_encounter(services_.state(), claim.encounter);
   return encounter && std::all_of(encounter->invoices.begin(), encounter->invoices.end(),
                                   [&](const InvoiceTag& tag) {
-                                    const auto invoice = ledger::read_as<contracts::InvoiceState>(
-                                        services_.state(), keys::invoice(tag));
+                                    const auto invoice =
+                                        contracts::find_invoice(services_.state(), tag);
                                     return invoice && (invoice->balance == invoice->reported ||
                                                        services_.openings.sum(invoice->balance));
                                   });
@@ -244,8 +242,7 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
 
 Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
   const auto claim = claim_of(services_, id);
-  const auto decision =
-      ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(id, number));
+  const auto decision = contracts::find_decision(services_.state(), id, number);
   if (!claim || !decision) return ok();
   TRY(const KeptDecision kept, services_.openings.find(decision->decision));
   const Height height = services_.chain.certified_height();

@@ -39,8 +39,7 @@ ledger::Operation operation_of(Bytes content) {
 bool has_unsigned(const ledger::StateReader& state, const ClaimId& claim, std::uint16_t below,
                   const ClaimsDecide& content) {
   for (std::uint16_t number = 1; number < below; ++number) {
-    const auto one =
-        ledger::read_as<contracts::DecisionState>(state, keys::decision(claim, number));
+    const auto one = contracts::find_decision(state, claim, number);
     if (!one || one->countersigning == Countersigning::countersigned) continue;
     for (const contracts::PayoutLine& line : content.lines) {
       if (std::ranges::count(one->invoices, *line.invoice) > 0) return true;
@@ -54,8 +53,7 @@ bool has_unsigned(const ledger::StateReader& state, const ClaimId& claim, std::u
 Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& stay,
                                  const ClaimsDecide& content) {
   const auto standing = [&](std::uint16_t number) {
-    return ledger::read_as<contracts::DecisionState>(chain.state(),
-                                                     keys::decision(content.claim, number));
+    return contracts::find_decision(chain.state(), content.claim, number);
   };
   const auto own = standing(content.number);
   if (own && own->countersigning == Countersigning::countersigned) return ok();
@@ -64,8 +62,7 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
   const auto has_unsigned_other = [&](const ledger::KeyValue& row) {
     const auto pointer = decode<contracts::ClaimPointer>(row.value);
     const auto other =
-        pointer ? ledger::read_as<contracts::ClaimState>(chain.state(), keys::claim(pointer->claim))
-                : std::nullopt;
+        pointer ? contracts::find_claim(chain.state(), pointer->claim) : std::nullopt;
     return other && has_unsigned(chain.state(), pointer->claim, other->next_decision, content);
   };
   if (has_unsigned(chain.state(), content.claim, content.number, content) ||
@@ -86,8 +83,7 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
     for (const contracts::PayoutLine& one : paid) {
       if (remains && one.invoice == line.invoice) remains = crypto::subtract(*remains, one.payout);
     }
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(chain.state(), keys::invoice(*line.invoice));
+    const auto invoice = contracts::find_invoice(chain.state(), *line.invoice);
     if (remains && invoice && *remains == invoice->balance) continue;
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                   "the decision rests on an earlier one that is void");
@@ -141,8 +137,7 @@ bool DecisionCountersigner::is_silent(const ClaimId& claim, std::uint16_t number
 
 Result<contracts::ClaimState> DecisionCountersigner::claim_of(const InstitutionId& from,
                                                               const ClaimsDecide& content) const {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(content.claim));
+  const auto claim = contracts::find_claim(services_.state(), content.claim);
   const bool is_ours = claim && (claim->reporter == services_.self || is_regulator());
   if (!is_ours || claim->insurer() != from) {
     return fail(Errc::not_authorized, "the claim is not one of ours for that insurer");
@@ -232,8 +227,7 @@ Result<void> DecisionCountersigner::check_awaited(const contracts::ClaimState& c
     return fail(Errc::bad_argument, "the decision is not on the chain yet");
   }
   for (const auto& line : content.lines) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(*line.invoice));
+    const auto invoice = contracts::find_invoice(services_.state(), *line.invoice);
     if (invoice && invoice->encounter != claim.encounter) {
       return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
                     "an invoice belongs to another stay");
@@ -268,8 +262,7 @@ bool DecisionCountersigner::is_posted(const contracts::DecisionState& decided,
                        [&](const auto& one) { return encode(one.content) == encode(content); });
   }
   const auto led_to_balance = [&](const contracts::PayoutLine& line, const InvoiceTag& tag) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
+    const auto invoice = contracts::find_invoice(services_.state(), tag);
     const auto after = crypto::subtract(line.balance_before, line.payout);
     return line.invoice == tag && invoice && after && *after == invoice->balance;
   };
@@ -292,8 +285,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   if (escrow_hash(body.escrow) != content.escrow) {
     return fail(Errc::bad_argument, "the escrow is not the one that the decision names");
   }
-  const auto decided = ledger::read_as<contracts::DecisionState>(
-      services_.state(), keys::decision(content.claim, content.number));
+  const auto decided = contracts::find_decision(services_.state(), content.claim, content.number);
   const bool is_on_chain = decided && decided->decision == content.decision;
   if (!is_on_chain) {
     TRY(check_awaited(claim, content));
@@ -358,8 +350,7 @@ void DecisionCountersigner::forget_unused() {
     signed_bytes_[old.insurer] -= old.bytes;
     if (--signatures_[{old.decision, old.claim}] > 0) continue;  // it was signed again
     signatures_.erase({old.decision, old.claim});
-    const auto decided = ledger::read_as<contracts::DecisionState>(
-        services_.state(), keys::decision(old.claim, old.number));
+    const auto decided = contracts::find_decision(services_.state(), old.claim, old.number);
     const bool is_on_chain = decided && decided->decision == old.decision;
     if (!is_on_chain) services_.openings.forget(old.decision, old.claim);
   }
@@ -389,8 +380,7 @@ std::optional<BalanceOpening> DecisionCountersigner::open_by_escrow(
     const contracts::InvoiceState& invoice, const InvoiceTag& tag, const FetchEscrow& fetch) const {
   std::optional<BalanceOpening> out;
   const auto look = [&](const contracts::ClaimState& claim, const ClaimsDecide& content) {
-    const auto decided = ledger::read_as<contracts::DecisionState>(
-        services_.state(), keys::decision(content.claim, content.number));
+    const auto decided = contracts::find_decision(services_.state(), content.claim, content.number);
     // The payouts of such a decision are unchecked, and a negative one raises the balance.
     if (decided && decided->countersigning == Countersigning::uncountersigned) return;
     for (std::size_t i = 0; i < content.lines.size(); ++i) {
@@ -412,9 +402,8 @@ std::optional<BalanceOpening> DecisionCountersigner::open_by_escrow(
       services_.state(), keys::encounter_claims(invoice.encounter),
       [&](const ledger::KeyValue& row) {
         const auto pointer = decode<contracts::ClaimPointer>(row.value);
-        const auto claim = pointer ? ledger::read_as<contracts::ClaimState>(
-                                         services_.state(), keys::claim(pointer->claim))
-                                   : std::nullopt;
+        const auto claim =
+            pointer ? contracts::find_claim(services_.state(), pointer->claim) : std::nullopt;
         const auto posted = claim ? decisions_of(services_.chain, pointer->claim)
                                   : Result<std::vector<PostedDecision>>(fail(Errc::not_found, ""));
         if (!posted) return false;
@@ -431,8 +420,7 @@ Result<SumOpenings> DecisionCountersigner::known_balances(
     const contracts::EncounterState& encounter, const FetchEscrow& fetch) const {
   SumOpenings out;
   for (const InvoiceTag& tag : encounter.invoices) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
+    const auto invoice = contracts::find_invoice(services_.state(), tag);
     auto opening = invoice ? services_.openings.sum(invoice->balance) : std::nullopt;
     if (invoice && !opening) opening = open_balance(services_, tag, invoice->balance);
     if (invoice && !opening && is_regulator()) {
@@ -452,12 +440,11 @@ Result<SumOpenings> DecisionCountersigner::known_balances(
 
 Result<Bytes> DecisionCountersigner::open_balances(const InstitutionId& from, const ClaimId& claim,
                                                    const FetchEscrow& fetch) const {
-  const auto state = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(claim));
+  const auto state = contracts::find_claim(services_.state(), claim);
   const bool may_ask = state && (state->reporter == services_.self || is_regulator()) &&
                        state->insurer() == from && contracts::is_decidable(state->phase);
   if (!may_ask) return fail(Errc::not_authorized, "the claim is not open for that insurer");
-  const auto encounter = ledger::read_as<contracts::EncounterState>(
-      services_.state(), keys::encounter(state->encounter));
+  const auto encounter = contracts::find_encounter(services_.state(), state->encounter);
   if (!encounter) return fail(Errc::not_found, "the encounter is not on the chain");
   TRY(const SumOpenings out, known_balances(*encounter, fetch));
   const auto vault = vault_key_of(services_.members(), from);

@@ -17,8 +17,6 @@
 namespace baolian::node {
 namespace {
 
-namespace keys = contracts::keys;
-
 /// The regulator's node may have to ask two others.
 constexpr std::uint64_t kRegulatorMs = 30'000;
 
@@ -53,14 +51,13 @@ void OpeningsRecovery::report_missing(std::size_t count) const {
 
 Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
   const Decision decision{id, number};
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
   if (!services_.openings.payout(content.decision)) {
     TRY(fetch_openings(decision, *claim, content));
   }
-  const auto state =
-      ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(id, number));
+  const auto state = contracts::find_decision(services_.state(), id, number);
   // Nothing else is left to do for a decision that is paid and explained.
   const bool is_over = state && state->paid_at != TimeMs{} && state->explained_at != TimeMs{};
   return is_over ? ok() : find_person(decision, *claim, content);
@@ -153,10 +150,8 @@ OpeningsReply answer_openings(const Services& services, const InstitutionId& fro
                               const OpeningsRequest& request, const FetchEscrow& fetch) {
   OpeningsReply reply;
   reply.request = request.request;
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(request.claim));
-  const auto decision = ledger::read_as<contracts::DecisionState>(
-      services.state(), keys::decision(request.claim, request.number));
+  const auto claim = contracts::find_claim(services.state(), request.claim);
+  const auto decision = contracts::find_decision(services.state(), request.claim, request.number);
   const auto vault = vault_key_of(services.members(), from);
   if (!claim || !decision || !vault || claim->insurer() != from) return reply;
   auto escrow = fetch(*claim, decision->decision, decision->escrow);

@@ -79,8 +79,7 @@ bool is_same_member(const ledger::StateReader& state, const PublicKey& a, const 
 Result<void> ClaimAdjudicator::check_undecided(const ClaimId& id,
                                                const contracts::ClaimState& claim) const {
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto state =
-        ledger::read_as<contracts::DecisionState>(services_.state(), keys::decision(id, number));
+    const auto state = contracts::find_decision(services_.state(), id, number);
     if (!state) continue;
     TRY(const KeptDecision kept, services_.openings.find(state->decision));
     TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
@@ -103,8 +102,7 @@ Result<void> ClaimAdjudicator::check_unchanged(const contracts::ClaimState& clai
   };
   if (claim.payload.version != content.payload_version) return changed("the bill");
   for (const auto& line : content.lines) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(state, keys::invoice(*line.invoice));
+    const auto invoice = contracts::find_invoice(state, *line.invoice);
     if (!invoice || invoice->balance != line.balance_before) {
       return changed("what remains of an invoice");
     }
@@ -127,8 +125,7 @@ Result<void> ClaimAdjudicator::check_unchanged(const contracts::ClaimState& clai
 /// An adjuster who enrolled a person may know that person, or may have been paid for it.
 Result<void> ClaimAdjudicator::check_decider(const contracts::ClaimState& claim,
                                              const PublicKey& adjuster) const {
-  const auto policy =
-      ledger::read_as<contracts::PolicyState>(services_.state(), keys::policy(claim.policy));
+  const auto policy = contracts::find_policy(services_.state(), claim.policy);
   if (!policy) return ok();
   const auto enrolment = services_.forms.find_operation(policy->consent.evidence);
   if (!enrolment || !is_same_member(services_.state(), enrolment->taken_by, adjuster)) return ok();
@@ -138,7 +135,7 @@ Result<void> ClaimAdjudicator::check_decider(const contracts::ClaimState& claim,
 
 Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::Ruling& ruling,
                                            const contracts::MemberState& adjuster) {
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim || claim->insurer() != services_.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
@@ -225,7 +222,7 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
   if (!decided) return fail(Errc::not_found, "no such proposal is open; propose again");
   const ClaimId& id = decided->claim;
-  const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (claim) TRY(check_decider(*claim, cosignature.key));
   std::set<PublicKey> own_keys;
   for (const ledger::Cosignature& one : proposed->approvals) {

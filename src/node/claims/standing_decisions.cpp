@@ -17,8 +17,7 @@ using VisitPayout = std::function<void(const InvoiceTag&, const BalanceOpening&)
 bool for_each_payout(const Services& services, const ClaimId& id,
                      const contracts::ClaimState& claim, const VisitPayout& visit) {
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto decision =
-        ledger::read_as<contracts::DecisionState>(services.state(), keys::decision(id, number));
+    const auto decision = contracts::find_decision(services.state(), id, number);
     if (!decision || decision->invoices.empty()) continue;
     const auto kept = services.openings.find(decision->decision);
     if (!kept || kept->file.payouts.size() != decision->invoices.size()) return false;
@@ -47,7 +46,7 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
   // Not by the index: this is rare, and a decision cannot wait for the index to be complete.
   ledger::find_row(services.state(), keys::insurer_claims(services.self), [&](const auto& row) {
     const auto id = keys::last_id<ClaimId>(row.key);
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(services.state(), id);
     if (!claim || claim->policy != policy) return false;
     is_whole =
         for_each_payout(services, id, *claim, [&](const auto&, const BalanceOpening& payout) {
@@ -62,16 +61,14 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
 std::optional<BalanceOpening> open_balance(const Services& services, const InvoiceTag& invoice,
                                            const GroupElement& balance) {
   const ledger::StateReader& state = services.state();
-  const auto stands = ledger::read_as<contracts::InvoiceState>(state, keys::invoice(invoice));
+  const auto stands = contracts::find_invoice(state, invoice);
   if (!stands || stands->balance != balance) return std::nullopt;
   auto out = services.openings.sum(stands->reported);
   bool is_whole = out.has_value();
   ledger::find_row(
       state, keys::encounter_claims(stands->encounter), [&](const ledger::KeyValue& row) {
         const auto pointer = decode<contracts::ClaimPointer>(row.value);
-        const auto claim =
-            pointer ? ledger::read_as<contracts::ClaimState>(state, keys::claim(pointer->claim))
-                    : std::nullopt;
+        const auto claim = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
         if (!claim || !is_whole) return !is_whole;
         is_whole = for_each_payout(services, pointer->claim, *claim,
                                    [&](const InvoiceTag& of, const BalanceOpening& payout) {

@@ -28,8 +28,7 @@ bool is_case_closed(const Services& services, const ClaimId& id) {
 }
 
 bool are_letters_held(const Services& services, const ClaimId& id) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services.state(), contracts::keys::claim(id));
+  const auto claim = contracts::find_claim(services.state(), id);
   return claim && is_corrected_too_late(services.state(), claim->encounter) &&
          !(services.store.has(kSamePersons, id) && is_case_closed(services, id));
 }

@@ -12,8 +12,6 @@
 namespace baolian::node {
 namespace {
 
-namespace keys = contracts::keys;
-
 constexpr std::uint64_t kInsurerAnswerMs = 30'000;
 
 /// Claims of a person for which this insurer has a letter that waits.
@@ -22,7 +20,7 @@ Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
                                                  std::string_view person) {
   TRY(const contracts::SubjectId subject, services.subjects.subject(services.self, person));
   return letters.letters().claims_waiting([&](const ClaimId& id) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(services.state(), id);
     return claim && claim->subject == subject;
   });
 }
@@ -53,8 +51,7 @@ Result<std::vector<ClaimId>> claims_of_person(const Services& services, const Le
 }
 
 Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
-  const auto claim =
-      ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(visit.claim));
+  const auto claim = contracts::find_claim(services_.state(), visit.claim);
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
   if (claim->insurer() == services_.self) return hand_over_own(visit);
   TRY(check_insurer_stays(services_.state(), claim->insurer()));

@@ -7,11 +7,9 @@
 
 #include "node/correspondence/letter_store.h"
 #include "node/mesh/institution_messages.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kLetterRequest = 0xDE;
-inline constexpr std::uint8_t kLetterReply = 0xDF;
 
 /// Confirms that the letter arrived at the counter. The person gets it once this is recorded.
 struct LetterReceipt {

@@ -27,14 +27,13 @@ using contracts::ClaimsDecide;
 using contracts::ClaimState;
 using contracts::DecisionState;
 using contracts::Language;
-namespace keys = contracts::keys;
 
 constexpr std::size_t kCounterThreads = 4;
 /// Of one institution, at the same time.
 constexpr std::size_t kQuestionsMax = 8;
 
 Result<ClaimState> claim_here(const Services& services, const ClaimId& id) {
-  auto claim = ledger::read_as<ClaimState>(services.state(), keys::claim(id));
+  auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != services.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
@@ -43,7 +42,7 @@ Result<ClaimState> claim_here(const Services& services, const ClaimId& id) {
 
 std::optional<DecisionState> payable_decision(const Services& services, const ClaimId& claim,
                                               std::uint16_t number) {
-  return ledger::read_as<DecisionState>(services.state(), keys::decision(claim, number));
+  return contracts::find_decision(services.state(), claim, number);
 }
 
 /// Whether this decision asked for the papers that the claim is waiting for.
@@ -380,8 +379,7 @@ LetterReply LetterOutbox::answer(const InstitutionId& from, const LetterRequest&
 Result<LetterAnswer> LetterOutbox::answer(const InstitutionId& from,
                                           const LetterQuestion& question) {
   TRY(const ClaimState claim, claim_here(services_, question.claim));
-  const auto asking =
-      ledger::read_as<contracts::InstitutionState>(services_.state(), keys::institution(from));
+  const auto asking = contracts::find_institution(services_.state(), from);
   const bool may_ask =
       claim.reporter == from || (asking && asking->is(ledger::InstitutionKind::medical_insurance));
   if (!may_ask) {

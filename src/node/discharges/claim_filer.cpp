@@ -92,14 +92,14 @@ ClaimFiler::Unfiled ClaimFiler::find_unfiled(const UnfiledEncounter& stay, const
                                contracts::kPoliciesScannedMax);
   for (const ledger::KeyValue& row : rows) {
     const auto id = keys::last_id<PolicyId>(row.key);
-    const auto policy = ledger::read_as<contracts::PolicyState>(state, keys::policy(id));
+    const auto policy = contracts::find_policy(state, id);
     const bool is_covered = policy && policy->phase == contracts::PolicyPhase::active &&
                             policy->from_day <= stay.discharged_day;
     if (!is_covered) continue;
     const auto filed =
         ledger::read_as<contracts::ClaimPointer>(state, keys::encounter_claim(stay.encounter, id));
     if (filed) {
-      const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(filed->claim));
+      const auto claim = contracts::find_claim(state, filed->claim);
       const bool can_be_again = services_.rules().has_corrections && claim &&
                                 (is_correction || contracts::is_over(claim->phase));
       if (!can_be_again) continue;
@@ -109,8 +109,7 @@ ClaimFiler::Unfiled ClaimFiler::find_unfiled(const UnfiledEncounter& stay, const
       }
     }
     ++out.policies;
-    const auto product = ledger::read_as<contracts::ProductState>(
-        state, keys::product(policy->product, policy->product_version));
+    const auto product = contracts::find_product(state, policy->product, policy->product_version);
     out.is_per_claim |=
         product && product->authorization == contracts::ClaimAuthorization::per_claim;
   }
@@ -157,8 +156,7 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
                                            contracts::RecordClass::bill) &&
                         terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
     if (!covers || (terms.encounter && !is_of_stay)) return;
-    const auto attestor = ledger::read_as<contracts::InstitutionState>(
-        services_.state(), keys::institution(consent.attested_by));
+    const auto attestor = contracts::find_institution(services_.state(), consent.attested_by);
     const bool is_known_here =
         consent.attested_by == services_.self ||
         (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
@@ -174,8 +172,7 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
 /// Whether this hospital corrected the stay to another person. The chain refuses that after a
 /// decision, but no further insurer may get the bill under this person's name.
 bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
-  const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
-                                                                   keys::encounter(stay.encounter));
+  const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   const auto later = reported ? claimants_.later_persons(reported->payload.record)
                               : Result<std::set<std::string>>(std::set<std::string>());
   return !later || std::any_of(later->begin(), later->end(), [&](const std::string& person) {
@@ -242,8 +239,7 @@ std::vector<ledger::Operation> ClaimFiler::registrations(const UnfiledEncounter&
 }
 
 void ClaimFiler::look_at(const UnfiledEncounter& stay) {
-  const auto encounter = ledger::read_as<contracts::EncounterState>(
-      services_.state(), keys::encounter(stay.encounter));
+  const auto encounter = contracts::find_encounter(services_.state(), stay.encounter);
   if (!encounter) return;  // not reported yet
   const Commitment list = stay.list();
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
@@ -290,10 +286,9 @@ void ClaimFiler::bring_back(const ledger::Event& event) {
     for (const auto& claim : several->claims) claims.push_back(claim.claim);
   }
   for (const ClaimId& id : claims) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services_.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(services_.state(), id);
     if (!claim || claim->reporter != services_.self) continue;
-    const auto encounter = ledger::read_as<contracts::EncounterState>(
-        services_.state(), keys::encounter(claim->encounter));
+    const auto encounter = contracts::find_encounter(services_.state(), claim->encounter);
     if (encounter) stays_.bring_back(claim->encounter, encounter->lapses_at);
   }
 }
@@ -332,8 +327,7 @@ void ClaimFiler::end(const UnfiledEncounter& stay, const Fileable& fileable,
 /// A notice is posted once, so processing the event again is harmless.
 void ClaimFiler::invite(const contracts::Reported& event) {
   if (event.reporter != services_.self) return;
-  const auto encounter = ledger::read_as<contracts::EncounterState>(
-      services_.state(), keys::encounter(event.encounter));
+  const auto encounter = contracts::find_encounter(services_.state(), event.encounter);
   const auto stay = encounter
                         ? stays_.find(encounter->record_list, event.encounter, encounter->lapses_at)
                         : std::nullopt;

@@ -27,7 +27,7 @@ std::set<EncounterId> stays_since(const Services& services, const UnfiledEncount
                                   const contracts::ClaimPayload& bill) {
   std::set<EncounterId> out;
   const auto add_claim = [&](const ClaimId& id) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(services.state(), id);
     if (claim) out.insert(claim->encounter);
   };
   const auto add_filed = [&](const ledger::KeyValue& row) {
@@ -66,8 +66,7 @@ bool has_same_amounts(const Services& services, const contracts::EncounterState&
   if (!has_period) return false;
   std::multiset<std::uint64_t> reported;
   for (const InvoiceTag& tag : report.invoices) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services.state(), keys::invoice(tag));
+    const auto invoice = contracts::find_invoice(services.state(), tag);
     const auto opening = invoice ? services.openings.sum(invoice->reported) : std::nullopt;
     if (!opening) return false;
     reported.insert(opening->amount);
@@ -85,8 +84,7 @@ bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
   std::set<EncounterId> found = stays_since(services, stays, bill);
   found.erase(own);
   return std::any_of(found.begin(), found.end(), [&](const EncounterId& id) {
-    const auto report =
-        ledger::read_as<contracts::EncounterState>(services.state(), keys::encounter(id));
+    const auto report = contracts::find_encounter(services.state(), id);
     if (!report || report->reporter != services.self) return false;
     const auto hashes = services.store.get(kBills, report->record_list);
     if (hashes && *hashes && !(*hashes)->stripped.is_zero()) return false;

@@ -56,10 +56,10 @@ std::vector<std::string> with_zeros(const std::string& number, std::size_t digit
   return out;
 }
 
-/// Only chains that began with protocol version 1 have reports with unnormalized numbers. They keep
-/// them after an upgrade.
+/// A chain keeps its reports after an upgrade, so the rules of its genesis count.
 bool has_old_reports(const Services& services) {
-  return ledger::first_members(services.genesis).epoch().protocol_version < 2;
+  const std::uint16_t first = ledger::first_members(services.genesis).epoch().protocol_version;
+  return !contracts::Rules{first}.normalizes_numbers;
 }
 
 bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {

@@ -176,8 +176,7 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
   std::pair<TimeMs, EncounterTag> newest{{}, first};
   for (const EncounterTag& tag : tags) {
     const EncounterId stay = contracts::encounter_id(services.self, tag);
-    const auto reported =
-        ledger::read_as<contracts::EncounterState>(services.state(), keys::encounter(stay));
+    const auto reported = contracts::find_encounter(services.state(), stay);
     const auto whose = ClaimantIndex(services.store).find(stay);
     const auto times = reported ? times_of(services, reported->record_list) : std::nullopt;
     if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
@@ -283,8 +282,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   if (!kept || !*kept) return std::nullopt;
   const KeptStay& stay = **kept;
   if (stay.encounter.is_zero() || stay.encounter == own) return std::nullopt;
-  const auto reported = ledger::read_as<contracts::EncounterState>(services_.state(),
-                                                                   keys::encounter(stay.encounter));
+  const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   const auto present = reported ? facts_of_report(stay.encounter, *reported)
                                 : last_corrected(services_, stay.encounter);
   const bool was_version = is_version(stripped, stay.encounter);
@@ -308,8 +306,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
 bool ReportedStays::has_invoice_of_another(const std::vector<InvoiceTag>& invoices,
                                            const EncounterId& own, const StaysOfFile& file) const {
   return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
-    const auto invoice =
-        ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
+    const auto invoice = contracts::find_invoice(services_.state(), tag);
     return invoice && invoice->encounter != own && !file.corrected.contains(invoice->encounter) &&
            !may_be_replaced(invoice->encounter);
   });
@@ -331,8 +328,7 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterTag& tag) c
 std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encounter) const {
   EarlierReport out;
   out.encounter = encounter;
-  auto state =
-      ledger::read_as<contracts::EncounterState>(services_.state(), keys::encounter(out.encounter));
+  auto state = contracts::find_encounter(services_.state(), out.encounter);
   if (!state) return std::nullopt;
   out.state = *std::move(state);
   out.claims = claims_of(services_, out.encounter);
@@ -527,11 +523,9 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   }
   const InvoiceTag further = further_invoice_tag(services_, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;
-  const auto owner =
-      ledger::read_as<contracts::InvoiceState>(services_.state(), keys::invoice(tag));
-  const auto other = owner ? ledger::read_as<contracts::EncounterState>(
-                                 services_.state(), keys::encounter(owner->encounter))
-                           : std::nullopt;
+  const auto owner = contracts::find_invoice(services_.state(), tag);
+  const auto other =
+      owner ? contracts::find_encounter(services_.state(), owner->encounter) : std::nullopt;
   if (!other || owner->encounter == stay) return tag;
   if (other->reporter != services_.self) return further;
   const StayFacts earlier = facts_of_report(owner->encounter, *other);

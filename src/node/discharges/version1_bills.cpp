@@ -53,13 +53,11 @@ std::vector<fhir::InsuredProduct> Version1Bills::products_of(
     const Bytes from = keys::subject_policies_from(*subject, bill.admitted_day);
     for (const auto& row :
          state.scan(keys::subject_policies(*subject), from, contracts::kPoliciesScannedMax)) {
-      const auto policy = ledger::read_as<contracts::PolicyState>(
-          state, keys::policy(keys::last_id<PolicyId>(row.key)));
+      const auto policy = contracts::find_policy(state, keys::last_id<PolicyId>(row.key));
       if (!policy) continue;
       if (policy->phase != contracts::PolicyPhase::active || policy->from_day > bill.discharged_day)
         continue;
-      const auto product = ledger::read_as<contracts::ProductState>(
-          state, keys::product(policy->product, policy->product_version));
+      const auto product = contracts::find_product(state, policy->product, policy->product_version);
       if (product) has_consent[product->content] |= has_agreed;
     }
   }

@@ -88,8 +88,7 @@ std::uint64_t waiting_letters(const ledger::StateReader& state, const ClaimId& i
                               const contracts::ClaimState& claim) {
   std::uint64_t out = 0;
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto decision =
-        ledger::read_as<contracts::DecisionState>(state, keys::decision(id, number));
+    const auto decision = contracts::find_decision(state, id, number);
     if (decision && decision->owes_explanation()) ++out;
   }
   return out;
@@ -104,7 +103,7 @@ OpenWork open_work(const Services& services, const InstitutionId& insurer) {
   if (standing != Standing::leaving && standing != Standing::suspended) return out;
   ledger::for_each_row(state, keys::insurer_claims(insurer), [&](const ledger::KeyValue& row) {
     const auto id = keys::last_id<ClaimId>(row.key);
-    const auto claim = ledger::read_as<contracts::ClaimState>(state, keys::claim(id));
+    const auto claim = contracts::find_claim(state, id);
     if (!claim) return;
     if (claim->phase != contracts::ClaimPhase::closed && !contracts::is_over(claim->phase)) {
       ++out.claims;
@@ -114,8 +113,7 @@ OpenWork open_work(const Services& services, const InstitutionId& insurer) {
   const std::uint32_t today =
       contracts::civil_day(services.clock(), services.genesis.utc_offset_minutes);
   ledger::for_each_row(state, keys::insurer_policies(insurer), [&](const ledger::KeyValue& row) {
-    const auto policy = ledger::read_as<contracts::PolicyState>(
-        state, keys::policy(keys::last_id<PolicyId>(row.key)));
+    const auto policy = contracts::find_policy(state, keys::last_id<PolicyId>(row.key));
     const bool stands = policy && policy->phase == contracts::PolicyPhase::active;
     if (stands && policy->to_day >= today) ++out.policies;
   });

@@ -17,6 +17,7 @@
 #include "node/base/services.h"
 #include "node/maintenance/stopped_node.h"
 #include "node/submit/outbox.h"
+#include "replica/log/vote_files.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
@@ -212,8 +213,9 @@ Result<void> bind_to_plan(const std::string& keystore_file, const contracts::Eme
                    "plan");
 }
 
-Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::Secret& passphrase,
-                                            const PlanFile& plan) {
+Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
+                                                    const crypto::Secret& passphrase,
+                                                    const PlanFile& plan) {
   TRY(const auto courier, key_of(config.keystore_file, passphrase, key_name::kAgent));
   EmergencyBlock out;
   {
@@ -224,12 +226,12 @@ Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::
         courier_transaction(config, *courier, *chain, plan, now));
     TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::ed25519_verifier()));
   }
-  TRY(sign_emergency_block(out, config, passphrase));
+  TRY(sign_emergency_block_on_disk(out, config, passphrase));
   return out;
 }
 
-Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
-                                  const crypto::Secret& passphrase) {
+Result<void> sign_emergency_block_on_disk(EmergencyBlock& block, const Config& config,
+                                          const crypto::Secret& passphrase) {
   TRY(const auto signer, key_of(config.keystore_file, passphrase, key_name::kConsensus));
   EmergencyBlock signed_block = block;
   TRY(sign_emergency_block(signed_block, *signer));
@@ -245,7 +247,7 @@ Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
   return ok();
 }
 
-Result<Height> install_emergency_block(const Config& config, const EmergencyBlock& block) {
+Result<Height> install_emergency_block_on_disk(const Config& config, const EmergencyBlock& block) {
   const AsOwner as_owner(config.data_directory);
   TRY(const auto chain, open_chain(config));
   TRY(check_no_new_key_reports(config, *chain));

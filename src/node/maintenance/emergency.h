@@ -30,18 +30,19 @@ Result<SignedReport> report_survivor(const Config& config, const crypto::Secret&
 /// Executes the plan on the chain of the survivor with the highest block, without storing it, and
 /// signs the block. Returns: Errc::rejected with the reason if the contract refuses the plan;
 /// Errc::bad_argument if this node has another block than the plan's base.
-Result<EmergencyBlock> make_emergency_block(const Config& config, const crypto::Secret& passphrase,
-                                            const PlanFile& plan);
+Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
+                                                    const crypto::Secret& passphrase,
+                                                    const PlanFile& plan);
 
 /// Adds the signature of a validator's consensus key, also from a backup of a lost machine's
 /// keystore; `config` then needs no data directory. Returns: Errc::bad_argument if the key is no
 /// validator's, or the survivors have not signed; Errc::bad_block; Errc::already_exists as
 /// bind_to_plan().
-Result<void> sign_emergency_block(EmergencyBlock& block, const Config& config,
-                                  const crypto::Secret& passphrase);
+Result<void> sign_emergency_block_on_disk(EmergencyBlock& block, const Config& config,
+                                          const crypto::Secret& passphrase);
 
 /// Adds the blocks to a stopped survivor's chain. Doing it again changes nothing. Returns:
 /// Errc::bad_certificate if signatures are missing; Errc::bad_block.
-Result<Height> install_emergency_block(const Config& config, const EmergencyBlock& block);
+Result<Height> install_emergency_block_on_disk(const Config& config, const EmergencyBlock& block);
 
 }  // namespace baolian::node

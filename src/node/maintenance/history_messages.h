@@ -6,11 +6,9 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kHistoryQuery = 0xE6;
-inline constexpr std::uint8_t kHistoryPart = 0xE7;
 
 /// Asks for a block from an offset on, and for the blocks above it as far as they fit.
 struct HistoryQuery {

@@ -12,7 +12,7 @@
 #include "core/file.h"
 #include "core/is_zero.h"
 #include "node/maintenance/verify_parts.h"
-#include "replica/wal_format.h"
+#include "replica/log/wal_format.h"
 
 namespace baolian::node {
 namespace {

@@ -12,21 +12,9 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "ledger/transaction.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kDeliveryPart = 0xD1;
-inline constexpr std::uint8_t kAttestRequest = 0xD2;
-inline constexpr std::uint8_t kAttestReply = 0xD3;
-/// Tells a validator why this node ignores its votes. Older programs ignore the message.
-inline constexpr std::uint8_t kVotesIgnored = 0xEA;
-/// Tells a validator the newest vote of its own that this node holds.
-inline constexpr std::uint8_t kNewestVote = 0xEB;
-/// Asks for parts of a delivery. Older programs ignore the message.
-inline constexpr std::uint8_t kPartsWanted = 0xF0;
-inline constexpr std::uint8_t kLongMessagePart = 0xED;
-inline constexpr std::uint8_t kConfirmRequest = 0xDA;
-inline constexpr std::uint8_t kConfirmReply = 0xDB;
 
 /// A part of a canonical vault::Delivery, which can be larger than a frame.
 struct DeliveryPart {
@@ -65,6 +53,7 @@ struct LongMessagePart {
   };
 };
 
+/// Asks for parts of a delivery. Older programs ignore the message.
 struct PartsWanted {
   Version<kPartsWanted> version;
   GrantId grant;
@@ -106,6 +95,7 @@ struct AttestReply {
   };
 };
 
+/// Tells a validator why this node ignores its votes. Older programs ignore the message.
 struct VotesIgnored {
   Version<kVotesIgnored> version;
   std::string reason;
@@ -113,6 +103,7 @@ struct VotesIgnored {
   FIELDS(VotesIgnored){FIELD(reason, at_most(512), "for the operator")};
 };
 
+/// Tells a validator the newest vote of its own that this node holds.
 struct NewestVote {
   Version<kNewestVote> version;
   Bytes vote;

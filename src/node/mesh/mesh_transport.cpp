@@ -218,8 +218,8 @@ net::MeshCallbacks MeshTransport::callbacks(const Config&, Replica& replica,
     const BootRecord boot = replica.boot();
     // Counter 0 is below each that a peer knows, so peers go on ignoring the votes of this key when
     // the program starts again.
-    return net::LocalRun{boot.incarnation, replica.has_lost_votes() ? 0 : boot.boot_counter,
-                         process_, newest_vote(replica)};
+    return net::LocalRun{boot.incarnation, replica.is_silenced() ? 0 : boot.boot_counter, process_,
+                         newest_vote(replica)};
   };
   out.judge_hello = [this, &replica, &memory](net::PeerIndex peer, const net::Hello& hello) {
     return judge(peer, hello, replica, memory);
@@ -322,7 +322,7 @@ void MeshTransport::on_mesh_message(ReplicaId peer, Bytes bytes) {
 
 /// A validator that lost its disk has forgotten the votes of others too, so it tells nothing.
 void MeshTransport::tell_newest_vote(ReplicaId peer, PeerIncarnations& memory) {
-  if (replica_.has_lost_votes()) return;
+  if (replica_.is_silenced()) return;
   NewestVote told{{}, memory.votes().newest((*known())[peer].key).message};
   static_cast<void>(
       mesh_->send(peer, net::MessageClass::sync, std::make_shared<const Bytes>(encode(told))));

@@ -1,6 +1,7 @@
 #include "node/mesh/vote_permission.h"
 
 #include "consensus/engine.h"
+#include "contracts/rules.h"
 #include "crypto/signing.h"
 #include "node/mesh/received_votes.h"
 
@@ -37,8 +38,7 @@ void VotePermission::update(const std::set<ReplicaId>& validators, const ledger:
   }
   if (is_refused_) return;
   const std::size_t quorum = crypto::Quorum{epoch.validators.size()}.quorum(epoch.consensus_kind);
-  // Under protocol version 1 peers may run a program that tells nothing.
-  is_given_ = epoch.protocol_version < 2 || count + 1 >= quorum;
+  is_given_ = !contracts::Rules{epoch.protocol_version}.peers_report_votes || count + 1 >= quorum;
 }
 
 }  // namespace baolian::node

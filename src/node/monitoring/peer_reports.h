@@ -17,13 +17,10 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "replica/chain_clock.h"
+#include "replica/message_kind.h"
 #include "replica/ports.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kReportQuestion = 0xE4;
-inline constexpr std::uint8_t kReportAnswer = 0xE5;
-inline constexpr std::uint8_t kVoterReport = 0xEC;
 
 struct ReportQuestion {
   Version<kReportQuestion> version;

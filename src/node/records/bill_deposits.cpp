@@ -69,8 +69,7 @@ void BillDeposits::look_at_chain() {
   ledger::for_each_row(services_.state(), prefix, [&](const ledger::KeyValue& row) {
     const auto state = decode<contracts::MissingDelivery>(row.value);
     if (!state) return;
-    const auto grant =
-        ledger::read_as<contracts::GrantState>(services_.state(), keys::grant(state->grant));
+    const auto grant = contracts::find_grant(services_.state(), state->grant);
     if (grant && grant->phase == contracts::GrantPhase::released) {
       missing_.emplace(state->grant,
                        Missing{keys::last_id<ClaimId>(row.key), *grant, state->keeper});

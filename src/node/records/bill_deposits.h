@@ -20,12 +20,10 @@
 #include "node/mesh/institution_messages.h"
 #include "node/records/delivery_parts.h"
 #include "node/records/record_sender.h"
+#include "replica/message_kind.h"
 #include "vault/sealed_directory.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kDepositPart = 0xE2;
-inline constexpr std::uint8_t kDepositAnswer = 0xE3;
 
 /// A part of a canonical vault::Delivery that is sent to the keeper.
 struct DepositPart {

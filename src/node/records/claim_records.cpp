@@ -15,8 +15,7 @@ bool is_answered(const Services& services, const contracts::RecordRef& record,
                  const ledger::Receipt& receipt) {
   const auto granted = contracts::find_event<contracts::Granted>(receipt);
   if (!granted) return true;
-  const auto grant = ledger::read_as<contracts::GrantState>(services.state(),
-                                                            contracts::keys::grant(granted->grant));
+  const auto grant = contracts::find_grant(services.state(), granted->grant);
   const bool is_lost = grant && grant->phase == contracts::GrantPhase::received &&
                        !services.records.contains(record);
   return grant && grant->phase != contracts::GrantPhase::mismatched && !is_lost;

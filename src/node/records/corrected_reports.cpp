@@ -4,10 +4,9 @@
 
 #include "contracts/claims/claims.h"
 #include "node/records/record_index.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
-
-namespace keys = contracts::keys;
 
 namespace {
 
@@ -18,8 +17,7 @@ std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
   out.hospital = claim.reporter;
   if (contracts::is_over(claim.phase)) {
     // A claim that was withdrawn before the correction does not become void.
-    const auto stay =
-        ledger::read_as<contracts::EncounterState>(state, keys::encounter(claim.encounter));
+    const auto stay = contracts::find_encounter(state, claim.encounter);
     out.is_replaced = !stay || stay->payload.record != claim.payload.record;
     if (stay && out.is_replaced) out.person = stay->care_subject;
   }
@@ -30,16 +28,16 @@ std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
 
 }  // namespace
 
-void for_each_corrected_record(const ledger::StateReader& state,
-                               const std::function<void(const CorrectedRecord&)>& visit) {
-  ledger::for_each_row(state, keys::claims(), [&](const ledger::KeyValue& row) {
-    const auto claim = decode<contracts::ClaimState>(row.value);
-    auto one = claim ? correction_of(state, *claim) : std::nullopt;
-    if (!one) return;
-    for (const RecordId& record : records_of(*claim)) {
+Result<void> for_each_corrected_record(const Services& services,
+                                       const std::function<void(const CorrectedRecord&)>& visit) {
+  return services.store.find_key(kIrregularClaims, std::nullopt, [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    auto one = claim ? correction_of(services.state(), *claim) : std::nullopt;
+    for (const RecordId& record : one ? records_of(*claim) : std::vector<RecordId>()) {
       one->record = record;
       visit(*one);
     }
+    return false;
   });
 }
 
@@ -57,10 +55,9 @@ bool may_be_of_other_person(const Services& services, const RecordId& record,
 bool is_paper_of_claim(const Services& services, const contracts::RecordRef& record) {
   const ledger::StateReader& state = services.state();
   using ledger::InstitutionKind;
-  const auto kept = ledger::read_as<contracts::RecordState>(state, keys::record(record.record));
+  const auto kept = contracts::find_record(state, record.record);
   if (!kept || kept->record_class != contracts::RecordClass::bill) return false;
-  const auto keeper =
-      ledger::read_as<contracts::InstitutionState>(state, keys::institution(kept->custodian));
+  const auto keeper = contracts::find_institution(state, kept->custodian);
   if (!keeper || keeper->is(InstitutionKind::hospital) || keeper->is(InstitutionKind::pharmacy)) {
     return false;
   }

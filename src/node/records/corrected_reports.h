@@ -19,9 +19,9 @@ struct CorrectedRecord {
   std::optional<contracts::SubjectId> person;
 };
 
-/// Visits all records of corrected reports that had claims. Reads all claims.
-void for_each_corrected_record(const ledger::StateReader& state,
-                               const std::function<void(const CorrectedRecord&)>& visit);
+/// Visits all records of corrected reports that had claims.
+Result<void> for_each_corrected_record(const Services& services,
+                                       const std::function<void(const CorrectedRecord&)>& visit);
 
 /// Whether a corrected report has this record, and nothing shows that the stay is that of the
 /// record's person. `keeper` would hand it out. After a decision only the reporter knows what was

@@ -34,8 +34,7 @@ DeliveryReceiver::DeliveryReceiver(const Services& services, vault::ReleaseGate&
 /// Whether this institution expects a delivery under this grant from this sender: the custodian, or
 /// the keeper of a deposited bill.
 bool DeliveryReceiver::is_expected(const GrantId& grant, const InstitutionId& from) const {
-  const auto state =
-      ledger::read_as<contracts::GrantState>(services_.state(), contracts::keys::grant(grant));
+  const auto state = contracts::find_grant(services_.state(), grant);
   const bool is_open =
       state && state->reader == services_.self && state->phase == contracts::GrantPhase::released;
   if (!is_open || state->custodian == from) return is_open;
@@ -48,8 +47,7 @@ bool DeliveryReceiver::is_expected(const GrantId& grant, const InstitutionId& fr
 
 /// The custodian sends as soon as it has the block of its release, which may not be here yet.
 bool DeliveryReceiver::is_early(const GrantId& grant, const InstitutionId& from) const {
-  const auto state =
-      ledger::read_as<contracts::GrantState>(services_.state(), contracts::keys::grant(grant));
+  const auto state = contracts::find_grant(services_.state(), grant);
   return state && state->reader == services_.self && state->custodian == from &&
          state->phase == contracts::GrantPhase::granted;
 }

@@ -46,8 +46,7 @@ std::optional<contracts::Basis> find_order(const Services& services,
   const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
   if (!orders) return std::nullopt;
   for (const auto& [key, order] : *orders) {
-    const auto claim = ledger::read_as<contracts::ClaimState>(services.state(),
-                                                              contracts::keys::claim(order.claim));
+    const auto claim = contracts::find_claim(services.state(), order.claim);
     if (!claim || !contracts::names_record(*claim, record)) continue;
     if (const auto basis = order_of(services, order.claim, *claim, record)) return *basis;
   }

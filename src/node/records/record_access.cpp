@@ -16,7 +16,6 @@ namespace {
 
 using contracts::RecordRef;
 using ledger::Role;
-namespace keys = contracts::keys;
 
 constexpr std::size_t kEntriesAtOnce = 1'000;  // limit of a transaction
 constexpr std::size_t kLogPage = 1'000;
@@ -108,7 +107,7 @@ Result<Height> RecordAccess::record_question(const contracts::MemberState& membe
 
 Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
                                            const ClaimId& id) const {
-  const auto claim = ledger::read_as<contracts::ClaimState>(parts_.chain.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(parts_.chain.state(), id);
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
   Entries entries;
   if (claim->insurer() == parts_.self) {
@@ -248,8 +247,7 @@ Result<crypto::Secret> RecordAccess::open_received(const GrantId& grant, const R
 }
 
 std::optional<std::uint16_t> RecordAccess::open_decision(const ClaimId& claim) const {
-  const auto state =
-      ledger::read_as<contracts::ClaimState>(parts_.chain.state(), keys::claim(claim));
+  const auto state = contracts::find_claim(parts_.chain.state(), claim);
   if (!state || !contracts::is_decidable(state->phase)) return std::nullopt;
   return state->next_decision;
 }
@@ -320,7 +318,7 @@ TimeMs end_of(const contracts::ConsentState& consent) {
 /// The first time after the end of the claim's consent; zero if it has not ended. A look after the
 /// end has its own entry.
 TimeMs RecordAccess::consent_end(const ClaimId& id, TimeMs now) const {
-  const auto claim = ledger::read_as<contracts::ClaimState>(parts_.chain.state(), keys::claim(id));
+  const auto claim = contracts::find_claim(parts_.chain.state(), id);
   const auto consent = claim ? contracts::find_consent(parts_.chain.state(), claim->consent)
                              : std::optional<contracts::ConsentState>();
   if (!consent) return {};
@@ -383,8 +381,7 @@ Result<ClaimView> RecordAccess::view_claims(const contracts::MemberState& person
                                             std::string_view question) const {
   std::vector<ClaimRecord> records;
   for (const ClaimId& id : claims) {
-    const auto claim =
-        ledger::read_as<contracts::ClaimState>(parts_.chain.state(), keys::claim(id));
+    const auto claim = contracts::find_claim(parts_.chain.state(), id);
     if (!claim) return fail(Errc::not_found, "a claim is not on the chain");
     records.push_back({id, claim->payload});
   }

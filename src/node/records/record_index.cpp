@@ -3,6 +3,8 @@
 #include "claims/claim_rows.h"
 #include "contracts/claims/claims.h"
 #include "contracts/events.h"
+#include "contracts/operations.h"
+#include "node/correspondence/claimant_index.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -11,17 +13,48 @@ namespace {
 namespace keys = contracts::keys;
 using contracts::ClaimState;
 using contracts::EncounterState;
+using contracts::RecordState;
 
 constexpr std::size_t kRowsAtOnce = 1'000;
 
-void add_claim(const ClaimId& id, const ClaimState& claim, Changes& changes) {
-  for (const RecordId& record : records_of(claim)) changes.put(kClaimsOfRecords, {record, id}, {});
+Salt key_of_person(const Services& services, const contracts::SubjectId& care) {
+  const Hash person = contracts::subject_log_id(care);
+  return services.keys.salt_of("records of person",
+                               RequestId::from(person.view().first(RequestId::kSize)));
 }
 
-void add_stay(const Services& services, const EncounterId& id, Changes& changes) {
-  const auto stay = ledger::read_as<EncounterState>(services.state(), keys::encounter(id));
-  if (stay && stay->reporter == services.self)
-    changes.put(kStaysOfRecords, stay->payload.record, id);
+void add_record(const Services& services, const RecordId& id, const RecordState& record,
+                Changes& changes) {
+  if (const auto person = person_of_record(services, id, record)) {
+    changes.put(kRecordsOfPersons, {key_of_person(services, *person), id}, {});
+  } else if (was_accessed(services.chain, id)) {
+    changes.put(kUnassignedRecords, {record.custodian, id}, {});
+  }
+}
+
+void add_record(const Services& services, const RecordId& id, Changes& changes) {
+  const auto record = contracts::find_record(services.state(), id);
+  if (record) add_record(services, id, *record, changes);
+}
+
+bool is_irregular(const ClaimState& claim) {
+  return contracts::is_over(claim.phase) || claim.has_flag(contracts::FlagRule::corrected_too_late);
+}
+
+void add_claim(const ClaimId& id, const ClaimState& claim, Changes& changes) {
+  for (const RecordId& record : records_of(claim)) changes.put(kClaimsOfRecords, {record, id}, {});
+  if (is_irregular(claim)) changes.put(kIrregularClaims, id, {});
+}
+
+/// Commits at once, because the person of a bill is found by its stay.
+void add_own_stay(const Services& services, const EncounterId& id) {
+  const auto stay = contracts::find_encounter(services.state(), id);
+  if (!stay) return;
+  Changes changes;
+  changes.put(kStaysOfRecords, stay->payload.record, id);
+  services.store.commit_later(std::exchange(changes, {}));
+  add_record(services, stay->payload.record, changes);
+  services.store.commit_later(std::move(changes));
 }
 
 }  // namespace
@@ -42,6 +75,7 @@ void build_record_index(const Services& services) {
       add(row);
       if (changes.size() >= kRowsAtOnce) services.store.commit_later(std::exchange(changes, {}));
     });
+    services.store.commit_later(std::exchange(changes, {}));
   };
   read("claim/", [&](const ledger::KeyValue& row) {
     const auto claim = decode<ClaimState>(row.value);
@@ -53,9 +87,11 @@ void build_record_index(const Services& services) {
     changes.put(kStaysOfRecords, stay->payload.record, keys::last_id<EncounterId>(row.key));
   });
   read("record/", [&](const ledger::KeyValue& row) {
-    const auto record = decode<contracts::RecordState>(row.value);
-    if (!record || record->custodian != services.self) return;
-    changes.put(kHeldRecords, keys::last_id<RecordId>(row.key), {});
+    const auto record = decode<RecordState>(row.value);
+    if (!record) return;
+    const auto id = keys::last_id<RecordId>(row.key);
+    add_record(services, id, *record, changes);
+    if (record->custodian == services.self) changes.put(kHeldRecords, id, {});
   });
   constexpr std::string_view kHolders = "holder/";
   read(kHolders, [&](const ledger::KeyValue& row) {
@@ -69,26 +105,29 @@ void build_record_index(const Services& services) {
 
 void index_records(const Services& services, const ledger::Event& event) {
   using contracts::event_as;
-  using contracts::EventKind;
-  const auto kind = static_cast<EventKind>(event.kind);
   Changes changes;
-  if (const auto registered = event_as<contracts::RecordRegistered>(event)) {
+  if (const auto read = event_as<contracts::RecordWasRead>(event)) {
+    if (!read->subject) add_record(services, read->record.record, changes);
+  } else if (const auto granted = event_as<contracts::Granted>(event)) {
+    if (!granted->subject) add_record(services, granted->record.record, changes);
+  } else if (const auto registered = event_as<contracts::RecordRegistered>(event)) {
+    add_record(services, registered->record.record, changes);
     if (registered->custodian == services.self) {
       changes.put(kHeldRecords, registered->record.record, {});
     }
   } else if (const auto received = event_as<contracts::Received>(event)) {
     if (received->reader == services.self) changes.put(kHeldRecords, received->record.record, {});
   } else if (const auto reported = event_as<contracts::Reported>(event)) {
-    add_stay(services, reported->encounter, changes);
-  } else if (const auto amended = event_as<contracts::DischargeAmended>(event)) {
-    add_stay(services, amended->encounter, changes);
+    if (reported->reporter == services.self) add_own_stay(services, reported->encounter);
   }
-  if (kind == contracts::Filed::kKind || kind == contracts::ClaimSupplemented::kKind ||
-      kind == contracts::DischargeAmended::kKind) {
-    for (const ClaimId& id : claims::claims_of(services.state(), event)) {
-      if (const auto claim = contracts::find_claim(services.state(), id)) {
-        add_claim(id, *claim, changes);
-      }
+  const auto kind = static_cast<contracts::EventKind>(event.kind);
+  const bool is_filing = kind == contracts::Filed::kKind;
+  for (const ClaimId& id : claims::claims_of(services.state(), event)) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (!claim) continue;
+    if (is_filing) add_record(services, claim->payload.record, changes);  // has a person now
+    if (is_filing || kind == contracts::ClaimSupplemented::kKind || is_irregular(*claim)) {
+      add_claim(id, *claim, changes);
     }
   }
   if (changes.size() > 0) services.store.commit_later(std::move(changes));
@@ -114,8 +153,35 @@ std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& 
 std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill) {
   const auto indexed = services.store.get(kStaysOfRecords, bill);
   if (!indexed || !*indexed) return std::nullopt;
-  const auto stay = ledger::read_as<EncounterState>(services.state(), keys::encounter(**indexed));
+  const auto stay = contracts::find_encounter(services.state(), **indexed);
   return stay && stay->payload.record == bill ? *indexed : std::nullopt;
+}
+
+std::optional<contracts::SubjectId> person_of_record(const Services& services, const RecordId& id,
+                                                     const RecordState& record) {
+  if (record.subject || record.custodian != services.self) return record.subject;
+  const ClaimantIndex claimants(services.store);
+  auto person = claimants.find(id);  // of a bill that a correction replaced
+  if (const auto stay = person ? std::nullopt : stay_of_bill(services, id)) {
+    person = claimants.find(*stay);
+  }
+  if (!person) return std::nullopt;
+  const auto care = services.subjects.subject(InstitutionId{}, *person);
+  return care ? std::optional(*care) : std::nullopt;
+}
+
+Result<std::vector<RecordId>> records_of_person(const Services& services,
+                                                const contracts::SubjectId& care) {
+  TRY(const auto rows, services.store.scan_of(kRecordsOfPersons, key_of_person(services, care),
+                                              LocalStore::kAllRows));
+  std::vector<RecordId> out;
+  for (const auto& row : rows) out.push_back(row.key.second);
+  return out;
+}
+
+bool was_accessed(const ledger::Chain& chain, const RecordId& record) {
+  const ledger::LogId reads{ledger::LogKind::reads_of_record, contracts::id_cast<Hash>(record)};
+  return chain.log_frontier(reads).count > 0;
 }
 
 }  // namespace baolian::node

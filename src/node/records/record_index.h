@@ -1,5 +1,6 @@
-/// Finds rows of the chain by the id of a record, which their keys do not have. The index only
-/// grows, so readers check what they find against the state.
+/// Finds rows of the chain by a record or a person, which their keys do not have. The index only
+/// grows, so readers check what they find against the state. A reader on another thread than the
+/// dispatcher's first calls ClaimIndex::wait_for_records().
 #pragma once
 
 #include <optional>
@@ -21,5 +22,14 @@ std::vector<RecordId> records_of(const contracts::ClaimState& claim);
 std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& record);
 /// The stay of this institution whose present report has this bill.
 std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill);
+/// The care pseudonym of a record's person. The chain has none for a bill without a claim; then
+/// only its hospital knows it.
+std::optional<contracts::SubjectId> person_of_record(const Services& services, const RecordId& id,
+                                                     const contracts::RecordState& record);
+/// The records for which person_of_record() gives or gave this person.
+Result<std::vector<RecordId>> records_of_person(const Services& services,
+                                                const contracts::SubjectId& care);
+/// Refused accesses do not count.
+bool was_accessed(const ledger::Chain& chain, const RecordId& record);
 
 }  // namespace baolian::node

@@ -34,8 +34,7 @@ bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (is_paper_of_claim(services_, grant.record)) return true;
   const auto persons = claimants_.later_persons(grant.record.record);
   if (persons && persons->empty()) return false;
-  const auto record = ledger::read_as<contracts::RecordState>(
-      services_.state(), contracts::keys::record(grant.record.record));
+  const auto record = contracts::find_record(services_.state(), grant.record.record);
   return !persons || !record ||
          std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
            const auto care = services_.subjects.subject(InstitutionId{}, person);

@@ -169,6 +169,13 @@ inline constexpr Table<std::pair<RecordId, ClaimId>, Mark> kClaimsOfRecords{57,
                                                                             "claims_of_records"};
 inline constexpr Table<RecordId, EncounterId> kStaysOfRecords{58, "stays_of_records"};
 inline constexpr Table<RecordId, Mark> kHeldRecords{59, "held_records"};
+/// By a hash of the person's care pseudonym, under a key of this node.
+inline constexpr Table<std::pair<Salt, RecordId>, Mark> kRecordsOfPersons{61, "records_of_persons"};
+/// Records that were accessed while this node knew no person of them, by custodian.
+inline constexpr Table<std::pair<InstitutionId, RecordId>, Mark> kUnassignedRecords{
+    62, "unassigned_records"};
+/// Claims that are withdrawn, void or corrected too late: their report may have been corrected.
+inline constexpr Table<ClaimId, Mark> kIrregularClaims{63, "irregular_claims"};
 inline constexpr Table<Height, Mark> kRecordsIndexed{60, "records_indexed"};
 
 struct TableInfo {

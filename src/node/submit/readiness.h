@@ -21,11 +21,9 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
-
-inline constexpr std::uint8_t kReadinessQuestion = 0xE0;
-inline constexpr std::uint8_t kReadinessAnswer = 0xE1;
 
 struct ReadinessQuestion {
   Version<kReadinessQuestion> version;

@@ -481,7 +481,7 @@ void Submitter::answer_late(TimeMs now, std::vector<Answer>& answers) {
   }
 }
 
-void Submitter::release(const std::vector<Part>& parts) {
+void Submitter::release(const std::vector<PendingCall>& parts) {
   for (const auto& part : parts) waiting_operations_ -= part.count;
 }
 

@@ -136,7 +136,7 @@ class Submitter {
     std::uint64_t arrival = 0;
     TimeMs give_up_at;
   };
-  struct Part {
+  struct PendingCall {
     std::size_t first = 0;
     std::size_t count = 0;
     Done done;
@@ -149,7 +149,7 @@ class Submitter {
     TxHash hash;
     Bytes transaction;
     std::vector<RequestId> request_ids;
-    std::vector<Part> parts;  ///< calls to answer; none for transactions of an earlier run
+    std::vector<PendingCall> parts;  ///< calls to answer; none for transactions of an earlier run
     std::uint64_t send_at_ms = 0;
     std::uint64_t send_after_ms = 0;
     std::optional<ChainClock::Reading> signed_at;  ///< none for transactions of an earlier run
@@ -181,7 +181,7 @@ class Submitter {
   std::vector<TxId> executed_up_to(Height height);
   void resolve(const TxId& id);
   void expire(TimeMs block_time);
-  void release(const std::vector<Part>& parts) REQUIRES(mutex_);
+  void release(const std::vector<PendingCall>& parts) REQUIRES(mutex_);
   void count(const Result<std::vector<OperationOutcome>>& outcomes, std::size_t operations);
   ChainClock::Reading read_clocks() const { return {ports_.clock(), ports_.steady_ms()}; }
   void compare_clocks(const ledger::Header& header);

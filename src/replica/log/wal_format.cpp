@@ -1,4 +1,4 @@
-#include "replica/wal_format.h"
+#include "replica/log/wal_format.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "replica/wal.h"
+#include "replica/log/wal.h"
 
 #include <fcntl.h>
 #include <spdlog/spdlog.h>
@@ -22,7 +22,7 @@
 #include "core/file.h"
 #include "core/thread_name.h"
 #include "crypto/random.h"
-#include "replica/wal_format.h"
+#include "replica/log/wal_format.h"
 
 namespace baolian::node {
 

@@ -1,0 +1,285 @@
+#include "node/institution_parts.h"
+
+#include <spdlog/spdlog.h>
+
+#include <filesystem>
+
+#include "core/clock.h"
+#include "core/file.h"
+#include "node/api/api_attestation.h"
+#include "node/api/letter_routes.h"
+#include "node/audit/audit_routes.h"
+#include "node/base/attested_consents.h"
+#include "node/discharges/discharge_reporter.h"
+#include "node/event_dispatcher.h"
+#include "node/governance/governance_routes.h"
+#include "node/maintenance/required_files.h"
+#include "node/mesh/mesh_transport.h"
+#include "node/monitoring/monitor.h"
+#include "node/records/record_access.h"
+#include "node/store/commitment_openings.h"
+#include "node/store/old_files.h"
+#include "node/store/store_copy.h"
+#include "node/submit/readiness.h"
+#include "replica/replica.h"
+#include "replica/work_queue.h"
+
+namespace baolian::node {
+namespace {
+
+/// Threads that decide claims. Each mostly waits for blocks or for the hospital's countersignature.
+constexpr std::size_t kAdjudicationThreads = 8;
+
+Result<MemberId> vault_member_of(const ledger::StateReader& state, const InstitutionId& self,
+                                 const PublicKey& key) {
+  const auto member = member_of_key(state, key);
+  if (member && member->institution == self) return member->member.id;
+  return fail(Errc::config_invalid, "the vault key is no member of this institution");
+}
+
+}  // namespace
+
+/// Members in the order of construction; destroyed in reverse.
+struct InstitutionParts::State : Base {
+  explicit State(const Base& base) : Base(base) {}
+
+  std::optional<AttestedConsents> consents;
+  std::optional<vault::RecordStore> records;
+  std::unique_ptr<LocalStore> local;
+  std::optional<StoreCopier> copier;
+  std::unique_ptr<StaffLog> staff_log;
+  std::optional<RecordAccess> access;
+  std::optional<vault::ReleaseGate> gate;
+  std::optional<ConsentForms> forms;
+  std::optional<CommitmentOpenings> openings;
+  std::unique_ptr<PublicContents> contents;
+  std::optional<ClaimantIndex> claimants;
+  std::unique_ptr<PendingDecisions> pending_decisions;
+  std::optional<Readiness> readiness;
+  std::optional<Services> services;
+  std::optional<FileChannel> notice_channel;
+  std::unique_ptr<NotificationOutbox> notices;
+  std::unique_ptr<Attestor> attestor;
+  std::unique_ptr<AttestationClient> attestation;
+  std::unique_ptr<AttestationApi> attestation_api;
+  std::unique_ptr<LetterOutbox> letters;
+  std::unique_ptr<LetterCounter> letter_counter;
+  std::unique_ptr<LetterRoutes> letter_routes;
+  std::optional<UnfiledEncounters> stays;
+  std::unique_ptr<ClaimFiler> filings;
+  std::optional<ReportedStays> reported;
+  std::optional<UnsentDischarges> unsent;
+  std::unique_ptr<DischargeReporter> discharges;
+  std::unique_ptr<RecordSender> sender;
+  std::unique_ptr<DeliveryReceiver> receiver;
+  std::unique_ptr<EmbeddedPaymentService> payment_service;
+  std::unique_ptr<PaymentOutbox> payments;
+  std::optional<ClaimWork> work;
+  std::optional<ClaimIndex> index;
+  std::unique_ptr<ClaimAdjudicator> adjudication;
+  std::unique_ptr<DecisionCountersigner> countersign;
+  std::unique_ptr<BillDeposits> deposits;
+  std::unique_ptr<ContentExchange> content_exchange;
+  std::unique_ptr<OpeningsRecovery> recovery;
+  std::unique_ptr<ClaimAgent> claims;
+  std::optional<ClaimNotices> claim_notices;
+  std::unique_ptr<AuditRoutes> audit;
+  std::optional<GovernanceAgent> governance;
+  std::unique_ptr<EventDispatcher> dispatcher;
+  WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
+
+  Result<void> open_services();
+  Result<void> open_discharges();
+  Result<void> open_claims();
+  void report_problems();
+};
+
+Result<void> InstitutionParts::State::open_services() {
+  TRY(vault::RecordStore store, vault::RecordStore::open(config.data_directory + "/vault",
+                                                         keys.key_encryption_key().clone(), 1));
+  records.emplace(std::move(store));
+  gate.emplace(*records, keys.vault_encryption());
+  TRY(const MemberId vault_member, vault_member_of(replica.chain().state(), config.institution,
+                                                   keys.member(key_name::kVault).public_key()));
+  TRY(local, open_local_store(config.data_directory, keys.key_encryption_key(), wall_clock()));
+  copier.emplace(*local, config.data_directory);
+  TRY(staff_log,
+      StaffLog::open(config.data_directory + "/staff-log", keys.key_encryption_key().clone()));
+  TRY(staff_log->begin(vault_member, wall_clock(),
+                       std::filesystem::exists(config.data_directory + "/agents.cursor")));
+  access.emplace(RecordAccess::Parts{genesis, replica.chain(), submitter, *records, keys,
+                                     config.institution, vault_member, *local, *staff_log});
+  forms.emplace(*local);
+  openings.emplace(*local);
+  TRY(contents, PublicContents::open(config.data_directory + "/contents"));
+  claimants.emplace(*local);
+  TRY(pending_decisions, PendingDecisions::open(*local));
+  readiness.emplace(config.institution,
+                    Readiness::Ports{[this] { return mesh.connected_institutions(); },
+                                     [this](const InstitutionId& to, Bytes bytes) {
+                                       mesh.send_to_institution(to, std::move(bytes));
+                                     },
+                                     [this] { return replica.chain().certified_height(); }});
+  services.emplace(Services{config, genesis, config.institution, vault_member, keys, subjects,
+                            replica.chain(), submitter, *records, *access, *local, *forms,
+                            *openings, *readiness,
+                            [this](const InstitutionId& to, Bytes bytes) {
+                              mesh.send_to_institution(to, std::move(bytes));
+                            },
+                            wall_clock, directory, consents.emplace(replica.chain())});
+  return ok();
+}
+
+Result<void> InstitutionParts::State::open_discharges() {
+  TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
+  notice_channel.emplace(std::move(channel));
+  TRY(notices, NotificationOutbox::open(*local, *notice_channel));
+  TRY(attestor, Attestor::open(*services, *notices));
+  attestation = std::make_unique<AttestationClient>(*services, *attestor);
+  attestation_api = std::make_unique<AttestationApi>(*services, *attestation);
+  stays.emplace(*local, keys.key_encryption_key(), subjects);
+  filings = std::make_unique<ClaimFiler>(*services, *stays, *claimants, *notices);
+  reported.emplace(*services, *stays, *claimants);
+  TRY(UnsentDischarges waiting,
+      UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
+  unsent.emplace(std::move(waiting));
+  discharges = std::make_unique<DischargeReporter>(
+      *services, DischargeReporter::Stores{*contents, *claimants, *stays, *reported, *unsent},
+      *filings);
+  sender = std::make_unique<RecordSender>(*services, *gate, *claimants);
+  receiver = std::make_unique<DeliveryReceiver>(*services, *gate, config.data_directory + "/vault");
+  return ok();
+}
+
+Result<void> InstitutionParts::State::open_claims() {
+  const std::string& data = config.data_directory;
+  TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
+  const auto is_owed = [this](const PaymentOrder& one) {
+    return is_unpaid(services->state(), one.claim, one.number) && monitor.has_caught_up();
+  };
+  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
+  work.emplace(wall_clock, [this](const InstitutionId& id) { return readiness->since(id); });
+  index.emplace(*services);
+  adjudication = std::make_unique<ClaimAdjudicator>(
+      *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions, *work},
+      kAdjudicationThreads);
+  TRY(deposits, BillDeposits::open(*services, *sender, data + "/deposits"));
+  countersign = std::make_unique<DecisionCountersigner>(
+      *services, [this](const ClaimId& claim) { work->look_at(claim); });
+  content_exchange = std::make_unique<ContentExchange>(
+      *services, *contents, [this](std::optional<std::string> problem) {
+        monitor.set_problem("contents", std::move(problem));
+      });
+  letters = std::make_unique<LetterOutbox>(
+      *services, *claimants,
+      LetterOutbox::Config{.program = config.letter_program,
+                           .program_limit_ms = config.letter_program_limit_ms});
+  letter_counter = std::make_unique<LetterCounter>(*services, *letters);
+  letter_routes = std::make_unique<LetterRoutes>(*services, *letters, *letter_counter);
+  monitor.set_problem("local", loss_warning(*local));
+  recovery = std::make_unique<OpeningsRecovery>(
+      *services, *contents, *claimants, [this](std::optional<std::string> problem) {
+        monitor.set_problem("openings", std::move(problem));
+      });
+  claims = std::make_unique<ClaimAgent>(
+      *services, ClaimAgent::Parts{*work, *index, *adjudication, *pending_decisions, *payments,
+                                   *claimants, *letters, *recovery});
+  claim_notices.emplace(*services, *claimants, *notices);
+  audit = std::make_unique<AuditRoutes>(*services, *receiver, *contents);
+  governance.emplace(*services);
+  dispatcher = std::make_unique<EventDispatcher>(
+      *services,
+      EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation, *claims,
+                             *index, *claim_notices, *countersign, *adjudication, *deposits,
+                             *content_exchange, *notices, *letters, *letter_counter,
+                             audit->escrows(), *governance, *recovery});
+  return ok();
+}
+
+void InstitutionParts::State::report_problems() {
+  const auto missing =
+      missing_records_warning(config.data_directory, replica.chain().state(), config.institution);
+  monitor.set_problem("records", missing);
+  const auto own = contracts::find_institution(replica.chain().state(), config.institution);
+  monitor.set_lacks_keys(own && own->is(ledger::InstitutionKind::hospital) &&
+                         !discharges->can_report());
+}
+
+InstitutionParts::InstitutionParts(std::unique_ptr<State> state) : state_(std::move(state)) {}
+
+InstitutionParts::~InstitutionParts() = default;
+
+Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& base) {
+  auto state = std::make_unique<State>(base);
+  TRY(state->open_services());
+  TRY(state->open_discharges());
+  TRY(state->open_claims());
+  state->report_problems();
+  return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
+}
+
+void InstitutionParts::start(Height known_certified) {
+  state_->dispatcher->start(known_certified);
+  on_certified(state_->replica.chain().certified_height());
+  // These folders have files for each claim, so the start does not wait for their listing.
+  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
+    state_->sweeper.post(
+        [path = state_->config.data_directory + folder] { (void)files::sweep_temporaries(path); });
+  }
+}
+
+void InstitutionParts::end_waiting() { state_->receiver->stop(); }
+
+void InstitutionParts::stop() {
+  state_->discharges->stop();
+  state_->adjudication->stop();
+  state_->attestor->stop();
+  state_->letters->stop();
+  state_->claims->stop();
+  state_->dispatcher->stop();
+}
+
+void InstitutionParts::on_certified(Height height) { state_->dispatcher->on_certified(height); }
+
+void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
+  state_->dispatcher->on_message(from, std::move(message));
+}
+
+bool InstitutionParts::watch() {
+  state_->copier->watch();
+  state_->monitor.set_problem("local rows", state_->local->rows().problem());
+  if (!is_store_lost(state_->config.data_directory)) return true;
+  // Rows would go to files that have no name any more.
+  spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");
+  return false;
+}
+
+const Services& InstitutionParts::services() const { return *state_->services; }
+
+ApiParts InstitutionParts::api_parts() const {
+  State& all = *state_;
+  return {
+      *all.discharges,
+      *all.receiver,
+      *all.attestation,
+      *all.adjudication,
+      *all.index,
+      *all.payments,
+      *all.contents,
+      all.replica,
+      all.monitor,
+      [&all](const auto& call, const auto& log) { return all.audit->rights().admit(call, log); },
+      [&all](const auto& facts) { return all.audit->rights().check_operation(facts); }};
+}
+
+std::vector<ApiRoute> InstitutionParts::routes() const {
+  State& all = *state_;
+  return joined({all.attestation_api->routes(), all.attestation_api->enrolment_routes(),
+                 all.letter_routes->routes(), review_routes(*all.adjudication),
+                 case_routes(*all.services, *all.contents, *all.pending_decisions, *all.work),
+                 all.audit->routes(), governance_routes(*all.services, [&all] {
+                   return all.mesh.connected_institutions();
+                 })});
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,56 @@
+/// The parts of a node that act for its institution: local stores, records, discharges, claims,
+/// letters and audits. A new part is created and connected in institution_parts.cpp.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "node/api/resources.h"
+#include "node/base/services.h"
+
+namespace baolian::node {
+
+class MeshTransport;
+
+class InstitutionParts {
+ public:
+  /// What the node gives to these parts. All must outlive them.
+  struct Base {
+    const Config& config;
+    const ledger::Genesis& genesis;
+    const NodeKeys& keys;
+    const vault::SubjectKeys& subjects;
+    const Replica& replica;
+    MemberDirectory& directory;
+    MeshTransport& mesh;
+    Monitor& monitor;
+    Submitter& submitter;
+  };
+
+  /// Returns: the errors of the stores; Errc::config_invalid.
+  static Result<std::unique_ptr<InstitutionParts>> open(const Base& base);
+  ~InstitutionParts();
+
+  /// Work begins as soon as this height is certified here.
+  void start(Height known_certified);
+  /// Wakes the calls that wait for a record of another institution. Call it before stop().
+  void end_waiting();
+  void stop();
+
+  void on_certified(Height height);
+  void on_message(const InstitutionId& from, Bytes message);
+  /// Call it about twice a second. Returns false if the node must end.
+  bool watch();
+
+  const Services& services() const;
+  ApiParts api_parts() const;
+  /// Those that Api does not list itself.
+  std::vector<ApiRoute> routes() const;
+
+ private:
+  struct State;
+  explicit InstitutionParts(std::unique_ptr<State> state);
+  std::unique_ptr<State> state_;
+};
+
+}  // namespace baolian::node
