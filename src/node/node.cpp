@@ -226,7 +226,7 @@ Result<void> Node::State::open_submitter() {
   TRY(std::unique_ptr<Outbox> outbox, Outbox::open(config.data_directory + "/outbox.log"));
   Submitter::Ports ports;
   ports.send = [this](Bytes bytes) -> Result<void> {
-    replica->submit(std::move(bytes), [](const Result<TxHash>&) {});
+    TRY(replica->submit(std::move(bytes)));  // what a full pool refuses is sent again sooner
     return ok();
   };
   ports.clock = wall_clock;

@@ -99,7 +99,9 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   const bool is_by_events = GENERATE(false, true);
   Indexed node;
   const Services& services = node.services();
-  const auto care = [&](const char* number) { return services.subjects.subject({}, number).value(); };
+  const auto care = [&](const char* number) {
+    return services.subjects.subject({}, number).value();
+  };
   const RecordId letter = numbered<RecordId>(1);
   const RecordId bill = numbered<RecordId>(2);
   const EncounterId stay = numbered<EncounterId>(3);
