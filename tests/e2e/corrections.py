@@ -20,10 +20,10 @@ def product(net):
     return net.publish(out, "insurer-a")
 
 
-def file_of(net, name, amount, number=1):
+def file_of(net, name, amount, number=1, person=PERSON):
     """A stay whose bill has one item of this amount."""
     path = net.root / f"{name}.json"
-    bundle = bundles.stay(number, PERSON, [("surgery", amount, "A")])
+    bundle = bundles.stay(number, person, [("surgery", amount, "A")])
     path.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
     return path
 
@@ -137,14 +137,23 @@ def looks_at_a_corrected_report(net):
 
 def copy_after_late_correction(net):
     """The chain does not say what was corrected, so only the hospital may hand the bill out."""
+    first = insured_stays.report(net, 62, PERSON, [("surgery", 42000.0, "A")])
+    network.wait_for("a person decides", 30, lambda: state(net, first["claims"][0]["claim"]) == "in_review")
+    net.cli(DOCTOR, "record", "request", first["record"])
     stay = insured_stays.report(net, 62, PERSON, [("surgery", 300.0, "A")])
     network.wait_for("it is paid", 30, lambda: state(net, stay["claims"][0]["claim"]) == "closed")
     net.cli(DOCTOR, "record", "request", stay["record"])
-    net.cli(DOCTOR, "record", "read", stay["record"])
+    for version in (first, stay):
+        net.cli(DOCTOR, "record", "read", version["record"])
     report(net, file_of(net, "too-late", 301.0, number=62), fine=(3,))
     net.equal_roots()
-    net.cli(DOCTOR, "record", "read", stay["record"], fine=(3,))
+    for version in (first, stay):
+        net.cli(DOCTOR, "record", "read", version["record"], fine=(3,))
     network.check(net.cli(DOCTOR, "record", "request", stay["record"])["content_base64"], "it is still this person's")
+    refused = report(net, file_of(net, "mistake", 300.0, number=62, person=RIGHT), fine=(3,))
+    network.check(refused["code"] == "payable_already_decided", f"another person, too late: {refused}")
+    insured_stays.report(net, 62, PERSON, [("surgery", 300.0, "A")])
+    network.check(net.cli(DOCTOR, "record", "request", stay["record"])["content_base64"], "the right bill takes that back")
 
 
 def for_other_auditors(net, replaced):

@@ -6,6 +6,7 @@ import itertools
 import json
 import time
 
+import insured_stays
 import join
 import network
 from network import bundles
@@ -123,6 +124,44 @@ def correction_inside_a_snapshot(net):
     network.check(is_held(net, claim), "the letter is held again")
 
 
+def correction_taken_back(net):
+    """The stay waits for the second insurer meanwhile, and the same correction counts again afterwards."""
+    person = "999999197003030038"
+    net.enrol([person], product=insured_stays.publish(net, "full-indemnity"))
+    net.cli("insurer-b-adjuster", "policy", "enrol", "--product", insured_stays.publish(net, "full-indemnity", "insurer-b"),
+            *bundles.cover(), "--person", person)
+    claim = report(net, 800, "L-800", person=person)["claims"][0]["claim"]
+    network.wait_for("it is paid", 30, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in ("paid", "closed"))
+    check_refused(report(net, 800, "L-800", person=OTHER), "payable_already_decided")
+    time.sleep(11)  # the hospital's node looks at waiting stays every ten seconds
+    report(net, 800, "L-800", person=person)
+    net.cli("bureau-officer", "consent", "give", "--person", person, "--grantee", net.institution("insurer-b"),
+            "--purpose", "HPAYMT", "--class", "bill", "--form", "2026-0121")
+    network.wait_for("the second insurer has a claim", 30, lambda: net.cli("insurer-b-adjuster", "claim", "list")["claims"])
+    net.cli(ADJUSTER, "claim", "close-case", claim, "--reason", "hospital asked", "--same-person")
+    check_refused(report(net, 800, "L-800", person=OTHER), "payable_already_decided")
+    network.wait_for("the case is open again", 30, lambda: claim in cases(net))
+
+
+def correction_that_the_hospital_lost(net):
+    """The chain still shows that there was one. So the hospital's list names the gap, and it withholds the bill."""
+    first = report(net, 900, "L-900")
+    network.wait_for("it is paid", 30, lambda: net.cli(ADJUSTER, "claim", "show", first["claims"][0]["claim"])["state"] in ("paid", "closed"))
+    net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-b"),
+            "--purpose", "TREAT", "--class", "bill", "--form", "2026-0120")
+    config = net.directory / "nodes" / "hospital-a" / "node.toml"
+    backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
+    check_refused(report(net, 900, "L-900", person=OTHER), "payable_already_decided")
+    net.kill("hospital-a")
+    (net.data("hospital-a") / "local").rename(net.root / "lost")
+    net.run(net.programs.cli, "restore", backup, "--missing", "--config", config)
+    net.start("hospital-a")
+    left_out = net.cli(REGISTRAR, "audit", "person", "--number", OTHER)["left_out"]
+    network.check(net.institution("hospital-a") in json.dumps(left_out), f"the hospital names itself: {left_out}")
+    answer = net.cli("hospital-b-doctor", "record", "request", first["record"], fine=None, timeout=90)
+    network.check("has not delivered" in answer.get("message", ""), f"the bill is withheld: {answer}")
+
+
 def test(make, _):
     net = make()
     for name in network.NODES:
@@ -136,7 +175,9 @@ def test(make, _):
     copy_before_its_original_in_a_file(net)
     decided_while_the_correction_is_on_its_way(net)
     copies_at_the_same_moment(net)
+    correction_taken_back(net)
     correction_inside_a_snapshot(net)
+    correction_that_the_hospital_lost(net)
     net.equal_roots()
     print("late versions of a bill are not paid, and their letters stay held after a snapshot")
 

@@ -109,10 +109,13 @@ def test(make, _):
     network.check("roles" in refused["message"], f"an insurer does not speak for the person: {refused}")
     request_elsewhere(net, claim)
     network.check(state(net, claim) == "in_review", "a requested review opens the claim again")
+    proposal = net.root / "proposal.json"
+    proposal.write_text(json.dumps(net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", "by mistake")))
     first = net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "accept", "--reason", "the record says which")
+    refused = net.cli(REVIEWER, "claim", "review", claim, "--proposal", proposal, fine=(1, 2, 3))
+    network.check("no such proposal" in refused["message"], f"the later verdict took the first one back: {refused}")
     network.check(first["outcome"] == "another_person_must_sign", f"one person is not enough: {first}")
     network.check(state(net, claim) == "in_review", "one signature decided a review")
-    proposal = net.root / "proposal.json"
     proposal.write_text(json.dumps(first))
     again = net.cli(ADJUSTER, "claim", "review", claim, "--proposal", proposal)
     network.check(again["outcome"] == "another_person_must_sign", "the same person signed twice")

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -178,7 +179,7 @@ Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& re
   if (is_paper_of_claim(services, record)) {
     out = "this paper was brought for a claim, and opens only under that claim";
   } else if (may_be_of_other_person(services, record.record, facts->record.subject,
-                                    is_copy ? services.self : facts->record.custodian)) {
+                                    is_copy ? InstitutionId{} : facts->record.custodian)) {
     out =
         "the hospital corrected this report, and nothing shows that it is about the person who "
         "consented. Request the present one from the hospital";
@@ -388,22 +389,24 @@ Result<std::string> read_record(const ApiCall& call) {
   return with_content(std::move(out), plain).dump();
 }
 
-/// Granted requests whose record was not returned yet. Only these may be repeated for the record.
+/// Granted requests whose record was not returned yet. Only these may be repeated for the record,
+/// and only by a client that keeps asking: the consent may end meanwhile.
 class ArrivingRequests {
  public:
   void add(const RequestId& id) {
     const std::lock_guard lock(mutex_);
     if (ids_.size() >= kArrivingMax) ids_.clear();
-    ids_.insert(id);
+    ids_[id] = steady_ms();
   }
   bool take(const RequestId& id) {
     const std::lock_guard lock(mutex_);
-    return ids_.erase(id) > 0;
+    const auto found = ids_.extract(id);
+    return found && steady_ms() < found.mapped() + kStandStillMs;
   }
 
  private:
   std::mutex mutex_;
-  std::set<RequestId> ids_;
+  std::map<RequestId, std::uint64_t> ids_;  ///< when each was answered last
 };
 
 /// Errc::busy while parts arrive: the client sends the same request again.
@@ -449,7 +452,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   out["outcome"] = "granted";
   out["grant"] = granted->grant.hex();
   out["stages_ms"] = {{"granted", watch.ms()}};
-  if (written.repeated && !arriving->take(id)) {
+  if (written.repeated && (!arriving->take(id) || !advice.empty())) {
     out["advice"] = kRepeatedAdvice;
     return out.dump();
   }

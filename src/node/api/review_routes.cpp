@@ -81,7 +81,7 @@ Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) 
   // The insurer's auditors see this entry also if the chain never gets a decision.
   const Hash about = contracts::id_cast<Hash>(id);
   TRY(api::log_action(adjudicator.services(), call.member, "claim review", about));
-  const auto approval = adjudicator.approve(content_hash, cosignature, alone);
+  const auto approval = adjudicator.approve(id, content_hash, cosignature, alone);
   if (!approval) {
     return api::log_refusal(adjudicator.services(), call.member, "claim review", about,
                             approval.error());

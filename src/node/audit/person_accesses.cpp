@@ -46,9 +46,10 @@ class PersonRecords {
                   [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
-      if (bills.contains(one.record) || one.hospital == services_.self) return;
       if (one.person == care_) bills.insert(one.record);
-      if (!one.person && was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
+      // A hospital knows its corrections, unless it has lost rows.
+      if (one.person || bills.contains(one.record) || own_corrections_.contains(one.bill)) return;
+      if (was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
     });
   }
 
@@ -87,6 +88,7 @@ class PersonRecords {
       return subject && *subject == care_;
     };
     for (const auto& [id, persons] : corrected) {
+      own_corrections_.insert(id);
       const auto record = std::ranges::any_of(persons, is_person) ? read(id) : std::nullopt;
       if (!record || record->subject == care_) continue;
       bills.insert(id);
@@ -97,6 +99,7 @@ class PersonRecords {
 
   const Services& services_;
   const SubjectId care_;
+  std::set<RecordId> own_corrections_;
 };
 
 }  // namespace

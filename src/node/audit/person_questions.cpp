@@ -150,6 +150,9 @@ Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const 
       audit::record_question(services_, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   if (!knows) {
+    TRY(knows, is_known(services_, out.subjects));  // this node may have been behind
+  }
+  if (!knows) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "
                 "it. Bills that led to no claim are known only to the hospital that reported them: "

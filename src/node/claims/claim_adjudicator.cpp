@@ -18,6 +18,7 @@
 #include "node/store/old_files.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
+#include "node/submit/idempotent_submission.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -582,9 +583,23 @@ Result<void> ClaimAdjudicator::seal_escrow(Draft& draft) const {
   return ok();
 }
 
+Result<RequestId> ClaimAdjudicator::next_request(const ClaimsDecide& content) const {
+  const Hash decision = decision_id(content.claim, content.number);
+  for (std::uint32_t attempt = 0;; ++attempt) {
+    const RequestId id = step_request_id("decide", decision, attempt);
+    const auto earlier = services_.submitter.outcome_of(id);
+    if (earlier) continue;
+    if (earlier.error().code == Errc::not_found) return id;
+    if (earlier.error().code != Errc::not_certified) continue;
+    return fail(Errc::busy,
+                "a decision on this claim was sent and cannot be taken back; wait for its outcome");
+  }
+}
+
 Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
                                                 std::vector<ledger::Cosignature> cosignatures) {
-  ledger::Operation operation = contracts::make_operation(content, crypto::random_id<RequestId>());
+  TRY(const RequestId request, next_request(content));
+  ledger::Operation operation = contracts::make_operation(content, request);
   operation.cosignatures = std::move(cosignatures);
   // An invalid signature would make the whole transaction invalid.
   for (const auto& cosignature : operation.cosignatures) {

@@ -96,7 +96,8 @@ class ClaimAdjudicator {
   /// countersignature and posts the decision. If the hospital does not answer, this is repeated
   /// later. Returns: Errc::not_found for an unknown proposal; Errc::request_conflict if the state
   /// on which it is based has changed; the errors of the hospital, the submitter and the chain.
-  Result<Approval> approve(const Hash& content_hash, const ledger::Cosignature& cosignature,
+  Result<Approval> approve(const ClaimId& id, const Hash& content_hash,
+                           const ledger::Cosignature& cosignature,
                            const std::optional<ledger::Cosignature>& alone = std::nullopt);
   /// Passes a claim to the insurer's staff for review: one that is open or waits for papers. They
   /// may have learned the missing facts elsewhere. The access to the bill is recorded in the name
@@ -179,6 +180,9 @@ class ClaimAdjudicator {
   bool is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const;
   void keep_from_program(Draft& draft) const;
   void fill_content(Draft& draft, const std::string& reason) const;
+  /// An unused request id for a decision. Returns: Errc::busy while the outcome of another one with
+  /// this number is open, also after a restart.
+  Result<RequestId> next_request(const contracts::ClaimsDecide& content) const;
   Result<OperationOutcome> post(const contracts::ClaimsDecide& content,
                                 std::vector<ledger::Cosignature> cosignatures);
   void end_attempt(const StepId& step, const Result<void>& result);
@@ -187,8 +191,8 @@ class ClaimAdjudicator {
   Result<void> check_decider(const contracts::ClaimState& claim, const PublicKey& adjuster) const;
   Result<void> check_undecided(const ClaimId& id, const contracts::ClaimState& claim) const;
   Result<Proposal> propose_draft(Draft drafted);
-  Result<void> check_unchanged(const contracts::ClaimState& claim,
-                               const contracts::ClaimsDecide& content) const;
+  Result<void> check_current(const contracts::ClaimState& claim,
+                             const contracts::ClaimsDecide& content) const;
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
   Result<OperationOutcome> try_to_post(const Hash& name);
   static bool will_pass(const Error& error);

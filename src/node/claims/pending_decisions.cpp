@@ -93,6 +93,16 @@ std::vector<Hash> PendingDecisions::approved_for(const ClaimId& claim,
   return out;
 }
 
+std::map<Hash, SignedProposal> PendingDecisions::signed_for(const ClaimId& claim) const {
+  std::map<Hash, SignedProposal> out;
+  const std::lock_guard lock(mutex_);
+  for (auto at = signed_.lower_bound({claim, {}}); at != signed_.end() && at->first == claim;
+       ++at) {
+    out.emplace(at->second, proposals_.at(at->second).proposal);
+  }
+  return out;
+}
+
 void PendingDecisions::forget(const Hash& name) {
   const std::lock_guard lock(mutex_);
   store_.erase(kSignedProposals, name);

@@ -62,6 +62,8 @@ class PendingDecisions {
   /// Names of the claim's proposals that have all signatures they need. `number`: of one decision.
   std::vector<Hash> approved_for(const ClaimId& claim,
                                  std::optional<std::uint16_t> number = std::nullopt) const;
+  /// The claim's proposals that have at least one signature, by name.
+  std::map<Hash, SignedProposal> signed_for(const ClaimId& claim) const;
   void forget(const Hash& name);
 
   /// Stores when the hospital was asked about a decision. Durable when this returns.

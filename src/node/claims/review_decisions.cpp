@@ -72,6 +72,15 @@ bool is_same_member(const ledger::StateReader& state, const PublicKey& a, const 
          one->member.id == other->member.id;
 }
 
+Result<void> check_approval(const Services& services, BytesView content,
+                            const ledger::Cosignature& approval) {
+  TRY(const ClaimsDecide decided, decode<ClaimsDecide>(content));
+  const bool holds = ledger::check_cosignature(contracts::make_operation(decided, RequestId{}),
+                                               approval, services.self, services.chain.chain_id(),
+                                               crypto::ed25519_verifier());
+  return holds ? ok() : fail(Errc::bad_argument, "the signature is not one over this proposal");
+}
+
 }  // namespace
 
 /// Refuses a ruling that would count a bill a second time in the sums of its policy year. Adding to
@@ -93,9 +102,13 @@ Result<void> ClaimAdjudicator::check_undecided(const ClaimId& id,
   return ok();
 }
 
-/// Checks that balances, total and accumulators have not changed since the decision was computed.
-Result<void> ClaimAdjudicator::check_unchanged(const contracts::ClaimState& claim,
-                                               const ClaimsDecide& content) const {
+/// Checks that claim, balances, total and accumulators are as when the decision was computed.
+Result<void> ClaimAdjudicator::check_current(const contracts::ClaimState& claim,
+                                             const ClaimsDecide& content) const {
+  if (claim.phase != ClaimPhase::in_review || claim.next_decision != content.number) {
+    return fail(Errc::request_conflict, "the claim was decided meanwhile");
+  }
+  if (content.outcome == Outcome::needs_paper) return ok();
   const auto& state = services_.state();
   const auto changed = [](std::string what) {
     return fail(Errc::request_conflict, std::move(what) + std::string(kChanged));
@@ -149,6 +162,9 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   }
   const PolicyTurn turn(*this, claim->policy);
   TRY(Draft drafted, draft(id, ruling, &adjuster));
+  if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
+    return fail(Errc::request_conflict, "the claim was decided meanwhile");
+  }
   if (!drafted.file.differences.empty()) {
     return fail(Errc::request_conflict, "dispute: the bill is not what was reported");
   }
@@ -214,19 +230,41 @@ Result<Proposal> ClaimAdjudicator::propose_draft(Draft drafted) {
   return out;
 }
 
-Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
+Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& content_hash,
                                            const ledger::Cosignature& cosignature,
                                            const std::optional<ledger::Cosignature>& alone) {
+  auto claim = contracts::find_claim(services_.state(), id);
+  // A decision that is on its way to the chain cannot be taken back, so wait for its outcome.
+  std::optional<PolicyTurn> turn;
+  if (claim) turn.emplace(*this, claim->policy);
   const auto proposed = pending_.find(content_hash);
   const auto decided = proposed ? decode<ClaimsDecide>(proposed->content)
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
-  if (!decided) return fail(Errc::not_found, "no such proposal is open; propose again");
-  const ClaimId& id = decided->claim;
-  const auto claim = contracts::find_claim(services_.state(), id);
-  if (claim) TRY(check_decider(*claim, cosignature.key));
+  if (!decided || decided->claim != id) {
+    return fail(Errc::not_found, "no such proposal is open for this claim; propose again");
+  }
+  if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
+  TRY(next_request(*decided));
+  claim = contracts::find_claim(services_.state(), id);
+  TRY(check_decider(*claim, cosignature.key));
+  TRY(check_approval(services_, proposed->content, cosignature));
+  if (alone) TRY(check_approval(services_, proposed->content_alone, *alone));
+  // Before anything is changed: a refused signature must not displace another verdict.
+  if (const auto current = check_current(*claim, *decided); !current) {
+    pending_.forget(content_hash);
+    return current.error();
+  }
+  const auto is_own = [&](const ledger::Cosignature& one) {
+    return is_same_member(services_.state(), one.key, cosignature.key);
+  };
   std::set<PublicKey> own_keys;
   for (const ledger::Cosignature& one : proposed->approvals) {
-    if (is_same_member(services_.state(), one.key, cosignature.key)) own_keys.insert(one.key);
+    if (is_own(one)) own_keys.insert(one.key);
+  }
+  // An adjuster who signs another verdict takes the earlier one back.
+  for (const auto& [name, earlier] : pending_.signed_for(id)) {
+    const bool is_signed = std::ranges::any_of(earlier.approvals, is_own);
+    if (is_signed && name != content_hash) pending_.forget(name);
   }
   // The node must not post the decision by itself while the adjuster waits for the outcome.
   const StepId step{id, claims::StepKind::post_signed};
@@ -234,7 +272,7 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
   const auto proposal = pending_.sign(content_hash, cosignature, alone, own_keys);
   // Store this before others learn of the verdict. A paper or a corrected bill may arrive
   // immediately, and a person must decide on it.
-  if (proposal && claim) hold_stay(id, *claim);
+  if (proposal) hold_stay(id, *claim);
   if (!proposal || !proposal->is_approved()) {
     end_attempt(step, ok());
     if (!proposal) return proposal.error();
@@ -244,6 +282,7 @@ Result<Approval> ClaimAdjudicator::approve(const Hash& content_hash,
   for (const Hash& other : pending_.approved_for(id, decided->number)) {
     if (other != content_hash) pending_.forget(other);
   }
+  turn.reset();
   auto outcome = finish(id, content_hash);
   if (outcome) return Approval{*std::move(outcome), /*needs_person=*/false, {}};
   const Error& error = outcome.error();
@@ -286,11 +325,8 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   const PolicyTurn turn(*this, claim->policy);
   claim =
       contracts::find_claim(services_.state(), content.claim);  // another one may be decided now
-  const bool is_open =
-      claim && claim->phase == ClaimPhase::in_review && claim->next_decision == content.number;
-  if (!is_open) return fail(Errc::request_conflict, "the claim was decided meanwhile");
+  TRY(check_current(*claim, content));
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
-  TRY(check_unchanged(*claim, content));
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
   TRY(const std::optional<ledger::Cosignature> signature,
       signatures_.ask(content.claim, kept, proposal.height));

@@ -58,7 +58,7 @@ Result<void> ClaimantIndex::keep_corrected(const EncounterId& stay,
   TRY(const std::set<std::string> all, add_lines(store_, changes, kReplacedRecords, stay, names));
   for (const std::string& name : all) {
     TRY(const RecordId record, RecordId::from_hex_text(name));
-    TRY(add_lines(store_, changes, kLaterPersons, record, {person}));
+    changes.put(kLaterPersons, record, person + "\n");
   }
   store_.commit(std::move(changes));
   return ok();

@@ -32,10 +32,11 @@ class ClaimantIndex {
   }
 
   /// Records of a report that the hospital corrects. They and those of all earlier reports of this
-  /// stay concern the person of the new report, too. Returns: Errc::cannot_open, Errc::io_failed.
+  /// stay now concern this person, too. Returns: Errc::cannot_open, Errc::io_failed.
   Result<void> keep_corrected(const EncounterId& stay, const std::vector<RecordId>& records,
                               const std::string& person) const;
-  /// The persons of later reports of the stay that this record belongs to; empty if there are none.
+  /// The person of the newest report of the stay that this record belongs to; empty if there is no
+  /// later one. Earlier programs kept the persons of all later reports.
   Result<std::set<std::string>> later_persons(const RecordId& record) const;
   /// Whether a later report names another person than this bill does. True if that is unknown.
   bool is_of_other_person(const EncounterId& stay, const RecordId& bill) const;

@@ -245,6 +245,7 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
   // Another report of the stay was accepted, or this one has lapsed.
   if (encounter->record_list != list || encounter->lapses_at < now) return forget(stay);
+  if (is_of_other_person(stay)) return;  // it waits, because the hospital may take that back
   const Fileable fileable = find(stay);
   // A policy with an insurer whose key is missing cannot be seen.
   const bool is_complete = fileable.policies == 0 && insurers_without_key_.empty();

@@ -315,6 +315,15 @@ Result<void> DischargeReporter::keep_earlier(const EarlierReport& earlier,
                                           person);
 }
 
+/// The last file counts, so the reported bill takes back a correction that came too late.
+Result<void> DischargeReporter::confirm_report(const EarlierReport& report,
+                                               const contracts::ClaimPayload& bill) const {
+  TRY(const auto later, stores_.claimants.later_persons(report.state.payload.record));
+  if (later.empty()) return ok();
+  stores_.reported.keep_late_bill(report.state.record_list, Hash{});
+  return keep_earlier(report, vault::normalize_person_id(bill.person.value));
+}
+
 struct DischargeReporter::Open {
   Prepared prepared;
   DischargeOutcome outcome;
@@ -404,6 +413,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     if (earlier->bill != hashes.bill)
       stores_.reported.keep_version(place, bill, source.arrived + 1);
     stores_.reported.keep_repeated(*earlier, source.arrived);
+    if (!is_newer) TRY(confirm_report(*earlier, bill));
     out.outcome = first_result(*earlier, bill);
     return out;
   }
@@ -411,6 +421,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
   if (can_correct && earlier->has_decision) {
+    stores_.reported.keep_repeated(*earlier, source.arrived);
     TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);

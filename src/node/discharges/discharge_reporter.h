@@ -138,6 +138,8 @@ class DischargeReporter {
   std::vector<InvoiceTag> invoice_tags(const fhir::Discharge& discharge, const EncounterTag& stay,
                                        const StaysOfFile& others) const;
   void send(Open& open);
+  Result<void> confirm_report(const EarlierReport& report,
+                              const contracts::ClaimPayload& bill) const;
   Result<void> keep_earlier(const EarlierReport& earlier, const std::string& person) const;
   DischargeOutcome first_result(const EarlierReport& earlier,
                                 const contracts::ClaimPayload& payload) const;

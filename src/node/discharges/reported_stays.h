@@ -98,7 +98,7 @@ class ReportedStays {
   /// Whether this is the last bill that came too late, of which the insurers were told.
   bool is_late_bill(const EarlierReport& report, const Hash& bill) const;
   void keep_late_bill(const Commitment& record_list, const Hash& bill) const;
-  /// The bill came again, so older files that wait for the network must not replace it.
+  /// The bill or a late correction came, so older files that wait for the network do not count.
   void keep_repeated(const EarlierReport& report, TimeMs arrived) const;
   /// The bill, the documents of the stay, and the papers for its claims.
   std::vector<RecordId> records_of(const EarlierReport& report) const;

@@ -14,16 +14,17 @@ namespace {
 std::optional<CorrectedRecord> correction_of(const ledger::StateReader& state,
                                              const contracts::ClaimState& claim) {
   CorrectedRecord out;
+  out.bill = claim.payload.record;
   out.hospital = claim.reporter;
+  // The chain flags only the claims that are open then, but all versions of the stay are in doubt.
+  if (is_corrected_too_late(state, claim.encounter)) return out;
   if (contracts::is_over(claim.phase)) {
     // A claim that was withdrawn before the correction does not become void.
     const auto stay = contracts::find_encounter(state, claim.encounter);
     out.is_replaced = !stay || stay->payload.record != claim.payload.record;
     if (stay && out.is_replaced) out.person = stay->care_subject;
   }
-  const bool is_corrected =
-      out.is_replaced || claim.has_flag(contracts::FlagRule::corrected_too_late);
-  return is_corrected ? std::optional(out) : std::nullopt;
+  return out.is_replaced ? std::optional(out) : std::nullopt;
 }
 
 }  // namespace

@@ -11,6 +11,7 @@ namespace baolian::node {
 
 struct CorrectedRecord {
   RecordId record;
+  RecordId bill;  ///< of the report
   InstitutionId hospital;
   /// Whether the new report replaced the old one. Otherwise a claim was already decided, and only
   /// the hospital and the insurer know what was wrong.
@@ -24,8 +25,8 @@ Result<void> for_each_corrected_record(const Services& services,
                                        const std::function<void(const CorrectedRecord&)>& visit);
 
 /// Whether a corrected report has this record, and nothing shows that the stay is that of the
-/// record's person. `keeper` would hand it out. After a decision only the reporter knows what was
-/// corrected, and withholds the record itself.
+/// record's person. `keeper` would hand it out; zeros for a copy. After a decision only the
+/// reporter knows what was corrected, and withholds the record itself.
 bool may_be_of_other_person(const Services& services, const RecordId& record,
                             const std::optional<contracts::SubjectId>& person,
                             const InstitutionId& keeper);

@@ -7,6 +7,7 @@
 #include "contracts/operations.h"
 #include "node/mesh/institution_messages.h"
 #include "node/records/corrected_reports.h"
+#include "node/records/record_index.h"
 #include "node/submit/idempotent_submission.h"
 #include "node/submit/readiness.h"
 
@@ -32,14 +33,23 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
 bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (grant.basis.kind != contracts::BasisKind::consent) return false;
   if (is_paper_of_claim(services_, grant.record)) return true;
-  const auto persons = claimants_.later_persons(grant.record.record);
-  if (persons && persons->empty()) return false;
+  auto persons = claimants_.later_persons(grant.record.record);
+  // A paper that came after the correction has no row of its own.
+  for (const ClaimId& id : claims_of_record(services_, grant.record.record)) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    if (claim && persons && persons->empty())
+      persons = claimants_.later_persons(claim->payload.record);
+  }
   const auto record = contracts::find_record(services_.state(), grant.record.record);
-  return !persons || !record ||
-         std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
-           const auto care = services_.subjects.subject(InstitutionId{}, person);
-           return !care || record->subject != *care;
-         });
+  if (!persons || !record) return true;
+  // This node may have lost the rows of a correction that the chain shows.
+  if (persons->empty()) {
+    return may_be_of_other_person(services_, grant.record.record, record->subject, InstitutionId{});
+  }
+  return std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
+    const auto care = services_.subjects.subject(InstitutionId{}, person);
+    return !care || record->subject != *care;
+  });
 }
 
 void RecordSender::on_granted(const contracts::Granted& event) {
