@@ -3,5 +3,5 @@ baolian_library(net
   PRIVATE Boost::headers OpenSSL::SSL fmt::fmt Threads::Threads)
 if(BAOLIAN_SANITIZE MATCHES thread)
   # Asio uses atomic_thread_fence, which ThreadSanitizer does not see; GCC warns at every use.
-  target_compile_options(baolian_net PRIVATE -Wno-tsan)
+  target_compile_options(baolian_net PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
 endif()

@@ -80,7 +80,15 @@ void ClaimAgent::on_event(const ledger::Event& event) {
 
 void ClaimAgent::work_on_payments() {
   parts_.payments.work(services_.clock(),
-                       [this](const PaymentOrder& paid) { parts_.work.look_at(paid.claim); });
+                       [this](const PaymentOrder& paid) { paid_.push_back(paid.claim); });
+}
+
+/// No event announces a payment, so it would wait behind the other looks of a hospital's bulk.
+std::optional<ClaimId> ClaimAgent::take_due() {
+  if (paid_.empty()) return parts_.work.take_due();
+  const ClaimId out = paid_.front();
+  paid_.pop_front();
+  return out;
 }
 
 bool ClaimAgent::work(Steady::time_point end) {
@@ -89,7 +97,7 @@ bool ClaimAgent::work(Steady::time_point end) {
   parts_.work.wake();
   bool has_more = true;
   while (has_more && Steady::now() < end) {
-    const std::optional<ClaimId> id = parts_.work.take_due();
+    const std::optional<ClaimId> id = take_due();
     if (const auto look = id ? update(*id) : std::nullopt) advance(*look);
     has_more = id.has_value();
   }
