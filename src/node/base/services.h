@@ -1,6 +1,6 @@
 /// What most parts of the node use: the chain, the keys, the stores beside the chain, and the way
 /// to submit operations. Each of these is here only; a part that few classes use is an argument of
-/// their constructors. node.cpp owns the objects and destroys them in reverse order.
+/// their constructors. node.cpp and institution_parts.cpp own the objects.
 #pragma once
 
 #include <functional>

@@ -83,7 +83,7 @@ void ClaimAgent::work_on_payments() {
                        [this](const PaymentOrder& paid) { paid_.push_back(paid.claim); });
 }
 
-/// No event announces a payment, so it would wait behind the other looks of a hospital's bulk.
+/// Paid claims come first: no event announces them, and a bulk can make thousands of others due.
 std::optional<ClaimId> ClaimAgent::take_due() {
   if (paid_.empty()) return parts_.work.take_due();
   const ClaimId out = paid_.front();

@@ -43,8 +43,8 @@ struct Mark {
 
 /// The person's number, by claim, encounter or bill.
 inline constexpr Table<Hash, std::string> kPersons{1, "persons"};
-/// Corrected reports: the persons of later reports by record, and the records of earlier reports by
-/// encounter. One in each line.
+/// Corrected reports: the person of the newest report by record, and the records of earlier reports
+/// by encounter, one in each line. Rows of earlier programs can name several persons.
 inline constexpr Table<RecordId, std::string> kLaterPersons{2, "later_persons"};
 inline constexpr Table<EncounterId, std::string> kReplacedRecords{3, "replaced_records"};
 /// Reported bills, by the commitment to the record list; and the stay as which a bill was reported

@@ -10,9 +10,9 @@
 
 namespace baolian::node {
 
-/// The consensus log holds the votes of one key. A node with a new key begins a new log, and keeps
-/// the old one beside it until somebody deletes it. With the old key it takes the old log back. A
-/// crash at any point leaves each log under its name.
+/// The consensus log holds the votes of one key. A node with a new key renames the old log and
+/// begins a new one. If the node starts with the old key again, it uses the old log. A crash at any
+/// point leaves each log under its name.
 Result<void> take_own_log(const std::string& directory, const PublicKey& key);
 
 /// Makes a node not vote with this key from its next start on.
