@@ -180,6 +180,32 @@ def consent_after_correction(net):
     network.wait_for("the second insurer has a case", 60, lambda: listed() == {"bill_corrected", "decision"})
 
 
+def papers_around_a_late_correction(net):
+    """The second insurer pays, while the first one collects papers. Returns a request that the hospital must not answer."""
+    def bring(clerk):
+        network.wait_for("a person decides", 30, lambda: state(net, claim) == "in_review")
+        net.cli(ADJUSTER, "claim", "ask-paper", claim, "--reason", "请提供手术说明")
+        return net.cli(clerk, "claim", "supplement", claim, "--paper", net.root / "paper.txt")["record"]
+
+    claims = {one["insurer"]: one["claim"] for one in insured_stays.report(net, 63, PERSON, [("surgery", 42000.0, "A")])["claims"]}
+    claim, other = (claims[net.institution(name)] for name in ("insurer-a", "insurer-b"))
+    network.wait_for("the second insurer pays", 60,
+                     lambda: net.cli("insurer-b-adjuster", "claim", "show", other)["state"] in ("paid", "closed"))
+    net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"),
+            "--purpose", "TREAT", "--class", "bill", "--class", "document", "--form", "2026-0122")
+    elsewhere = bring("hospital-b-registrar")
+    network.check(net.cli("hospital-a-doctor", "record", "request", elsewhere)["content_base64"], "the reporter has a copy")
+    report(net, file_of(net, "same-person", 42001.0, number=63), fine=(3,))
+    net.equal_roots()
+    copy = net.cli("hospital-a-doctor", "record", "read", elsewhere, fine=(3,))
+    network.check("corrected" in copy["advice"], f"no consent opens a copy, not even at the reporter: {copy}")
+    later = bring(REGISTRAR)
+    network.check(net.cli(DOCTOR, "record", "request", later)["content_base64"], "the hospital knows that the person is the same")
+    report(net, file_of(net, "other-person", 42001.0, number=63, person=RIGHT), fine=(3,))
+    last = bring(REGISTRAR)
+    return lambda: net.cli(DOCTOR, "record", "request", last, fine=None, timeout=90)
+
+
 def insured_after_the_bill(net, terms):
     """Enrolled on the day of the stay, after the hospital had reported it: the program must not pay a known bill."""
     person = "999999199005050058"
@@ -343,10 +369,13 @@ def test(make, _):
     withdrawn_then_corrected(net)
     copy_after_late_correction(net)
     consent_after_correction(net)
-    insured_after_the_bill(net, terms)
-    corrected_before_any_claim(net, terms)
-    corrected_after_an_adjuster_acted(net, 301, ["review", "--verdict", "accept"], RIGHT)  # the first of two signatures
-    corrected_after_an_adjuster_acted(net, 303, ["ask-paper"], "999999199005050058")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        withheld = pool.submit(papers_around_a_late_correction(net))  # it waits for 30 s
+        insured_after_the_bill(net, terms)
+        corrected_before_any_claim(net, terms)
+        corrected_after_an_adjuster_acted(net, 301, ["review", "--verdict", "accept"], RIGHT)  # the first of two signatures
+        corrected_after_an_adjuster_acted(net, 303, ["ask-paper"], "999999199005050058")
+    network.check("has not delivered" in withheld.result().get("message", ""), f"another person's paper: {withheld.result()}")
     one_number_at_two_hospitals(net)
     one_invoice_in_two_spellings(net)
     net.equal_roots()

@@ -143,8 +143,14 @@ def correction_taken_back(net):
     network.wait_for("the case is open again", 30, lambda: claim in cases(net))
 
 
-def correction_that_the_hospital_lost(net):
-    """The chain still shows that there was one. So the hospital's list names the gap, and it withholds the bill."""
+def correction_that_the_hospital_lost(net, product):
+    """The chain still shows that there was one. So the hospital's list names the gap, and it withholds the bill. Of a
+    correction before the decision the chain also shows the person."""
+    mistaken = "999999199005050058"
+    policy = net.enrol([mistaken], product=product)[0]
+    net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason", "抽查")
+    early = report(net, 901, "L-901", amount=700.0, person=mistaken)
+    network.wait_for("an adjuster has it", 30, lambda: early["claims"][0]["claim"] in cases(net))
     first = report(net, 900, "L-900")
     network.wait_for("it is paid", 30, lambda: net.cli(ADJUSTER, "claim", "show", first["claims"][0]["claim"])["state"] in ("paid", "closed"))
     net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-b"),
@@ -152,12 +158,14 @@ def correction_that_the_hospital_lost(net):
     config = net.directory / "nodes" / "hospital-a" / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
     check_refused(report(net, 900, "L-900", person=OTHER), "payable_already_decided")
+    network.check(report(net, 901, "L-901", amount=700.0, person=OTHER)["corrected"], "the report is replaced")
     net.kill("hospital-a")
     (net.data("hospital-a") / "local").rename(net.root / "lost")
     net.run(net.programs.cli, "restore", backup, "--missing", "--config", config)
     net.start("hospital-a")
-    left_out = net.cli(REGISTRAR, "audit", "person", "--number", OTHER)["left_out"]
-    network.check(net.institution("hospital-a") in json.dumps(left_out), f"the hospital names itself: {left_out}")
+    listed = net.cli(REGISTRAR, "audit", "person", "--number", OTHER)
+    network.check(net.institution("hospital-a") in json.dumps(listed["left_out"]), f"the hospital names itself: {listed['left_out']}")
+    network.check(early["record"] in {row["record"] for row in listed["accesses"]}, "the replaced bill is in the right person's list")
     answer = net.cli("hospital-b-doctor", "record", "request", first["record"], fine=None, timeout=90)
     network.check("has not delivered" in answer.get("message", ""), f"the bill is withheld: {answer}")
 
@@ -169,7 +177,8 @@ def test(make, _):
     net.start()
     terms = bundles.product("full-indemnity")
     terms["groups"][0]["tiers"][0]["ratio"] = "0.8"  # a letter is owed for what is not paid
-    net.enrol([PERSON, OTHER], product=net.publish(terms))
+    product = net.publish(terms)
+    net.enrol([PERSON, OTHER], product=product)
     late_version_under_another_number(net)
     late_version_with_another_invoice(net)
     copy_before_its_original_in_a_file(net)
@@ -177,7 +186,7 @@ def test(make, _):
     copies_at_the_same_moment(net)
     correction_taken_back(net)
     correction_inside_a_snapshot(net)
-    correction_that_the_hospital_lost(net)
+    correction_that_the_hospital_lost(net, product)
     net.equal_roots()
     print("late versions of a bill are not paid, and their letters stay held after a snapshot")
 

@@ -73,6 +73,18 @@ TEST_CASE("the index is built again unless its rows reach the cursor", "[node][i
   CHECK_FALSE(node.is_complete_from(0));    // stopped while it was built again
 }
 
+TEST_CASE("an index of records that lacks a certified block is busy", "[node][index]") {
+  Indexed node;
+  node.index.open(Height{0});
+  node.index.reach_records(node.chain().height());
+  node.write(contracts::keys::claim(node.rows.id), node.rows.claim);
+  const auto behind = node.index.wait_for_records(std::chrono::milliseconds(10));
+  REQUIRE_FALSE(behind.has_value());
+  CHECK(behind.error().code == Errc::busy);
+  node.index.reach_records(node.chain().height());
+  CHECK(node.index.wait_for_records().has_value());
+}
+
 TEST_CASE("the claims of a record are found before, by and after building the index",
           "[node][index]") {
   Indexed node;

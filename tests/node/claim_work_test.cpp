@@ -97,6 +97,15 @@ TEST_CASE("thousands of claims that wait go on two hundred a second", "[node][st
   CHECK(worker.turn(1'000) == 149);
 }
 
+TEST_CASE("a paid claim does not wait for the looks at a bulk", "[node][steps]") {
+  Worker worker;
+  worker.work.look_in_turn(worker.hospital, numbered<ClaimId>(0));
+  for (std::uint64_t i = 1; i <= 100; ++i) worker.work.look_at(numbered<ClaimId>(i));
+  worker.work.look_first(numbered<ClaimId>(50));
+  CHECK(worker.work.take_due() == numbered<ClaimId>(50));
+  CHECK(worker.work.take_due() != numbered<ClaimId>(0));
+}
+
 TEST_CASE("steps do not wait for a clock that was ahead", "[node][steps]") {
   Worker worker;
   REQUIRE(worker.begins());

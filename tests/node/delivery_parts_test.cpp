@@ -2,6 +2,7 @@
 
 #include <deque>
 
+#include "node/records/arriving_requests.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -235,6 +236,18 @@ TEST_CASE("a sender that never finishes uses up its own share only", "[delivery]
   receiver.work(now_ms);
   CHECK_FALSE(receiver.contains(kSender, grant_of(1)));
   CHECK(begin(kSender, 3, 80));
+}
+
+TEST_CASE("a granted request is repeated once for each answer, and not after two minutes",
+          "[node][delivery]") {
+  ArrivingRequests requests;
+  const RequestId id;
+  CHECK_FALSE(requests.take(id, 0));
+  requests.add(id, 1'000);
+  CHECK(requests.take(id, 120'999));
+  CHECK_FALSE(requests.take(id, 120'999));
+  requests.add(id, 121'000);
+  CHECK_FALSE(requests.take(id, 241'000));
 }
 
 }  // namespace

@@ -1,146 +1,11 @@
 #include <algorithm>
 #include <array>
 #include <future>
-#include <nlohmann/json.hpp>
-#include <regex>
 
-#include "contracts/claims/encounter_id.h"
-#include "contracts/consent/state.h"
-#include "contracts/policies/state.h"
-#include "contracts/state_keys.h"
-#include "node/correspondence/notice_channel.h"
-#include "node/discharges/discharge_reporter.h"
-#include "node/discharges/reported_numbers.h"
-#include "node/hospital_node.h"
-#include "node/store/tables.h"
+#include "node/reporting_hospital.h"
 
 namespace baolian::node {
 namespace {
-
-namespace keys = contracts::keys;
-using ledger::test::numbered;
-using nlohmann::json;
-
-constexpr const char* kLi = "999999198806150011";
-constexpr const char* kWang = "999999198505040046";
-constexpr std::uint32_t kDayOfBill = 20'436;  // 2025-12-14
-
-/// What a hospital's system exports for one stay.
-struct Bill {
-  std::string stay = "ZY-8401";
-  std::string person = kLi;
-  std::string invoice = "0840000001";
-  std::string code = "33060126";  ///< of the invoice; may be empty
-  std::string day = "2025-12-14";
-  double amount = 200.50;
-  std::string admitted = day + "T08:00:00+08:00";
-  std::string hour = "11";  ///< of the discharge
-
-  std::string text() const {
-    const std::string names = "https://baolian.example/fhir/NamingSystem/";
-    json numbers = json::array({{{"system", names + "invoice-number"}, {"value", invoice}}});
-    if (!code.empty()) numbers.push_back({{"system", names + "invoice-code"}, {"value", code}});
-    const json money = {{"value", amount}, {"currency", "CNY"}};
-    const json patient = {
-        {"resourceType", "Patient"},
-        {"id", "p1"},
-        {"identifier", {{{"system", "urn:oid:2.16.156.10011.1.3"}, {"value", person}}}}};
-    const json encounter = {
-        {"resourceType", "Encounter"},
-        {"id", "e1"},
-        {"identifier", {{{"value", stay}}}},
-        {"status", "finished"},
-        {"class", {{"code", "IMP"}}},
-        {"subject", {{"reference", "Patient/p1"}}},
-        {"period", {{"start", admitted}, {"end", day + "T" + hour + ":00:00+08:00"}}}};
-    const json claim = {
-        {"resourceType", "Claim"},
-        {"id", "c1"},
-        {"identifier", numbers},
-        {"status", "active"},
-        {"use", "claim"},
-        {"type", {{"coding", {{{"code", "institutional"}}}}}},
-        {"patient", {{"reference", "Patient/p1"}}},
-        {"total", money},
-        {"item",
-         {{{"sequence", 1},
-           {"productOrService", {{"coding", {{{"system", "urn:x"}, {"code", "A1"}}}}}},
-           {"net", money},
-           {"encounter", {{{"reference", "Encounter/e1"}}}}}}}};
-    return json{
-        {"resourceType", "Bundle"},
-        {"type", "collection"},
-        {"entry", {{{"resource", patient}}, {{"resource", encounter}}, {{"resource", claim}}}}}
-        .dump();
-  }
-};
-
-/// One bundle with the stays of all bills.
-std::string file_of(const std::vector<Bill>& bills) {
-  json out = json::parse(bills.front().text());
-  for (std::size_t i = 1; i < bills.size(); ++i) {
-    const std::string text = std::regex_replace(bills[i].text(), std::regex("([\"/][pec])1\""),
-                                                "$01" + std::to_string(i + 1) + "\"");
-    const json bundle = json::parse(text);
-    for (const json& entry : bundle["entry"]) out["entry"].push_back(entry);
-  }
-  return out.dump();
-}
-
-struct Hospital : test::HospitalNode {
-  using HospitalNode::HospitalNode;
-
-  std::unique_ptr<PublicContents> contents = PublicContents::open(path("contents")).value();
-  ClaimantIndex claimants{services().store};
-  FileChannel channel = FileChannel::open(path("notices")).value();
-  std::unique_ptr<NotificationOutbox> notices =
-      NotificationOutbox::open(services().store, channel).value();
-  UnfiledEncounters stays{services().store, kek(), services().subjects};
-  ClaimFiler filings{services(), stays, claimants, *notices};
-  ReportedStays reported{services(), stays, claimants};
-  UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();
-  DischargeReporter reporter{services(), {*contents, claimants, stays, reported, unsent}, filings};
-
-  DischargeOutcome report(const Bill& bill) {
-    auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out);
-    INFO((done ? std::string() : done.error().context));
-    REQUIRE(done.has_value());
-    REQUIRE(done->outcomes.size() == 1);
-    return done->outcomes.front();
-  }
-  std::string result_of(const Bill& bill) {
-    const DischargeOutcome out = report(bill);
-    return out.outcome + (out.code.empty() ? "" : " " + out.code) +
-           (out.is_repeated ? " repeated" : "") + (out.is_corrected ? " corrected" : "");
-  }
-
-  /// Insures the person for the day of the bills, without a consent.
-  contracts::SubjectId insure(const std::string& person) {
-    const auto subject = services().subjects.subject(insurer(), person).value();
-    contracts::PolicyState policy;
-    policy.subject = subject;
-    policy.consent.purposes = {contracts::Purpose::hpaymt};
-    policy.consent.classes = {contracts::RecordClass::bill};
-    policy.from_day = kDayOfBill - 100;
-    policy.to_day = kDayOfBill + 100;
-    const auto id = numbered<PolicyId>(1);
-    write(keys::policy(id), policy);
-    write(keys::subject_policy(subject, policy.to_day, id), contracts::Marker{});
-    return subject;
-  }
-  /// Hands the events of all blocks to the part that files claims, as after a restart.
-  void act_on_events() {
-    for (Height height{1}; height <= chain().height(); ++height) {
-      const auto leaves = chain().shared_leaves(height);
-      for (const auto& leaf : leaves ? *leaves : std::vector<ledger::OperationLeaf>{}) {
-        const auto receipt = decode<ledger::Receipt>(leaf.receipt).value();
-        for (const auto& event : receipt.events) filings.on_event(event, leaf);
-      }
-    }
-    filings.look_at_due(clock() + 60'000);
-  }
-  void send_kept_files() { reporter.work(clock() + 60'000); }
-};
 
 TEST_CASE("a stay that was lost with the disk is reported again", "[node][discharges]") {
   Hospital hospital;
@@ -313,6 +178,39 @@ TEST_CASE("a kept file does not replace a bill that was sent again after it",
   hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(right) == "unfiled repeated");
+}
+
+TEST_CASE("a kept file does not take back a later correction of a decided stay",
+          "[node][discharges]") {
+  Hospital hospital;
+  const Bill first;
+  const RecordId bill = hospital.report(first).payload;
+  contracts::ClaimState paid;
+  paid.phase = contracts::ClaimPhase::paid;
+  paid.encounter = hospital.stays.take_turn({}, 1).front().encounter;
+  const auto claim = numbered<ClaimId>(1);
+  hospital.write(keys::claim(claim), paid);
+  hospital.write(keys::encounter_claim(paid.encounter, paid.policy),
+                 contracts::ClaimPointer{{}, claim});
+  const auto named = [&] { return hospital.claimants.later_persons(bill).value(); };
+
+  // The first bill once more, while the line is cut.
+  hospital.move_clock(10);
+  REQUIRE(hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock()));
+  hospital.move_clock(10);
+  REQUIRE(hospital.result_of({.person = kWang}) == "rejected payable_already_decided");
+  DischargeReporter restarted{
+      hospital.services(),
+      {*hospital.contents, hospital.claimants, hospital.stays, hospital.reported, hospital.unsent},
+      hospital.filings};
+  restarted.work(hospital.clock() + 60'000);
+  restarted.stop();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(named() == std::set<std::string>{kWang});
+
+  hospital.move_clock(10);
+  hospital.report(first);
+  CHECK(named() == std::set<std::string>{kLi});
 }
 
 TEST_CASE("a further stay with one number is corrected to another person or day",

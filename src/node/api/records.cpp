@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -21,6 +20,7 @@
 #include "node/claims/claim_index.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/records/arriving_requests.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/delivery_receiver.h"
 #include "node/records/legal_orders.h"
@@ -38,8 +38,6 @@ namespace {
 constexpr std::uint64_t kReceiveTimeoutMs = 30'000;
 /// The same request again, to go on waiting for a record of which parts arrive.
 constexpr std::uint64_t kReceiveAgainMs = 5'000;
-constexpr std::uint64_t kStandStillMs = 120'000;
-constexpr std::size_t kArrivingMax = 10'000;
 constexpr std::uint64_t kLargeRecordBytes = 1 << 20;
 
 /// A record named by a request: by its own id, or by the id of a claim, which means the claim's
@@ -99,10 +97,7 @@ Result<std::optional<ClaimId>> claim_of_record(const ApiCall& call, const NamedR
   return fitting ? fitting : any;
 }
 
-bool is_not_over(const contracts::ClaimState& claim) {
-  return claim.phase != contracts::ClaimPhase::withdrawn &&
-         claim.phase != contracts::ClaimPhase::void_;
-}
+bool is_not_over(const contracts::ClaimState& claim) { return !contracts::is_over(claim.phase); }
 
 /// A consent to this institution without an attestor. The denial then says why it has no effect.
 std::optional<ConsentId> unattested_consent(const Services& services,
@@ -389,26 +384,6 @@ Result<std::string> read_record(const ApiCall& call) {
   return with_content(std::move(out), plain).dump();
 }
 
-/// Granted requests whose record was not returned yet. Only these may be repeated for the record,
-/// and only by a client that keeps asking: the consent may end meanwhile.
-class ArrivingRequests {
- public:
-  void add(const RequestId& id) {
-    const std::lock_guard lock(mutex_);
-    if (ids_.size() >= kArrivingMax) ids_.clear();
-    ids_[id] = steady_ms();
-  }
-  bool take(const RequestId& id) {
-    const std::lock_guard lock(mutex_);
-    const auto found = ids_.extract(id);
-    return found && steady_ms() < found.mapped() + kStandStillMs;
-  }
-
- private:
-  std::mutex mutex_;
-  std::map<RequestId, std::uint64_t> ids_;  ///< when each was answered last
-};
-
 /// Errc::busy while parts arrive: the client sends the same request again.
 Error still_arrives(const ApiCall& call, const GrantId& grant) {
   const auto now = call.node.reading.progress(grant);
@@ -452,13 +427,13 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   out["outcome"] = "granted";
   out["grant"] = granted->grant.hex();
   out["stages_ms"] = {{"granted", watch.ms()}};
-  if (written.repeated && (!arriving->take(id) || !advice.empty())) {
+  if (written.repeated && (!arriving->take(id, steady_ms()) || !advice.empty())) {
     out["advice"] = kRepeatedAdvice;
     return out.dump();
   }
   const std::uint64_t patience_ms = written.repeated ? kReceiveAgainMs : kReceiveTimeoutMs;
   if (!call.node.reading.wait_received(granted->grant, patience_ms)) {
-    arriving->add(id);
+    arriving->add(id, steady_ms());
     return still_arrives(call, granted->grant);
   }
   out["stages_ms"]["received"] = watch.ms();

@@ -238,10 +238,7 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
   if (drafted.content.outcome == Outcome::payable) {
     return request_signature(std::move(drafted), std::move(turn), attempt);
   }
-  TRY(const OperationOutcome outcome, post(drafted.content, {}));
-  if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
-    return receipt_error(outcome.receipt);
-  }
+  TRY(post_applied(drafted.content, {}));
   return Progress::done;
 }
 
@@ -584,16 +581,10 @@ Result<void> ClaimAdjudicator::seal_escrow(Draft& draft) const {
 }
 
 Result<RequestId> ClaimAdjudicator::next_request(const ClaimsDecide& content) const {
-  const Hash decision = decision_id(content.claim, content.number);
-  for (std::uint32_t attempt = 0;; ++attempt) {
-    const RequestId id = step_request_id("decide", decision, attempt);
-    const auto earlier = services_.submitter.outcome_of(id);
-    if (earlier) continue;
-    if (earlier.error().code == Errc::not_found) return id;
-    if (earlier.error().code != Errc::not_certified) continue;
-    return fail(Errc::busy,
-                "a decision on this claim was sent and cannot be taken back; wait for its outcome");
-  }
+  const auto id = next_request_id(services_, "decide", decision_id(content.claim, content.number));
+  if (id) return *id;
+  return fail(Errc::busy,
+              "a decision on this claim was sent and cannot be taken back; wait for its outcome");
 }
 
 Result<OperationOutcome> ClaimAdjudicator::post(const ClaimsDecide& content,
@@ -647,11 +638,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   hold_stay(id, *claim);
   fill_content(drafted, {});
   TRY(seal_escrow(drafted));
-  TRY(OperationOutcome outcome, post(drafted.content, {}));
-  if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
-    return receipt_error(outcome.receipt);
-  }
-  return outcome;
+  return post_applied(drafted.content, {});
 }
 
 }  // namespace baolian::node

@@ -80,15 +80,7 @@ void ClaimAgent::on_event(const ledger::Event& event) {
 
 void ClaimAgent::work_on_payments() {
   parts_.payments.work(services_.clock(),
-                       [this](const PaymentOrder& paid) { paid_.push_back(paid.claim); });
-}
-
-/// Paid claims come first: no event announces them, and a bulk can make thousands of others due.
-std::optional<ClaimId> ClaimAgent::take_due() {
-  if (paid_.empty()) return parts_.work.take_due();
-  const ClaimId out = paid_.front();
-  paid_.pop_front();
-  return out;
+                       [this](const PaymentOrder& paid) { parts_.work.look_first(paid.claim); });
 }
 
 bool ClaimAgent::work(Steady::time_point end) {
@@ -97,7 +89,7 @@ bool ClaimAgent::work(Steady::time_point end) {
   parts_.work.wake();
   bool has_more = true;
   while (has_more && Steady::now() < end) {
-    const std::optional<ClaimId> id = take_due();
+    const std::optional<ClaimId> id = parts_.work.take_due();
     if (const auto look = id ? update(*id) : std::nullopt) advance(*look);
     has_more = id.has_value();
   }

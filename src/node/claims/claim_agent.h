@@ -7,7 +7,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <deque>
 
 #include "node/base/services.h"
 #include "node/claims/claim_adjudicator.h"
@@ -54,7 +53,6 @@ class ClaimAgent {
   std::optional<Look> update(const ClaimId& id) const;
   void advance(const Look& look);
   void work_on_payments();
-  std::optional<ClaimId> take_due();
   bool go_round(std::chrono::steady_clock::time_point end);
 
   // claim_steps.cpp
@@ -69,7 +67,6 @@ class ClaimAgent {
 
   const Services& services_;
   const Parts parts_;
-  std::deque<ClaimId> paid_;    ///< the payment service has answered
   std::optional<Bytes> round_;  ///< the state's key at which go_round() goes on; none: it has ended
   std::chrono::steady_clock::time_point round_at_;
   std::size_t lost_decisions_ = 0;  ///< as reported last

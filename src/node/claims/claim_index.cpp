@@ -12,7 +12,6 @@ namespace {
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
 constexpr Height kIndexVersion{3};
 constexpr auto kLagMax = std::chrono::seconds(2);
-constexpr auto kBuildingMax = std::chrono::seconds(10);
 
 std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& rows,
                            const std::vector<claims::Step>& steps) {
@@ -126,9 +125,9 @@ Result<void> ClaimIndex::wait() const {
   return ok();
 }
 
-Result<void> ClaimIndex::wait_for_records() const {
+Result<void> ClaimIndex::wait_for_records(std::chrono::milliseconds patience) const {
   const Height wanted = services_.chain.certified_height();
-  const auto end = std::chrono::steady_clock::now() + kBuildingMax;
+  const auto end = std::chrono::steady_clock::now() + patience;
   const MutexLock lock(mutex_);
   while (records_reached_ < wanted && changed_.wait_until(mutex_, end)) {
   }

@@ -11,6 +11,7 @@
 ///              loses only the last writes.
 #pragma once
 
+#include <chrono>
 #include <vector>
 
 #include "claims/next_steps.h"
@@ -35,6 +36,8 @@ bool may_see(const Services& services, const contracts::ClaimState& claim);
 
 class ClaimIndex {
  public:
+  static constexpr auto kBuildingMax = std::chrono::seconds(10);
+
   explicit ClaimIndex(const Services& services) : services_(services) {}
 
   void update(const claims::ClaimRows& rows, const std::vector<claims::Step>& steps) const;
@@ -57,7 +60,7 @@ class ClaimIndex {
   Result<void> wait() const;
   /// For checks and complete lists: waits until the index of records has the newest certified
   /// block. Returns: Errc::busy if that takes long.
-  Result<void> wait_for_records() const;
+  Result<void> wait_for_records(std::chrono::milliseconds patience = kBuildingMax) const;
 
  private:
   const Services& services_;

@@ -42,7 +42,9 @@ class ClaimWork {
       : clock_(std::move(clock)), ready_since_(std::move(ready_since)) {}
 
   /// Something changed that no event shows.
-  void look_at(const ClaimId& claim) { looks_.add(claim, TimeMs{}); }
+  void look_at(const ClaimId& claim) { looks_.add(claim, TimeMs{1}); }
+  /// The same, before all other looks: a bulk can make thousands of claims due.
+  void look_first(const ClaimId& claim) { looks_.add(claim, TimeMs{0}); }
   /// For thousands of claims at once. Their steps would overload a node that was away for days, and
   /// its grants would expire.
   void look_in_turn(const InstitutionId& institution, const ClaimId& claim);

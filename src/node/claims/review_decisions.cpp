@@ -78,7 +78,10 @@ Result<void> check_approval(const Services& services, BytesView content,
   const bool holds = ledger::check_cosignature(contracts::make_operation(decided, RequestId{}),
                                                approval, services.self, services.chain.chain_id(),
                                                crypto::ed25519_verifier());
-  return holds ? ok() : fail(Errc::bad_argument, "the signature is not one over this proposal");
+  if (holds) return ok();
+  return fail(Errc::bad_argument,
+              "the signature is not one over this proposal; sign its 'content' and 'content_alone' "
+              "as docs/api.md describes, or use 'baolian claim review'");
 }
 
 }  // namespace

@@ -96,6 +96,13 @@ TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
   return now + kWithoutEffect.pause_ms(progress.due->number + 1);
 }
 
+std::optional<RequestId> next_request_id(const Services& services, std::string_view name,
+                                         const Hash& of) {
+  const auto never = [](const ledger::Receipt&) { return false; };
+  const auto due = progress_of(services.submitter, {name, of, never}).due;
+  return due ? std::optional(due->id) : std::nullopt;
+}
+
 std::optional<ledger::Receipt> step_receipt(const Services& services,
                                             const IdempotentSubmission& step) {
   return progress_of(services.submitter, step).done;

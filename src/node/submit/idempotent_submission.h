@@ -45,6 +45,11 @@ TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
 std::optional<ledger::Receipt> step_receipt(const Services& services,
                                             const IdempotentSubmission& step);
 
+/// For a caller that sends the operation itself and waits: the request id of the next attempt.
+/// nullopt while an earlier attempt has no outcome, also after a restart.
+std::optional<RequestId> next_request_id(const Services& services, std::string_view name,
+                                         const Hash& of);
+
 /// The request id of an attempt; attempts count from 0.
 RequestId step_request_id(std::string_view name, const Hash& of, std::uint32_t attempt);
 
