@@ -53,9 +53,8 @@ constexpr auto kNames = std::to_array<std::pair<EventKind, std::string_view>>({
 }  // namespace
 
 std::string_view event_name(std::uint16_t kind) {
-  const auto found = std::find_if(kNames.begin(), kNames.end(), [&](const auto& one) {
-    return one.first == static_cast<EventKind>(kind);
-  });
+  const auto found = std::ranges::find_if(
+      kNames, [&](const auto& one) { return one.first == static_cast<EventKind>(kind); });
   return found == kNames.end() ? std::string_view() : found->second;
 }
 

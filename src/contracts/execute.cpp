@@ -1,6 +1,7 @@
 #include "contracts/execute.h"
 
 #include <algorithm>
+#include <array>
 
 #include "contracts/catalog/catalog.h"
 #include "contracts/claims/claims.h"
@@ -68,41 +69,65 @@ Code use_nonce(const ledger::TransactionBody& body, ledger::StateOverlay& state)
   return Code::applied;
 }
 
-template <typename Content>
-Code decode_and_run(OperationContext& context, Code (*rule)(OperationContext&, const Content&)) {
+/// The rule of one kind of operation.
+struct Handler {
+  OperationKind kind;
+  Code (*run)(OperationContext&);
+};
+
+template <typename Content, Code (*rule)(OperationContext&, const Content&)>
+Code decode_and_run(OperationContext& context) {
   const auto content = decode<Content>(context.operation.content);
   if (!content) return Code::content_malformed;
   TRY_CODE(check_cosignatures(context));
   return rule(context, *content);
 }
 
-Code dispatch_membership(OperationContext& context, OperationKind kind) {
-  switch (kind) {
-    case OperationKind::membership_propose:
-      return decode_and_run<MembershipPropose>(context, propose_changes);
-    case OperationKind::membership_approve:
-      return decode_and_run<MembershipApprove>(context, approve_proposal);
-    case OperationKind::membership_reject:
-      return decode_and_run<MembershipReject>(context, reject_proposal);
-    case OperationKind::membership_withdraw:
-      return decode_and_run<MembershipWithdraw>(context, withdraw_proposal);
-    case OperationKind::membership_apply:
-      return decode_and_run<MembershipApply>(context, apply_proposal);
-    case OperationKind::membership_node_synced:
-      return decode_and_run<MembershipNodeSynced>(context, report_synced_node);
-    case OperationKind::membership_enrol_member:
-      return decode_and_run<MembershipEnrolMember>(context, enrol_member);
-    case OperationKind::membership_suspend_member:
-      return decode_and_run<MembershipSuspendMember>(context, suspend_member);
-    case OperationKind::membership_rotate_key:
-      return decode_and_run<MembershipRotateKey>(context, rotate_member_key);
-    case OperationKind::membership_emergency:
-      return decode_and_run<MembershipEmergency>(context, carry_out_emergency);
-    default:
-      ASSERT(false);
-      return Code::kind_reserved;
-  }
+template <typename Content, Code (*rule)(OperationContext&, const Content&)>
+constexpr Handler handler() {
+  return {Content::kKind, decode_and_run<Content, rule>};
 }
+
+constexpr std::array kHandlers{
+    handler<MembershipPropose, propose_changes>(),
+    handler<MembershipApprove, approve_proposal>(),
+    handler<MembershipReject, reject_proposal>(),
+    handler<MembershipWithdraw, withdraw_proposal>(),
+    handler<MembershipApply, apply_proposal>(),
+    handler<MembershipNodeSynced, report_synced_node>(),
+    handler<MembershipEnrolMember, enrol_member>(),
+    handler<MembershipSuspendMember, suspend_member>(),
+    handler<MembershipRotateKey, rotate_member_key>(),
+    handler<MembershipEmergency, carry_out_emergency>(),
+    handler<ConsentGive, give_consent>(),
+    handler<ConsentConfirm, confirm_consents>(),
+    handler<ConsentRevoke, revoke_consent>(),
+    handler<ConsentRegisterKey, register_person_key>(),
+    handler<RecordsRegister, register_record>(),
+    handler<RecordsRead, read_record>(),
+    handler<RecordsRequest, request_record>(),
+    handler<RecordsRelease, release_record>(),
+    handler<RecordsReceive, receive_record>(),
+    handler<ProductRegister, register_product>(),
+    handler<PoliciesEnrol, enrol_policies>(),
+    handler<ClaimsReport, report_encounter>(),
+    handler<ClaimsFile, file_claims>(),
+    handler<ClaimsDecide, decide_claim>(),
+    handler<ClaimsSupplement, supplement_claim>(),
+    handler<ClaimsWithdraw, withdraw_claim>(),
+    handler<ClaimsPay, pay_claim>(),
+    handler<ClaimsExplained, explain_claim>(),
+    handler<ClaimsRequestReview, request_review>(),
+    handler<ClaimsLateCountersign, countersign_late>(),
+    handler<CatalogPublish, publish_catalog>(),
+    handler<SystemSweep, sweep_deadlines>(),
+    handler<RecordsList, record_list_query>(),
+    handler<RecordsDeposit, deposit_record>(),
+    handler<ClaimsAsk, ask_reporter>(),
+    handler<ClaimsNotReceived, report_missing_delivery>(),
+    handler<ClaimsAmendDischarge, amend_discharge>(),
+    handler<ClaimsChallenge, challenge_decision>(),
+};
 
 Code dispatch(OperationContext& context) {
   const std::uint16_t protocol = context.block.epoch.protocol_version;
@@ -110,70 +135,12 @@ Code dispatch(OperationContext& context) {
   if (protocol < 2 && kind == OperationKind::membership_propose) {
     return switch_protocol_version(context);
   }
-  if (!is_known(context.operation.kind, protocol)) return Code::kind_unknown;
-  if (!is_executed(context.operation.kind, protocol)) return Code::kind_reserved;
-  if (kind <= OperationKind::membership_emergency) return dispatch_membership(context, kind);
-  switch (kind) {
-    case OperationKind::consent_give:
-      return decode_and_run<ConsentGive>(context, give_consent);
-    case OperationKind::consent_confirm:
-      return decode_and_run<ConsentConfirm>(context, confirm_consents);
-    case OperationKind::consent_revoke:
-      return decode_and_run<ConsentRevoke>(context, revoke_consent);
-    case OperationKind::consent_register_key:
-      return decode_and_run<ConsentRegisterKey>(context, register_person_key);
-    case OperationKind::records_register:
-      return decode_and_run<RecordsRegister>(context, register_record);
-    case OperationKind::records_read:
-      return decode_and_run<RecordsRead>(context, read_record);
-    case OperationKind::records_request:
-      return decode_and_run<RecordsRequest>(context, request_record);
-    case OperationKind::records_release:
-      return decode_and_run<RecordsRelease>(context, release_record);
-    case OperationKind::records_receive:
-      return decode_and_run<RecordsReceive>(context, receive_record);
-    case OperationKind::product_register:
-      return decode_and_run<ProductRegister>(context, register_product);
-    case OperationKind::policies_enrol:
-      return decode_and_run<PoliciesEnrol>(context, enrol_policies);
-    case OperationKind::claims_report:
-      return decode_and_run<ClaimsReport>(context, report_encounter);
-    case OperationKind::claims_file:
-      return decode_and_run<ClaimsFile>(context, file_claims);
-    case OperationKind::claims_decide:
-      return decode_and_run<ClaimsDecide>(context, decide_claim);
-    case OperationKind::claims_supplement:
-      return decode_and_run<ClaimsSupplement>(context, supplement_claim);
-    case OperationKind::claims_withdraw:
-      return decode_and_run<ClaimsWithdraw>(context, withdraw_claim);
-    case OperationKind::claims_pay:
-      return decode_and_run<ClaimsPay>(context, pay_claim);
-    case OperationKind::claims_explained:
-      return decode_and_run<ClaimsExplained>(context, explain_claim);
-    case OperationKind::claims_request_review:
-      return decode_and_run<ClaimsRequestReview>(context, request_review);
-    case OperationKind::claims_late_countersign:
-      return decode_and_run<ClaimsLateCountersign>(context, countersign_late);
-    case OperationKind::catalog_publish:
-      return decode_and_run<CatalogPublish>(context, publish_catalog);
-    case OperationKind::system_sweep:
-      return decode_and_run<SystemSweep>(context, sweep_deadlines);
-    case OperationKind::records_list:
-      return decode_and_run<RecordsList>(context, record_list_query);
-    case OperationKind::records_deposit:
-      return decode_and_run<RecordsDeposit>(context, deposit_record);
-    case OperationKind::claims_ask:
-      return decode_and_run<ClaimsAsk>(context, ask_reporter);
-    case OperationKind::claims_not_received:
-      return decode_and_run<ClaimsNotReceived>(context, report_missing_delivery);
-    case OperationKind::claims_amend_discharge:
-      return decode_and_run<ClaimsAmendDischarge>(context, amend_discharge);
-    case OperationKind::claims_challenge:
-      return decode_and_run<ClaimsChallenge>(context, challenge_decision);
-    default:
-      ASSERT(false);  // is_executed() is true only for the kinds above
-      return Code::kind_reserved;
+  if (!is_executed(context.operation.kind, protocol)) {
+    return is_known(context.operation.kind, protocol) ? Code::kind_reserved : Code::kind_unknown;
   }
+  const auto found = std::ranges::find(kHandlers, kind, &Handler::kind);
+  ASSERT(found != kHandlers.end());  // is_executed() is true only for kinds with a handler
+  return found->run(context);
 }
 
 Bytes encode_receipt(ReceiptStatus status, Code code, std::vector<ledger::Event> events = {}) {

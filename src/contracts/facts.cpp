@@ -37,50 +37,18 @@ constexpr std::array kKinds2 = std::to_array<NumberRange>({{16, 19}, {215, 215},
 Error invalid(std::string what) { return fail(Errc::evidence_invalid, std::move(what)); }
 
 Result<void> write_facts(OperationKind kind, FactWriter& facts) {
-  switch (kind) {
-    case OperationKind::consent_give:
-    case OperationKind::consent_confirm:
-    case OperationKind::consent_revoke:
-    case OperationKind::consent_register_key:
-      return write_consent_facts(kind, facts);
-    case OperationKind::records_register:
-    case OperationKind::records_read:
-    case OperationKind::records_request:
-    case OperationKind::records_release:
-    case OperationKind::records_receive:
-      return write_records_facts(kind, facts);
-    case OperationKind::product_register:
-    case OperationKind::policies_enrol:
-      return write_policy_facts(kind, facts);
-    case OperationKind::claims_report:
-    case OperationKind::claims_file:
-      return write_claims_facts(kind, facts);
-    case OperationKind::claims_decide:
-    case OperationKind::claims_supplement:
-    case OperationKind::claims_withdraw:
-    case OperationKind::claims_pay:
-    case OperationKind::claims_explained:
-    case OperationKind::claims_request_review:
-    case OperationKind::claims_late_countersign:
-    case OperationKind::catalog_publish:
-    case OperationKind::system_sweep:
-      return write_decision_facts(kind, facts);
-    case OperationKind::records_list:
-    case OperationKind::records_deposit:
-      return facts.has_texts(2) ? write_records_facts(kind, facts) : ok();
-    case OperationKind::claims_amend_discharge:
-      return facts.has_texts(2) ? write_claims_facts(kind, facts) : ok();
-    case OperationKind::claims_ask:
-    case OperationKind::claims_not_received:
-    case OperationKind::claims_challenge:
-      return facts.has_texts(2) ? write_decision_facts(kind, facts) : ok();
-    default:
-      return ok();  // a kind of a later version has only the facts that the ledger adds
+  // Texts version 1 have no facts of the kinds that protocol version 2 added.
+  if (!facts.has_texts(2) && !is_executed(facts.operation().kind, 1)) return ok();
+  for (const auto handlers :
+       {consent_facts(), records_facts(), policy_facts(), claims_facts(), decision_facts()}) {
+    const auto found = std::ranges::find(handlers, kind, &FactHandler::kind);
+    if (found != handlers.end()) return found->write(facts);
   }
+  return ok();  // a kind of a later version has only the facts that the ledger adds
 }
 
 bool is_among(std::span<const NumberRange> ranges, std::uint16_t number) {
-  return std::any_of(ranges.begin(), ranges.end(), [&](const NumberRange& range) {
+  return std::ranges::any_of(ranges, [&](const NumberRange& range) {
     return range.first <= number && number <= range.last;
   });
 }
@@ -121,9 +89,8 @@ std::span<const NumberRange> fact_kinds(std::uint16_t texts) {
 
 const ledger::Cosignature* FactWriter::find_cosignature(ledger::Capacity capacity) const {
   const auto& all = operation_.cosignatures;
-  const auto found = std::find_if(all.begin(), all.end(), [&](const ledger::Cosignature& one) {
-    return one.capacity == capacity;
-  });
+  const auto found = std::ranges::find_if(
+      all, [&](const ledger::Cosignature& one) { return one.capacity == capacity; });
   return found == all.end() ? nullptr : &*found;
 }
 

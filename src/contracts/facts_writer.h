@@ -1,6 +1,8 @@
 /// Collects the facts of one operation. Internal to facts.
 #pragma once
 
+#include <concepts>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -76,12 +78,17 @@ class FactWriter {
   std::vector<ledger::Fact> facts_;
 };
 
-/// Each of them returns Errc::evidence_invalid if content or events do not fit the kind.
-Result<void> write_consent_facts(OperationKind kind, FactWriter& facts);
-Result<void> write_records_facts(OperationKind kind, FactWriter& facts);
-Result<void> write_policy_facts(OperationKind kind, FactWriter& facts);
-Result<void> write_claims_facts(OperationKind kind, FactWriter& facts);
-Result<void> write_decision_facts(OperationKind kind, FactWriter& facts);
+/// The function that adds the facts of one kind of operation. It returns Errc::evidence_invalid if
+/// content or events do not fit the kind.
+struct FactHandler {
+  OperationKind kind;
+  Result<void> (*write)(FactWriter&);
+};
+std::span<const FactHandler> consent_facts();
+std::span<const FactHandler> records_facts();
+std::span<const FactHandler> policy_facts();
+std::span<const FactHandler> claims_facts();
+std::span<const FactHandler> decision_facts();
 
 // Values as text.
 std::string subject_text(const SubjectId& subject);
@@ -114,6 +121,32 @@ Result<Body> fact_event(const FactWriter& facts) {
   auto body = find_event<Body>(facts.receipt());
   if (!body) return fail(Errc::evidence_invalid, "an event is missing from a receipt");
   return std::move(*body);
+}
+
+/// Calls a function with the content of the operation, with its event, or with both.
+template <typename Part>
+Result<void> decode_and_write(FactWriter& facts, void (*write)(FactWriter&, const Part&)) {
+  if constexpr (std::same_as<decltype(Part::kKind), const OperationKind>) {
+    TRY(const Part content, fact_content<Part>(facts));
+    write(facts, content);
+  } else {
+    TRY(const Part event, fact_event<Part>(facts));
+    write(facts, event);
+  }
+  return ok();
+}
+template <typename Content, typename Body>
+Result<void> decode_and_write(FactWriter& facts,
+                              void (*write)(FactWriter&, const Content&, const Body&)) {
+  TRY(const Content content, fact_content<Content>(facts));
+  TRY(const Body event, fact_event<Body>(facts));
+  write(facts, content, event);
+  return ok();
+}
+/// Such a function as FactHandler::write.
+template <auto write>
+Result<void> decoded(FactWriter& facts) {
+  return decode_and_write(facts, write);
 }
 
 }  // namespace baolian::contracts

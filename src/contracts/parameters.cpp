@@ -24,6 +24,13 @@ constexpr std::uint16_t number(ParameterId id) { return static_cast<std::uint16_
 constexpr std::uint16_t weight_id(std::uint16_t table, OperationKind kind) {
   return static_cast<std::uint16_t>(table + static_cast<std::uint16_t>(kind));
 }
+constexpr crypto::Parameter setting(ParameterId id, std::uint64_t value) {
+  return {number(id), value};
+}
+constexpr crypto::Parameter weight_of(std::uint16_t table, OperationKind kind,
+                                      std::uint64_t value) {
+  return {weight_id(table, kind), value};
+}
 
 /// Writes of one filing: claim, encounter_claim, insurer_claim, consent_claim, deadline and two log
 /// entries for each of at most 16 policies.
@@ -32,53 +39,51 @@ constexpr std::uint64_t kFilingWeight = kPoliciesPerSubjectMax * 7;
 // Ascending by id. A weight is the highest number of keys that the operation writes. A test
 // executes the largest operations and compares.
 constexpr std::array kDefaults{
-    crypto::Parameter{number(ParameterId::transaction_expiry_max_ms), 10 * kMinute},
-    crypto::Parameter{number(ParameterId::grant_automatic_ms), 2 * kMinute},
-    crypto::Parameter{number(ParameterId::grant_person_ms), 15 * kMinute},
-    crypto::Parameter{number(ParameterId::release_end_ms), kDay},
-    crypto::Parameter{number(ParameterId::filing_lapse_ms), 730 * kDay},
-    crypto::Parameter{number(ParameterId::insurer_request_ms), kDay},
-    crypto::Parameter{number(ParameterId::hospital_release_ms), kDay},
-    crypto::Parameter{number(ParameterId::insurer_decide_ms), 30 * kDay},
-    crypto::Parameter{number(ParameterId::transaction_weight_max), 12'500},
-    crypto::Parameter{number(ParameterId::block_weight_max), 50'000},
-    crypto::Parameter{number(ParameterId::person_paper_ms), 60 * kDay},
-    crypto::Parameter{number(ParameterId::insurer_review_ms), 30 * kDay},
-    crypto::Parameter{number(ParameterId::second_review_ms), 15 * kDay},
-    crypto::Parameter{number(ParameterId::insurer_pay_ms), 10 * kDay},
-    crypto::Parameter{number(ParameterId::insurer_explain_ms), 3 * kDay},
-    crypto::Parameter{number(ParameterId::countersign_silence_ms), kDay},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::consent_give), 3},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::consent_confirm), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::consent_revoke),
-                      2 + kClaimsPerConsentMax * 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::consent_register_key), 3},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_register), 2},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_read), 6},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_request), 11},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_release), 8},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_receive), 12},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::product_register), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::policies_enrol), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::catalog_publish), 2},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_report), 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_file), 3},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_decide), 8},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_supplement), 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_pay), 5},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_withdraw), 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_request_review), 3},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_late_countersign),
-                      2 + kPayoutLinesMax},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_explained), 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::system_sweep), 0},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::consent_confirm), 2},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::policies_enrol), 3},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::claims_report), 1},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::claims_decide), 1},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::system_sweep), 3},
-    crypto::Parameter{weight_id(kWeightFiling, OperationKind::claims_report), kFilingWeight},
-    crypto::Parameter{weight_id(kWeightFiling, OperationKind::claims_file), kFilingWeight},
+    setting(ParameterId::transaction_expiry_max_ms, 10 * kMinute),
+    setting(ParameterId::grant_automatic_ms, 2 * kMinute),
+    setting(ParameterId::grant_person_ms, 15 * kMinute),
+    setting(ParameterId::release_end_ms, kDay),
+    setting(ParameterId::filing_lapse_ms, 730 * kDay),
+    setting(ParameterId::insurer_request_ms, kDay),
+    setting(ParameterId::hospital_release_ms, kDay),
+    setting(ParameterId::insurer_decide_ms, 30 * kDay),
+    setting(ParameterId::transaction_weight_max, 12'500),
+    setting(ParameterId::block_weight_max, 50'000),
+    setting(ParameterId::person_paper_ms, 60 * kDay),
+    setting(ParameterId::insurer_review_ms, 30 * kDay),
+    setting(ParameterId::second_review_ms, 15 * kDay),
+    setting(ParameterId::insurer_pay_ms, 10 * kDay),
+    setting(ParameterId::insurer_explain_ms, 3 * kDay),
+    setting(ParameterId::countersign_silence_ms, kDay),
+    weight_of(kWeightBase, OperationKind::consent_give, 3),
+    weight_of(kWeightBase, OperationKind::consent_confirm, 1),
+    weight_of(kWeightBase, OperationKind::consent_revoke, 2 + kClaimsPerConsentMax * 4),
+    weight_of(kWeightBase, OperationKind::consent_register_key, 3),
+    weight_of(kWeightBase, OperationKind::records_register, 2),
+    weight_of(kWeightBase, OperationKind::records_read, 6),
+    weight_of(kWeightBase, OperationKind::records_request, 11),
+    weight_of(kWeightBase, OperationKind::records_release, 8),
+    weight_of(kWeightBase, OperationKind::records_receive, 12),
+    weight_of(kWeightBase, OperationKind::product_register, 1),
+    weight_of(kWeightBase, OperationKind::policies_enrol, 1),
+    weight_of(kWeightBase, OperationKind::catalog_publish, 2),
+    weight_of(kWeightBase, OperationKind::claims_report, 4),
+    weight_of(kWeightBase, OperationKind::claims_file, 3),
+    weight_of(kWeightBase, OperationKind::claims_decide, 8),
+    weight_of(kWeightBase, OperationKind::claims_supplement, 4),
+    weight_of(kWeightBase, OperationKind::claims_pay, 5),
+    weight_of(kWeightBase, OperationKind::claims_withdraw, 4),
+    weight_of(kWeightBase, OperationKind::claims_request_review, 3),
+    weight_of(kWeightBase, OperationKind::claims_late_countersign, 2 + kPayoutLinesMax),
+    weight_of(kWeightBase, OperationKind::claims_explained, 4),
+    weight_of(kWeightBase, OperationKind::system_sweep, 0),
+    weight_of(kWeightLine, OperationKind::consent_confirm, 2),
+    weight_of(kWeightLine, OperationKind::policies_enrol, 3),
+    weight_of(kWeightLine, OperationKind::claims_report, 1),
+    weight_of(kWeightLine, OperationKind::claims_decide, 1),
+    weight_of(kWeightLine, OperationKind::system_sweep, 3),
+    weight_of(kWeightFiling, OperationKind::claims_report, kFilingWeight),
+    weight_of(kWeightFiling, OperationKind::claims_file, kFilingWeight),
 };
 
 /// Writes of a voided decision, without its invoices and accumulators.
@@ -94,42 +99,48 @@ constexpr std::uint64_t kGovernanceWeight = 400;
 
 // Parameters that protocol version 2 adds or raises, ascending by id.
 constexpr std::array kDefaults2{
-    crypto::Parameter{number(ParameterId::regulator_silence_ms), kDay},
-    crypto::Parameter{number(ParameterId::challenge_ms), 5 * kDay},
-    crypto::Parameter{number(ParameterId::cover_days_min), 28},
-    crypto::Parameter{number(ParameterId::approval_percent), 0},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_propose), kGovernanceWeight},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_approve), kGovernanceWeight},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_reject), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_enrol_member), 2},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_suspend_member), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_rotate_key), 3},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_withdraw), 1},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_apply), kGovernanceWeight},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_node_synced), 4},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::membership_emergency),
-                      kGovernanceWeight},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_release), 11},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_receive), 13},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_list), 2},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::records_deposit), 8},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_decide), 10},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_amend_discharge), kAmendWeight},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_late_countersign),
-                      4 + kPayoutLinesMax},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_challenge),
-                      kChallengeWeight + kPayoutLinesMax + kAccumulatorsMax},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_ask), 2},
-    crypto::Parameter{weight_id(kWeightBase, OperationKind::claims_not_received), 8},
-    crypto::Parameter{weight_id(kWeightLine, OperationKind::system_sweep), 6},
+    setting(ParameterId::regulator_silence_ms, kDay),
+    setting(ParameterId::challenge_ms, 5 * kDay),
+    setting(ParameterId::cover_days_min, 28),
+    setting(ParameterId::approval_percent, 0),
+    weight_of(kWeightBase, OperationKind::membership_propose, kGovernanceWeight),
+    weight_of(kWeightBase, OperationKind::membership_approve, kGovernanceWeight),
+    weight_of(kWeightBase, OperationKind::membership_reject, 1),
+    weight_of(kWeightBase, OperationKind::membership_enrol_member, 2),
+    weight_of(kWeightBase, OperationKind::membership_suspend_member, 1),
+    weight_of(kWeightBase, OperationKind::membership_rotate_key, 3),
+    weight_of(kWeightBase, OperationKind::membership_withdraw, 1),
+    weight_of(kWeightBase, OperationKind::membership_apply, kGovernanceWeight),
+    weight_of(kWeightBase, OperationKind::membership_node_synced, 4),
+    weight_of(kWeightBase, OperationKind::membership_emergency, kGovernanceWeight),
+    weight_of(kWeightBase, OperationKind::records_release, 11),
+    weight_of(kWeightBase, OperationKind::records_receive, 13),
+    weight_of(kWeightBase, OperationKind::records_list, 2),
+    weight_of(kWeightBase, OperationKind::records_deposit, 8),
+    weight_of(kWeightBase, OperationKind::claims_decide, 10),
+    weight_of(kWeightBase, OperationKind::claims_amend_discharge, kAmendWeight),
+    weight_of(kWeightBase, OperationKind::claims_late_countersign, 4 + kPayoutLinesMax),
+    weight_of(kWeightBase, OperationKind::claims_challenge,
+              kChallengeWeight + kPayoutLinesMax + kAccumulatorsMax),
+    weight_of(kWeightBase, OperationKind::claims_ask, 2),
+    weight_of(kWeightBase, OperationKind::claims_not_received, 8),
+    weight_of(kWeightLine, OperationKind::system_sweep, 6),
 };
 
 template <typename Table>
 const crypto::Parameter* find_in(const Table& table, std::uint16_t id) {
-  const auto found = std::lower_bound(
-      table.begin(), table.end(), id,
-      [](const crypto::Parameter& p, std::uint16_t wanted) { return p.id < wanted; });
+  const auto found = std::ranges::lower_bound(table, id, {}, &crypto::Parameter::id);
   return found != table.end() && found->id == id ? &*found : nullptr;
+}
+
+/// Replaces or inserts a parameter in a list that ascends by id.
+void put_parameter(std::vector<crypto::Parameter>& list, const crypto::Parameter& one) {
+  const auto at = std::ranges::lower_bound(list, one.id, {}, &crypto::Parameter::id);
+  if (at != list.end() && at->id == one.id) {
+    at->value = one.value;
+  } else {
+    list.insert(at, one);
+  }
 }
 
 std::uint64_t look_up(const crypto::EpochRecord& epoch, std::uint16_t id) {
@@ -183,15 +194,7 @@ std::optional<Lines> count_lines(const ledger::Operation& operation) {
 std::vector<crypto::Parameter> default_parameters(std::uint16_t protocol_version) {
   std::vector<crypto::Parameter> out(kDefaults.begin(), kDefaults.end());
   if (protocol_version < 2) return out;
-  for (const crypto::Parameter& one : kDefaults2) {
-    const auto at = std::lower_bound(out.begin(), out.end(), one.id,
-                                     [](const auto& p, std::uint16_t id) { return p.id < id; });
-    if (at != out.end() && at->id == one.id) {
-      at->value = one.value;
-    } else {
-      out.insert(at, one);
-    }
-  }
+  for (const crypto::Parameter& one : kDefaults2) put_parameter(out, one);
   return out;
 }
 
@@ -199,14 +202,7 @@ bool set_parameters(crypto::EpochRecord& epoch, const std::vector<crypto::Parame
   const auto known = default_parameters(epoch.protocol_version);
   for (const crypto::Parameter& value : values) {
     if (find_in(known, value.id) == nullptr) return false;
-    const auto at =
-        std::lower_bound(epoch.parameters.begin(), epoch.parameters.end(), value.id,
-                         [](const auto& one, std::uint16_t wanted) { return one.id < wanted; });
-    if (at != epoch.parameters.end() && at->id == value.id) {
-      at->value = value.value;
-    } else {
-      epoch.parameters.insert(at, value);
-    }
+    put_parameter(epoch.parameters, value);
   }
   const std::uint64_t of_transaction = parameter(epoch, ParameterId::transaction_weight_max);
   return parameter(epoch, ParameterId::approval_percent) <= 100 &&

@@ -42,4 +42,14 @@ std::optional<DecisionState> find_decision(const ledger::StateReader& state, con
   return ledger::read_as<DecisionState>(state, keys::decision(claim, number));
 }
 
+std::vector<NodeState> stored_nodes(const ledger::StateReader& state) {
+  std::vector<NodeState> out;
+  ledger::for_each_row(state, keys::nodes(), [&](const ledger::KeyValue& row) {
+    auto node = decode<NodeState>(row.value);
+    ASSERT(node.has_value());
+    out.push_back(*std::move(node));
+  });
+  return out;
+}
+
 }  // namespace baolian::contracts

@@ -27,5 +27,7 @@ std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const
 std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id);
 std::optional<DecisionState> find_decision(const ledger::StateReader& state, const ClaimId& claim,
                                            std::uint16_t number);
+/// All rows node/, ascending by consensus key. There are none before protocol version 2.
+std::vector<NodeState> stored_nodes(const ledger::StateReader& state);
 
 }  // namespace baolian::contracts

@@ -133,13 +133,9 @@ std::optional<Deadline> read_deadline(BytesView key) {
   constexpr std::size_t kTimeSize = 8;
   if (key.size() != prefix + kTimeSize + ClaimId::kSize + 1) return std::nullopt;
   if (!is_enum_value<DeadlineKind>(key.back())) return std::nullopt;
-  Deadline out;
-  for (std::size_t i = 0; i < kTimeSize; ++i) {
-    out.time.value = out.time.value << 8 | key[prefix + i];
-  }
-  out.claim = ClaimId::from(key.subspan(prefix + kTimeSize, ClaimId::kSize));
-  out.kind = static_cast<DeadlineKind>(key.back());
-  return out;
+  return Deadline{TimeMs{read_big_endian(key.subspan(prefix, kTimeSize))},
+                  ClaimId::from(key.subspan(prefix + kTimeSize, ClaimId::kSize)),
+                  static_cast<DeadlineKind>(key.back())};
 }
 
 Bytes decision(const ClaimId& claim, std::uint16_t number) {

@@ -25,7 +25,7 @@ bool fits_totals(const BillSupplement& supplement, const std::vector<BillItem>& 
   ItemSums sums(invoices.size());
   for (const BillItem& one : items) sums.add(one);
   for (const Item& item : supplement.items) sums.add({&item, item.catalogue_class, {}});
-  return std::all_of(supplement.items.begin(), supplement.items.end(), [&](const Item& item) {
+  return std::ranges::all_of(supplement.items, [&](const Item& item) {
     const auto& total = invoices[item.invoice].total;
     return !total || sums.sum(item.invoice) <= *total;
   });
@@ -54,7 +54,7 @@ std::vector<const BillItem*> large_enough(std::vector<const BillItem*> charges,
   const auto is_small = [&](const BillItem* charge) {
     return charge->item->amount.value_or(0) < credit.item->amount.value_or(0);
   };
-  if (!std::all_of(charges.begin(), charges.end(), is_small)) std::erase_if(charges, is_small);
+  if (!std::ranges::all_of(charges, is_small)) std::erase_if(charges, is_small);
   return charges;
 }
 
@@ -70,7 +70,7 @@ void settle_credits(std::uint16_t engine, std::vector<BillItem>& items) {
     return key;
   };
   const bool has_credits =
-      std::any_of(items.begin(), items.end(), [](const BillItem& one) { return one.is_credit; });
+      std::ranges::any_of(items, [](const BillItem& one) { return one.is_credit; });
   std::map<decltype(key_of(items.front())), std::vector<const BillItem*>> charges_of;
   for (const BillItem& one : items) {
     if (has_credits && !one.is_credit) charges_of[key_of(one)].push_back(&one);
@@ -82,7 +82,7 @@ void settle_credits(std::uint16_t engine, std::vector<BillItem>& items) {
     const std::vector<const BillItem*> charges =
         engine < 3 ? first_charge(same->second) : large_enough(same->second, credit);
     if (charges.empty()) continue;
-    const auto all = [&](auto holds) { return std::all_of(charges.begin(), charges.end(), holds); };
+    const auto all = [&](auto holds) { return std::ranges::all_of(charges, holds); };
     const CatalogueClass charged = charges.front()->catalogue_class;
     credit.is_refused =
         credit.is_refused || all([](const BillItem* one) { return one->is_refused; });
@@ -130,18 +130,16 @@ bool is_usable(const BillSupplement& supplement, const std::vector<BillItem>& it
     // Classes are sorted by item, so equal items are adjacent.
     if (i > 0 && supplement.item_classes[i - 1].item >= set.item) return false;
   }
-  const bool is_whole = std::all_of(
-      supplement.items.begin(), supplement.items.end(),
-      [&](const Item& item) { return item.invoice < invoices.size() && item.amount.has_value(); });
+  const bool is_whole = std::ranges::all_of(supplement.items, [&](const Item& item) {
+    return item.invoice < invoices.size() && item.amount.has_value();
+  });
   return is_whole && fits_totals(supplement, items, invoices);
 }
 
 }  // namespace
 
 std::uint64_t Accumulators::value(std::uint16_t id) const {
-  const auto found = std::lower_bound(
-      values.begin(), values.end(), id,
-      [](const AccumulatorValue& v, std::uint16_t wanted) { return v.id < wanted; });
+  const auto found = std::ranges::lower_bound(values, id, {}, &AccumulatorValue::id);
   return found != values.end() && found->id == id ? found->amount : 0;
 }
 

@@ -44,9 +44,7 @@ Result<void> check_entry(const MapEntry& entry) {
 Transcoding CodeMap::lookup(std::string_view system, std::string_view code) const {
   if (system == target.system) return {Relation::exact, {std::string(code)}};
   if (system != source.system) return {};
-  const auto found =
-      std::lower_bound(entries.begin(), entries.end(), code,
-                       [](const MapEntry& entry, std::string_view c) { return entry.source < c; });
+  const auto found = std::ranges::lower_bound(entries, code, {}, &MapEntry::source);
   if (found == entries.end() || found->source != code) return {};
   Transcoding out{found->relation, {}};
   for (const MapTarget& one : found->targets) out.codes.push_back(one.code);
@@ -58,9 +56,8 @@ Transcoding CodeMap::lookup_normalized(std::string_view system, std::string_view
   if (!same_normalized(system, source.system)) return {};
   Transcoding out = lookup(source.system, code);
   if (out.codes.empty() && out.relation == Relation::none) {
-    const auto found = std::find_if(entries.begin(), entries.end(), [&](const MapEntry& entry) {
-      return same_normalized(entry.source, code);
-    });
+    const auto found = std::ranges::find_if(
+        entries, [&](const MapEntry& entry) { return same_normalized(entry.source, code); });
     if (found != entries.end()) out = lookup(source.system, found->source);
   }
   for (std::string& one : out.codes) one = normalized(one);

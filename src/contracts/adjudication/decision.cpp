@@ -25,35 +25,20 @@ Accumulators looked_at(const DecisionInput& input) {
   return out;
 }
 
-std::uint64_t billed_total(const ClaimPayload& payload) {
-  std::uint64_t out = 0;
-  for (const Invoice& invoice : payload.invoices) {
-    out = add_limited(out, std::min(invoice.total.value_or(0), kExpenseMax + 1));
-  }
-  return out;
-}
-
-void set_reasons(Decision& out, std::vector<DecisionReason> reasons) {
+Decision conclude(Decision out, Outcome outcome, std::vector<DecisionReason> reasons,
+                  Findings& findings) {
   std::sort(reasons.begin(), reasons.end());
   reasons.erase(std::unique(reasons.begin(), reasons.end()), reasons.end());
   if (reasons.size() > kReasonsMax) reasons.resize(kReasonsMax);
-  out.reasons = std::move(reasons);
-}
-
-Decision wait(Decision out, Outcome outcome, std::vector<DecisionReason> reasons,
-              Findings& findings) {
   out.outcome = outcome;
-  set_reasons(out, std::move(reasons));
+  out.reasons = std::move(reasons);
   out.trace = std::move(findings.trace);
   return out;
 }
 
 Decision pay_nothing(Decision out, std::vector<DecisionReason> reasons, Findings& findings) {
-  out.outcome = Outcome::payable;
   out.withheld = Withheld::provisional;
-  set_reasons(out, std::move(reasons));
-  out.trace = std::move(findings.trace);
-  return out;
+  return conclude(std::move(out), Outcome::payable, std::move(reasons), findings);
 }
 
 /// The reasons that remain after a person accepted the bill. Those that the ruling settled are
@@ -81,8 +66,8 @@ bool is_large(const DecisionInput& input, const Decision& decision) {
 }
 
 bool has_totals(const ClaimPayload& payload) {
-  return std::all_of(payload.invoices.begin(), payload.invoices.end(),
-                     [](const Invoice& invoice) { return invoice.total.has_value(); });
+  return std::ranges::all_of(payload.invoices,
+                             [](const Invoice& invoice) { return invoice.total.has_value(); });
 }
 
 Decision pay_by_product(const DecisionInput& input, const AssembledBill& bill, Decision out,
@@ -93,21 +78,17 @@ Decision pay_by_product(const DecisionInput& input, const AssembledBill& bill, D
   if (dates.stay_excluded) return pay_nothing(std::move(out), std::move(reasons), findings);
   const Decision undecided = out;
   if (!compute_payout(input, bill, dates, findings, out)) {
-    return wait(std::move(out), Outcome::needs_person, {{ReasonCode::amount_too_large, 0}},
-                findings);
+    return conclude(std::move(out), Outcome::needs_person, {{ReasonCode::amount_too_large, 0}},
+                    findings);
   }
   if (is_large(input, out)) {
-    return wait(undecided, Outcome::needs_person, {{ReasonCode::payout_large, 0}}, findings);
+    return conclude(undecided, Outcome::needs_person, {{ReasonCode::payout_large, 0}}, findings);
   }
-  out.outcome = Outcome::payable;
   if (out.payable == out.billed && has_totals(input.payload)) {
-    out.withheld = Withheld::none;
-  } else {
-    out.withheld = reasons.empty() ? Withheld::declared : Withheld::provisional;
-    set_reasons(out, std::move(reasons));
+    return conclude(std::move(out), Outcome::payable, {}, findings);
   }
-  out.trace = std::move(findings.trace);
-  return out;
+  out.withheld = reasons.empty() ? Withheld::declared : Withheld::provisional;
+  return conclude(std::move(out), Outcome::payable, std::move(reasons), findings);
 }
 
 /// The outcome if the bill must wait for paper or a person; nullopt if it can be decided.
@@ -141,11 +122,12 @@ Decision decide_compared(const DecisionInput& input) {
     return pay_nothing(std::move(out), {{ReasonCode::declined_by_person, 0}}, findings);
   }
   if (input.ruling && input.ruling->verdict == ReviewDecision::ask_paper) {
-    return wait(std::move(out), Outcome::needs_paper, {{ReasonCode::asked_by_person, 0}}, findings);
+    return conclude(std::move(out), Outcome::needs_paper, {{ReasonCode::asked_by_person, 0}},
+                    findings);
   }
   if (!amounts_computable(input, bill)) {
-    return wait(std::move(out), Outcome::needs_person, {{ReasonCode::amount_too_large, 0}},
-                findings);
+    return conclude(std::move(out), Outcome::needs_person, {{ReasonCode::amount_too_large, 0}},
+                    findings);
   }
   check_amounts(input, bill, findings);
   for (const std::uint32_t index : bill.unusable) {
@@ -166,7 +148,7 @@ Decision decide_compared(const DecisionInput& input) {
       if (*outcome == Outcome::needs_person) {
         reasons.insert(reasons.end(), findings.persons.begin(), findings.persons.end());
       }
-      return wait(std::move(out), *outcome, std::move(reasons), findings);
+      return conclude(std::move(out), *outcome, std::move(reasons), findings);
     }
   }
   return pay_by_product(input, bill, std::move(out), findings);
@@ -180,6 +162,18 @@ void Findings::paper(ReasonCode code, std::size_t detail) {
 
 void Findings::person(ReasonCode code, std::size_t detail) {
   persons.push_back({code, static_cast<std::uint32_t>(detail)});
+}
+
+void Findings::step(std::uint16_t rule, TraceResult result, std::vector<TraceInput> inputs) {
+  trace.push_back({rule, 1, result, std::move(inputs)});
+}
+
+std::uint64_t billed_total(const ClaimPayload& payload) {
+  std::uint64_t out = 0;
+  for (const Invoice& invoice : payload.invoices) {
+    out = add_limited(out, std::min(invoice.total.value_or(0), kExpenseMax + 1));
+  }
+  return out;
 }
 
 DecisionInput with_product(const DecisionInput& input, const Product& product) {

@@ -115,10 +115,8 @@ class Explanation {
   }
 
   std::int64_t input(const TraceStep& step, std::string_view wanted) const {
-    for (const TraceInput& one : step.inputs) {
-      if (one.name == wanted) return one.value;
-    }
-    return -1;
+    const auto found = std::ranges::find(step.inputs, wanted, &TraceInput::name);
+    return found == step.inputs.end() ? -1 : found->value;
   }
 
   /// The days of cover or waiting period that a reason about dates refers to.
@@ -141,9 +139,8 @@ class Explanation {
   }
 
   std::size_t computed_liabilities() const {
-    return static_cast<std::size_t>(
-        std::count_if(product_.liabilities.begin(), product_.liabilities.end(),
-                      [&](const Liability& one) { return has_line(decision_, one); }));
+    return static_cast<std::size_t>(std::ranges::count_if(
+        product_.liabilities, [&](const Liability& one) { return has_line(decision_, one); }));
   }
 
   std::string shortfall_text(const Shortfall& one) const {
@@ -246,10 +243,8 @@ class Explanation {
   }
 
   void payout_line(const DecisionLine& one) {
-    const auto found =
-        std::find_if(product_.liabilities.begin(), product_.liabilities.end(),
-                     [&](const Liability& liability) { return liability.id == one.liability; });
-    if (found == product_.liabilities.end()) return;
+    const Liability* found = product_.find_liability(one.liability);
+    if (found == nullptr) return;
     const DeductibleGroup* group = product_.find_group(found->group);
     if (group == nullptr) {
       line({"  票据 {}，责任“{}”：工作人员认定的费用 {}，实付 {}。",

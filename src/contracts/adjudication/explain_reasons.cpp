@@ -132,8 +132,8 @@ std::string subject_text(const Product& product, const ClaimPayload& payload,
     case Subject::diagnosis:
       return detail < payload.diagnoses.size() ? payload.diagnoses[detail].code : "-";
     case Subject::liability:
-      for (const Liability& liability : product.liabilities) {
-        if (liability.id == detail) return zh ? liability.name.zh : liability.name.en;
+      if (const Liability* found = product.find_liability(detail)) {
+        return zh ? found->name.zh : found->name.en;
       }
       return "-";
     case Subject::supplement:

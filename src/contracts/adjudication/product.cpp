@@ -97,17 +97,21 @@ bool CodeRange::contains(std::string_view code_system, std::string_view code) co
 
 bool Liability::takes_codes(const std::vector<CodedValue>& codes) const {
   const auto holds = [&](const CodeRange& range) {
-    return std::any_of(codes.begin(), codes.end(),
-                       [&](const CodedValue& one) { return range.contains(one.system, one.code); });
+    return std::ranges::any_of(
+        codes, [&](const CodedValue& one) { return range.contains(one.system, one.code); });
   };
-  if (std::any_of(not_covered.begin(), not_covered.end(), holds)) return false;
-  return covered.empty() || std::any_of(covered.begin(), covered.end(), holds);
+  if (std::ranges::any_of(not_covered, holds)) return false;
+  return covered.empty() || std::ranges::any_of(covered, holds);
 }
 
 const DeductibleGroup* Product::find_group(std::uint16_t id) const {
-  const auto found = std::find_if(groups.begin(), groups.end(),
-                                  [&](const DeductibleGroup& group) { return group.id == id; });
+  const auto found = std::ranges::find(groups, id, &DeductibleGroup::id);
   return found == groups.end() ? nullptr : &*found;
+}
+
+const Liability* Product::find_liability(std::uint32_t id) const {
+  const auto found = std::ranges::find(liabilities, id, &Liability::id);
+  return found == liabilities.end() ? nullptr : &*found;
 }
 
 Product Product::with_comparable_codes(std::uint16_t engine) const {
@@ -160,10 +164,9 @@ Hash product_content_hash(const Product& product) {
 }
 
 bool is_order_free(const Product& product) {
-  const bool yearly =
-      std::all_of(product.groups.begin(), product.groups.end(), [](const DeductibleGroup& group) {
-        return group.scope == DeductibleScope::policy_year || group.amount == 0;
-      });
+  const bool yearly = std::ranges::all_of(product.groups, [](const DeductibleGroup& group) {
+    return group.scope == DeductibleScope::policy_year || group.amount == 0;
+  });
   // The payout of the first of several liabilities would depend on earlier bills, and the next one
   // gets only the remaining balance.
   return yearly && product.liabilities.size() == 1 &&

@@ -201,6 +201,7 @@ struct Product {
   };
 
   const DeductibleGroup* find_group(std::uint16_t id) const;
+  const Liability* find_liability(std::uint32_t id) const;
   /// A copy in which all code ranges have the form that this version of the engine compares.
   Product with_comparable_codes(std::uint16_t engine) const;
 };

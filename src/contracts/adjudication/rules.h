@@ -16,6 +16,9 @@ namespace baolian::contracts {
 /// kExpenseMax + 1.
 std::uint64_t add_limited(std::uint64_t a, std::uint64_t b);
 
+/// The sum of the invoices' totals, by add_limited().
+std::uint64_t billed_total(const ClaimPayload& payload);
+
 /// One line of the bill, with the class from the payload, a supplement or a person's entry.
 struct BillItem {
   const Item* item = nullptr;
@@ -67,6 +70,7 @@ struct Findings {
 
   void paper(ReasonCode code, std::size_t detail);
   void person(ReasonCode code, std::size_t detail);
+  void step(std::uint16_t rule, TraceResult result, std::vector<TraceInput> inputs);
 };
 
 /// Whether all amounts and sums are at most kExpenseMax. Otherwise nothing may be computed with
@@ -90,6 +94,8 @@ struct DateFinding {
   std::vector<DecisionReason> reasons;  ///< why the payout is reduced
   bool stay_excluded = false;           ///< the cover does not include the stay
   std::vector<bool> excluded_items;     ///< one entry for each item; empty = none is excluded
+
+  bool excludes(std::size_t item) const { return !excluded_items.empty() && excluded_items[item]; }
 };
 DateFinding check_dates(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 

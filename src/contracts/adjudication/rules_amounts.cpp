@@ -93,10 +93,8 @@ void check_classes(const DecisionInput& input, const AssembledBill& bill, Findin
     findings.paper(ReasonCode::class_unknown, i);
     ++unknown;
   }
-  findings.trace.push_back({1,
-                            1,
-                            unknown > 0 ? TraceResult::paper : TraceResult::passed,
-                            {{"items_of_unknown_class", unknown}}});
+  findings.step(1, unknown > 0 ? TraceResult::paper : TraceResult::passed,
+                {{"items_of_unknown_class", unknown}});
 }
 
 }  // namespace
@@ -106,25 +104,23 @@ std::uint64_t add_limited(std::uint64_t a, std::uint64_t b) {
 }
 
 bool amounts_computable(const DecisionInput& input, const AssembledBill& bill) {
-  std::uint64_t billed = 0;
   for (const Invoice& invoice : input.payload.invoices) {
     for (const auto& amount : {invoice.total, invoice.basic_pool, invoice.serious_illness,
                                invoice.aid, invoice.account, invoice.cash, invoice.rest}) {
       if (!small(amount)) return false;
     }
     if (!small(known_parts(invoice))) return false;
-    billed = add_limited(billed, invoice.total.value_or(0));
   }
   const ItemSums sums = item_sums(input, bill);
   for (std::size_t i = 0; i < input.payload.invoices.size(); ++i) {
     if (!sums.is_computable(i)) return false;
   }
   const auto& kept = input.accumulators;
-  return small(billed) && small(kept.total_paid) &&
-         std::all_of(input.invoices.begin(), input.invoices.end(),
-                     [](const InvoiceBalance& one) { return small(one.balance); }) &&
-         std::all_of(kept.values.begin(), kept.values.end(),
-                     [](const AccumulatorValue& one) { return small(one.amount); });
+  return small(billed_total(input.payload)) && small(kept.total_paid) &&
+         std::ranges::all_of(input.invoices,
+                             [](const InvoiceBalance& one) { return small(one.balance); }) &&
+         std::ranges::all_of(kept.values,
+                             [](const AccumulatorValue& one) { return small(one.amount); });
 }
 
 void check_amounts(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {

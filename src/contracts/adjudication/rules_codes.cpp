@@ -53,8 +53,8 @@ struct ComparedDiagnosis {
 
   bool is_mapped() const { return !mapped.empty(); }
   bool is_written_in(std::string_view system) const {
-    return std::any_of(written.begin(), written.end(),
-                       [&](const CodedValue& one) { return one.system == system; });
+    return std::ranges::any_of(written,
+                               [&](const CodedValue& one) { return one.system == system; });
   }
 };
 
@@ -63,12 +63,13 @@ bool is_excluded(const CodeRange& range, const ComparedDiagnosis& diagnosis) {
   // If the hospital used a code of the range's system, that code is compared. Otherwise the code
   // from the map replaces the written one.
   if (!diagnosis.is_written_in(range.system) && diagnosis.is_mapped()) {
-    return std::any_of(
-        diagnosis.mapped.begin(), diagnosis.mapped.end(),
-        [&](const std::string& one) { return range.contains(diagnosis.map_system, one); });
+    return std::ranges::any_of(diagnosis.mapped, [&](const std::string& one) {
+      return range.contains(diagnosis.map_system, one);
+    });
   }
-  return std::any_of(diagnosis.written.begin(), diagnosis.written.end(),
-                     [&](const CodedValue& one) { return range.contains(one.system, one.code); });
+  return std::ranges::any_of(diagnosis.written, [&](const CodedValue& one) {
+    return range.contains(one.system, one.code);
+  });
 }
 
 /// Engine 3: no code hides another one. Each counts with its targets, also each half of a pair.
@@ -141,12 +142,10 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
     }
     const bool ambiguous = found.relation == Relation::ambiguous;
     if (ambiguous) findings.person(ReasonCode::diagnosis_ambiguous, index);
-    findings.trace.push_back({11,
-                              1,
-                              ambiguous ? TraceResult::person : TraceResult::passed,
-                              {{"diagnosis", detail},
-                               {"relation", static_cast<std::int64_t>(found.relation)},
-                               {"targets", static_cast<std::int64_t>(found.codes.size())}}});
+    findings.step(11, ambiguous ? TraceResult::person : TraceResult::passed,
+                  {{"diagnosis", detail},
+                   {"relation", static_cast<std::int64_t>(found.relation)},
+                   {"targets", static_cast<std::int64_t>(found.codes.size())}});
     if (ambiguous) return;
   }
   if (excluded.empty()) return;
@@ -155,19 +154,15 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
                        : std::ranges::any_of(excluded, [&](const CodeRange& range) {
                            return is_excluded(range, compared);
                          });
-  const bool known = std::all_of(excluded.begin(), excluded.end(), [&](const CodeRange& range) {
-    return is_comparable(range, compared);
-  });
+  const bool known = std::ranges::all_of(
+      excluded, [&](const CodeRange& range) { return is_comparable(range, compared); });
   if (hit) {
     findings.person(ReasonCode::diagnosis_excluded, index);
   } else if (!known) {
     findings.person(ReasonCode::diagnosis_unmapped, index);
   }
-  findings.trace.push_back(
-      {10,
-       1,
-       hit || !known ? TraceResult::person : TraceResult::passed,
-       {{"diagnosis", detail}, {"excluded", hit ? 1 : 0}, {"comparable", known ? 1 : 0}}});
+  findings.step(10, hit || !known ? TraceResult::person : TraceResult::passed,
+                {{"diagnosis", detail}, {"excluded", hit ? 1 : 0}, {"comparable", known ? 1 : 0}});
 }
 
 /// Whether the item may belong to a liability that a person decides.
@@ -197,14 +192,11 @@ void check_codes(const DecisionInput& input, const AssembledBill& bill, Findings
   }
   for (const Liability& liability : input.product.liabilities) {
     if (liability.decider != Decider::person) continue;
-    const auto items =
-        std::count_if(bill.items.begin(), bill.items.end(),
-                      [&](const BillItem& one) { return touches(liability, one, input.engine); });
+    const auto items = std::ranges::count_if(
+        bill.items, [&](const BillItem& one) { return touches(liability, one, input.engine); });
     if (items > 0) findings.person(ReasonCode::liability_by_person, liability.id);
-    findings.trace.push_back({10,
-                              1,
-                              items > 0 ? TraceResult::person : TraceResult::passed,
-                              {{"liability", liability.id}, {"items", items}}});
+    findings.step(10, items > 0 ? TraceResult::person : TraceResult::passed,
+                  {{"liability", liability.id}, {"items", items}});
   }
 }
 

@@ -43,11 +43,9 @@ void check_enrolment(const DecisionInput& input, Findings& findings) {
   if (input.engine < 2) return;
   const bool is_before = input.payload.admitted_day < input.policy.enrolled_day;
   if (is_before) findings.person(ReasonCode::stay_before_enrolment, 0);
-  findings.trace.push_back({12,
-                            1,
-                            is_before ? TraceResult::person : TraceResult::passed,
-                            {{"admitted_day", input.payload.admitted_day},
-                             {"enrolled_day", input.policy.enrolled_day}}});
+  findings.step(
+      12, is_before ? TraceResult::person : TraceResult::passed,
+      {{"admitted_day", input.payload.admitted_day}, {"enrolled_day", input.policy.enrolled_day}});
 }
 
 DateFinding check_dates(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {
@@ -73,14 +71,12 @@ DateFinding check_dates(const DecisionInput& input, const AssembledBill& bill, F
         break;
     }
   }
-  findings.trace.push_back({2,
-                            1,
-                            out.reasons.empty() ? TraceResult::passed : TraceResult::withheld,
-                            {{"admitted_day", payload.admitted_day},
-                             {"discharged_day", payload.discharged_day},
-                             {"cover_from_day", input.policy.from_day},
-                             {"cover_to_day", input.policy.to_day},
-                             {"waiting_days", input.product.waiting_days}}});
+  findings.step(2, out.reasons.empty() ? TraceResult::passed : TraceResult::withheld,
+                {{"admitted_day", payload.admitted_day},
+                 {"discharged_day", payload.discharged_day},
+                 {"cover_from_day", input.policy.from_day},
+                 {"cover_to_day", input.policy.to_day},
+                 {"waiting_days", input.product.waiting_days}});
   return out;
 }
 

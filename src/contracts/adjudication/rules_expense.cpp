@@ -31,8 +31,7 @@ void deduct(std::uint64_t& amount, std::uint64_t& paid) {
 }
 
 bool is_counted(const DateFinding& dates, const BillItem& one, std::size_t index) {
-  return one.item->amount && !one.is_refused &&
-         (dates.excluded_items.empty() || !dates.excluded_items[index]);
+  return one.item->amount && !one.is_refused && !dates.excludes(index);
 }
 
 /// The liability that the item belongs to; end if there is none. Liabilities for which a person
@@ -40,7 +39,7 @@ bool is_counted(const DateFinding& dates, const BillItem& one, std::size_t index
 std::vector<Liability>::const_iterator owner_of(const DecisionInput& input, const BillItem& one) {
   const auto& liabilities = input.product.liabilities;
   const auto find = [&](Decider decider) {
-    return std::find_if(liabilities.begin(), liabilities.end(), [&](const Liability& liability) {
+    return std::ranges::find_if(liabilities, [&](const Liability& liability) {
       return liability.decider == decider && is_computed(input, liability) &&
              is_eligible(liability, one);
     });
@@ -57,8 +56,7 @@ std::vector<ByCatalogue> items_by_owner(const DecisionInput& input, const Assemb
   std::vector<ByCatalogue> out(liabilities.size() + 2, ByCatalogue(input.payload.invoices.size()));
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const BillItem& one = bill.items[i];
-    const bool is_covered = dates.excluded_items.empty() || !dates.excluded_items[i];
-    if (!is_covered && input.engine >= 3) {
+    if (dates.excludes(i) && input.engine >= 3) {
       out.front().add(one);
       continue;
     }
@@ -130,8 +128,7 @@ void check_returns(const DecisionInput& input, const AssembledBill& bill, Findin
     const BillItem& one = bill.items[i];
     return std::tuple(one.item->invoice, std::set(one.codes.begin(), one.codes.end()),
                       one.item->code.empty() ? normalized(one.item->name) : "",
-                      owner_of(input, one) - input.product.liabilities.begin(),
-                      !dates.excluded_items.empty() && dates.excluded_items[i]);
+                      owner_of(input, one) - input.product.liabilities.begin(), dates.excludes(i));
   };
   std::map<decltype(kind_of(0)), ItemSums> sums;
   std::set<std::string> charged;

@@ -20,13 +20,10 @@ void set_value(Accumulators& accumulators, std::uint16_t id, std::uint64_t amoun
 /// some days are not covered.
 std::vector<std::uint64_t> covered_amounts(const DecisionInput& input, const AssembledBill& bill,
                                            const DateFinding& dates) {
-  const auto is_out = [&](std::size_t item) {
-    return !dates.excluded_items.empty() && dates.excluded_items[item];
-  };
   ItemSums covered(input.payload.invoices.size());
   std::vector<bool> has_other_days(input.payload.invoices.size(), false);
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
-    if (is_out(i)) {
+    if (dates.excludes(i)) {
       has_other_days[bill.items[i].item->invoice] = true;
     } else {
       covered.add(bill.items[i]);

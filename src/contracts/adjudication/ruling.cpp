@@ -31,18 +31,11 @@ std::uint64_t counted_by_engine(const DecisionInput& as_published) {
 }
 
 Result<void> check_expenses(const DecisionInput& input) {
-  std::uint64_t billed = 0;
-  for (const Invoice& invoice : input.payload.invoices) {
-    billed = add_limited(billed, std::min(invoice.total.value_or(0), kExpenseMax + 1));
-  }
+  const std::uint64_t billed = billed_total(input.payload);
   std::uint64_t entered = 0;
   std::uint16_t before = 0;
   for (const RecognizedExpense& one : input.ruling->entries.expenses) {
-    const auto& liabilities = input.product.liabilities;
-    const bool is_known =
-        std::any_of(liabilities.begin(), liabilities.end(),
-                    [&](const Liability& liability) { return liability.id == one.liability; });
-    if (!is_known) {
+    if (input.product.find_liability(one.liability) == nullptr) {
       return fail(Errc::bad_argument,
                   "the product has no liability " + std::to_string(one.liability));
     }

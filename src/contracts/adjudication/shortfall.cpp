@@ -81,8 +81,8 @@ std::uint64_t not_covered(const Decision& decision) {
 }  // namespace
 
 bool has_line(const Decision& decision, const Liability& liability) {
-  return std::any_of(decision.lines.begin(), decision.lines.end(),
-                     [&](const DecisionLine& line) { return line.liability == liability.id; });
+  return std::ranges::any_of(
+      decision.lines, [&](const DecisionLine& line) { return line.liability == liability.id; });
 }
 
 std::uint64_t nothing_below(const DeductibleGroup& group) {

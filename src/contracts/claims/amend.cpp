@@ -36,14 +36,6 @@ std::vector<LiveClaim> live_claims(const OperationContext& context, const Encoun
 /// longer be withdrawn.
 bool is_decided(const ClaimState& claim) { return !is_readable(claim) || claim.reviews > 0; }
 
-void end_claim(OperationContext& context, LiveClaim& claim) {
-  if (claim.state.phase == ClaimPhase::filed) {
-    context.state.erase(keys::consent_claim(claim.state.consent, claim.id));
-  }
-  claim.state.phase = ClaimPhase::void_;
-  write_claim(context, claim.id, std::move(claim.state), DeadlineKind::none, {});
-}
-
 /// Flags a claim whose report the reporter declared wrong, so that only persons of the insurer
 /// decide on it.
 void flag_claim(OperationContext& context, LiveClaim& claim) {
@@ -55,13 +47,13 @@ void flag_claim(OperationContext& context, LiveClaim& claim) {
 
 Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
-  const auto encounter = context.state.read_as<EncounterState>(keys::encounter(content.encounter));
+  const auto encounter = find_encounter(context.state, content.encounter);
   if (!encounter) return Code::encounter_unknown;
   if (encounter->reporter != context.sender.institution) return Code::not_the_reporter;
   std::vector<LiveClaim> claims = live_claims(context, content.encounter);
   if (claims.size() > kAmendedClaimsMax) return Code::too_many_claims;
-  const bool is_late = std::any_of(claims.begin(), claims.end(),
-                                   [](const LiveClaim& claim) { return is_decided(claim.state); });
+  const bool is_late =
+      std::ranges::any_of(claims, [](const LiveClaim& claim) { return is_decided(claim.state); });
 
   DischargeAmended event{.version = {},
                          .encounter = content.encounter,
@@ -71,7 +63,8 @@ Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& cont
   for (LiveClaim& claim : claims) {
     context.log(LogKind::claim, claim.id, event.claims.size());
     event.claims.push_back({claim.id, claim.state.insurer()});
-    is_late ? flag_claim(context, claim) : end_claim(context, claim);
+    is_late ? flag_claim(context, claim)
+            : end_claim(context, claim.id, std::move(claim.state), ClaimPhase::void_);
   }
   if (!is_late) {
     for (const InvoiceTag& invoice : encounter->invoices)

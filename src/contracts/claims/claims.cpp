@@ -17,21 +17,23 @@ bool names_record(const ClaimState& claim, const RecordRef& record) {
 }
 
 bool is_readable(const ClaimState& claim) {
-  switch (claim.phase) {
-    case ClaimPhase::filed:
-    case ClaimPhase::opened:
-    case ClaimPhase::waiting_paper:
-    case ClaimPhase::in_review:
-      return true;
-    case ClaimPhase::decided:
-    case ClaimPhase::paid:
-    case ClaimPhase::closed:
-    case ClaimPhase::withdrawn:
-    case ClaimPhase::void_:
-    case ClaimPhase::recovering:
-      return false;
-  }
-  return false;
+  return claim.phase == ClaimPhase::filed || claim.phase == ClaimPhase::waiting_paper ||
+         is_decidable(claim.phase);
+}
+
+Code check_insurer(const OperationContext& context, const std::optional<ClaimState>& claim) {
+  if (!claim) return Code::claim_unknown;
+  return claim->insurer() == context.sender.institution ? Code::applied
+                                                        : Code::not_the_claims_insurer;
+}
+
+Code check_listed_record(const OperationContext& context, const RecordRef& listed,
+                         const InstitutionId& custodian, const SubjectId& subject) {
+  const auto record = find_record(context.state, listed.record);
+  const bool is_theirs = record && record->custodian == custodian &&
+                         context.state.read(keys::record_version(listed)).has_value();
+  if (!is_theirs) return Code::listed_record_unknown;
+  return record->subject == subject ? Code::applied : Code::listed_record_of_other_subject;
 }
 
 void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
@@ -45,6 +47,12 @@ void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
     context.state.write_as(keys::deadline(due, id, due_kind), Marker{});
   }
   context.state.write_as(keys::claim(id), claim);
+}
+
+void end_claim(OperationContext& context, const ClaimId& id, ClaimState claim, ClaimPhase phase) {
+  if (claim.phase == ClaimPhase::filed) context.state.erase(keys::consent_claim(claim.consent, id));
+  claim.phase = phase;
+  write_claim(context, id, std::move(claim), DeadlineKind::none, {});
 }
 
 void payload_granted(OperationContext& context, const ClaimId& id, const RecordRef& record) {
@@ -70,10 +78,15 @@ void payload_released(OperationContext& context, const ClaimId& id, const Record
               context.after(ParameterId::release_end_ms));
 }
 
-TimeMs review_due(const OperationContext& context, TimeMs decide_due) {
+TimeMs begin_review(OperationContext& context, const ClaimId& id, ClaimState claim,
+                    TimeMs decide_due) {
   const std::uint64_t review = context.parameter(ParameterId::insurer_review_ms) + decide_due.value;
   const std::uint64_t decide = context.parameter(ParameterId::insurer_decide_ms);
-  return TimeMs{review > decide ? review - decide : 0};
+  const TimeMs due{review > decide ? review - decide : 0};
+  claim.phase = ClaimPhase::in_review;
+  claim.remaining_ms = 0;
+  write_claim(context, id, std::move(claim), DeadlineKind::insurer_review, due);
+  return due;
 }
 
 void payload_received(OperationContext& context, const ClaimId& id, const RecordRef& record) {
@@ -106,9 +119,7 @@ void withdraw_filed_claims(OperationContext& context, const ConsentId& consent) 
     ASSERT(claim.has_value() && claim->phase == ClaimPhase::filed);
     context.log(LogKind::claim, id, event.claims.size());
     event.claims.push_back({id, claim->insurer()});
-    context.state.erase(entry.key);
-    claim->phase = ClaimPhase::withdrawn;
-    write_claim(context, id, std::move(*claim), DeadlineKind::none, {});
+    end_claim(context, id, std::move(*claim), ClaimPhase::withdrawn);
   }
   context.emit(event);
 }
@@ -118,11 +129,9 @@ void withdraw_if_revoked(OperationContext& context, const ClaimId& id) {
   if (!claim || claim->phase != ClaimPhase::filed) return;
   const auto consent = find_consent(context.state, claim->consent);
   if (!consent || consent->revoked_at == TimeMs{}) return;
-  context.state.erase(keys::consent_claim(claim->consent, id));
   context.emit(ClaimsWithdrawn{
       .version = {}, .consent = claim->consent, .claims = {{id, claim->insurer()}}});
-  claim->phase = ClaimPhase::withdrawn;
-  write_claim(context, id, std::move(*claim), DeadlineKind::none, {});
+  end_claim(context, id, std::move(*claim), ClaimPhase::withdrawn);
 }
 
 }  // namespace baolian::contracts

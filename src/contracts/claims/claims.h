@@ -31,16 +31,24 @@ bool names_record(const ClaimState& claim, const RecordRef& record);
 /// Whether the insurer may request records of the claim: states filed, opened, waiting_paper and
 /// in_review.
 bool is_readable(const ClaimState& claim);
+/// Whether the claim exists and the sender is its insurer. Returns: applied, or the reason why not.
+Code check_insurer(const OperationContext& context, const std::optional<ClaimState>& claim);
+/// Whether the custodian has registered this record version, and for this subject.
+Code check_listed_record(const OperationContext& context, const RecordRef& listed,
+                         const InstitutionId& custodian, const SubjectId& subject);
 
 /// Writes a claim with a new deadline: `due_kind` at `due`; kind none removes it. Replaces the key
 /// under deadline/.
 void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
                  DeadlineKind due_kind, TimeMs due);
+/// Ends a claim as withdrawn or void.
+void end_claim(OperationContext& context, const ClaimId& id, ClaimState claim, ClaimPhase phase);
 
-/// The deadline for a person of the insurer, computed from the deadline of the insurer's program,
-/// `decide_due`: both count from the opening of the claim, without the time for papers. Since
-/// protocol version 2.
-TimeMs review_due(const OperationContext& context, TimeMs decide_due);
+/// Lets a person of the insurer decide. Returns the person's deadline, computed from the deadline
+/// of the insurer's program, `decide_due`: both count from the opening of the claim, without the
+/// time for papers. Since protocol version 2.
+TimeMs begin_review(OperationContext& context, const ClaimId& id, ClaimState claim,
+                    TimeMs decide_due);
 
 /// Call after a grant for the claim's bill: the reporter must release it.
 void payload_granted(OperationContext& context, const ClaimId& id, const RecordRef& record);

@@ -21,10 +21,9 @@ bool is_countersigner(const Cosigner& cosigner) {
 
 /// The regulator's program among the countersigners; null if there is none.
 const Cosigner* find_regulator(const OperationContext& context) {
-  const auto found = std::find_if(
-      context.cosigners.begin(), context.cosigners.end(), [](const Cosigner& cosigner) {
-        return is_countersigner(cosigner) && is_escrow_agent(cosigner.member, cosigner.institution);
-      });
+  const auto found = std::ranges::find_if(context.cosigners, [](const Cosigner& cosigner) {
+    return is_countersigner(cosigner) && is_escrow_agent(cosigner.member, cosigner.institution);
+  });
   return found == context.cosigners.end() ? nullptr : &*found;
 }
 
@@ -129,7 +128,7 @@ bool may_challenge(const OperationContext& context, const ClaimState& claim) {
   if (claim.insurer() == self) return false;
   const Bytes prefix = keys::encounter_claims(claim.encounter);
   const auto claims = context.state.scan(prefix, prefix, kClaimsScannedMax);
-  return std::any_of(claims.begin(), claims.end(), [&](const ledger::KeyValue& entry) {
+  return std::ranges::any_of(claims, [&](const ledger::KeyValue& entry) {
     const auto pointer = decode<ClaimPointer>(entry.value);
     const auto other = pointer ? find_claim(context.state, pointer->claim) : std::nullopt;
     return other && other->insurer() == self;
@@ -139,7 +138,7 @@ bool may_challenge(const OperationContext& context, const ClaimState& claim) {
 }  // namespace
 
 bool has_countersigner(const OperationContext& context) {
-  return std::any_of(context.cosigners.begin(), context.cosigners.end(), is_countersigner);
+  return std::ranges::any_of(context.cosigners, is_countersigner);
 }
 
 Code check_countersignature(const OperationContext& context, const ClaimState& claim,
@@ -152,11 +151,9 @@ Code check_countersignature(const OperationContext& context, const ClaimState& c
       context.rules().regulator_countersigns ? find_regulator(context) : nullptr;
   // A countersignature is recorded as agreement to the decision, so no other institution may give
   // one.
-  const bool is_allowed =
-      std::all_of(context.cosigners.begin(), context.cosigners.end(), [&](const Cosigner& one) {
-        return !is_countersigner(one) || one.member.institution == claim.reporter ||
-               &one == regulator;
-      });
+  const bool is_allowed = std::ranges::all_of(context.cosigners, [&](const Cosigner& one) {
+    return !is_countersigner(one) || one.member.institution == claim.reporter || &one == regulator;
+  });
   if (!is_allowed) return Code::countersigner_not_reporter;
   if (regulator == nullptr) return Code::applied;
   return check_silence(context, content, context.parameter(ParameterId::countersign_silence_ms));
@@ -184,8 +181,7 @@ bool settle_countersigning(OperationContext& context, const ClaimState& claim,
 Code ask_reporter(OperationContext& context, const ClaimsAsk& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent, Role::claims_adjuster}));
   const auto claim = find_claim(context.state, content.claim);
-  if (!claim) return Code::claim_unknown;
-  if (claim->insurer() != context.sender.institution) return Code::not_the_claims_insurer;
+  TRY_CODE(check_insurer(context, claim));
   if (!is_decidable(claim->phase)) return Code::claim_state;
   if (content.number != claim->next_decision) return Code::decision_number_wrong;
   Bytes key = keys::question(content.claim);
@@ -211,8 +207,7 @@ Code challenge_decision(OperationContext& context, const ClaimsChallenge& conten
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
   auto claim = find_claim(context.state, content.claim);
   if (!claim) return Code::claim_unknown;
-  const auto decision =
-      context.state.read_as<DecisionState>(keys::decision(content.claim, content.number));
+  const auto decision = find_decision(context.state, content.claim, content.number);
   if (!decision) return Code::decision_unknown;
   Bytes key = keys::unopened(content.claim, content.number);
   auto moved = context.state.read_as<UnopenedDecision>(key);

@@ -37,8 +37,7 @@ Code check_versions(const OperationContext& context, const ClaimState& claim,
   if (content.number != claim.next_decision) return Code::decision_number_wrong;
   if (content.payload_version != claim.payload.version) return Code::stale_payload;
   if (content.product_version != claim.product_version) return Code::product_version_differs;
-  const auto product =
-      context.state.read_as<ProductState>(keys::product(claim.product, claim.product_version));
+  const auto product = find_product(context.state, claim.product, claim.product_version);
   ASSERT(product.has_value());
   if (product->content.is_zero()) return Code::product_without_content;
   const bool has_map = !content.map.is_zero();
@@ -89,7 +88,7 @@ Code check_persons(const OperationContext& context, const ClaimState& claim,
 Code move_line(const OperationContext& context, const ClaimState& claim,
                const ClaimsDecide& content, const PayoutLine& line, Movement& movement) {
   if (!line.invoice) return Code::fixed_benefit_reserved;
-  auto invoice = context.state.read_as<InvoiceState>(keys::invoice(*line.invoice));
+  auto invoice = find_invoice(context.state, *line.invoice);
   if (!invoice || invoice->encounter != claim.encounter) return Code::invoice_not_in_claim;
   if (!movement.invoices.empty() && movement.invoices.back().first == *line.invoice) {
     return Code::invoice_not_in_claim;  // lines are sorted by tag, so equal tags are adjacent
@@ -210,10 +209,20 @@ TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDe
 TimeMs decide_due(const OperationContext& context, const ClaimState& claim) {
   if (claim.due_kind == DeadlineKind::person_paper) return context.now() + claim.remaining_ms;
   if (claim.phase != ClaimPhase::in_review) return claim.due;
-  // The deadline before a person took over the claim: the inverse of review_due().
+  // The deadline before a person took over the claim: the inverse of begin_review().
   const std::uint64_t review = context.parameter(ParameterId::insurer_review_ms);
   const std::uint64_t decide = context.parameter(ParameterId::insurer_decide_ms);
   return TimeMs{claim.due.value + decide > review ? claim.due.value + decide - review : 0};
+}
+
+/// Suspends the insurer's deadline `decide` until the paper is brought. Returns: when that is due.
+TimeMs wait_for_paper(OperationContext& context, const ClaimId& id, ClaimState claim,
+                      TimeMs decide) {
+  const TimeMs due = context.after(ParameterId::person_paper_ms);
+  claim.phase = ClaimPhase::waiting_paper;
+  claim.remaining_ms = decide > context.now() ? decide.value - context.now().value : 0;
+  write_claim(context, id, std::move(claim), DeadlineKind::person_paper, due);
+  return due;
 }
 
 /// store_waiting() under the rule adjusters_handle_papers.
@@ -221,22 +230,15 @@ TimeMs store_waiting_with_limit(OperationContext& context, ClaimState claim,
                                 const ClaimsDecide& content) {
   const TimeMs decide = decide_due(context, claim);
   if (content.outcome == Outcome::needs_person) {
-    const TimeMs due = review_due(context, decide);
-    claim.phase = ClaimPhase::in_review;
-    claim.remaining_ms = 0;
-    write_claim(context, content.claim, std::move(claim), DeadlineKind::insurer_review, due);
-    return due;
+    return begin_review(context, content.claim, std::move(claim), decide);
   }
+  if (!is_second_paper(claim, content)) {
+    return wait_for_paper(context, content.claim, std::move(claim), decide);
+  }
+  // The insurer has already asked for paper once, so its deadline is not suspended again.
   claim.phase = ClaimPhase::waiting_paper;
-  if (is_second_paper(claim, content)) {
-    // The insurer has already asked for paper once, so its deadline is not suspended again.
-    write_claim(context, content.claim, std::move(claim), DeadlineKind::insurer_decide, decide);
-    return decide;
-  }
-  const TimeMs due = context.after(ParameterId::person_paper_ms);
-  claim.remaining_ms = decide > context.now() ? decide.value - context.now().value : 0;
-  write_claim(context, content.claim, std::move(claim), DeadlineKind::person_paper, due);
-  return due;
+  write_claim(context, content.claim, std::move(claim), DeadlineKind::insurer_decide, decide);
+  return decide;
 }
 
 /// Sets the claim to wait for paper or for a person. Returns: the new deadline.
@@ -247,11 +249,8 @@ TimeMs store_waiting(OperationContext& context, ClaimState claim, const ClaimsDe
     return store_waiting_with_limit(context, std::move(claim), content);
   }
   if (content.outcome == Outcome::needs_paper) {
-    const TimeMs due = context.after(ParameterId::person_paper_ms);
-    claim.remaining_ms = claim.due > context.now() ? claim.due.value - context.now().value : 0;
-    claim.phase = ClaimPhase::waiting_paper;
-    write_claim(context, content.claim, std::move(claim), DeadlineKind::person_paper, due);
-    return due;
+    const TimeMs decide = claim.due;
+    return wait_for_paper(context, content.claim, std::move(claim), decide);
   }
   // The deadline in `due` counts from the opening. A person's review counts from the filing.
   const std::uint64_t from_filing =
@@ -270,8 +269,7 @@ Code decide_claim(OperationContext& context, const ClaimsDecide& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent, Role::claims_adjuster}));
   TRY_CODE(require_kind(context, {InstitutionKind::insurer}));
   auto claim = find_claim(context.state, content.claim);
-  if (!claim) return Code::claim_unknown;
-  if (claim->insurer() != context.sender.institution) return Code::not_the_claims_insurer;
+  TRY_CODE(check_insurer(context, claim));
   if (!may_decide(context, *claim, content)) return Code::claim_state;
   TRY_CODE(check_versions(context, *claim, content));
   TRY_CODE(check_persons(context, *claim, content));

@@ -55,9 +55,7 @@ void write_silence(FactWriter& facts) {
   }
 }
 
-Result<void> write_decide(FactWriter& facts) {
-  TRY(const ClaimsDecide content, fact_content<ClaimsDecide>(facts));
-  TRY(const ClaimDecided event, fact_event<ClaimDecided>(facts));
+void write_decide(FactWriter& facts, const ClaimsDecide& content, const ClaimDecided& event) {
   DecisionFacts decided(facts, event);
   const bool is_payable = content.outcome == Outcome::payable;
   facts.enforced("claim", content.claim.hex());
@@ -82,31 +80,24 @@ Result<void> write_decide(FactWriter& facts) {
     decided.vouched("escrow_hash", content.escrow.hex());
   }
   facts.enforced("next_due", facts.time(event.due));
-  return ok();
 }
 
-Result<void> write_supplement(FactWriter& facts) {
-  TRY(const ClaimsSupplement content, fact_content<ClaimsSupplement>(facts));
-  TRY(const ClaimSupplemented event, fact_event<ClaimSupplemented>(facts));
+void write_supplement(FactWriter& facts, const ClaimsSupplement& content,
+                      const ClaimSupplemented& event) {
   facts.enforced("claim", content.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   facts.enforced("brought_by", event.brought_by.hex());
   for (const RecordRef& record : content.records) facts.enforced("record", record_text(record));
   facts.enforced("next_due", facts.time(event.due));
-  return ok();
 }
 
-Result<void> write_withdraw(FactWriter& facts) {
-  TRY(const ClaimWithdrawn event, fact_event<ClaimWithdrawn>(facts));
+void write_withdraw(FactWriter& facts, const ClaimWithdrawn& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
-  return ok();
 }
 
-Result<void> write_pay(FactWriter& facts) {
-  TRY(const ClaimsPay content, fact_content<ClaimsPay>(facts));
-  TRY(const ClaimPaid event, fact_event<ClaimPaid>(facts));
+void write_pay(FactWriter& facts, const ClaimsPay& content, const ClaimPaid& event) {
   const std::string by = institution_text(event.insurer);
   facts.enforced("claim", content.claim.hex());
   facts.enforced("decision_number", std::to_string(content.number));
@@ -114,41 +105,32 @@ Result<void> write_pay(FactWriter& facts) {
   facts.stated("payee_kind", name_text(content.payee_kind), by);
   facts.stated("payment_reference", content.reference.hex(), by);
   facts.enforced("claim_closed", yes_or_no(event.closed));
-  return ok();
 }
 
-Result<void> write_explained(FactWriter& facts) {
-  TRY(const ClaimsExplained content, fact_content<ClaimsExplained>(facts));
-  TRY(const ClaimExplained event, fact_event<ClaimExplained>(facts));
+void write_explained(FactWriter& facts, const ClaimsExplained& content,
+                     const ClaimExplained& event) {
   facts.enforced("claim", content.claim.hex());
   facts.enforced("decision_number", std::to_string(content.number));
   facts.enforced("insurer", event.insurer.hex());
   facts.stated("explanation", content.explanation.hex(), institution_text(event.insurer));
   facts.enforced("claim_closed", yes_or_no(event.closed));
-  return ok();
 }
 
-Result<void> write_review(FactWriter& facts) {
-  TRY(const ReviewRequested event, fact_event<ReviewRequested>(facts));
+void write_review(FactWriter& facts, const ReviewRequested& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
   facts.enforced("next_due", facts.time(event.due));
-  return ok();
 }
 
-Result<void> write_late(FactWriter& facts) {
-  TRY(const LateCountersigned event, fact_event<LateCountersigned>(facts));
+void write_late(FactWriter& facts, const LateCountersigned& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("decision_number", std::to_string(event.number));
   // The cosigner can be a regulator in place of the reporter.
   facts.enforced(facts.has_texts(2) ? "countersigned_by" : "reporter", event.reporter.hex());
-  return ok();
 }
 
-Result<void> write_ask(FactWriter& facts) {
-  TRY(const ClaimsAsk content, fact_content<ClaimsAsk>(facts));
-  TRY(const ReporterAsked event, fact_event<ReporterAsked>(facts));
+void write_ask(FactWriter& facts, const ClaimsAsk& content, const ReporterAsked& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("decision_number", std::to_string(event.number));
   facts.enforced("insurer", event.insurer.hex());
@@ -156,19 +138,15 @@ Result<void> write_ask(FactWriter& facts) {
   facts.stated("decision_commitment", content.decision.hex(), institution_text(event.insurer));
   facts.enforced("regulator_from", facts.time(event.regulator_from));
   facts.enforced("alone_from", facts.time(event.alone_from));
-  return ok();
 }
 
-Result<void> write_not_received(FactWriter& facts) {
-  TRY(fact_content<ClaimsNotReceived>(facts));
-  TRY(const DeliveryMissed event, fact_event<DeliveryMissed>(facts));
+void write_not_received(FactWriter& facts, const ClaimsNotReceived&, const DeliveryMissed& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("of_grant", event.grant.hex());
   facts.enforced("insurer", event.insurer.hex());
   facts.enforced("custodian", event.custodian.hex());
   facts.stated("delivery", "missing", institution_text(event.insurer));
   facts.enforced("deposit_until", facts.time(event.due));
-  return ok();
 }
 
 /// The first challenge demands that the decision be opened. A challenge after the deadline voids
@@ -194,19 +172,16 @@ Result<void> write_challenge(FactWriter& facts) {
   return ok();
 }
 
-Result<void> write_publish(FactWriter& facts) {
-  TRY(const CatalogPublish content, fact_content<CatalogPublish>(facts));
-  TRY(const CatalogPublished event, fact_event<CatalogPublished>(facts));
+void write_publish(FactWriter& facts, const CatalogPublish& content,
+                   const CatalogPublished& event) {
   facts.enforced("catalog", content.catalog.hex());
   facts.enforced("catalog_version", std::to_string(content.catalog_version));
   facts.enforced("publisher", event.publisher.hex());
   facts.stated("map_hash", content.content.hex(), institution_text(event.publisher));
-  return ok();
 }
 
 /// Adds a line for each deadline. Its number is also that of the entries in the logs.
-Result<void> write_sweep(FactWriter& facts) {
-  TRY(const SystemSweep content, fact_content<SystemSweep>(facts));
+void write_sweep(FactWriter& facts, const SystemSweep& content) {
   facts.enforced("swept_to", facts.time(content.up_to));
   std::uint16_t line = 0;
   for (const ledger::Event& event : facts.receipt().events) {
@@ -225,38 +200,26 @@ Result<void> write_sweep(FactWriter& facts) {
     }
   }
   facts.set_line(std::nullopt);
-  return ok();
 }
 
 }  // namespace
 
-Result<void> write_decision_facts(OperationKind kind, FactWriter& facts) {
-  switch (kind) {
-    case OperationKind::claims_decide:
-      return write_decide(facts);
-    case OperationKind::claims_supplement:
-      return write_supplement(facts);
-    case OperationKind::claims_withdraw:
-      return write_withdraw(facts);
-    case OperationKind::claims_pay:
-      return write_pay(facts);
-    case OperationKind::claims_explained:
-      return write_explained(facts);
-    case OperationKind::claims_request_review:
-      return write_review(facts);
-    case OperationKind::claims_late_countersign:
-      return write_late(facts);
-    case OperationKind::catalog_publish:
-      return write_publish(facts);
-    case OperationKind::claims_ask:
-      return write_ask(facts);
-    case OperationKind::claims_not_received:
-      return write_not_received(facts);
-    case OperationKind::claims_challenge:
-      return write_challenge(facts);
-    default:
-      return write_sweep(facts);
-  }
+std::span<const FactHandler> decision_facts() {
+  static constexpr FactHandler kHandlers[] = {
+      {OperationKind::claims_decide, decoded<write_decide>},
+      {OperationKind::claims_supplement, decoded<write_supplement>},
+      {OperationKind::claims_withdraw, decoded<write_withdraw>},
+      {OperationKind::claims_pay, decoded<write_pay>},
+      {OperationKind::claims_explained, decoded<write_explained>},
+      {OperationKind::claims_request_review, decoded<write_review>},
+      {OperationKind::claims_late_countersign, decoded<write_late>},
+      {OperationKind::claims_ask, decoded<write_ask>},
+      {OperationKind::claims_not_received, decoded<write_not_received>},
+      {OperationKind::claims_challenge, write_challenge},
+      {OperationKind::catalog_publish, decoded<write_publish>},
+      {OperationKind::system_sweep, decoded<write_sweep>},
+  };
+  return kHandlers;
 }
 
 }  // namespace baolian::contracts

@@ -27,9 +27,7 @@ void write_claims(FactWriter& facts) {
   facts.set_line(std::nullopt);
 }
 
-Result<void> write_report(FactWriter& facts) {
-  TRY(const ClaimsReport content, fact_content<ClaimsReport>(facts));
-  TRY(const Reported event, fact_event<Reported>(facts));
+void write_report(FactWriter& facts, const ClaimsReport& content, const Reported& event) {
   const std::string by = institution_text(event.reporter);
   facts.enforced("encounter", event.encounter.hex());
   facts.enforced("reporter", event.reporter.hex());
@@ -48,23 +46,19 @@ Result<void> write_report(FactWriter& facts) {
   }
   if (content.disclosure) write_disclosure(facts, *content.disclosure);
   write_claims(facts);
-  return ok();
 }
 
-Result<void> write_file(FactWriter& facts) {
-  TRY(const ClaimsFile content, fact_content<ClaimsFile>(facts));
+void write_file(FactWriter& facts, const ClaimsFile& content) {
   facts.enforced("encounter", content.encounter.hex());
   facts.enforced("subject", subject_text(content.filing.subject));
   facts.enforced("consent", content.filing.consent.hex());
   write_disclosure(facts, content.disclosure);
   write_claims(facts);
-  return ok();
 }
 
 /// Adds a line for each claim. Its number is also that of the entry in the claim's log.
-Result<void> write_amendment(FactWriter& facts) {
-  TRY(const ClaimsAmendDischarge content, fact_content<ClaimsAmendDischarge>(facts));
-  TRY(const DischargeAmended event, fact_event<DischargeAmended>(facts));
+void write_amendment(FactWriter& facts, const ClaimsAmendDischarge& content,
+                     const DischargeAmended& event) {
   facts.enforced("encounter", content.encounter.hex());
   facts.enforced("reporter", event.reporter.hex());
   facts.enforced("correction", event.taken_back ? "taken_back" : "too_late");
@@ -75,14 +69,17 @@ Result<void> write_amendment(FactWriter& facts) {
     facts.enforced("insurer", claim.insurer.hex());
   }
   facts.set_line(std::nullopt);
-  return ok();
 }
 
 }  // namespace
 
-Result<void> write_claims_facts(OperationKind kind, FactWriter& facts) {
-  if (kind == OperationKind::claims_amend_discharge) return write_amendment(facts);
-  return kind == OperationKind::claims_report ? write_report(facts) : write_file(facts);
+std::span<const FactHandler> claims_facts() {
+  static constexpr FactHandler kHandlers[] = {
+      {OperationKind::claims_report, decoded<write_report>},
+      {OperationKind::claims_file, decoded<write_file>},
+      {OperationKind::claims_amend_discharge, decoded<write_amendment>},
+  };
+  return kHandlers;
 }
 
 }  // namespace baolian::contracts

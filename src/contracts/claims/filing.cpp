@@ -17,18 +17,6 @@ bool is_padded(std::size_t count) {
   return count == 4 || count == 8 || count == 16 || count == 32 || count == 64;
 }
 
-Code check_listed_records(const OperationContext& context, const EncounterState& encounter,
-                          const Disclosure& disclosure) {
-  for (const RecordRef& listed : disclosure.records) {
-    const auto record = context.state.read_as<RecordState>(keys::record(listed.record));
-    const bool is_theirs = record && record->custodian == encounter.reporter &&
-                           context.state.read(keys::record_version(listed)).has_value();
-    if (!is_theirs) return Code::listed_record_unknown;
-    if (record->subject != disclosure.care_subject) return Code::listed_record_of_other_subject;
-  }
-  return Code::applied;
-}
-
 struct Match {
   PolicyId id;
   PolicyState policy;
@@ -66,7 +54,7 @@ Matches find_policies(const OperationContext& context, const EncounterId& tag,
   }
   for (const ledger::KeyValue& entry : entries) {
     const auto id = keys::last_id<PolicyId>(entry.key);
-    const auto policy = context.state.read_as<PolicyState>(keys::policy(id));
+    const auto policy = find_policy(context.state, id);
     ASSERT(policy.has_value());
     if (policy->phase != PolicyPhase::active) continue;
     if (civil_month(policy->from_day) > encounter.last_month) continue;
@@ -74,8 +62,7 @@ Matches find_policies(const OperationContext& context, const EncounterId& tag,
       out.none = Code::already_filed;
       continue;
     }
-    const auto product = context.state.read_as<ProductState>(
-        keys::product(policy->product, policy->product_version));
+    const auto product = find_product(context.state, policy->product, policy->product_version);
     ASSERT(product.has_value());
     if (product->authorization == ClaimAuthorization::per_claim && !consent.terms.encounter) {
       out.none = Code::per_claim_consent_needed;
@@ -140,7 +127,10 @@ Code check_disclosure(const OperationContext& context, const EncounterState& enc
   const bool is_same = encounter.care_subject == disclosure.care_subject &&
                        encounter.day_tags == disclosure.day_tags;
   if (!is_first && !is_same) return Code::disclosure_differs;
-  return check_listed_records(context, encounter, disclosure);
+  for (const RecordRef& listed : disclosure.records) {
+    TRY_CODE(check_listed_record(context, listed, encounter.reporter, disclosure.care_subject));
+  }
+  return Code::applied;
 }
 
 void accept_disclosure(OperationContext& context, EncounterState& encounter,

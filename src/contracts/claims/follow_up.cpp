@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
 
 namespace baolian::contracts {
@@ -28,11 +29,9 @@ Speaker speaker_of(const OperationContext& context, const ClaimState& claim) {
                        context.person_keys == std::vector<PublicKey>{registered->key};
     return {holds ? Code::applied : Code::person_key_not_registered, {}};
   }
-  for (const AttestorRef& attestor : attestors_of(context)) {
-    if (attestor.institution == claim.insurer()) continue;
-    return {Code::applied, attestor.institution};
-  }
-  return {};
+  const AttestedBy attested = attestation_for(context, claim.insurer());
+  if (attested.attestation != Attestation::attestor) return {};
+  return {Code::applied, attested.institution};
 }
 
 /// Whether the sender may submit an operation on behalf of the insured person.
@@ -40,42 +39,18 @@ Code require_carrier(const OperationContext& context) {
   return require_role(context, {Role::gateway, Role::agent, Role::attestor});
 }
 
-/// Whether the sender is the insurer of the claim. Returns: applied, or the reason why not.
-Code check_insurer(const OperationContext& context, const std::optional<ClaimState>& claim) {
-  if (!claim) return Code::claim_unknown;
-  return claim->insurer() == context.sender.institution ? Code::applied
-                                                        : Code::not_the_claims_insurer;
-}
-
 /// Whether a decision can still be paid, explained or countersigned. This is possible during a
 /// review, and also after the claim was closed.
 bool may_settle(const ClaimState& claim) {
-  switch (claim.phase) {
-    case ClaimPhase::decided:
-    case ClaimPhase::paid:
-    case ClaimPhase::closed:
-    case ClaimPhase::in_review:
-      return true;
-    case ClaimPhase::filed:
-    case ClaimPhase::opened:
-    case ClaimPhase::waiting_paper:
-    case ClaimPhase::withdrawn:
-    case ClaimPhase::void_:
-    case ClaimPhase::recovering:
-      return false;
-  }
-  return false;
+  return claim.phase == ClaimPhase::decided || claim.phase == ClaimPhase::paid ||
+         claim.phase == ClaimPhase::closed || claim.phase == ClaimPhase::in_review;
 }
 
-/// A decided claim becomes paid when no payment is due, and a paid claim closed when no explanation
-/// is due.
-void move_on(ClaimState& claim) {
+/// Writes a claim after a payment or an explanation, without changing its deadline. A decided claim
+/// becomes paid when no payment is due, and a paid claim closed when no explanation is due.
+void move_on(OperationContext& context, const ClaimId& id, ClaimState& claim) {
   if (claim.phase == ClaimPhase::decided && claim.unpaid == 0) claim.phase = ClaimPhase::paid;
   if (claim.phase == ClaimPhase::paid && claim.unexplained == 0) claim.phase = ClaimPhase::closed;
-}
-
-/// Writes a claim without changing its deadline.
-void rewrite_claim(OperationContext& context, const ClaimId& id, const ClaimState& claim) {
   context.state.write_as(keys::claim(id), claim);
 }
 
@@ -92,15 +67,12 @@ void end_challenge(OperationContext& context, const ClaimId& claim, std::uint16_
 
 Code check_brought(const OperationContext& context, const ClaimState& claim,
                    const ClaimsSupplement& content) {
-  const auto encounter = context.state.read_as<EncounterState>(keys::encounter(claim.encounter));
+  const auto encounter = find_encounter(context.state, claim.encounter);
   // claims.amend_discharge can take back a stay of which claims are left (docs/contracts.md).
   if (!encounter || !encounter->care_subject) return Code::inconsistent_state;
   for (const RecordRef& brought : content.records) {
-    const auto record = context.state.read_as<RecordState>(keys::record(brought.record));
-    const bool is_theirs = record && record->custodian == context.sender.institution &&
-                           context.state.read(keys::record_version(brought)).has_value();
-    if (!is_theirs) return Code::listed_record_unknown;
-    if (record->subject != encounter->care_subject) return Code::listed_record_of_other_subject;
+    TRY_CODE(check_listed_record(context, brought, context.sender.institution,
+                                 *encounter->care_subject));
     if (names_record(claim, brought)) return Code::duplicate_in_operation;
   }
   return claim.supplements.size() + content.records.size() <= kSupplementsMax
@@ -142,16 +114,12 @@ Code withdraw_claim(OperationContext& context, const ClaimsWithdraw& content) {
   if (claim->reviews > 0) return Code::payable_already_decided;
   const Speaker speaker = speaker_of(context, *claim);
   if (speaker.code != Code::applied) return speaker.code;
-  if (claim->phase == ClaimPhase::filed) {
-    context.state.erase(keys::consent_claim(claim->consent, content.claim));
-  }
   context.log(LogKind::claim, content.claim);
   context.emit(ClaimWithdrawn{.version = {},
                               .claim = content.claim,
                               .insurer = claim->insurer(),
                               .attested_by = speaker.attested_by});
-  claim->phase = ClaimPhase::withdrawn;
-  write_claim(context, content.claim, std::move(*claim), DeadlineKind::none, {});
+  end_claim(context, content.claim, std::move(*claim), ClaimPhase::withdrawn);
   return Code::applied;
 }
 
@@ -170,8 +138,7 @@ Code pay_claim(OperationContext& context, const ClaimsPay& content) {
   context.state.erase(keys::deadline(decision->pay_due, content.claim, DeadlineKind::insurer_pay));
   if (claim->unpaid == 0) return Code::inconsistent_state;  // 65,536 decisions: it began again
   --claim->unpaid;
-  move_on(*claim);
-  rewrite_claim(context, content.claim, *claim);
+  move_on(context, content.claim, *claim);
   context.log(LogKind::claim, content.claim);
   context.log(LogKind::payouts_of_insurer, claim->insurer());
   context.emit(ClaimPaid{.version = {},
@@ -199,8 +166,7 @@ Code explain_claim(OperationContext& context, const ClaimsExplained& content) {
     if (claim->unexplained == 0) return Code::inconsistent_state;  // as in pay_claim()
     --claim->unexplained;
   }
-  move_on(*claim);
-  rewrite_claim(context, content.claim, *claim);
+  move_on(context, content.claim, *claim);
   context.log(LogKind::claim, content.claim);
   context.emit(ClaimExplained{.version = {},
                               .claim = content.claim,
@@ -246,7 +212,7 @@ Code countersign_late(OperationContext& context, const ClaimsLateCountersign& co
   decision->countersigning = Countersigning::countersigned;
   context.state.write_as(key, *decision);
   for (const InvoiceTag& tag : decision->invoices) {
-    auto invoice = context.state.read_as<InvoiceState>(keys::invoice(tag));
+    auto invoice = find_invoice(context.state, tag);
     if (!invoice) return Code::inconsistent_state;  // as in check_brought()
     // A later decision of the claim may have blocked the invoice again.
     if (invoice->frozen != DecisionRef{content.claim, content.number}) continue;

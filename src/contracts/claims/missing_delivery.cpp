@@ -4,6 +4,7 @@
 
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
+#include "contracts/records/records.h"
 
 namespace baolian::contracts {
 namespace {
@@ -11,14 +12,6 @@ namespace {
 using ledger::InstitutionKind;
 using ledger::LogKind;
 using ledger::Role;
-
-/// Extends a grant, so that it exists as long as a step of the delivery is due.
-void prolong_grant(OperationContext& context, const GrantId& id, GrantState grant, TimeMs ends_at) {
-  context.state.erase(keys::grant_end(grant.ends_at, id));
-  grant.ends_at = ends_at;
-  context.state.write_as(keys::grant_end(ends_at, id), Marker{});
-  context.state.write_as(keys::grant(id), grant);
-}
 
 /// The cosigner that keeps a deposited record: a bureau or regulator that is neither custodian nor
 /// reader. Zeros if there is none.
@@ -37,10 +30,9 @@ InstitutionId keeper_of(const OperationContext& context, const GrantState& grant
 Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
   auto claim = find_claim(context.state, content.claim);
-  if (!claim) return Code::claim_unknown;
-  if (claim->insurer() != context.sender.institution) return Code::not_the_claims_insurer;
+  TRY_CODE(check_insurer(context, claim));
   if (claim->phase != ClaimPhase::filed) return Code::claim_state;
-  auto grant = context.state.read_as<GrantState>(keys::grant(content.grant));
+  auto grant = find_grant(context.state, content.grant);
   const Basis basis{BasisKind::claim, id_cast<Hash>(content.claim)};
   if (!grant || grant->basis != basis || grant->record != claim->payload)
     return Code::grant_unknown;
@@ -58,7 +50,7 @@ Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived&
                               .insurer = claim->insurer(),
                               .custodian = grant->custodian,
                               .due = due});
-  prolong_grant(context, content.grant, std::move(*grant),
+  prolong_grant(context, content.grant, *grant,
                 due + context.parameter(ParameterId::release_end_ms));
   write_claim(context, content.claim, std::move(*claim), DeadlineKind::hospital_deposit, due);
   return Code::applied;
@@ -66,7 +58,7 @@ Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived&
 
 Code deposit_record(OperationContext& context, const RecordsDeposit& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
-  auto grant = context.state.read_as<GrantState>(keys::grant(content.grant));
+  auto grant = find_grant(context.state, content.grant);
   if (!grant) return Code::grant_unknown;
   if (grant->custodian != context.sender.institution) return Code::not_the_custodian;
   Bytes key = keys::missing_delivery(content.claim);
@@ -93,7 +85,7 @@ Code deposit_record(OperationContext& context, const RecordsDeposit& content) {
                          .reader = grant->reader,
                          .due = due});
   context.state.write_as(std::move(key), *missing);
-  prolong_grant(context, content.grant, std::move(*grant), due);
+  prolong_grant(context, content.grant, *grant, due);
   write_claim(context, content.claim, std::move(*claim), DeadlineKind::insurer_receive, due);
   return Code::applied;
 }

@@ -44,10 +44,9 @@ Code check_form(const ClaimsReport& content) {
 Code check_unreported(const OperationContext& context, const EncounterId& id,
                       const ClaimsReport& content) {
   if (context.state.read(keys::encounter(id))) return Code::encounter_already_reported;
-  const bool seen = std::any_of(content.invoices.begin(), content.invoices.end(),
-                                [&](const InvoiceLine& invoice) {
-                                  return context.state.read(keys::invoice(invoice.tag)).has_value();
-                                });
+  const bool seen = std::ranges::any_of(content.invoices, [&](const InvoiceLine& invoice) {
+    return context.state.read(keys::invoice(invoice.tag)).has_value();
+  });
   return seen ? Code::invoice_already_reported : Code::applied;
 }
 

@@ -33,8 +33,8 @@ Code check_terms(const OperationContext& context, const ConsentTerms& terms) {
   if (!grantee) return Code::grantee_unknown;
   if (!audience_fits(terms.subject, terms.grantee, *grantee)) return Code::audience_wrong;
   if (terms.to <= terms.from || terms.to <= context.now()) return Code::consent_period_empty;
-  const bool any_empty = std::any_of(
-      terms.exceptions.begin(), terms.exceptions.end(),
+  const bool any_empty = std::ranges::any_of(
+      terms.exceptions,
       [](const ConsentException& exception) { return exception == ConsentException{}; });
   return any_empty ? Code::exception_empty : Code::applied;
 }
@@ -73,9 +73,7 @@ Code check_revoker(const OperationContext& context, const ConsentState& consent)
   if (context.sender.institution == consent.submitted_by && consent.submitted_by != grantee) {
     return Code::applied;
   }
-  const auto attestors = attestors_of(context);
-  const bool vouched = std::any_of(attestors.begin(), attestors.end(),
-                                   [&](const AttestorRef& a) { return a.institution != grantee; });
+  const bool vouched = attestation_for(context, grantee).attestation == Attestation::attestor;
   return vouched ? Code::applied : Code::revocation_not_allowed;
 }
 
@@ -239,17 +237,14 @@ Code register_person_key(OperationContext& context, const ConsentRegisterKey& co
     const auto insurer = find_institution(context.state, subject.audience);
     if (!insurer || !insurer->is(InstitutionKind::insurer)) return Code::audience_wrong;
   }
-  const auto attestors = attestors_of(context);
   // An insurer that attested a key for its own audience could sign consents to itself.
-  const auto attestor = std::find_if(attestors.begin(), attestors.end(), [&](const AttestorRef& a) {
-    return a.institution != subject.audience;
-  });
-  if (attestor == attestors.end()) return Code::not_an_attestor;
-  TRY_CODE(content.key ? store_person_key(context, subject, *content.key, attestor->institution)
+  const AttestedBy attestor = attestation_for(context, subject.audience);
+  if (attestor.attestation != Attestation::attestor) return Code::not_an_attestor;
+  TRY_CODE(content.key ? store_person_key(context, subject, *content.key, attestor.institution)
                        : erase_person_key(context, subject));
   context.log(LogKind::consents_of_subject, subject);
   context.emit(PersonKeyRegistered{
-      .version = {}, .subject = subject, .key = content.key, .attested_by = attestor->institution});
+      .version = {}, .subject = subject, .key = content.key, .attested_by = attestor.institution});
   return Code::applied;
 }
 
@@ -274,8 +269,8 @@ Code check_consent(const OperationContext& context, const std::optional<ConsentS
 }
 
 bool is_excepted(const ConsentTerms& terms, const ConsentUse& use) {
-  return std::any_of(terms.exceptions.begin(), terms.exceptions.end(),
-                     [&](const ConsentException& exception) { return excepts(exception, use); });
+  return std::ranges::any_of(
+      terms.exceptions, [&](const ConsentException& exception) { return excepts(exception, use); });
 }
 
 }  // namespace baolian::contracts

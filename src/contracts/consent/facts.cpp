@@ -21,18 +21,14 @@ void write_terms(FactWriter& facts, const ConsentTerms& terms) {
   }
 }
 
-Result<void> write_give(FactWriter& facts) {
-  TRY(const ConsentGive content, fact_content<ConsentGive>(facts));
-  TRY(const ConsentGiven event, fact_event<ConsentGiven>(facts));
+void write_give(FactWriter& facts, const ConsentGive& content, const ConsentGiven& event) {
   write_terms(facts, content.terms);
   facts.enforced("attestation", name_text(event.attestation));
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
-  return ok();
 }
 
-Result<void> write_confirm(FactWriter& facts) {
-  TRY(const ConsentConfirm content, fact_content<ConsentConfirm>(facts));
-  TRY(const ConsentsConfirmed event, fact_event<ConsentsConfirmed>(facts));
+void write_confirm(FactWriter& facts, const ConsentConfirm& content,
+                   const ConsentsConfirmed& event) {
   facts.enforced("attestation", name_text(event.attestation));
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
   for (std::size_t i = 0; i < content.consents.size(); ++i) {
@@ -40,42 +36,40 @@ Result<void> write_confirm(FactWriter& facts) {
     facts.enforced("consent", content.consents[i].id.hex());
     facts.enforced("terms_hash", content.consents[i].hash.hex());
   }
-  return ok();
 }
 
-Result<void> write_revoke(FactWriter& facts) {
-  TRY(const ConsentRevoked event, fact_event<ConsentRevoked>(facts));
+void write_revoke(FactWriter& facts, const ConsentRevoked& event) {
   facts.enforced("consent", event.consent.hex());
   facts.enforced("subject", subject_text(event.subject));
   facts.enforced("grantee", event.grantee.hex());
   facts.vouched("the_person_wants_it", "yes");
   const auto withdrawn = find_event<ClaimsWithdrawn>(facts.receipt());
-  if (!withdrawn) return ok();
+  if (!withdrawn) return;
   facts.enforced("claims_withdrawn", std::to_string(withdrawn->claims.size()));
   for (std::size_t i = 0; i < withdrawn->claims.size(); ++i) {
     facts.set_line(static_cast<std::uint16_t>(i));
     facts.enforced("claim_withdrawn", withdrawn->claims[i].claim.hex());
     facts.enforced("insurer", withdrawn->claims[i].insurer.hex());
   }
-  return ok();
 }
 
-Result<void> write_register_key(FactWriter& facts) {
-  TRY(const PersonKeyRegistered event, fact_event<PersonKeyRegistered>(facts));
+void write_register_key(FactWriter& facts, const PersonKeyRegistered& event) {
   facts.enforced("subject", subject_text(event.subject));
   facts.enforced("person_key", event.key ? event.key->hex() : "none");
   facts.enforced("attested_by", event.attested_by.hex());
   if (event.key) facts.stated("key_is_the_persons", "yes", institution_text(event.attested_by));
-  return ok();
 }
 
 }  // namespace
 
-Result<void> write_consent_facts(OperationKind kind, FactWriter& facts) {
-  if (kind == OperationKind::consent_give) return write_give(facts);
-  if (kind == OperationKind::consent_confirm) return write_confirm(facts);
-  if (kind == OperationKind::consent_register_key) return write_register_key(facts);
-  return write_revoke(facts);
+std::span<const FactHandler> consent_facts() {
+  static constexpr FactHandler kHandlers[] = {
+      {OperationKind::consent_give, decoded<write_give>},
+      {OperationKind::consent_confirm, decoded<write_confirm>},
+      {OperationKind::consent_revoke, decoded<write_revoke>},
+      {OperationKind::consent_register_key, decoded<write_register_key>},
+  };
+  return kHandlers;
 }
 
 }  // namespace baolian::contracts

@@ -17,14 +17,13 @@ bool takes(const OperationContext& context, Capacity capacity) {
     case OperationKind::consent_confirm:
     case OperationKind::consent_revoke:
     case OperationKind::consent_register_key:
+    case OperationKind::claims_withdraw:
+    case OperationKind::claims_request_review:
       return capacity == Capacity::attestor || capacity == Capacity::person;
     case OperationKind::policies_enrol:
       return capacity == Capacity::attestor;
     case OperationKind::claims_decide:
       return capacity == Capacity::countersigner || capacity == Capacity::second_approver;
-    case OperationKind::claims_withdraw:
-    case OperationKind::claims_request_review:
-      return capacity == Capacity::attestor || capacity == Capacity::person;
     case OperationKind::records_request:
       // Two persons sign a request that is based on a legal order.
       if (capacity == Capacity::second_approver) return context.rules().has_legal_orders;
@@ -61,7 +60,7 @@ bool is_duplicate(const OperationContext& context, const Cosignature& cosignatur
       context.person_keys.end()) {
     return true;
   }
-  return std::any_of(context.cosigners.begin(), context.cosigners.end(), [&](const Cosigner& c) {
+  return std::ranges::any_of(context.cosigners, [&](const Cosigner& c) {
     const bool second_originator =
         c.capacity == Capacity::originator && cosignature.capacity == Capacity::originator;
     return c.key == cosignature.key || second_originator;
@@ -120,13 +119,9 @@ Code check_one(OperationContext& context, const Cosignature& cosignature) {
   if (!member->is_valid_at(context.now()) || is_suspended) return Code::cosigner_not_valid;
   auto institution = find_institution(context.state, member->institution);
   ASSERT(institution.has_value());
-  const Code role = check_role(context, cosignature.capacity, *member, *institution);
-  if (role != Code::applied) return role;
+  TRY_CODE(check_role(context, cosignature.capacity, *member, *institution));
   if (!is_valid(context, cosignature)) return Code::cosignature_invalid;
-  if (is_originator) {
-    const Code nonce = use_originator_nonce(context, cosignature);
-    if (nonce != Code::applied) return nonce;
-  }
+  if (is_originator) TRY_CODE(use_originator_nonce(context, cosignature));
   context.cosigners.push_back(
       {cosignature.capacity, cosignature.key, std::move(*member), std::move(*institution)});
   return Code::applied;

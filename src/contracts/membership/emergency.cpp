@@ -1,7 +1,6 @@
 /// The emergency plan: the chain goes on with the surviving validators after more were lost than it
 /// tolerates (docs/contracts.md, membership.emergency).
 #include <algorithm>
-#include <set>
 
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
@@ -10,40 +9,12 @@
 namespace baolian::contracts {
 namespace {
 
-/// Institutions with a validator whose security administrators signed the plan. nullopt: a
-/// signature does not count.
-std::optional<std::size_t> count_signers(const OperationContext& context,
-                                         const MembershipEmergency& content,
-                                         const std::vector<InstitutionId>& voters) {
-  const Hash body = emergency_plan_hash(content.plan);
-  std::set<InstitutionId> signers;
-  for (const AdministratorSignature& one : content.signatures) {
-    const auto member = find_member(context.state, one.key);
-    const bool may_sign = member && member->has(ledger::Role::security_admin) &&
-                          member->is_valid_at(context.now()) &&
-                          std::binary_search(voters.begin(), voters.end(), member->institution);
-    const bool is_signed =
-        may_sign && context.block.verifier.verify_object(
-                        one.key, crypto::ObjectType::governance, context.block.chain_id,
-                        context.block.epoch.epoch, body, one.signature);
-    if (!is_signed) return std::nullopt;
-    signers.insert(member->institution);
-  }
-  return signers.size();
-}
-
 /// Validators of the plan vote on. The others observe until a vote admits them again.
 void write_duties(ledger::StateOverlay& state, const std::vector<PublicKey>& validators) {
-  std::vector<NodeState> changed;
-  ledger::find_row(state, keys::nodes(), [&](const ledger::KeyValue& row) {
-    auto node = decode<NodeState>(row.value);
-    ASSERT(node.has_value());
+  for (NodeState& node : stored_nodes(state)) {
     const bool votes =
-        std::binary_search(validators.begin(), validators.end(), node->node.consensus_key);
-    if (!votes && node->duty == NodeDuty::votes) changed.push_back(*std::move(node));
-    return false;
-  });
-  for (NodeState& node : changed) {
+        std::binary_search(validators.begin(), validators.end(), node.node.consensus_key);
+    if (votes || node.duty != NodeDuty::votes) continue;
     node.duty = NodeDuty::observes;
     node.node.votes = false;
     state.write_as(keys::node(node.node.consensus_key), node);
@@ -75,7 +46,8 @@ Code carry_out_emergency(OperationContext& context, const MembershipEmergency& c
   if (!fits) return Code::plan_invalid;
   if (context.state.read(keys::epoch(block.epoch.epoch.next()))) return Code::change_pending;
   const auto voters = voting_institutions(block, context.state);
-  const auto signers = count_signers(context, content, voters);
+  const auto signers =
+      count_signers(context, emergency_plan_hash(plan), content.signatures, voters);
   const bool one_suffices = seeded_bug(Bug::emergency_one_signer) && signers.value_or(0) > 0;
   if (!signers || (!one_suffices && !is_enough(block.epoch, *signers, voters.size()))) {
     return Code::plan_invalid;
@@ -87,11 +59,7 @@ Code carry_out_emergency(OperationContext& context, const MembershipEmergency& c
   next.validators = plan.validators;
   write_duties(context.state, next.validators);
   context.state.write_as(keys::governance(), GovernanceState{{}, next.epoch});
-  context.emit(EpochFixed{{},
-                          next.epoch,
-                          next.first_height,
-                          next.protocol_version,
-                          static_cast<std::uint16_t>(next.validators.size())});
+  context.emit(epoch_fixed(next));
   context.state.write_as(keys::epoch(next.epoch), next);
   return Code::applied;
 }

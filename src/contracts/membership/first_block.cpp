@@ -22,14 +22,9 @@ void copy_genesis(const BlockContext& block, ledger::StateOverlay& state) {
 
 /// Removed validators voted until the last block of the previous epoch.
 void end_finished_nodes(ledger::StateOverlay& state) {
-  std::vector<Bytes> ended;
-  ledger::find_row(state, keys::nodes(), [&](const ledger::KeyValue& row) {
-    const auto node = decode<NodeState>(row.value);
-    ASSERT(node.has_value());
-    if (node->duty == NodeDuty::finishes) ended.push_back(row.key);
-    return false;
-  });
-  for (Bytes& key : ended) state.erase(std::move(key));
+  for (const NodeState& one : stored_nodes(state)) {
+    if (one.duty == NodeDuty::finishes) state.erase(keys::node(one.node.consensus_key));
+  }
 }
 
 }  // namespace

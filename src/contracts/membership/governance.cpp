@@ -1,6 +1,7 @@
 #include "contracts/membership/governance.h"
 
 #include <algorithm>
+#include <set>
 
 #include "contracts/membership/membership.h"
 #include "core/seeded_bug.h"
@@ -21,8 +22,8 @@ void insert(std::vector<InstitutionId>& sorted, const InstitutionId& id) {
 /// Approvals of institutions that may vote now. One that lost its validator does not count.
 std::size_t count_valid(const std::vector<InstitutionId>& votes,
                         const std::vector<InstitutionId>& voters) {
-  return static_cast<std::size_t>(std::count_if(
-      votes.begin(), votes.end(), [&](const InstitutionId& id) { return has(voters, id); }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(votes, [&](const InstitutionId& id) { return has(voters, id); }));
 }
 
 /// The set of validators may have changed since the proposal: then other institutions would decide
@@ -111,6 +112,24 @@ std::vector<InstitutionId> voting_institutions(const BlockContext& block,
   std::sort(out.begin(), out.end());
   out.erase(std::unique(out.begin(), out.end()), out.end());
   return out;
+}
+
+std::optional<std::size_t> count_signers(const OperationContext& context, const Hash& body,
+                                         const std::vector<AdministratorSignature>& signatures,
+                                         const std::vector<InstitutionId>& voters) {
+  const BlockContext& block = context.block;
+  std::set<InstitutionId> signers;
+  for (const AdministratorSignature& one : signatures) {
+    const auto member = find_member(context.state, one.key);
+    const bool may_sign = member && member->has(Role::security_admin) &&
+                          member->is_valid_at(context.now()) && has(voters, member->institution);
+    const bool is_signed = may_sign && block.verifier.verify_object(
+                                           one.key, crypto::ObjectType::governance, block.chain_id,
+                                           block.epoch.epoch, body, one.signature);
+    if (!is_signed) return std::nullopt;
+    signers.insert(member->institution);
+  }
+  return signers.size();
 }
 
 bool is_enough(const crypto::EpochRecord& epoch, std::size_t approvals, std::size_t voters) {

@@ -2,6 +2,7 @@
 /// it belongs to protocol version 2 (docs/contracts.md, "Membership").
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "contracts/context.h"
@@ -45,6 +46,11 @@ std::size_t survivors_min(const crypto::EpochRecord& epoch);
 /// Institutions that may vote now, ascending: those with a validator, unless they are suspended.
 std::vector<InstitutionId> voting_institutions(const BlockContext& block,
                                                const ledger::StateReader& state);
+/// How many of the voters (ascending) had a security administrator sign `body`. nullopt: a
+/// signature does not count.
+std::optional<std::size_t> count_signers(const OperationContext& context, const Hash& body,
+                                         const std::vector<AdministratorSignature>& signatures,
+                                         const std::vector<InstitutionId>& voters);
 /// Whether so many approvals suffice: more than two thirds, and what the chain's parameter
 /// approval_percent requires.
 bool is_enough(const crypto::EpochRecord& epoch, std::size_t approvals, std::size_t voters);
@@ -55,6 +61,7 @@ bool is_enough(const crypto::EpochRecord& epoch, std::size_t approvals, std::siz
 Code apply_changes(const BlockContext& block, ledger::StateOverlay& state,
                    const GovernanceChanges& changes, std::vector<ledger::Event>& events);
 
+EpochFixed epoch_fixed(const crypto::EpochRecord& next);
 /// Fixes the next epoch. Returns: applied, change_pending or no_validator_left.
 Code fix_epoch(const BlockContext& block, ledger::StateOverlay& state, crypto::EpochRecord next,
                std::vector<ledger::Event>& events);

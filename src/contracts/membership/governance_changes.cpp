@@ -67,7 +67,7 @@ Code add_institution(Change& change, const ledger::Institution& added,
   for (const ledger::Member& member : added.members) {
     if (is_key_taken(change.state, member.signing_key)) return Code::key_taken;
   }
-  const bool has_check = std::any_of(checks.begin(), checks.end(), [&](const auto& check) {
+  const bool has_check = std::ranges::any_of(checks, [&](const auto& check) {
     return check.audience == added.id && !check.check.is_zero();
   });
   // An insurer has a pseudonym key of its own, and others check what they receive against it.
@@ -103,24 +103,15 @@ Code change_institution(Change& change, const InstitutionChange& wanted) {
   return Code::applied;
 }
 
-std::vector<NodeState> nodes_of(const ledger::StateReader& state, const InstitutionId& id) {
-  std::vector<NodeState> out;
-  ledger::find_row(state, keys::nodes(), [&](const ledger::KeyValue& row) {
-    auto node = decode<NodeState>(row.value);
-    ASSERT(node.has_value());
-    if (node->institution == id) out.push_back(*std::move(node));
-    return false;
-  });
-  return out;
-}
-
 Code change_standing(Change& change, const StandingChange& wanted) {
   if (!find_institution(change.state, wanted.id)) return Code::institution_unknown;
   const Standing present = standing_of(change.state, wanted.id);
   if (present == Standing::removed || present == wanted.standing) return Code::change_invalid;
   if (wanted.standing == Standing::removed) {
     if (present == Standing::active) return Code::not_leaving;
-    for (NodeState& node : nodes_of(change.state, wanted.id)) remove_node(change, std::move(node));
+    for (NodeState& node : stored_nodes(change.state)) {
+      if (node.institution == wanted.id) remove_node(change, std::move(node));
+    }
   }
   change.state.write_as(keys::institution_standing(wanted.id),
                         StandingState{{}, wanted.standing, change.block.time});
@@ -216,8 +207,8 @@ Code change_rules(Change& change, const GovernanceChanges& changes) {
 bool concerns_nodes(const GovernanceChanges& changes) {
   return !changes.nodes_added.empty() || !changes.nodes_changed.empty() ||
          !changes.nodes_removed.empty() ||
-         std::any_of(changes.standings.begin(), changes.standings.end(),
-                     [](const auto& one) { return one.standing == Standing::removed; });
+         std::ranges::any_of(changes.standings,
+                             [](const auto& one) { return one.standing == Standing::removed; });
 }
 
 }  // namespace
@@ -242,6 +233,11 @@ Code apply_changes(const BlockContext& block, ledger::StateOverlay& state,
   return waits ? Code::change_pending : Code::applied;
 }
 
+EpochFixed epoch_fixed(const crypto::EpochRecord& next) {
+  const auto validators = static_cast<std::uint16_t>(next.validators.size());
+  return {{}, next.epoch, next.first_height, next.protocol_version, validators};
+}
+
 Code fix_epoch(const BlockContext& block, ledger::StateOverlay& state, crypto::EpochRecord next,
                std::vector<ledger::Event>& events) {
   if (next.validators.empty()) return Code::no_validator_left;
@@ -253,11 +249,7 @@ Code fix_epoch(const BlockContext& block, ledger::StateOverlay& state, crypto::E
   if (next.validators != block.epoch.validators) {
     state.write_as(keys::governance(), GovernanceState{{}, next.epoch});
   }
-  events.push_back(make_event(EpochFixed{{},
-                                         next.epoch,
-                                         next.first_height,
-                                         next.protocol_version,
-                                         static_cast<std::uint16_t>(next.validators.size())}));
+  events.push_back(make_event(epoch_fixed(next)));
   state.write_as(std::move(key), next);
   return Code::applied;
 }

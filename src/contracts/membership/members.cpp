@@ -26,7 +26,7 @@ bool is_valid(const OperationContext& context, const ledger::Member& member) {
 }
 
 bool combines_administrators(const ledger::Member& member) {
-  return std::count_if(member.roles.begin(), member.roles.end(), [](Role role) {
+  return std::ranges::count_if(member.roles, [](Role role) {
            return role == Role::system_admin || role == Role::security_admin ||
                   role == Role::audit_admin;
          }) > 1;

@@ -34,14 +34,13 @@ Standing standing_of(const ledger::StateReader& state, const InstitutionId& id) 
 
 Code require_role(const OperationContext& context, std::initializer_list<Role> roles) {
   const bool has_one =
-      std::any_of(roles.begin(), roles.end(), [&](Role role) { return context.sender.has(role); });
+      std::ranges::any_of(roles, [&](Role role) { return context.sender.has(role); });
   return has_one ? Code::applied : Code::role_not_allowed;
 }
 
 Code require_kind(const OperationContext& context, std::initializer_list<InstitutionKind> kinds) {
-  const bool is_one = std::any_of(kinds.begin(), kinds.end(), [&](InstitutionKind kind) {
-    return context.sender_institution.is(kind);
-  });
+  const bool is_one = std::ranges::any_of(
+      kinds, [&](InstitutionKind kind) { return context.sender_institution.is(kind); });
   return is_one ? Code::applied : Code::institution_kind_not_allowed;
 }
 
@@ -85,8 +84,7 @@ bool may_attest(const OperationContext& context, const InstitutionState& institu
     ASSERT(rules.has_value());
     attesting = rules->attestor_kinds;
   }
-  return std::any_of(attesting.begin(), attesting.end(),
-                     [&](InstitutionKind kind) { return institution.is(kind); });
+  return std::ranges::any_of(attesting, [&](InstitutionKind kind) { return institution.is(kind); });
 }
 
 std::vector<AttestorRef> attestors_of(const OperationContext& context) {

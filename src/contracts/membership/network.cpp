@@ -13,13 +13,12 @@ bool has_governance(const ledger::StateReader& state) {
 }
 
 void add_members(const ledger::StateReader& state, TimeMs now, ledger::Institution& to) {
-  ledger::find_row(state, keys::member_ids(to.id), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(state, keys::member_ids(to.id), [&](const ledger::KeyValue& row) {
     const auto key = decode<MemberKey>(row.value);
     ASSERT(key.has_value());
     auto member = find_member(state, key->signing_key);
     ASSERT(member.has_value());
     if (member->member.valid_to > now) to.members.push_back(std::move(member->member));
-    return false;
   });
 }
 
@@ -32,11 +31,10 @@ std::vector<InstitutionId> institution_places(const ledger::Genesis& genesis,
     out.push_back(one.id);
   }
   const std::size_t first_count = out.size();
-  ledger::find_row(state, keys::institutions(), [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(state, keys::institutions(), [&](const ledger::KeyValue& row) {
     const auto id = keys::last_id<InstitutionId>(row.key);
     const auto end = out.begin() + static_cast<std::ptrdiff_t>(first_count);
     if (std::find(out.begin(), end, id) == end) out.push_back(id);
-    return false;
   });
   return out;
 }
@@ -68,16 +66,8 @@ std::vector<ledger::Institution> read_institutions(const ledger::Genesis& genesi
 
 std::vector<NodeState> read_nodes(const ledger::Genesis& genesis,
                                   const ledger::StateReader& state) {
+  if (has_governance(state)) return stored_nodes(state);
   std::vector<NodeState> out;
-  if (has_governance(state)) {
-    ledger::find_row(state, keys::nodes(), [&](const ledger::KeyValue& row) {
-      auto node = decode<NodeState>(row.value);
-      ASSERT(node.has_value());
-      out.push_back(*std::move(node));
-      return false;
-    });
-    return out;
-  }
   for (const ledger::Institution& one : ledger::first_members(genesis).institutions()) {
     for (const ledger::Node& node : one.nodes) {
       out.push_back({{}, one.id, node, node.votes ? NodeDuty::votes : NodeDuty::observes, {}});

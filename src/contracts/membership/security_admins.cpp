@@ -21,11 +21,10 @@ bool SecurityAdmins::has_other(const ledger::StateReader& state, const Instituti
   const auto [at, is_new] = institutions_.try_emplace(institution);
   Admins& admins = at->second;
   if (is_new) {
-    ledger::find_row(state, keys::member_ids(institution), [&](const ledger::KeyValue& row) {
+    ledger::for_each_row(state, keys::member_ids(institution), [&](const ledger::KeyValue& row) {
       const auto key = decode<MemberKey>(row.value);
       ASSERT(key.has_value());
       if (const auto member = find_member(state, key->signing_key)) put(admins, member->member);
-      return false;
     });
   }
   while (!admins.later.empty() && admins.later.begin()->first <= now) {

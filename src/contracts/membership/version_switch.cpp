@@ -9,15 +9,15 @@
 namespace baolian::contracts {
 namespace {
 
-/// Institutions with a validator. Under version 1 these never change.
-std::set<InstitutionId> first_voters(const BlockContext& block) {
+/// Institutions with a validator, ascending. Under version 1 these never change.
+std::vector<InstitutionId> first_voters(const BlockContext& block) {
   const ledger::Members members = ledger::first_members(block.genesis);
   std::set<InstitutionId> out;
   for (const PublicKey& validator : block.epoch.validators) {
     const auto home = members.home_of(validator);
     if (home != nullptr) out.insert(home->id);
   }
-  return out;
+  return {out.begin(), out.end()};
 }
 
 }  // namespace
@@ -35,22 +35,10 @@ Code switch_protocol_version(OperationContext& context) {
       content->not_after < context.now()) {
     return Code::kind_reserved;
   }
-  const Hash body = version_switch_hash(*content);
-  const std::set<InstitutionId> voters = first_voters(context.block);
-  std::set<InstitutionId> approving;
-  for (const AdministratorSignature& one : content->signatures) {
-    const auto member = find_member(context.state, one.key);
-    const bool may_sign = member && member->has(ledger::Role::security_admin) &&
-                          member->is_valid_at(context.now()) &&
-                          voters.contains(member->institution);
-    const bool is_signed =
-        may_sign && context.block.verifier.verify_object(one.key, crypto::ObjectType::governance,
-                                                         context.block.chain_id, epoch.epoch, body,
-                                                         one.signature);
-    if (!is_signed) return Code::kind_reserved;
-    approving.insert(member->institution);
-  }
-  if (!is_enough(epoch, approving.size(), voters.size())) return Code::kind_reserved;
+  const std::vector<InstitutionId> voters = first_voters(context.block);
+  const auto signers =
+      count_signers(context, version_switch_hash(*content), content->signatures, voters);
+  if (!signers || !is_enough(epoch, *signers, voters.size())) return Code::kind_reserved;
   crypto::EpochRecord next = epoch;
   raise_protocol_version(next);
   // Another switch is pending: version 1 has no code for that.

@@ -4,8 +4,7 @@
 namespace baolian::contracts {
 namespace {
 
-Result<void> write_product(FactWriter& facts) {
-  TRY(const ProductRegister content, fact_content<ProductRegister>(facts));
+void write_product(FactWriter& facts, const ProductRegister& content) {
   const std::string by = institution_text(content.insurer);
   facts.enforced("product", content.product.hex());
   facts.enforced("product_version", std::to_string(content.product_version));
@@ -17,12 +16,9 @@ Result<void> write_product(FactWriter& facts) {
   facts.stated("premium_sources", set_text(content.premium_sources), by);
   facts.stated("starts_from", civil_date_text(content.from_day), by);
   facts.stated("starts_to", civil_date_text(content.to_day), by);
-  return ok();
 }
 
-Result<void> write_enrol(FactWriter& facts) {
-  TRY(const PoliciesEnrol content, fact_content<PoliciesEnrol>(facts));
-  TRY(const Enrolled event, fact_event<Enrolled>(facts));
+void write_enrol(FactWriter& facts, const PoliciesEnrol& content, const Enrolled& event) {
   // Since protocol version 2 an attestor's signature on an enrolment covers the policies, not the
   // consents.
   const bool has_consents =
@@ -53,13 +49,16 @@ Result<void> write_enrol(FactWriter& facts) {
     facts.enforced("consent", enrolment_consent(policy_id(line)).hex());
     consented("holds_to", facts.time(line.consent_to));
   }
-  return ok();
 }
 
 }  // namespace
 
-Result<void> write_policy_facts(OperationKind kind, FactWriter& facts) {
-  return kind == OperationKind::product_register ? write_product(facts) : write_enrol(facts);
+std::span<const FactHandler> policy_facts() {
+  static constexpr FactHandler kHandlers[] = {
+      {OperationKind::product_register, decoded<write_product>},
+      {OperationKind::policies_enrol, decoded<write_enrol>},
+  };
+  return kHandlers;
 }
 
 }  // namespace baolian::contracts

@@ -148,8 +148,7 @@ Code enrol_policies(OperationContext& context, const PoliciesEnrol& content) {
     return Code::institution_leaving;
   }
   const InstitutionId insurer = context.sender.institution;
-  const auto product =
-      context.state.read_as<ProductState>(keys::product(content.product, content.product_version));
+  const auto product = find_product(context.state, content.product, content.product_version);
   if (!product) return Code::product_unknown;
   if (product->insurer != insurer) return Code::product_not_yours;
   for (const Cosigner& cosigner : context.cosigners) {
@@ -157,7 +156,7 @@ Code enrol_policies(OperationContext& context, const PoliciesEnrol& content) {
   }
   const auto attestors = attestors_of(context);
   const auto has_bureau = [&](bool as_person) {
-    return std::any_of(attestors.begin(), attestors.end(), [&](const AttestorRef& attestor) {
+    return std::ranges::any_of(attestors, [&](const AttestorRef& attestor) {
       return attestor.is_bureau && attestor.institution != insurer &&
              (attestor.is_person || !as_person);
     });

@@ -14,8 +14,7 @@ Code check_version(const OperationContext& context, const ProductRegister& conte
   }
   if (content.product_version == 1) return Code::applied;
   if (content.product_version == 0) return Code::product_version_not_next;
-  const auto before = context.state.read_as<ProductState>(
-      keys::product(content.product, content.product_version - 1));
+  const auto before = find_product(context.state, content.product, content.product_version - 1);
   if (!before) return Code::product_version_not_next;
   return before->insurer == content.insurer ? Code::applied : Code::product_not_yours;
 }

@@ -82,7 +82,7 @@ bool signed_by_originator(const OperationContext& context, const Originator& ori
     return member.institution == originator.institution && member.member.id == originator.member;
   };
   if (is_it(context.sender)) return true;
-  return std::any_of(context.cosigners.begin(), context.cosigners.end(), [&](const Cosigner& c) {
+  return std::ranges::any_of(context.cosigners, [&](const Cosigner& c) {
     return c.capacity == ledger::Capacity::originator && is_it(c.member);
   });
 }
@@ -128,8 +128,8 @@ Code require_reader_role(const OperationContext& context) {
 bool may_read_for(const OperationContext& context, const MemberState& member, Purpose purpose) {
   if (purpose == Purpose::hlegal && context.rules().has_legal_orders)
     return member.has(Role::lawful_access);
-  return std::any_of(member.member.roles.begin(), member.member.roles.end(),
-                     [&](Role role) { return role_serves(role, purpose); });
+  return std::ranges::any_of(member.member.roles,
+                             [&](Role role) { return role_serves(role, purpose); });
 }
 
 Code check_originator(const OperationContext& context, const Originator& originator, ReadMode mode,
@@ -140,11 +140,10 @@ Code check_originator(const OperationContext& context, const Originator& origina
   const bool claims_to = originator.signed_by == SignedBy::member;
   if (has_signed != claims_to) return Code::originator_not_bound;
   // A cosignature of another originator has no meaning, so it is refused.
-  const bool is_other = std::any_of(context.cosigners.begin(), context.cosigners.end(),
-                                    [&](const Cosigner& cosigner) {
-                                      return cosigner.capacity == ledger::Capacity::originator &&
-                                             cosigner.member.member.id != originator.member;
-                                    });
+  const bool is_other = std::ranges::any_of(context.cosigners, [&](const Cosigner& cosigner) {
+    return cosigner.capacity == ledger::Capacity::originator &&
+           cosigner.member.member.id != originator.member;
+  });
   if (is_other) return Code::originator_not_bound;
   if (originator.institution != context.sender.institution) {
     // An institution can request for another one only with the signature of the originator.

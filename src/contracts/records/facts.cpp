@@ -44,9 +44,8 @@ void write_subject(FactWriter& facts, const std::optional<SubjectId>& subject,
   if (subject) facts.stated("subject", subject_text(*subject), institution_text(custodian));
 }
 
-Result<void> write_register(FactWriter& facts) {
-  TRY(const RecordsRegister content, fact_content<RecordsRegister>(facts));
-  TRY(const RecordRegistered event, fact_event<RecordRegistered>(facts));
+void write_register(FactWriter& facts, const RecordsRegister& content,
+                    const RecordRegistered& event) {
   const std::string by = institution_text(event.custodian);
   facts.enforced("record", record_text(event.record));
   facts.enforced("custodian", event.custodian.hex());
@@ -54,12 +53,11 @@ Result<void> write_register(FactWriter& facts) {
   facts.stated("class", name_text(content.record_class), by);
   facts.stated("level", name_text(content.level), by);
   facts.stated("commitment", content.commitment.hex(), by);
-  return ok();
 }
 
-/// Adds the facts of a denial that follow "reading".
 template <typename Content>
 void write_denied(FactWriter& facts, const Content& content, const Denied& event) {
+  facts.enforced("reading", "denied");
   facts.enforced("denied_because", facts.code(event.code));
   write_reader(facts, content);
   // The custodian registered the subject. The event does not name the custodian.
@@ -71,9 +69,7 @@ Result<void> write_read(FactWriter& facts) {
   TRY(const RecordsRead content, fact_content<RecordsRead>(facts));
   if (const auto denied = find_event<Denied>(facts.receipt())) {
     // Texts version 1 have no facts for a denied local reading. It exists since protocol version 2.
-    if (!facts.has_texts(2)) return ok();
-    facts.enforced("reading", "denied");
-    write_denied(facts, content, *denied);
+    if (facts.has_texts(2)) write_denied(facts, content, *denied);
     return ok();
   }
   TRY(const RecordWasRead event, fact_event<RecordWasRead>(facts));
@@ -118,14 +114,11 @@ Result<void> write_request(FactWriter& facts) {
     return write_granted(facts, content, *granted);
   }
   TRY(const Denied event, fact_event<Denied>(facts));
-  facts.enforced("reading", "denied");
   write_denied(facts, content, event);
   return ok();
 }
 
-Result<void> write_release(FactWriter& facts) {
-  TRY(const RecordsRelease content, fact_content<RecordsRelease>(facts));
-  TRY(const Released event, fact_event<Released>(facts));
+void write_release(FactWriter& facts, const RecordsRelease& content, const Released& event) {
   const std::string by = institution_text(event.custodian);
   facts.enforced("reading", "released");
   facts.enforced("grant", event.grant.hex());
@@ -136,12 +129,9 @@ Result<void> write_release(FactWriter& facts) {
   facts.stated("wrap_hash", content.wrap_hash.hex(), by);
   facts.stated("ciphertext_hash", content.ciphertext_hash.hex(), by);
   facts.enforced("receive_until", facts.time(event.ends_at));
-  return ok();
 }
 
-Result<void> write_receive(FactWriter& facts) {
-  TRY(const RecordsReceive content, fact_content<RecordsReceive>(facts));
-  TRY(const Received event, fact_event<Received>(facts));
+void write_receive(FactWriter& facts, const RecordsReceive& content, const Received& event) {
   facts.enforced("reading", "received");
   facts.enforced("grant", event.grant.hex());
   facts.enforced("record", record_text(event.record));
@@ -158,52 +148,39 @@ Result<void> write_receive(FactWriter& facts) {
     facts.enforced("insurer", opened->insurer.hex());
     facts.enforced("decision_due", facts.time(opened->due));
   }
-  return ok();
 }
 
-Result<void> write_list(FactWriter& facts) {
-  TRY(const RecordsList content, fact_content<RecordsList>(facts));
-  TRY(const ListQueried event, fact_event<ListQueried>(facts));
+void write_list(FactWriter& facts, const RecordsList& content, const ListQueried& event) {
   const std::string reader = institution_text(event.reader);
   facts.enforced("reading", "list");
   facts.enforced("reader", event.reader.hex());
   write_member(facts, content.originator);
   facts.stated("purpose", name_text(content.purpose), reader);
   facts.stated("query_commitment", content.query.hex(), reader);
-  return ok();
 }
 
-Result<void> write_deposit(FactWriter& facts) {
-  TRY(fact_content<RecordsDeposit>(facts));
-  TRY(const Deposited event, fact_event<Deposited>(facts));
+void write_deposit(FactWriter& facts, const RecordsDeposit&, const Deposited& event) {
   facts.enforced("of_grant", event.grant.hex());
   facts.enforced("claim", event.claim.hex());
   facts.enforced("custodian", event.custodian.hex());
   facts.enforced("keeper", event.keeper.hex());
   facts.enforced("insurer", event.reader.hex());
   facts.enforced("receive_until", facts.time(event.due));
-  return ok();
 }
 
 }  // namespace
 
-Result<void> write_records_facts(OperationKind kind, FactWriter& facts) {
-  switch (kind) {
-    case OperationKind::records_register:
-      return write_register(facts);
-    case OperationKind::records_read:
-      return write_read(facts);
-    case OperationKind::records_request:
-      return write_request(facts);
-    case OperationKind::records_release:
-      return write_release(facts);
-    case OperationKind::records_list:
-      return write_list(facts);
-    case OperationKind::records_deposit:
-      return write_deposit(facts);
-    default:
-      return write_receive(facts);
-  }
+std::span<const FactHandler> records_facts() {
+  static constexpr FactHandler kHandlers[] = {
+      {OperationKind::records_register, decoded<write_register>},
+      {OperationKind::records_read, write_read},
+      {OperationKind::records_request, write_request},
+      {OperationKind::records_release, decoded<write_release>},
+      {OperationKind::records_receive, decoded<write_receive>},
+      {OperationKind::records_list, decoded<write_list>},
+      {OperationKind::records_deposit, decoded<write_deposit>},
+  };
+  return kHandlers;
 }
 
 }  // namespace baolian::contracts

@@ -45,7 +45,7 @@ Code judge_local_basis(const OperationContext& context, const Reading& reading) 
 /// why not. Sets `record` if it exists.
 Code judge_reading(const OperationContext& context, const RecordsRead& content,
                    const MemberState& originator, std::optional<RecordState>& record) {
-  record = context.state.read_as<RecordState>(keys::record(content.record.record));
+  record = find_record(context.state, content.record.record);
   if (!may_read_for(context, originator, content.purpose)) return Code::originator_role;
   const InstitutionId& reader = content.originator.institution;
   if (!record) return Code::record_unknown;

@@ -20,6 +20,9 @@ void append_expected_rows(const ledger::Operation& operation, std::vector<Bytes>
 /// a claim is filed. Returns: applied or record_exists.
 Code register_payload(OperationContext& context, const PayloadRef& payload);
 
+/// Writes a grant with a new end, so that it exists as long as a step of the delivery is due.
+void prolong_grant(OperationContext& context, const GrantId& id, GrantState& grant, TimeMs ends_at);
+
 /// A record and one of its versions.
 struct FoundRecord {
   RecordState record;

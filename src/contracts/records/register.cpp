@@ -40,7 +40,7 @@ Code register_record(OperationContext& context, const RecordsRegister& content) 
   if (!content.subject.is_care()) return Code::subject_audience_not_care;
   TRY_CODE(check_vault(context, context.sender.institution, content.vault, content.journal));
 
-  auto record = context.state.read_as<RecordState>(keys::record(content.record.record));
+  auto record = find_record(context.state, content.record.record);
   if (record) {
     TRY_CODE(check_next_version(context, *record, content));
     record->newest_version = content.record.version;

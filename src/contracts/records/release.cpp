@@ -12,7 +12,7 @@ using ledger::Role;
 
 /// Reads the record version of a grant. It exists, because records are never erased.
 FoundRecord granted_record(const OperationContext& context, const GrantState& grant) {
-  const auto record = context.state.read_as<RecordState>(keys::record(grant.record.record));
+  const auto record = find_record(context.state, grant.record.record);
   const auto version = context.state.read_as<RecordVersion>(keys::record_version(grant.record));
   ASSERT(record.has_value() && version.has_value());
   return {*record, *version};
@@ -86,9 +86,17 @@ void become_holder(OperationContext& context, const RecordsReceive& content,
 
 }  // namespace
 
+void prolong_grant(OperationContext& context, const GrantId& id, GrantState& grant,
+                   TimeMs ends_at) {
+  context.state.erase(keys::grant_end(grant.ends_at, id));
+  grant.ends_at = ends_at;
+  context.state.write_as(keys::grant_end(ends_at, id), Marker{});
+  context.state.write_as(keys::grant(id), grant);
+}
+
 Code release_record(OperationContext& context, const RecordsRelease& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
-  auto grant = context.state.read_as<GrantState>(keys::grant(content.grant));
+  auto grant = find_grant(context.state, content.grant);
   if (!grant) return Code::grant_unknown;
   if (grant->custodian != context.sender.institution) return Code::not_the_custodian;
   TRY_CODE(check_vault(context, grant->custodian, content.vault, content.journal));
@@ -97,13 +105,10 @@ Code release_record(OperationContext& context, const RecordsRelease& content) {
   if (found.version.commitment != content.commitment) return Code::commitment_differs;
   TRY_CODE(check_still_stands(context, *grant, found));
 
-  context.state.erase(keys::grant_end(grant->ends_at, content.grant));
   grant->phase = GrantPhase::released;
-  grant->ends_at = context.after(ParameterId::release_end_ms);
   grant->wrap_hash = content.wrap_hash;
   grant->ciphertext_hash = content.ciphertext_hash;
-  context.state.write_as(keys::grant_end(grant->ends_at, content.grant), Marker{});
-  context.state.write_as(keys::grant(content.grant), *grant);
+  prolong_grant(context, content.grant, *grant, context.after(ParameterId::release_end_ms));
   log_step(context, *grant, found.record);
   if (grant->basis.kind == BasisKind::claim) {
     payload_released(context, id_cast<ClaimId>(grant->basis.id), grant->record);
@@ -120,7 +125,7 @@ Code release_record(OperationContext& context, const RecordsRelease& content) {
 
 Code receive_record(OperationContext& context, const RecordsReceive& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
-  auto grant = context.state.read_as<GrantState>(keys::grant(content.grant));
+  auto grant = find_grant(context.state, content.grant);
   if (!grant) return Code::grant_unknown;
   TRY_CODE(check_receive(context, content, *grant));
 

@@ -8,13 +8,15 @@
 namespace baolian::contracts {
 namespace {
 
-void deny(OperationContext& context, const RecordsRequest& content,
+/// Records a denial. Returns: applied, so that the record stays.
+Code deny(OperationContext& context, const RecordsRequest& content,
           const std::optional<SubjectId>& subject, Code code) {
   deny_reading(context, {content.record, content.originator.institution, content.basis, subject},
                code);
   if (context.rules().handles_claims_in_parts && content.basis.kind == BasisKind::claim) {
     withdraw_if_revoked(context, id_cast<ClaimId>(content.basis.id));
   }
+  return Code::applied;
 }
 
 /// Checks a request based on a legal order: the reader's own institution sends it, the originator
@@ -25,10 +27,9 @@ Code check_order(const OperationContext& context, const RecordsRequest& content)
     return Code::not_your_institution;
   }
   if (content.basis.id.is_zero()) return Code::order_missing;
-  const bool has_second =
-      std::any_of(context.cosigners.begin(), context.cosigners.end(), [](const Cosigner& cosigner) {
-        return cosigner.capacity == ledger::Capacity::second_approver;
-      });
+  const bool has_second = std::ranges::any_of(context.cosigners, [](const Cosigner& cosigner) {
+    return cosigner.capacity == ledger::Capacity::second_approver;
+  });
   const bool is_signed = content.originator.signed_by == SignedBy::member;
   return has_second && is_signed ? Code::applied : Code::second_approver_missing;
 }
@@ -96,30 +97,20 @@ Code request_record(OperationContext& context, const RecordsRequest& content) {
   const MemberState* originator = nullptr;
   TRY_CODE(check_request(context, content, originator));
   const InstitutionId& reader = content.originator.institution;
-  const auto record = context.state.read_as<RecordState>(keys::record(content.record.record));
+  const auto record = find_record(context.state, content.record.record);
   if (record && record->custodian == reader) return Code::own_record;
 
-  if (!record) {
-    deny(context, content, std::nullopt, Code::record_unknown);
-    return Code::applied;
-  }
+  if (!record) return deny(context, content, std::nullopt, Code::record_unknown);
   const auto version = context.state.read_as<RecordVersion>(keys::record_version(content.record));
-  if (!version) {
-    deny(context, content, record->subject, Code::record_version_unknown);
-    return Code::applied;
-  }
+  if (!version) return deny(context, content, record->subject, Code::record_version_unknown);
   if (!may_read_for(context, *originator, content.purpose)) {
-    deny(context, content, record->subject, Code::originator_role);
-    return Code::applied;
+    return deny(context, content, record->subject, Code::originator_role);
   }
   const FoundRecord found{*record, *version};
   const BasisAnswer answer = judge_basis(
       context,
       Reading{content.record, found, reader, content.purpose, content.basis, content.mode});
-  if (answer.code != Code::applied) {
-    deny(context, content, record->subject, answer.code);
-    return Code::applied;
-  }
+  if (answer.code != Code::applied) return deny(context, content, record->subject, answer.code);
   const MemberState* const recipient = find_vault(context, reader, content.recipient);
   ASSERT(recipient != nullptr);
   ASSERT(answer.consent.has_value() || content.basis.kind == BasisKind::legal);

@@ -22,17 +22,9 @@ bool has_validator(const OperationContext& context) {
   const auto own =
       ledger::first_members(context.block.genesis).institution(context.sender.institution);
   if (own == nullptr) return false;
-  return std::any_of(own->nodes.begin(), own->nodes.end(), [&](const ledger::Node& node) {
+  return std::ranges::any_of(own->nodes, [&](const ledger::Node& node) {
     return crypto::validator_index(context.block.epoch, node.consensus_key).has_value();
   });
-}
-
-/// The paper was not brought in time: a person of the insurer decides without it.
-void end_waiting(OperationContext& context, const ClaimId& id, ClaimState claim) {
-  const TimeMs due = review_due(context, context.now() + claim.remaining_ms);
-  claim.phase = ClaimPhase::in_review;
-  claim.remaining_ms = 0;
-  write_claim(context, id, std::move(claim), DeadlineKind::insurer_review, due);
 }
 
 void emit_alarms(OperationContext& context, const std::vector<Alarm>& alarms) {
@@ -87,8 +79,11 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
     context.state.erase(entry.key);
     const bool waits = claim->phase == ClaimPhase::waiting_paper &&
                        due->kind == DeadlineKind::person_paper && claim->due == due->time;
-    if (context.rules().adjusters_handle_papers && waits)
-      end_waiting(context, due->claim, std::move(*claim));
+    if (context.rules().adjusters_handle_papers && waits) {
+      // The paper was not brought in time: a person of the insurer decides without it.
+      const TimeMs decide_due = context.now() + claim->remaining_ms;
+      begin_review(context, due->claim, std::move(*claim), decide_due);
+    }
   }
   emit_alarms(context, alarms);
   return Code::applied;
