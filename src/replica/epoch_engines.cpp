@@ -75,8 +75,7 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
   TRY(std::vector<EpochLog> logs, split(std::move(recovered.log)));
   const Height next = recovered.executed.next();
   const auto has_begun = [&](const crypto::EpochRecord& one) { return one.first_height <= next; };
-  const auto pending =
-      std::find_if_not(recovered.epochs.begin(), recovered.epochs.end(), has_begun);
+  const auto pending = std::ranges::find_if_not(recovered.epochs, has_begun);
   ASSERT(pending != recovered.epochs.begin());
   for (const EpochStart& start : recovered.starts) {
     const auto index = static_cast<std::size_t>(start.epoch.epoch.value);
@@ -85,12 +84,12 @@ Result<EpochEngines> EpochEngines::recover(Config config, Recovered recovered) {
   }
   auto present = std::prev(pending);
   const auto start_of = [&](const crypto::EpochRecord& epoch) {
-    return std::find_if(recovered.starts.begin(), recovered.starts.end(),
-                        [&](const EpochStart& one) { return one.epoch == epoch; });
+    return std::ranges::find_if(recovered.starts,
+                                [&](const EpochStart& one) { return one.epoch == epoch; });
   };
   const auto is_logged = [&](const crypto::EpochRecord& epoch) {
-    return std::any_of(logs.begin(), logs.end(),
-                       [&](const EpochLog& epoch_log) { return epoch_log.epoch() == epoch.epoch; });
+    return std::ranges::any_of(
+        logs, [&](const EpochLog& epoch_log) { return epoch_log.epoch() == epoch.epoch; });
   };
   // The last block of an epoch may be executed while the certificate that starts the next epoch is
   // still missing.

@@ -89,6 +89,11 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
     return Tick{static_cast<std::uint64_t>(
         std::chrono::duration_cast<std::chrono::milliseconds>(since).count())};
   }
+  /// The epoch of the next block.
+  const crypto::EpochRecord& epoch() const { return chain->epoch_at(chain->height().next()); }
+  bool is_validator() const {
+    return crypto::validator_index(epoch(), config.signer->public_key()).has_value();
+  }
   Height certified_height() const {
     const MutexLock hold(view_mutex);
     return certified;
@@ -121,7 +126,7 @@ std::vector<contracts::NodeState> Replica::State::known_nodes() const {
 /// Validators of the present epoch come first, ascending, then the others, ascending. So the
 /// numbers in the epoch of the genesis equal those of the engine.
 void Replica::State::number_nodes() {
-  const auto& validators = chain->epoch_at(chain->height().next()).validators;
+  const auto& validators = epoch().validators;
   numbered = validators;
   for (const contracts::NodeState& one : known_nodes()) {
     const PublicKey& key = one.node.consensus_key;
@@ -137,7 +142,7 @@ void Replica::State::number_nodes() {
 
 /// Lists the known nodes with their numbers. A new node gets the next free number.
 std::vector<NetworkNode> Replica::State::list_nodes() {
-  const auto& validators = chain->epoch_at(chain->height().next()).validators;
+  const auto& validators = epoch().validators;
   std::vector<NetworkNode> list;
   for (contracts::NodeState& one : known_nodes()) {
     const PublicKey& key = one.node.consensus_key;
@@ -168,16 +173,12 @@ Result<void> Replica::State::open_chain() {
   TRY(auto store, ledger::open_rocksdb_store(config.directory + "/store"));
   // Rows that are not flushed when the process ends are executed again from the consensus log.
   auto gathered = std::make_unique<ledger::WriteBehindStore>(std::move(store));
-  auto opened = ledger::Chain::open(std::move(gathered), config.genesis,
-                                    contracts::genesis_writes(config.genesis));
-  if (!opened) return opened.error();
-  chain = *std::move(opened);
+  TRY(chain, ledger::Chain::open(std::move(gathered), config.genesis,
+                                 contracts::genesis_writes(config.genesis)));
   chain->use_archive(config.archive);
   executor = std::make_unique<Executor>(*chain, *config.verifier);
-  {
-    const MutexLock hold(view_mutex);
-    certified = chain->certified_height();
-  }
+  const MutexLock hold(view_mutex);
+  certified = chain->certified_height();
   return ok();
 }
 
@@ -186,18 +187,12 @@ Result<void> Replica::State::recover() {
   number_nodes();
   TRY(take_own_log(config.directory, config.signer->public_key()));
   LogFile::Replayed replayed;
-  auto file = LogFile::open(
-      {.directory = config.directory + "/log",
-       .segment_bytes = config.log_segment_bytes,
-       .on_durable = [this](PersistId id) { post([this, id] { driver->on_persisted(id); }); }},
-      replayed);
-  if (!file) return file.error();
-  log = *std::move(file);
+  const auto on_durable = [this](PersistId id) { post([this, id] { driver->on_persisted(id); }); };
+  TRY(log,
+      LogFile::open({config.directory + "/log", config.log_segment_bytes, on_durable}, replayed));
   boot = replayed.boot;
-  const crypto::EpochRecord& epoch = chain->epoch_at(chain->height().next());
-  const bool is_validator = crypto::validator_index(epoch, config.signer->public_key()).has_value();
   const PublicKey& own = config.signer->public_key();
-  if (is_validator && replayed.records.empty() && chain->height().value > 0) {
+  if (is_validator() && replayed.records.empty() && chain->height().value > 0) {
     TRY(give_up_votes(config.directory, own));
   }
   TRY(has_lost_votes, has_given_up_votes(config.directory, own));
@@ -211,8 +206,8 @@ Result<void> Replica::State::recover() {
   crypto::fill_random(seed);
   std::memcpy(&engine_config.seed, seed.data(), seed.size());
   config.driver.batch.weight_max =
-      contracts::parameter(epoch, contracts::ParameterId::block_weight_max);
-  TRY(has_ended_votes, node::has_ended_votes(config.directory, own, epoch.epoch));
+      contracts::parameter(epoch(), contracts::ParameterId::block_weight_max);
+  TRY(has_ended_votes, node::has_ended_votes(config.directory, own, epoch().epoch));
   EpochEngines::Config of_epochs{engine_config, numbered, self, config.signer.get(),
                                  has_lost_votes || has_ended_votes};
   TRY(EpochEngines made,
@@ -469,10 +464,7 @@ void Replica::State::publish_certified() {
 void Replica::State::verify(TxHash hash, SharedBytes bytes) {
   verifying->post([this, hash, bytes = std::move(bytes)] {
     auto verdict = std::make_shared<BodyVerdict>(
-        BodyVerdict{hash,
-                    check_body(bytes, chain->chain_id(), chain->epoch_at(chain->height().next()),
-                               *config.verifier),
-                    false});
+        BodyVerdict{hash, check_body(bytes, chain->chain_id(), epoch(), *config.verifier), false});
     if (verdict->transaction) {
       verdict->executed = chain->find_transaction(verdict->transaction->id()).has_value();
     }
@@ -519,9 +511,8 @@ void Replica::on_peer_epoch(ReplicaId peer, Epoch epoch) {
 
 void Replica::submit(Bytes canonical_transaction, std::function<void(Result<TxHash>)> done) {
   State& state = *state_;
-  auto checked = check_body(
-      std::make_shared<const Bytes>(std::move(canonical_transaction)), state.chain->chain_id(),
-      state.chain->epoch_at(state.chain->height().next()), *state.config.verifier);
+  auto checked = check_body(std::make_shared<const Bytes>(std::move(canonical_transaction)),
+                            state.chain->chain_id(), state.epoch(), *state.config.verifier);
   if (!checked) return done(checked.error());
   const TxHash hash = checked->hash();
   if (state.chain->find_transaction(checked->id())) return done(hash);
@@ -574,12 +565,7 @@ std::string_view Replica::silent_because() const {
   return state_->has_lost_votes ? kLostVotes : state_->has_ended_votes ? kEndedVotes : "";
 }
 bool Replica::is_silenced() const { return !silent_because().empty(); }
-bool Replica::is_validator() const {
-  const ledger::Chain& chain = *state_->chain;
-  return crypto::validator_index(chain.epoch_at(chain.height().next()),
-                                 state_->config.signer->public_key())
-      .has_value();
-}
+bool Replica::is_validator() const { return state_->is_validator(); }
 std::vector<NetworkNode> Replica::nodes() const {
   const MutexLock hold(state_->nodes_mutex);
   return state_->nodes;

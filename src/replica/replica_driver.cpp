@@ -1,6 +1,7 @@
 #include "replica/replica_driver.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "consensus/batch.h"
 #include "core/assert.h"
@@ -75,7 +76,7 @@ void ReplicaDriver::on_tick(Tick now, TimeMs wall) {
   snapshots_.on_tick(now, engines_.engine().status().executed);
   report_state_transfer();
   fetch_missing();
-  push_again();
+  push(pool_.take_due_pushes(now_, config_.push_bytes_per_tick));
   flush_if_due();
   run_until_idle();
 }
@@ -146,7 +147,6 @@ void ReplicaDriver::on_applied(AppliedBlock block) {
     pool_.on_executed(block.transactions[i], block.bodies[i]);
   }
   pool_.drop_pinned(block.height);
-  figures_.executed_transactions += block.transactions.size();
   needs_closing_block_ = !block.transactions.empty();
   applied_at_ = now_;
   waiting_bytes_ = block.waiting_bytes;
@@ -343,8 +343,6 @@ void ReplicaDriver::propose() {
         effects);
     if (verdict.accepted) {
       for (const TxHash& hash : hashes) pool_.mark_in_slot(hash);
-      ++figures_.proposed_batches;
-      figures_.proposed_transactions += hashes.size();
     }
     for (consensus::Effect& effect : effects) handle(effect);
     if (!verdict.accepted) return;

@@ -124,14 +124,10 @@ class ReplicaDriver {
 
   /// Counters since the start.
   struct Metrics {
-    std::uint64_t proposed_batches = 0;
-    std::uint64_t proposed_transactions = 0;
     std::uint64_t rejected_inputs = 0;  ///< inputs that the engine refused
     std::uint64_t undecodable = 0;      ///< messages that failed decoding or verification
     std::uint64_t unwanted = 0;         ///< dropped before their signature was checked
     std::uint64_t pushes_refused = 0;   ///< pushed bodies for which there was no room
-    std::uint64_t fetches_sent = 0;
-    std::uint64_t executed_transactions = 0;
   };
   const Metrics& figures() const { return figures_; }
 
@@ -184,6 +180,7 @@ class ReplicaDriver {
   void on_reply(std::vector<Bytes> transactions);
   void serve_fetch(ReplicaId from, const std::vector<TxHash>& hashes);
   void start_check(const TxHash& hash, SharedBytes bytes, std::optional<ReplicaId> pushed_by);
+  std::vector<Hash> batches_wanting(const TxHash& hash) const;
   Height last_wanting(const TxHash& hash) const;
   void fill_wanted(const CheckedTransaction& transaction);
   void fill(Wanted& wanted, const CheckedTransaction& transaction);
@@ -193,7 +190,6 @@ class ReplicaDriver {
   void fetch_missing();
   ReplicaId fetch_target(Wanted& wanted) const;
   void push(const std::vector<SharedBytes>& bodies);
-  void push_again();
   void note_arrival();
   bool is_crowded() const;
   std::uint64_t under_way_ms() const;

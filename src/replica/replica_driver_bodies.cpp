@@ -91,6 +91,15 @@ void ReplicaDriver::fill(Wanted& wanted, const CheckedTransaction& transaction) 
   wanted.missing.erase(at);
 }
 
+/// The digests of the batches that wait for this body, ascending.
+std::vector<Hash> ReplicaDriver::batches_wanting(const TxHash& hash) const {
+  std::vector<Hash> digests;
+  const auto [begin, end] = wanted_by_.equal_range(hash);
+  for (auto at = begin; at != end; ++at) digests.push_back(at->second);
+  std::sort(digests.begin(), digests.end());  // an unordered container must not decide the order
+  return digests;
+}
+
 /// The highest height whose batch waits for this body.
 Height ReplicaDriver::last_wanting(const TxHash& hash) const {
   Height out;
@@ -100,11 +109,7 @@ Height ReplicaDriver::last_wanting(const TxHash& hash) const {
 }
 
 void ReplicaDriver::fill_wanted(const CheckedTransaction& transaction) {
-  std::vector<Hash> digests;
-  const auto [begin, end] = wanted_by_.equal_range(transaction.hash());
-  for (auto at = begin; at != end; ++at) digests.push_back(at->second);
-  std::sort(digests.begin(), digests.end());  // an unordered container must not decide the order
-  for (const Hash& digest : digests) {
+  for (const Hash& digest : batches_wanting(transaction.hash())) {
     fill(wanted_.at(digest), transaction);
     finish_if_complete(digest);
   }
@@ -132,11 +137,7 @@ void ReplicaDriver::finish_if_complete(const Hash& digest) {
 /// A body with the listed hash is invalid on every correct node, and so is each batch that lists
 /// it.
 void ReplicaDriver::refuse_wanted(const TxHash& hash) {
-  std::vector<Hash> digests;
-  const auto [begin, end] = wanted_by_.equal_range(hash);
-  for (auto at = begin; at != end; ++at) digests.push_back(at->second);
-  std::sort(digests.begin(), digests.end());
-  for (const Hash& digest : digests) {
+  for (const Hash& digest : batches_wanting(hash)) {
     forget_wanted(digest);
     inputs_.push_back(consensus::BadBodiesInput{digest});
   }
@@ -313,7 +314,6 @@ void ReplicaDriver::fetch_missing() {
       if (!verifying_.contains(hash)) message.hashes.push_back(hash);
     }
     if (message.hashes.empty()) continue;
-    ++figures_.fetches_sent;
     ports_.transport.send(fetch_target(wanted), MessageClass::transaction,
                           std::make_shared<const Bytes>(encode(message)));
   }
@@ -324,7 +324,5 @@ void ReplicaDriver::push(const std::vector<SharedBytes>& bodies) {
   send_in_parts<PushTransactions>(
       bodies, [&](SharedBytes bytes) { broadcast(MessageClass::transaction, bytes); });
 }
-
-void ReplicaDriver::push_again() { push(pool_.take_due_pushes(now_, config_.push_bytes_per_tick)); }
 
 }  // namespace baolian::node

@@ -190,15 +190,12 @@ void SnapshotExchange::on_offer(ReplicaId from, BytesView bytes) {
 
 /// Chooses the snapshot that most peers hold, so that a single faulty peer matters least.
 void SnapshotExchange::choose() {
-  const auto is_less = [](const auto& a, const auto& b) {
-    if (a.second.peers.size() != b.second.peers.size()) {
-      return a.second.peers.size() < b.second.peers.size();
-    }
-    return a.second.head.header.height < b.second.head.header.height;
+  const auto rank = [](const auto& one) {
+    return std::pair(one.second.peers.size(), one.second.head.header.height);
   };
   std::erase_if(candidates_,
                 [this](const auto& one) { return !is_worth_it(one.second.head.header.height); });
-  const auto best = std::max_element(candidates_.begin(), candidates_.end(), is_less);
+  const auto best = std::ranges::max_element(candidates_, {}, rank);
   if (best == candidates_.end()) {
     phase_ = Phase::idle;
     return;
