@@ -21,15 +21,6 @@ std::uint8_t algorithm_byte(crypto::Algorithm algorithm) {
   return static_cast<std::uint8_t>(algorithm);
 }
 
-bool has_role(const Member& member, Role role) {
-  return std::find(member.roles.begin(), member.roles.end(), role) != member.roles.end();
-}
-
-bool has_kind(const Institution& institution, InstitutionKind kind) {
-  return std::find(institution.kinds.begin(), institution.kinds.end(), kind) !=
-         institution.kinds.end();
-}
-
 /// Names appear in the sentences of evidence. They must not contain characters that begin a line or
 /// change the writing direction (U+2028..202E, U+2066..2069). Requires: UTF-8.
 bool is_one_plain_line(std::string_view text) {
@@ -142,11 +133,10 @@ Result<void> check_epoch(const Genesis& genesis) {
 /// The three administrators check each other (GB/T 22239), so a member may have only one of these
 /// roles.
 bool combines_administrators(const Member& member) {
-  int held = 0;
-  for (const Role role : {Role::system_admin, Role::security_admin, Role::audit_admin}) {
-    if (has_role(member, role)) ++held;
-  }
-  return held > 1;
+  const auto is_administrator = [](Role role) {
+    return role == Role::system_admin || role == Role::security_admin || role == Role::audit_admin;
+  };
+  return std::ranges::count_if(member.roles, is_administrator) > 1;
 }
 
 Result<void> check_member(const Institution& institution, const Member& member) {
@@ -243,7 +233,8 @@ Result<void> check_subject_keys(const Genesis& genesis) {
   std::set<InstitutionId> known = {InstitutionId{}};
   for (const Institution& institution : genesis.institutions) {
     known.insert(institution.id);
-    if (has_kind(institution, InstitutionKind::insurer) && audiences.count(institution.id) == 0) {
+    const bool is_insurer = std::ranges::count(institution.kinds, InstitutionKind::insurer) > 0;
+    if (is_insurer && audiences.count(institution.id) == 0) {
       return invalid_genesis("subject_key_checks lacks insurer " + institution.id.hex());
     }
   }

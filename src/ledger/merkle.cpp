@@ -29,33 +29,21 @@ Result<Hash> subtree_root(std::uint64_t first, std::uint64_t size, const Subtree
   return merkle_node_hash(left, right);
 }
 
-/// Collects the roots of the maximal subtrees outside of [first, end).
-class RangeProver {
- public:
-  RangeProver(std::uint64_t first, std::uint64_t end, const SubtreeSource& source)
-      : first_(first), end_(end), source_(source) {}
-
-  Result<void> visit(std::uint64_t low, std::uint64_t high) {
-    if (high <= first_ || low >= end_) {
-      TRY(const Hash root, subtree_root(low, high - low, source_));
-      proof_.push_back(root);
-      return ok();
-    }
-    if (first_ <= low && high <= end_) return ok();
-    const std::uint64_t middle = low + split_of(high - low);
-    TRY(visit(low, middle));
-    return visit(middle, high);
+/// Adds to `proof` the roots of the maximal subtrees of [low, high) outside of [first, end).
+Result<void> prove_range(std::uint64_t low, std::uint64_t high, std::uint64_t first,
+                         std::uint64_t end, const SubtreeSource& source, std::vector<Hash>& proof) {
+  if (high <= first || low >= end) {
+    TRY(const Hash root, subtree_root(low, high - low, source));
+    proof.push_back(root);
+    return ok();
   }
-  std::vector<Hash> take() { return std::move(proof_); }
+  if (first <= low && high <= end) return ok();
+  const std::uint64_t middle = low + split_of(high - low);
+  TRY(prove_range(low, middle, first, end, source, proof));
+  return prove_range(middle, high, first, end, source, proof);
+}
 
- private:
-  std::uint64_t first_;
-  std::uint64_t end_;
-  const SubtreeSource& source_;
-  std::vector<Hash> proof_;
-};
-
-/// Walks like RangeProver and consumes the proof.
+/// Walks like prove_range() and consumes the proof.
 class RangeChecker {
  public:
   RangeChecker(std::uint64_t first, std::span<const Hash> leaf_hashes, std::span<const Hash> proof)
@@ -194,9 +182,9 @@ Result<std::vector<Hash>> range_proof(std::uint64_t first, std::uint64_t end, st
     return std::vector<Hash>{};
   }
   ASSERT(first < end && end <= size);
-  RangeProver prover(first, end, source);
-  TRY(prover.visit(0, size));
-  return prover.take();
+  std::vector<Hash> proof;
+  TRY(prove_range(0, size, first, end, source, proof));
+  return proof;
 }
 
 Result<Hash> root_from_range(std::uint64_t first, std::span<const Hash> leaf_hashes,

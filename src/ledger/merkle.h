@@ -21,6 +21,16 @@ Hash empty_merkle_root();
 Hash merkle_leaf_hash(BytesView leaf);
 Hash merkle_node_hash(const Hash& left, const Hash& right);
 
+/// The leaf hashes of the canonical encodings.
+template <typename T>
+std::vector<Hash> leaf_hashes_of(const std::vector<T>& leaves) {
+  std::vector<Hash> out;
+  out.reserve(leaves.size());
+  Bytes encoded;
+  for (const T& leaf : leaves) out.push_back(merkle_leaf_hash(encode_into(encoded, leaf)));
+  return out;
+}
+
 /// The root over leaf hashes in their order.
 Hash merkle_root(std::span<const Hash> leaf_hashes);
 

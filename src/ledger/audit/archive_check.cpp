@@ -1,15 +1,14 @@
 #include "ledger/audit/archive_check.h"
 
+#include <filesystem>
+
 #include "ledger/chain/chain.h"
 #include "ledger/trail.h"
 
 namespace baolian::ledger {
 namespace {
 
-std::string file_name(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string::npos ? path : path.substr(slash + 1);
-}
+std::string file_name(const std::string& path) { return std::filesystem::path(path).filename(); }
 
 std::string certificate_path(const std::string& path) {
   const bool has_ending = path.ends_with(kArchiveBlocksEnding);
@@ -97,17 +96,14 @@ class ArchiveCheck {
 
   void check_proof() {
     if (!answer_.last_header) return;  // reported by check()
-    const std::string name = file_name(certificate_path(path_));
-    const auto certificate = read_archive_certificate(certificate_path(path_));
-    const Height last = answer_.span.last;
-    if (!certificate) {
-      report_.found(Damage::archive, last, "archive/" + name, certificate.error().context);
-      return;
-    }
-    const auto certified = check_archive_certificate(*certificate, *answer_.last_header, config_);
+    const std::string path = certificate_path(path_);
+    const auto certificate = read_archive_certificate(path);
+    const Result<Height> certified =
+        certificate ? check_archive_certificate(*certificate, *answer_.last_header, config_)
+                    : certificate.error();
     if (!certified) {
-      report_.found(Damage::archive, last, "archive/" + name, certified.error().context);
-      return;
+      return report_.found(Damage::archive, answer_.span.last, "archive/" + file_name(path),
+                           certified.error().context);
     }
     answer_.certified = *certified;
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 #include "ledger/audit/chain_walk.h"
 #include "ledger/chain/chain.h"
@@ -18,6 +19,8 @@ constexpr std::array<std::string_view, 4> kFamilyWords = {"blocks", "state", "in
 constexpr std::string_view kBlockTags = "bch";
 constexpr std::string_view kIndexTags = "elost";
 constexpr std::string_view kMetaTags = "EHPSTUbcghip";
+constexpr std::array<std::string_view, 7> kMarkNames = {"base",    "certified", "genesis", "height",
+                                                        "history", "index",     "pruned"};
 
 std::uint64_t leaf_prefix(const Hash& hash) { return read_big_endian(hash.view().subspan(0, 8)); }
 
@@ -50,6 +53,17 @@ LeafTable::Answer LeafTable::compare(const LogEntry& entry) const {
 
 std::string at_height(std::string_view what, Height height) {
   return std::string(what) + " of height " + std::to_string(height.value);
+}
+
+std::string problem_of(const RowRead& row, std::string_view otherwise) {
+  if (!row) return row.error().context;
+  return std::string(*row ? otherwise : "it is missing");
+}
+
+bool has_subtree_row(std::uint64_t count, unsigned level, std::uint64_t first) {
+  if (level < kSubtreeLevelMin || level >= 64) return false;
+  const std::uint64_t size = std::uint64_t{1} << level;
+  return first % size == 0 && first < count && size <= count - first;
 }
 
 std::optional<Height> height_in_key(BytesView key) {
@@ -110,9 +124,7 @@ std::optional<Height> highest(ChainWalk& walk, Family family, char tag, Damage d
 
 void check_newest(ChainWalk& walk) {
   constexpr std::string_view kName = "mark of the newest height";
-  const auto raw =
-      walk.bytes(Family::meta, chain_keys::newest_height(), Damage::mark, std::nullopt, kName);
-  const auto mark = walk.decoded<HeightRow>(raw, Damage::mark, std::nullopt, kName);
+  const auto [is_there, mark] = walk.mark<HeightRow>(chain_keys::newest_height(), kName);
   const auto by_header = highest(walk, Family::blocks, 'h', Damage::header);
   const auto by_block = highest(walk, Family::blocks, 'b', Damage::block);
   const auto by_hash = highest(walk, Family::meta, 'H', Damage::history);
@@ -122,35 +134,24 @@ void check_newest(ChainWalk& walk) {
     if (one) heights.push_back(*one);
   }
   if (mark) heights.push_back(mark->height);
-  std::optional<Height> newest;
-  std::ptrdiff_t most = 0;
-  for (const Height height : heights) {
-    const auto votes = std::count(heights.begin(), heights.end(), height);
-    if (votes > most || (votes == most && height > *newest)) {
-      newest = height;
-      most = votes;
-    }
-  }
-  walk.result.newest = newest.value_or(Height{});
-  if (!raw) {
-    walk.report.found(Damage::mark, std::nullopt, std::string(kName), "it is missing");
+  std::sort(heights.begin(), heights.end(), std::greater<>());  // the higher one wins a tie
+  walk.result.newest = majority_of(heights).value_or(Height{});
+  if (!is_there) {
+    walk.found_mark(kName, "it is missing");
   } else if (mark && mark->height != walk.result.newest) {
-    walk.report.found(Damage::mark, std::nullopt, std::string(kName),
-                      "it says " + std::to_string(mark->height.value) + ", the rows end at " +
-                          std::to_string(walk.result.newest.value));
+    walk.found_mark(kName, "it says " + std::to_string(mark->height.value) + ", the rows end at " +
+                               std::to_string(walk.result.newest.value));
   }
   walk.report.advance();
 }
 
 void check_index_mark(ChainWalk& walk) {
   constexpr std::string_view kName = "mark of the index";
-  const auto raw =
-      walk.bytes(Family::meta, chain_keys::index_mark(), Damage::mark, std::nullopt, kName);
-  const auto mark = walk.decoded<IndexMark>(raw, Damage::mark, std::nullopt, kName);
-  if (!raw || (mark && *mark != IndexMark{.format = kIndexFormat, .is_whole = true})) {
-    walk.report.found(Damage::mark, std::nullopt, std::string(kName),
-                      "it is missing, of another program's format, or says that a rebuild of the "
-                      "index was interrupted");
+  const auto [is_there, mark] = walk.mark<IndexMark>(chain_keys::index_mark(), kName);
+  if (!is_there || (mark && *mark != IndexMark{.format = kIndexFormat, .is_whole = true})) {
+    walk.found_mark(kName,
+                    "it is missing, of another program's format, or says that a rebuild of the "
+                    "index was interrupted");
   }
   walk.report.advance();
 }
@@ -158,17 +159,14 @@ void check_index_mark(ChainWalk& walk) {
 /// Finds the pruned heights. If the mark is wrong, the first block row decides.
 void check_pruned(ChainWalk& walk) {
   constexpr std::string_view kName = "mark of pruned heights";
-  const auto raw =
-      walk.bytes(Family::meta, chain_keys::pruned(), Damage::mark, std::nullopt, kName);
-  if (!raw) return;
-  const auto mark = walk.decoded<HeightRow>(raw, Damage::mark, std::nullopt, kName);
+  const auto [is_marked, mark] = walk.mark<HeightRow>(chain_keys::pruned(), kName);
+  if (!is_marked) return;
   if (mark && mark->height.value > 0 && mark->height < walk.result.newest) {
     walk.result.pruned = mark->height;
     return;
   }
   if (mark) {
-    walk.report.found(Damage::mark, std::nullopt, std::string(kName),
-                      "it says " + std::to_string(mark->height.value) + ", which cannot be");
+    walk.found_mark(kName, "it says " + std::to_string(mark->height.value) + ", which cannot be");
   }
   const auto rows = walk.store.rows(Family::blocks, as_bytes("b"));
   rows->seek(chain_keys::block(Height{1}));
@@ -180,8 +178,7 @@ void check_pruned(ChainWalk& walk) {
 /// The head must follow from the genesis, because it replaces the headers that the store lacks.
 void check_base(ChainWalk& walk) {
   constexpr std::string_view kName = "head of the snapshot with which the chain began";
-  auto head =
-      walk.row<SnapshotHead>(Family::meta, chain_keys::base(), Damage::mark, std::nullopt, kName);
+  auto head = walk.mark<SnapshotHead>(chain_keys::base(), kName).value;
   if (!head) return;
   const Height height = head->header.height;
   const auto holds = check_snapshot_head(*head, walk.config.genesis, walk.config.verifier);
@@ -213,14 +210,10 @@ bool is_announced(ChainWalk& walk, Height fixed_at, const crypto::EpochRecord& r
     return header.next_validators_hash == hash &&
            header.epoch_last_height.next() == record.first_height;
   };
-  const auto raw = walk.store.read(Family::blocks, chain_keys::header(fixed_at));
-  if (raw && *raw) {
-    const auto header = decode<Header>(**raw);
-    if (header && holds(*header)) return true;
-  }
-  const auto raw_block = walk.store.read(Family::blocks, chain_keys::block(fixed_at));
-  if (!raw_block || !*raw_block) return false;
-  const auto block = decode<StoredBlock>(**raw_block);
+  const auto header = header_in(walk.store, fixed_at);
+  if (header && holds(*header)) return true;
+  const auto block =
+      peek<StoredBlock>(walk.store.read(Family::blocks, chain_keys::block(fixed_at)));
   return block && holds(block->header);
 }
 
@@ -263,8 +256,7 @@ void ChainWalk::check_marks() {
   const auto stored =
       bytes(Family::meta, chain_keys::genesis(), Damage::mark, std::nullopt, "genesis");
   if (!stored || *stored != encode(config.genesis)) {
-    report.found(Damage::mark, std::nullopt, "genesis",
-                 stored ? "it is not the genesis of the configuration" : "it is missing");
+    found_mark("genesis", stored ? "it is not the genesis of the configuration" : "it is missing");
   }
   report.advance();
   check_newest(*this);
@@ -284,8 +276,7 @@ void ChainWalk::check_history() {
   if (!history_is_whole) {
     report.remark("the history could not be computed: of some heights nothing can be read");
   } else if (!stored || *stored != encode(history)) {
-    report.found(Damage::mark, std::nullopt, "history frontier",
-                 stored ? "it is not that of the headers" : "it is missing");
+    found_mark("history frontier", stored ? "it is not that of the headers" : "it is missing");
   }
   // check_blocks() has compared the values. This finds rows that should not exist.
   visit_rows(*this, Family::meta, as_bytes("H"), Damage::history, [&](BytesView key, BytesView) {
@@ -295,17 +286,12 @@ void ChainWalk::check_history() {
     }
     report.advance();
   });
-  visit_rows(*this, Family::meta, as_bytes("S"), Damage::history_subtree,
-             [&](BytesView key, BytesView) {
-               if (key.size() != 10 || key[1] < kSubtreeLevelMin || key[1] >= 64) {
-                 return found_stray(*this, Family::meta, key, std::nullopt, "no such subtree");
-               }
-               const std::uint64_t size = std::uint64_t{1} << key[1];
-               const std::uint64_t first = read_big_endian(key.subspan(2));
-               if (first % size != 0 || first >= count || size > count - first) {
-                 found_stray(*this, Family::meta, key, std::nullopt, "no such subtree");
-               }
-             });
+  visit_rows(
+      *this, Family::meta, as_bytes("S"), Damage::history_subtree, [&](BytesView key, BytesView) {
+        if (key.size() != 10 || !has_subtree_row(count, key[1], read_big_endian(key.subspan(2)))) {
+          found_stray(*this, Family::meta, key, std::nullopt, "no such subtree");
+        }
+      });
 }
 
 // ------------------------------------------------------------------ strays
@@ -341,14 +327,6 @@ void check_block_keys(ChainWalk& walk, char tag) {
   });
 }
 
-bool is_mark(BytesView key) {
-  for (const std::string_view name :
-       {"base", "certified", "genesis", "height", "history", "index", "pruned"}) {
-    if (as_text(key) == name) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 void ChainWalk::check_strays() {
@@ -360,7 +338,7 @@ void ChainWalk::check_strays() {
     check_block_keys(*this, tag);  // check_blocks() reads all 'b' rows
   for (const std::string_view tag : {"b", "c", "g", "h", "i", "p"}) {
     visit_rows(*this, Family::meta, as_bytes(tag), Damage::mark, [&](BytesView key, BytesView) {
-      if (!is_mark(key)) {
+      if (std::ranges::find(kMarkNames, as_text(key)) == kMarkNames.end()) {
         found_stray(*this, Family::meta, key, std::nullopt, "no mark has this name");
       }
     });
@@ -403,11 +381,7 @@ Result<void> check_genesis_in(const AuditStore& store, const Genesis& genesis) {
 }
 
 std::optional<Header> header_in(const AuditStore& store, Height height) {
-  const auto row = store.read(Family::blocks, chain_keys::header(height));
-  if (!row || !*row) return std::nullopt;
-  auto header = decode<Header>(**row);
-  if (!header) return std::nullopt;
-  return *std::move(header);
+  return peek<Header>(store.read(Family::blocks, chain_keys::header(height)));
 }
 
 CheckpointAnswer compare_checkpoint(const AuditStore& store, const ChainAuditConfig& config,

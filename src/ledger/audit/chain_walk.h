@@ -1,6 +1,7 @@
 /// State that the parts of audit_chain() share. Not for other folders.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <memory>
 #include <set>
@@ -35,21 +36,25 @@ class LeafTable {
   std::deque<std::uint64_t> times_ms_;    // by height
 };
 
-/// A block as index checks receive it.
-struct AuditedBlock {
-  Height height;
-  const CheckedBlock& content;
-};
-
 /// Checks one kind of index rows, those with one tag. A new kind of index rows needs a class here
 /// and a line in make_index_checks().
 class IndexCheck {
  public:
   virtual ~IndexCheck() = default;
   /// Called for every height from 0. `content.is_whole` is false for a damaged or missing block.
-  virtual void on_block(const AuditedBlock& block) = 0;
+  virtual void on_block(Height height, const CheckedBlock& content) = 0;
   /// Called after the newest block. Reports rows that no block explains.
   virtual void finish() = 0;
+};
+
+/// The result of AuditStore::read().
+using RowRead = Result<std::optional<Bytes>>;
+
+/// A mark of the meta family.
+template <typename T>
+struct StoredMark {
+  bool is_there = false;
+  std::optional<T> value;  ///< none if it is missing or does not decode
 };
 
 struct ChainWalk {
@@ -78,13 +83,30 @@ struct ChainWalk {
   /// Reads and decodes a row. Returns nullopt if it is absent or damaged; damage becomes a finding.
   template <typename T>
   std::optional<T> row(Family family, const Bytes& key, Damage damage, std::optional<Height> height,
-                       std::string_view name);
+                       std::string_view name) {
+    return decoded<T>(bytes(family, key, damage, height, name), damage, height, name);
+  }
   template <typename T>
-  std::optional<T> decoded(const std::optional<Bytes>& bytes, Damage damage,
-                           std::optional<Height> height, std::string_view name);
+  std::optional<T> decoded(const std::optional<Bytes>& raw, Damage damage,
+                           std::optional<Height> height, std::string_view name) {
+    if (!raw) return std::nullopt;
+    auto value = decode<T>(*raw);
+    if (value) return *std::move(value);
+    report.found(damage, height, std::string(name), "it does not decode: " + value.error().context);
+    return std::nullopt;
+  }
   /// The bytes of a row. A read error becomes a finding.
   std::optional<Bytes> bytes(Family family, const Bytes& key, Damage damage,
                              std::optional<Height> height, std::string_view name);
+  /// As row(), for a mark.
+  template <typename T>
+  StoredMark<T> mark(const Bytes& key, std::string_view name) {
+    const auto raw = bytes(Family::meta, key, Damage::mark, std::nullopt, name);
+    return {raw.has_value(), decoded<T>(raw, Damage::mark, std::nullopt, name)};
+  }
+  void found_mark(std::string_view name, std::string what) {
+    report.found(Damage::mark, std::nullopt, std::string(name), std::move(what));
+  }
 
   /// Whether the store must have the header of this height: height 0, heights from the base on, and
   /// those with which epochs ended.
@@ -142,20 +164,28 @@ void found_stray(ChainWalk& walk, Family family, BytesView key, std::optional<He
 
 std::string at_height(std::string_view what, Height height);
 
+/// What is wrong with a row: the read error, that it is missing, or else `otherwise`.
+std::string problem_of(const RowRead& row, std::string_view otherwise = {});
+
+/// The decoded row, without findings; nullopt if it is missing or damaged.
 template <typename T>
-std::optional<T> ChainWalk::decoded(const std::optional<Bytes>& row, Damage damage,
-                                    std::optional<Height> height, std::string_view name) {
-  if (!row) return std::nullopt;
-  auto value = decode<T>(*row);
-  if (value) return *std::move(value);
-  report.found(damage, height, std::string(name), "it does not decode: " + value.error().context);
-  return std::nullopt;
+std::optional<T> peek(const RowRead& row) {
+  if (!row || !*row) return std::nullopt;
+  auto value = decode<T>(**row);
+  if (!value) return std::nullopt;
+  return *std::move(value);
 }
 
+/// Whether a tree of `count` leaves has a row for the subtree of this level from `first` on.
+bool has_subtree_row(std::uint64_t count, unsigned level, std::uint64_t first);
+
+/// The value that most witnesses name; of several such values the first.
 template <typename T>
-std::optional<T> ChainWalk::row(Family family, const Bytes& key, Damage damage,
-                                std::optional<Height> height, std::string_view name) {
-  return decoded<T>(bytes(family, key, damage, height, name), damage, height, name);
+std::optional<T> majority_of(const std::vector<T>& witnesses) {
+  if (witnesses.empty()) return std::nullopt;
+  const auto votes = [&](const T& one) { return std::ranges::count(witnesses, one); };
+  return *std::max_element(witnesses.begin(), witnesses.end(),
+                           [&](const T& a, const T& b) { return votes(a) < votes(b); });
 }
 
 }  // namespace baolian::ledger

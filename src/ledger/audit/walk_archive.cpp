@@ -11,8 +11,15 @@ std::string place_of(const HeightSpan& span, std::string_view ending) {
   return "archive/" + archive_name(span) + std::string(ending);
 }
 
-std::string heights(const HeightSpan& span) {
-  return std::to_string(span.first.value) + " to " + std::to_string(span.last.value);
+/// Opens the file of a span. Reports at `height` if that fails or its head differs from its name.
+std::optional<ArchiveFile> open_span(ChainWalk& walk, const HeightSpan& span, Height height) {
+  auto file = ArchiveFile::open(walk.config.archive->path_of(span, kArchiveBlocksEnding));
+  if (file && file->span() == span && file->head().chain_id == walk.chain_id)
+    return *std::move(file);
+  walk.report.found(
+      Damage::archive, height, place_of(span, kArchiveBlocksEnding),
+      file ? "it is of another chain or of other heights than its name" : file.error().context);
+  return std::nullopt;
 }
 
 /// Checks the certificate beside a file. The store does not need it, but other nodes that copy the
@@ -28,9 +35,7 @@ void check_certificate(ChainWalk& walk, const HeightSpan& span) {
     walk.report.found(Damage::archive, span.last, place, std::move(what));
   };
   if (!certificate) return found(certificate.error().context);
-  const auto last = walk.store.read(Family::blocks, chain_keys::header(span.last));
-  const auto header =
-      last && *last ? decode<Header>(**last) : Result<Header>(fail(Errc::not_found, ""));
+  const auto header = header_in(walk.store, span.last);
   if (!header) return;  // reported by check_blocks()
   if (const auto holds = check_archive_certificate(*certificate, *header, walk.config); !holds) {
     found(holds.error().context);
@@ -70,13 +75,8 @@ std::optional<StoredBlock> ChainWalk::archived_block(Height height) {
       missing_->last = height;
       return std::nullopt;
     }
-    auto opened = ArchiveFile::open(config.archive->path_of(*span, kArchiveBlocksEnding));
-    const bool is_named_right =
-        opened && opened->span() == *span && opened->head().chain_id == chain_id;
-    if (!is_named_right) {
-      report.found(Damage::archive, height, place_of(*span, kArchiveBlocksEnding),
-                   opened ? "it is of another chain or of other heights than its name"
-                          : opened.error().context);
+    auto opened = open_span(*this, *span, height);
+    if (!opened) {
       unreadable_ = span;
       return std::nullopt;
     }
@@ -91,11 +91,7 @@ std::optional<StoredBlock> ChainWalk::archived_block(Height height) {
 
 std::optional<StoredBlock> ChainWalk::peek_block(Height height) const {
   const auto row = store.read(Family::blocks, chain_keys::block(height));
-  if (row && *row) {
-    auto block = decode<StoredBlock>(**row);
-    if (block) return *std::move(block);
-    return std::nullopt;
-  }
+  if (row && *row) return peek<StoredBlock>(row);
   if (config.archive == nullptr || height.value == 0) return std::nullopt;
   auto block = config.archive->block(height);
   if (!block) return std::nullopt;
@@ -108,7 +104,8 @@ void ChainWalk::check_archives() {
   if (!missing_ && spans && spans->empty()) return;  // nothing was pruned
   report.begin("archive files", 0);
   if (missing_) {
-    report.remark("blocks of heights " + heights(*missing_) +
+    report.remark("blocks of heights " + std::to_string(missing_->first.value) + " to " +
+                  std::to_string(missing_->last.value) +
                   " are pruned, and not all of their archive files are here: those blocks were "
                   "not checked");
   }
@@ -120,14 +117,7 @@ void ChainWalk::check_archives() {
     check_certificate(*this, span);
     report.advance();
     if (span.last <= result.pruned) continue;  // check_blocks() has read it
-    auto file = ArchiveFile::open(config.archive->path_of(span, kArchiveBlocksEnding));
-    if (!file || file->span() != span || file->head().chain_id != chain_id) {
-      report.found(
-          Damage::archive, span.first, place_of(span, kArchiveBlocksEnding),
-          file ? "it is of another chain or of other heights than its name" : file.error().context);
-    } else {
-      compare_with_rows(*this, *file);
-    }
+    if (const auto file = open_span(*this, span, span.first)) compare_with_rows(*this, *file);
   }
 }
 

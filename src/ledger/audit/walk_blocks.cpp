@@ -30,9 +30,8 @@ class BlockRows {
   /// Requires: heights ascend.
   std::optional<StoredBlock> take(Height height) {
     const bool is_pruned = height.value > 0 && height <= walk_.result.pruned;
-    if (is_pruned)
-      return walk_.archived_block(
-          height);  // a row of a pruned block is reported by take() or finish()
+    // A row of a pruned block is reported by take() or finish().
+    if (is_pruned) return walk_.archived_block(height);
     const Bytes wanted = chain_keys::block(height);
     const std::string name = at_height("block", height);
     for (;;) {
@@ -46,7 +45,7 @@ class BlockRows {
         if (!*next) break;
         is_there_ = true;
       }
-      const auto order = compare(cursor_->key(), wanted);
+      const auto order = as_text(cursor_->key()).compare(as_text(wanted));
       if (order > 0) break;
       is_there_ = false;
       if (order < 0) {
@@ -72,11 +71,6 @@ class BlockRows {
   }
 
  private:
-  static int compare(BytesView a, BytesView b) {
-    if (std::equal(a.begin(), a.end(), b.begin(), b.end())) return 0;
-    return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end()) ? -1 : 1;
-  }
-
   ChainWalk& walk_;
   std::unique_ptr<RowCursor> cursor_;
   bool is_there_ = false;
@@ -133,7 +127,7 @@ class BlockWalk {
     const CheckedBlock nothing;
     for (Height height; height < walk_.result.base; ++height) {
       walk_.leaves.add_unknown();
-      for (const auto& check : index_) check->on_block({height, nothing});
+      for (const auto& check : index_) check->on_block(height, nothing);
     }
     walk_.history = head.history;
     walk_.result.certified = walk_.result.base;
@@ -144,9 +138,7 @@ class BlockWalk {
     const auto row = walk_.store.read(family, key);
     if (row && *row == wanted) return;
     found(Damage::header, height, "row kept from below the snapshot",
-          !row    ? row.error().context
-          : !*row ? "it is missing"
-                  : "it is not what the snapshot's head says");
+          problem_of(row, "it is not what the snapshot's head says"));
   }
 
   static bool is_empty(const Stored& stored) {
@@ -166,12 +158,9 @@ class BlockWalk {
   Stored load(Height height) {
     Stored out;
     out.height = height;
-    const Bytes header_key = chain_keys::header(height);
-    const auto header = walk_.store.read(Family::blocks, header_key);
-    if (!header) {
-      found(Damage::header, height, "header row", header.error().context);
-    } else if (!*header) {
-      found(Damage::header, height, "header row", "it is missing");
+    const auto header = walk_.store.read(Family::blocks, chain_keys::header(height));
+    if (!header || !*header) {
+      found(Damage::header, height, "header row", problem_of(header));
     } else {
       out.header =
           walk_.decoded<Header>(*header, Damage::header, height, at_height("header row", height));
@@ -180,10 +169,7 @@ class BlockWalk {
     if (!is_base) out.block = rows_.take(height);
     const auto hash = walk_.store.read(Family::meta, chain_keys::header_hash(height));
     if (!hash || !*hash || (*hash)->size() != Hash::kSize) {
-      found(Damage::history, height, "hash row",
-            !hash    ? hash.error().context
-            : !*hash ? "it is missing"
-                     : "it is no hash");
+      found(Damage::history, height, "hash row", problem_of(hash, "it is no hash"));
     } else {
       out.hash_row = Hash::from(**hash);
     }
@@ -256,16 +242,7 @@ class BlockWalk {
     if (here.block) witnesses.push_back(header_hash(here.block->header));
     if (here.hash_row) witnesses.push_back(*here.hash_row);
     if (const auto parent = parent_hash_in(next)) witnesses.push_back(*parent);
-    std::optional<Hash> best;
-    std::ptrdiff_t most = 0;
-    for (const Hash& hash : witnesses) {
-      const auto count = std::count(witnesses.begin(), witnesses.end(), hash);
-      if (count > most) {
-        best = hash;
-        most = count;
-      }
-    }
-    return best;
+    return majority_of(witnesses);
   }
 
   void report_dissent(const Stored& here, const Stored* next, const std::optional<Hash>& agreed) {
@@ -350,7 +327,7 @@ class BlockWalk {
     } else {
       walk_.leaves.add_unknown();
     }
-    for (const auto& check : index_) check->on_block({here.height, content});
+    for (const auto& check : index_) check->on_block(here.height, content);
   }
 
   CheckedBlock check_body(const StoredBlock& block, const Header& header) {
@@ -375,27 +352,20 @@ class BlockWalk {
           if (level < kSubtreeLevelMin) return;
           const Bytes key = chain_keys::history_subtree(level, first);
           const auto row = walk_.store.read(Family::meta, key);
-          if (row && *row && BytesView(**row).size() == Hash::kSize && Hash::from(**row) == root) {
-            return;
-          }
+          if (row && *row == to_bytes(root.view())) return;
           walk_.report.found(Damage::history_subtree, height,
                              "history subtree of level " + std::to_string(level) + " from height " +
                                  std::to_string(first),
-                             !row    ? row.error().context
-                             : !*row ? "it is missing"
-                                     : "it is not the root over its headers");
+                             problem_of(row, "it is not the root over its headers"));
         });
   }
 
   void check_certified_mark() {
     constexpr std::string_view kName = "mark of the newest certified height";
-    const auto raw = walk_.bytes(Family::meta, chain_keys::newest_certified(), Damage::mark,
-                                 std::nullopt, kName);
-    const auto mark = walk_.decoded<HeightRow>(raw, Damage::mark, std::nullopt, kName);
-    if (!raw || (mark && mark->height != newest_certificate_)) {
-      walk_.report.found(
-          Damage::mark, std::nullopt, std::string(kName),
-          "the newest certificate here is of height " + std::to_string(newest_certificate_.value));
+    const auto [is_there, mark] = walk_.mark<HeightRow>(chain_keys::newest_certified(), kName);
+    if (!is_there || (mark && mark->height != newest_certificate_)) {
+      walk_.found_mark(kName, "the newest certificate here is of height " +
+                                  std::to_string(newest_certificate_.value));
     }
     if (unchecked_certificates_ > 0) {
       walk_.report.remark(std::to_string(unchecked_certificates_) +

@@ -17,11 +17,9 @@ class TransactionRows final : public IndexCheck {
  public:
   explicit TransactionRows(ChainWalk& walk) : walk_(walk) {}
 
-  void on_block(const AuditedBlock& block) override {
-    expected_.push_back(block.content.is_whole ? 0 : kUnknown);
-    for (const BlockTransaction& transaction : block.content.transactions) {
-      check(block.height, transaction);
-    }
+  void on_block(Height height, const CheckedBlock& content) override {
+    expected_.push_back(content.is_whole ? 0 : kUnknown);
+    for (const BlockTransaction& transaction : content.transactions) check(height, transaction);
   }
 
   void finish() override {
@@ -53,17 +51,14 @@ class TransactionRows final : public IndexCheck {
  private:
   static constexpr std::int64_t kUnknown = -1;
 
-  static std::string name_of(const TxId& id) { return "transaction row " + id.hex(); }
-
   void found(Height height, const TxId& id, std::string what) {
     if (!reported_.insert(chain_keys::transaction(id)).second) return;
-    walk_.report.found(Damage::index, height, name_of(id), std::move(what));
+    walk_.report.found(Damage::index, height, "transaction row " + id.hex(), std::move(what));
   }
 
   void check(Height height, const BlockTransaction& transaction) {
     const auto raw = walk_.store.read(Family::index, chain_keys::transaction(transaction.id));
-    if (!raw) return found(height, transaction.id, raw.error().context);
-    if (!*raw) return found(height, transaction.id, "it is missing");
+    if (!raw || !*raw) return found(height, transaction.id, problem_of(raw));
     const auto row = decode<TransactionRow>(**raw);
     if (!row) {
       return found(height, transaction.id, "it does not decode: " + row.error().context);
@@ -161,22 +156,22 @@ class PageRows final : public IndexCheck {
     next();
   }
 
-  void on_block(const AuditedBlock& block) override {
-    const std::size_t expected = block.content.leaf_hashes.size();
+  void on_block(Height height, const CheckedBlock& content) override {
+    const std::size_t expected = content.leaf_hashes.size();
     std::uint32_t leaf = 0;
-    for (; place_ && place_->height <= block.height; next()) {
-      if (!block.content.is_whole && place_->height == block.height) continue;
+    for (; place_ && place_->height <= height; next()) {
+      if (!content.is_whole && place_->height == height) continue;
       const bool is_page = place_->leaf % kPageOperationsMax == 0;
-      if (place_->height < block.height || place_->leaf >= expected || !is_page) {
+      if (place_->height < height || place_->leaf >= expected || !is_page) {
         found_stray(walk_, Family::index, cursor_->key(), place_->height,
                     "the block has no such operation");
         continue;
       }
-      found_missing(block.height, leaf, place_->leaf);
-      leaf = place_->leaf + check(*place_, block.content);
+      found_missing(height, leaf, place_->leaf);
+      leaf = place_->leaf + check(*place_, content);
     }
-    if (!block.content.is_whole || unreadable_) return;
-    found_missing(block.height, leaf, static_cast<std::uint32_t>(expected));
+    if (!content.is_whole || unreadable_) return;
+    found_missing(height, leaf, static_cast<std::uint32_t>(expected));
   }
 
   void finish() override {

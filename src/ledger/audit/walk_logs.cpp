@@ -76,13 +76,10 @@ class LogRows {
   bool was_unreadable_ = false;
 };
 
-std::optional<LogName> log_of_entry(BytesView key) {
-  if (key.size() != kEntryKeyBytes) return std::nullopt;
-  return to_bytes(key.subspan(1, kLogIdBytes));
-}
-
-std::optional<LogName> log_of_subtree(BytesView key) {
-  if (key.size() != kSubtreeKeyBytes) return std::nullopt;
+/// Keys of entries and of subtrees have the log behind their tag.
+template <std::size_t kKeyBytes>
+std::optional<LogName> log_of_index_row(BytesView key) {
+  if (key.size() != kKeyBytes) return std::nullopt;
   return to_bytes(key.subspan(1, kLogIdBytes));
 }
 
@@ -109,11 +106,8 @@ class LeafHashes {
     Bytes key = chain_keys::leaf_hashes(height, page_of_leaf(operation));
     if (key != key_) {
       key_ = std::move(key);
-      page_ = {};
-      const auto row = walk_.store.read(Family::index, key_);
-      if (row && *row && !walk_.damaged_leaf_pages.contains(key_)) {
-        if (auto page = decode<LeafPage>(**row)) page_ = *std::move(page);
-      }
+      const auto page = peek<LeafPage>(walk_.store.read(Family::index, key_));
+      page_ = page && !walk_.damaged_leaf_pages.contains(key_) ? *page : LeafPage{};
     }
     const std::size_t place = operation % kPageOperationsMax;
     return place < page_.hashes.size() ? page_.hashes[place] : Hash{};
@@ -166,18 +160,18 @@ class LogCheck {
     }
     if (*frontier == computed_) {
       for (const Doubt& doubt : doubts_) {
-        walk_.report.found(Damage::log_subtree, std::nullopt, place(words_of_doubt(doubt)),
-                           "it is not the root over its entries");
+        found_subtree(doubt.level, doubt.first, "it is not the root over its entries");
       }
       return;
     }
-    if (frontier->count > expected_ && !was_found_) {
-      found(std::nullopt, "entry " + std::to_string(expected_),
+    if (was_found_) return;
+    if (frontier->count > expected_) {
+      found(std::nullopt, entry_name(expected_),
             "it and all after it are missing; the state counts " + std::to_string(frontier->count));
-    } else if (frontier->count < expected_ && !was_found_) {
-      found(std::nullopt, "entry " + std::to_string(frontier->count),
+    } else if (frontier->count < expected_) {
+      found(std::nullopt, entry_name(frontier->count),
             "the state counts only " + std::to_string(frontier->count) + " entries");
-    } else if (!was_found_) {
+    } else {
       found_by_frontier();
     }
   }
@@ -220,15 +214,17 @@ class LogCheck {
     for (; expected_ <= last; ++expected_) append_hash(Hash{});
   }
 
-  static std::string words_of_doubt(const Doubt& doubt) {
-    return "subtree of level " + std::to_string(doubt.level) + " from entry " +
-           std::to_string(doubt.first);
-  }
   std::string place(const std::string& what) const { return "log " + words_ + ", " + what; }
 
   void found(std::optional<Height> height, const std::string& what, std::string why) {
     was_found_ = true;
     walk_.report.found(Damage::log_entry, height, place(what), std::move(why));
+  }
+
+  void found_subtree(unsigned level, std::uint64_t first, std::string why) {
+    const std::string what =
+        "subtree of level " + std::to_string(level) + " from " + entry_name(first);
+    walk_.report.found(Damage::log_subtree, std::nullopt, place(what), std::move(why));
   }
 
   void check_entry(const std::string& name, const LogEntry& entry) {
@@ -261,9 +257,7 @@ class LogCheck {
           walk_.store.read(Family::index, chain_keys::log_subtree(id_of(log_), level, first));
       if (row && *row && (*row)->size() == Hash::kSize && Hash::from(**row) == root) return;
       if (!row || !*row) {
-        walk_.report.found(Damage::log_subtree, std::nullopt,
-                           place(words_of_doubt({level, first, {}})),
-                           !row ? row.error().context : "it is missing");
+        found_subtree(level, first, problem_of(row));
       } else if (doubts_.size() < kDoubtsMax) {
         doubts_.push_back({level, first, start_height_});
       }
@@ -313,7 +307,8 @@ std::optional<Frontier> frontier_in(ChainWalk& walk, BytesView value, const LogN
 }
 
 void check_entries(ChainWalk& walk) {
-  LogRows entries(walk, Family::index, as_bytes("e"), Damage::log_entry, log_of_entry);
+  LogRows entries(walk, Family::index, as_bytes("e"), Damage::log_entry,
+                  log_of_index_row<kEntryKeyBytes>);
   LogRows frontiers(walk, Family::state, as_bytes(kLogStatePrefix), Damage::state, log_of_frontier);
   LeafHashes leaves(walk);
   while (!entries.is_at_end() || !frontiers.is_at_end()) {
@@ -341,23 +336,21 @@ void check_entries(ChainWalk& walk) {
 
 /// Reports subtree rows that no entries explain. LogCheck has compared the required ones.
 void check_subtree_rows(ChainWalk& walk) {
-  LogRows subtrees(walk, Family::index, as_bytes("s"), Damage::log_subtree, log_of_subtree);
+  LogRows subtrees(walk, Family::index, as_bytes("s"), Damage::log_subtree,
+                   log_of_index_row<kSubtreeKeyBytes>);
   std::optional<LogName> log;
   std::uint64_t count = 0;
   for (; !subtrees.is_at_end(); subtrees.next()) {
     if (log != subtrees.log()) {
       log = subtrees.log();
-      const auto raw = walk.store.read(Family::state, log_state_key(id_of(*log)));
-      const auto frontier = raw && *raw ? decode<Frontier>(**raw) : Result<Frontier>(Frontier{});
+      const auto frontier =
+          peek<Frontier>(walk.store.read(Family::state, log_state_key(id_of(*log))));
       count = frontier ? frontier->count : 0;
     }
     walk.report.advance();
     const unsigned level = subtrees.key()[1 + kLogIdBytes];
     const std::uint64_t first = read_big_endian(subtrees.key().subspan(2 + kLogIdBytes));
-    const std::uint64_t size = level < 64 ? std::uint64_t{1} << level : 0;
-    const bool is_expected = level >= kSubtreeLevelMin && size != 0 && first % size == 0 &&
-                             first < count && size <= count - first;
-    if (!is_expected) {
+    if (!has_subtree_row(count, level, first)) {
       found_stray(walk, Family::index, subtrees.key(), std::nullopt, "the log has no such subtree");
     }
   }

@@ -13,10 +13,6 @@ namespace {
 
 constexpr std::string_view kUnfinishedEnding = ".part";
 
-Error write_error(const std::string& what) {
-  return fail(Errc::io_failed, what + ": " + std::strerror(errno));
-}
-
 Result<void> make_directory(const std::string& path) {
   std::error_code error;
   if (std::filesystem::create_directories(path, error)) {
@@ -24,11 +20,6 @@ Result<void> make_directory(const std::string& path) {
   }
   if (error) return fail(Errc::io_failed, "cannot make the archive directory: " + error.message());
   return ok();
-}
-
-Result<void> give_name(const std::string& unfinished, const std::string& path) {
-  if (std::rename(unfinished.c_str(), path.c_str()) == 0) return ok();
-  return write_error("cannot name an archive file");
 }
 
 Result<Hash> write_blocks(const Chain& chain, const HeightSpan& span, const std::string& path) {
@@ -42,8 +33,8 @@ Result<Hash> write_blocks(const Chain& chain, const HeightSpan& span, const std:
     TRY(writer.add(encode(block)));
   }
   TRY(const Hash hash, writer.finish());
-  TRY(give_name(unfinished, path));
-  return hash;
+  if (std::rename(unfinished.c_str(), path.c_str()) == 0) return hash;
+  return fail(Errc::io_failed, std::string("cannot name an archive file: ") + std::strerror(errno));
 }
 
 Result<void> write_certificate(const Chain& chain, const HeightSpan& span,

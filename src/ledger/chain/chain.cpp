@@ -44,83 +44,16 @@
 
 namespace baolian::ledger {
 
-namespace chain_keys {
-namespace {
-
-Bytes tagged(char tag, std::uint64_t number) {
-  Bytes key = {static_cast<std::uint8_t>(tag)};
-  append_big_endian(key, number, 8);
-  return key;
-}
-
-Bytes of_leaves(char tag, Height height, std::uint32_t first_leaf) {
-  Bytes key = tagged(tag, height.value);
-  append_big_endian(key, first_leaf, 4);
-  return key;
-}
-
-Bytes of_log(char tag, const LogId& log) {
-  Bytes key = {static_cast<std::uint8_t>(tag), static_cast<std::uint8_t>(log.kind)};
-  append(key, log.id.view());
-  return key;
-}
-
-}  // namespace
-
-Bytes header(Height height) { return tagged('h', height.value); }
-Bytes block(Height height) { return tagged('b', height.value); }
-Bytes certificate(Height height) { return tagged('c', height.value); }
-Bytes log_entries(const LogId& log) { return of_log('e', log); }
-Bytes log_run(const LogId& log, std::uint64_t last) {
-  Bytes key = of_log('e', log);
-  append_big_endian(key, last, 8);
-  return key;
-}
-Bytes log_subtree(const LogId& log, unsigned level, std::uint64_t first) {
-  Bytes key = of_log('s', log);
-  append_big_endian(key, level, 1);
-  append_big_endian(key, first, 8);
-  return key;
-}
-Bytes transaction(const TxId& id) {
-  Bytes key = {static_cast<std::uint8_t>('t')};
-  append(key, id.view());
-  return key;
-}
-Bytes operations(Height height, std::uint32_t first_leaf) {
-  return of_leaves('o', height, first_leaf);
-}
-Bytes leaf_hashes(Height height, std::uint32_t first_leaf) {
-  return of_leaves('l', height, first_leaf);
-}
-Bytes epoch(Epoch number) { return tagged('E', number.value); }
-Bytes genesis() { return to_bytes("genesis"); }
-Bytes newest_height() { return to_bytes("height"); }
-Bytes newest_certified() { return to_bytes("certified"); }
-Bytes index_mark() { return to_bytes("index"); }
-Bytes history_frontier() { return to_bytes("history"); }
-Bytes pruned() { return to_bytes("pruned"); }
-Bytes header_hashes() { return {static_cast<std::uint8_t>('H')}; }
-Bytes header_hash(Height height) { return tagged('H', height.value); }
-Bytes history_subtree(unsigned level, std::uint64_t first) {
-  Bytes key = {static_cast<std::uint8_t>('S')};
-  append_big_endian(key, level, 1);
-  append_big_endian(key, first, 8);
-  return key;
-}
-Bytes base() { return to_bytes("base"); }
-Bytes log_base(const LogId& log) { return of_log('P', log); }
-Bytes installed_chunk(std::uint16_t number) { return tagged('J', number); }
-Bytes installing() { return to_bytes("joining"); }
-
-}  // namespace chain_keys
-
 void stop_on_corrupt_row(const char* row) {
   std::fprintf(stderr,
                "chain store: a stored %s is missing or does not decode; the node stops. Restore it "
                "from a peer or an archive.\n",
                row);
   std::abort();
+}
+
+Error damaged_store(const std::string& what) {
+  return fail(Errc::store_corrupt, what + "; move store/ away and start the node");
 }
 
 std::vector<StateTree::Change> tree_changes(const std::vector<RowView>& rows) {
@@ -299,12 +232,7 @@ Header Chain::append(ExecutedBlock block, RowBatch* written) {
   RowBatch rows;
   if (block.next_epoch) s.fix_epoch(block.height, *block.next_epoch, rows);
 
-  std::vector<Hash> leaf_hashes;
-  leaf_hashes.reserve(block.leaves.size());
-  Bytes encoded;
-  for (const OperationLeaf& leaf : block.leaves) {
-    leaf_hashes.push_back(merkle_leaf_hash(encode_into(encoded, leaf)));
-  }
+  const std::vector<Hash> leaf_hashes = leaf_hashes_of(block.leaves);
   const Hash operations_root = merkle_root(leaf_hashes);
   s.stage_times.end(Stage::leaves);
   add_transaction_rows(block, *s.store, rows);

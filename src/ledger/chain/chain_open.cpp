@@ -25,10 +25,6 @@ Hash root_of(const std::vector<RowView>& rows) {
   return tree.root();
 }
 
-Error corrupt(std::string what) {
-  return fail(Errc::store_corrupt, std::move(what) + "; move store/ away and start the node");
-}
-
 }  // namespace
 
 Header genesis_header(const Genesis& genesis, const StateOverlay::Writes& genesis_writes) {
@@ -91,25 +87,26 @@ Result<void> Chain::State::load(const StateOverlay::Writes& genesis_writes) {
   }
   TRY(check_index_mark(*store));
   const auto mark = store->read(Family::meta, chain_keys::newest_height());
-  if (!mark) return corrupt("the mark of the newest height is missing");
+  if (!mark) return damaged_store("the mark of the newest height is missing");
   const auto row = decode<HeightRow>(*mark);
-  if (!row) return corrupt("the mark of the newest height is not readable");
+  if (!row) return damaged_store("the mark of the newest height is not readable");
   const auto header_bytes = store->read(Family::blocks, chain_keys::header(row->height));
-  if (!header_bytes) return corrupt("the newest header is missing");
+  if (!header_bytes) return damaged_store("the newest header is missing");
   auto header = decode<Header>(*header_bytes);
-  if (!header || header->height != row->height) return corrupt("the newest header is not readable");
+  if (!header || header->height != row->height)
+    return damaged_store("the newest header is not readable");
   newest = *header;
   newest_hash = header_hash(newest);
   TRY(load_base());
   const bool is_base = base && base->header.height == row->height;
   if (!is_base && !store->read(Family::blocks, chain_keys::block(row->height))) {
-    return corrupt("the newest block is missing");
+    return damaged_store("the newest block is missing");
   }
   const auto history_bytes = store->read(Family::meta, chain_keys::history_frontier());
-  if (!history_bytes) return corrupt("the history frontier is missing");
+  if (!history_bytes) return damaged_store("the history frontier is missing");
   auto frontier = decode<Frontier>(*history_bytes);
   if (!frontier || !frontier->is_well_formed() || frontier->count != row->height.value + 1) {
-    return corrupt("the history frontier does not belong to the newest height");
+    return damaged_store("the history frontier does not belong to the newest height");
   }
   history = *frontier;
   TRY(load_epochs());
@@ -121,7 +118,8 @@ Result<void> Chain::State::load_pruned() {
   const auto mark = store->read(Family::meta, chain_keys::pruned());
   if (!mark) return ok();
   auto row = decode<HeightRow>(*mark);
-  if (!row || row->height > newest.height) return corrupt("the mark of pruned heights is wrong");
+  if (!row || row->height > newest.height)
+    return damaged_store("the mark of pruned heights is wrong");
   pruned = row->height;
   return ok();
 }
@@ -131,7 +129,7 @@ Result<void> Chain::State::load_base() {
   if (!bytes) return ok();
   auto head = decode<SnapshotHead>(*bytes);
   if (!head || head->header.height > newest.height || !head->history.is_well_formed()) {
-    return corrupt("the head of the snapshot with which the chain began is wrong");
+    return damaged_store("the head of the snapshot with which the chain began is wrong");
   }
   base = *std::move(head);
   return ok();
@@ -144,22 +142,22 @@ Result<void> Chain::State::load_epochs() {
     if (!bytes) break;
     auto record = decode<crypto::EpochRecord>(*bytes);
     if (!record || record->epoch != number || record->first_height <= epochs.back().first_height) {
-      return corrupt("the record of epoch " + std::to_string(number.value) + " is wrong");
+      return damaged_store("the record of epoch " + std::to_string(number.value) + " is wrong");
     }
     epochs.push_back(*std::move(record));
   }
   if (crypto::validators_hash(epoch_at(newest.height)) != newest.validators_hash) {
-    return corrupt("the newest header names other validators than the stored epoch");
+    return damaged_store("the newest header names other validators than the stored epoch");
   }
   return ok();
 }
 
 Result<void> Chain::State::load_certificates() {
   const auto mark = store->read(Family::meta, chain_keys::newest_certified());
-  if (!mark) return corrupt("the mark of certified heights is missing");
+  if (!mark) return damaged_store("the mark of certified heights is missing");
   auto row = decode<HeightRow>(*mark);
   if (!row || row->height > newest.height) {
-    return corrupt("the mark of certified heights is wrong");
+    return damaged_store("the mark of certified heights is wrong");
   }
   certified = row->height;
   return ok();
@@ -203,8 +201,8 @@ Result<void> Chain::State::load_tree() {
     root = root_of(rows);
   }
   if (root != newest.state_root) {
-    return corrupt("the state does not have the state_root of header " +
-                   std::to_string(newest.height.value));
+    return damaged_store("the state does not have the state_root of header " +
+                         std::to_string(newest.height.value));
   }
   return ok();
 }

@@ -18,10 +18,7 @@ Error wrong_archive(std::string what) { return fail(Errc::store_corrupt, std::mo
 Result<void> check_archived(const StoredBlock& block, const Header& header) {
   if (block.header != header) return wrong_archive("the archived block has another header");
   TRY(const std::vector<OperationLeaf> leaves, leaves_of_block(block));
-  std::vector<Hash> hashes;
-  hashes.reserve(leaves.size());
-  for (const OperationLeaf& leaf : leaves) hashes.push_back(merkle_leaf_hash(encode(leaf)));
-  if (merkle_root(hashes) != header.operations_root) {
+  if (merkle_root(leaf_hashes_of(leaves)) != header.operations_root) {
     return wrong_archive("the archived block does not give the header's operations_root");
   }
   return ok();

@@ -144,8 +144,8 @@ Error not_here(std::string what, Height base) {
 
 /// The roots of all perfect subtrees, by their height.
 std::vector<std::vector<Hash>> levels_over(const std::vector<OperationLeaf>& leaves) {
-  std::vector<std::vector<Hash>> out(1);
-  for (const OperationLeaf& leaf : leaves) out[0].push_back(merkle_leaf_hash(encode(leaf)));
+  std::vector<std::vector<Hash>> out;
+  out.push_back(leaf_hashes_of(leaves));
   while (out.back().size() > 1) {
     std::vector<Hash> above;
     for (std::size_t i = 1; i < out.back().size(); i += 2) {
@@ -168,6 +168,43 @@ std::optional<Hash> peak_at(const Frontier& base, std::uint64_t first, std::uint
     ++peak;
   }
   return std::nullopt;
+}
+
+/// The root of a perfect subtree: from its row at kSubtreeLevelMin or above, else from its leaf
+/// hashes. Of the first `base.count` leaves only the peaks are known. Returns: Errc::store_corrupt
+/// if rows are missing; Errc::pruned for a subtree within `base` that is not one of its peaks.
+Result<Hash> stored_subtree(
+    const Frontier& base, std::uint64_t first, std::uint64_t size,
+    const std::function<std::optional<Bytes>(unsigned level, std::uint64_t first)>& row,
+    const std::function<std::vector<Hash>(std::uint64_t first, std::uint64_t count)>& leaf_hashes) {
+  ASSERT(std::has_single_bit(size) && first % size == 0);
+  const auto level = static_cast<unsigned>(std::countr_zero(size));
+  if (first + size <= base.count) {
+    const auto peak = peak_at(base, first, size);
+    if (!peak) {
+      return fail(Errc::pruned,
+                  "what is older than the snapshot with which this node began is not here; ask "
+                  "another node, or an archive");
+    }
+    return *peak;
+  }
+  if (first < base.count && level < kSubtreeLevelMin) {
+    TRY(const Hash left, stored_subtree(base, first, size / 2, row, leaf_hashes));
+    TRY(const Hash right, stored_subtree(base, first + size / 2, size / 2, row, leaf_hashes));
+    return merkle_node_hash(left, right);
+  }
+  if (level >= kSubtreeLevelMin) {
+    const auto bytes = row(level, first);
+    if (!bytes || bytes->size() != Hash::kSize) {
+      return fail(Errc::store_corrupt, "a stored subtree hash is missing; rebuild the index");
+    }
+    return Hash::from(*bytes);
+  }
+  const std::vector<Hash> hashes = leaf_hashes(first, size);
+  if (hashes.size() != size) {
+    return fail(Errc::store_corrupt, "leaves of a stored tree are missing; rebuild the index");
+  }
+  return merkle_root(hashes);
 }
 
 SubtreeSource log_source(const KeyValueStore& store, const LogId& log, Frontier base) {
@@ -208,40 +245,6 @@ SubtreeSource history_source(const KeyValueStore& store, Frontier base) {
 }
 
 }  // namespace
-
-Result<Hash> stored_subtree(
-    const Frontier& base, std::uint64_t first, std::uint64_t size,
-    const std::function<std::optional<Bytes>(unsigned level, std::uint64_t first)>& row,
-    const std::function<std::vector<Hash>(std::uint64_t first, std::uint64_t count)>& leaf_hashes) {
-  ASSERT(std::has_single_bit(size) && first % size == 0);
-  const auto level = static_cast<unsigned>(std::countr_zero(size));
-  if (first + size <= base.count) {
-    const auto peak = peak_at(base, first, size);
-    if (!peak) {
-      return fail(Errc::pruned,
-                  "what is older than the snapshot with which this node began is not here; ask "
-                  "another node, or an archive");
-    }
-    return *peak;
-  }
-  if (first < base.count && level < kSubtreeLevelMin) {
-    TRY(const Hash left, stored_subtree(base, first, size / 2, row, leaf_hashes));
-    TRY(const Hash right, stored_subtree(base, first + size / 2, size / 2, row, leaf_hashes));
-    return merkle_node_hash(left, right);
-  }
-  if (level >= kSubtreeLevelMin) {
-    const auto bytes = row(level, first);
-    if (!bytes || bytes->size() != Hash::kSize) {
-      return fail(Errc::store_corrupt, "a stored subtree hash is missing; rebuild the index");
-    }
-    return Hash::from(*bytes);
-  }
-  const std::vector<Hash> hashes = leaf_hashes(first, size);
-  if (hashes.size() != size) {
-    return fail(Errc::store_corrupt, "leaves of a stored tree are missing; rebuild the index");
-  }
-  return merkle_root(hashes);
-}
 
 const Genesis& Chain::genesis() const { return state_->genesis; }
 const ChainId& Chain::chain_id() const { return state_->chain_id; }

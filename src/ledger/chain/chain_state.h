@@ -36,30 +36,73 @@ inline constexpr std::size_t kGatherBytesMax = std::size_t{160} << 20;
 inline constexpr std::size_t kHotBytesMax = std::size_t{480} << 20;
 
 namespace chain_keys {
-Bytes header(Height height);
-Bytes block(Height height);
-Bytes certificate(Height height);
-Bytes log_entries(const LogId& log);  ///< prefix of all entries
+
+inline Bytes tagged(char tag, std::uint64_t number) {
+  Bytes key = {static_cast<std::uint8_t>(tag)};
+  append_big_endian(key, number, 8);
+  return key;
+}
+
+inline Bytes of_leaves(char tag, Height height, std::uint32_t first_leaf) {
+  Bytes key = tagged(tag, height.value);
+  append_big_endian(key, first_leaf, 4);
+  return key;
+}
+
+inline Bytes of_log(char tag, const LogId& log) {
+  Bytes key = {static_cast<std::uint8_t>(tag), static_cast<std::uint8_t>(log.kind)};
+  append(key, log.id.view());
+  return key;
+}
+
+inline Bytes header(Height height) { return tagged('h', height.value); }
+inline Bytes block(Height height) { return tagged('b', height.value); }
+inline Bytes certificate(Height height) { return tagged('c', height.value); }
+/// Prefix of all entries.
+inline Bytes log_entries(const LogId& log) { return of_log('e', log); }
 /// Key of the run whose last entry has this index.
-Bytes log_run(const LogId& log, std::uint64_t last);
-Bytes log_subtree(const LogId& log, unsigned level, std::uint64_t first);
-Bytes transaction(const TxId& id);
-Bytes operations(Height height, std::uint32_t first_leaf);
-Bytes leaf_hashes(Height height, std::uint32_t first_leaf);
-Bytes epoch(Epoch number);
-Bytes genesis();
-Bytes newest_height();
-Bytes newest_certified();
-Bytes index_mark();
-Bytes history_frontier();
-Bytes pruned();
-Bytes header_hashes();  ///< prefix
-Bytes header_hash(Height height);
-Bytes history_subtree(unsigned level, std::uint64_t first);
-Bytes base();
-Bytes log_base(const LogId& log);
-Bytes installed_chunk(std::uint16_t number);
-Bytes installing();
+inline Bytes log_run(const LogId& log, std::uint64_t last) {
+  Bytes key = of_log('e', log);
+  append_big_endian(key, last, 8);
+  return key;
+}
+inline Bytes log_subtree(const LogId& log, unsigned level, std::uint64_t first) {
+  Bytes key = of_log('s', log);
+  append_big_endian(key, level, 1);
+  append_big_endian(key, first, 8);
+  return key;
+}
+inline Bytes transaction(const TxId& id) {
+  Bytes key = {static_cast<std::uint8_t>('t')};
+  append(key, id.view());
+  return key;
+}
+inline Bytes operations(Height height, std::uint32_t first_leaf) {
+  return of_leaves('o', height, first_leaf);
+}
+inline Bytes leaf_hashes(Height height, std::uint32_t first_leaf) {
+  return of_leaves('l', height, first_leaf);
+}
+inline Bytes epoch(Epoch number) { return tagged('E', number.value); }
+inline Bytes genesis() { return to_bytes("genesis"); }
+inline Bytes newest_height() { return to_bytes("height"); }
+inline Bytes newest_certified() { return to_bytes("certified"); }
+inline Bytes index_mark() { return to_bytes("index"); }
+inline Bytes history_frontier() { return to_bytes("history"); }
+inline Bytes pruned() { return to_bytes("pruned"); }
+inline Bytes header_hashes() { return {static_cast<std::uint8_t>('H')}; }  ///< prefix
+inline Bytes header_hash(Height height) { return tagged('H', height.value); }
+inline Bytes history_subtree(unsigned level, std::uint64_t first) {
+  Bytes key = {static_cast<std::uint8_t>('S')};
+  append_big_endian(key, level, 1);
+  append_big_endian(key, first, 8);
+  return key;
+}
+inline Bytes base() { return to_bytes("base"); }
+inline Bytes log_base(const LogId& log) { return of_log('P', log); }
+inline Bytes installed_chunk(std::uint16_t number) { return tagged('J', number); }
+inline Bytes installing() { return to_bytes("joining"); }
+
 }  // namespace chain_keys
 
 /// Where a transaction was executed.
@@ -112,13 +155,17 @@ std::optional<T> read_row(const KeyValueStore& store, Family family, BytesView k
   return std::move(*value);
 }
 
-/// The root of a perfect subtree: from its row at kSubtreeLevelMin or above, else from its leaf
-/// hashes. Of the first `base.count` leaves only the peaks are known. Returns: Errc::store_corrupt
-/// if rows are missing; Errc::pruned for a subtree within `base` that is not one of its peaks.
-Result<Hash> stored_subtree(
-    const Frontier& base, std::uint64_t first, std::uint64_t size,
-    const std::function<std::optional<Bytes>(unsigned level, std::uint64_t first)>& row,
-    const std::function<std::vector<Hash>(std::uint64_t first, std::uint64_t count)>& leaf_hashes);
+/// The value of a row; nullopt if it is absent or does not decode.
+template <typename T>
+std::optional<T> decode_row(const std::optional<Bytes>& bytes) {
+  if (!bytes) return std::nullopt;
+  auto value = decode<T>(*bytes);
+  if (!value) return std::nullopt;
+  return *std::move(value);
+}
+
+/// Makes an Errc::store_corrupt for a store that must be built again.
+Error damaged_store(const std::string& what);
 
 struct Chain::State {
   State(std::unique_ptr<KeyValueStore> opened, const Genesis& agreed)

@@ -5,7 +5,6 @@
 
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/index_rows.h"
-#include "ledger/storage/sort_by_begin.h"
 
 namespace baolian::ledger {
 namespace {

@@ -65,13 +65,8 @@ Result<void> check_log_window(const Hash& state_root, TimeMs header_timestamp, c
     return bad_proof("the window ends beyond the log");
   }
   TRY(check_neighbours(from, to, proof));
-  std::vector<Hash> leaf_hashes;
-  leaf_hashes.reserve(proof.entries.size());
-  for (const LogEntry& entry : proof.entries) {
-    leaf_hashes.push_back(merkle_leaf_hash(encode(entry)));
-  }
-  TRY(const Hash root,
-      root_from_range(proof.first_index, leaf_hashes, frontier.count, proof.range));
+  TRY(const Hash root, root_from_range(proof.first_index, leaf_hashes_of(proof.entries),
+                                       frontier.count, proof.range));
   if (root != frontier.root()) return bad_proof("the entries are not those of the log");
   return ok();
 }

@@ -18,22 +18,14 @@ void add_certified(const Header& header, const crypto::ExecCertificate& certific
   }
 }
 
-/// The head of an unfinished installation in this store.
-std::optional<SnapshotHead> begun_in(const KeyValueStore& store) {
-  const auto bytes = store.read(Family::meta, chain_keys::installing());
-  if (!bytes) return std::nullopt;
-  auto head = decode<SnapshotHead>(*bytes);
-  if (!head) return std::nullopt;
-  return *std::move(head);
-}
-
 }  // namespace
 
 Result<SnapshotInstaller> SnapshotInstaller::open(std::unique_ptr<KeyValueStore> store,
                                                   const Genesis& genesis,
                                                   const SnapshotHead& head) {
   SnapshotInstaller out(std::move(store), genesis, head);
-  const auto begun = begun_in(*out.store_);
+  const auto begun =
+      decode_row<SnapshotHead>(out.store_->read(Family::meta, chain_keys::installing()));
   if (begun) {
     if (header_hash(begun->header) != header_hash(head.header)) {
       return fail(Errc::already_exists, "another snapshot is being installed in this store");

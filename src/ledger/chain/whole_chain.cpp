@@ -9,10 +9,6 @@ namespace {
 
 constexpr std::size_t kRowsAtOnce = 10'000;
 
-Error wrong_store(const std::string& what) {
-  return fail(Errc::store_corrupt, what + "; move store/ away and start the node");
-}
-
 class SharedStore final : public KeyValueStore {
  public:
   explicit SharedStore(std::shared_ptr<KeyValueStore> store) : store_(std::move(store)) {}
@@ -53,11 +49,8 @@ void copy_rows(KeyValueStore& to, const KeyValueStore& from, Family family, Byte
 
 /// Everything that a chain without a snapshot has in place of the snapshot's head.
 std::vector<StoreWrite> marks_without_base(const KeyValueStore& store, Height base) {
-  Height pruned = base;
-  if (const auto mark = store.read(Family::meta, chain_keys::pruned())) {
-    const auto row = decode<HeightRow>(*mark);
-    if (row) pruned = std::max(pruned, row->height);
-  }
+  const auto mark = decode_row<HeightRow>(store.read(Family::meta, chain_keys::pruned()));
+  const Height pruned = mark ? std::max(base, mark->height) : base;
   std::vector<StoreWrite> out = {
       {Family::meta, chain_keys::base(), std::nullopt},
       {Family::meta, chain_keys::pruned(), encode(HeightRow{.height = pruned})},
@@ -83,14 +76,13 @@ Result<WholeChain> WholeChain::open(const KeyValueStore& store, const Archive* a
 }
 
 Result<void> WholeChain::read_marks(const Genesis& genesis) {
-  const auto mark = store_->read(Family::meta, chain_keys::newest_height());
-  const auto newest = mark ? decode<HeightRow>(*mark) : Result<HeightRow>(wrong_store(""));
-  if (!newest) return wrong_store("the mark of the newest height is missing or not readable");
+  const auto newest =
+      decode_row<HeightRow>(store_->read(Family::meta, chain_keys::newest_height()));
+  if (!newest) return damaged_store("the mark of the newest height is missing or not readable");
   newest_ = newest->height;
   if (const auto head = store_->read(Family::meta, chain_keys::base())) {
-    auto read = decode<SnapshotHead>(*head);
-    if (!read) return wrong_store("the head of the snapshot is not readable");
-    base_ = *std::move(read);
+    base_ = decode_row<SnapshotHead>(head);
+    if (!base_) return damaged_store("the head of the snapshot is not readable");
   }
   epochs_ = {first_members(genesis).epoch()};
   for (Epoch number = epochs_.front().epoch.next();; number = number.next()) {
@@ -98,7 +90,7 @@ Result<void> WholeChain::read_marks(const Genesis& genesis) {
     if (!bytes) return ok();
     auto record = decode<crypto::EpochRecord>(*bytes);
     if (!record || record->epoch != number) {
-      return wrong_store("the record of epoch " + std::to_string(number.value) + " is wrong");
+      return damaged_store("the record of epoch " + std::to_string(number.value) + " is wrong");
     }
     epochs_.push_back(*std::move(record));
   }
@@ -128,9 +120,8 @@ Result<void> WholeChain::find_blocks() const {
 }
 
 Result<void> WholeChain::check_links() const {
-  const auto genesis_row = store_->read(Family::blocks, chain_keys::header(Height{}));
-  const auto zero = genesis_row ? decode<Header>(*genesis_row) : Result<Header>(wrong_store(""));
-  if (!zero) return wrong_store("the header of height 0 is missing");
+  const auto zero = decode_row<Header>(store_->read(Family::blocks, chain_keys::header(Height{})));
+  if (!zero) return damaged_store("the header of height 0 is missing");
   Hash parent = header_hash(*zero);
   for (Height height{1}; height <= base(); ++height) {
     TRY(const StoredBlock read, block(height));
@@ -151,9 +142,9 @@ Result<StoredBlock> WholeChain::block(Height height) const {
   if (const auto bytes = store_->read(Family::blocks, chain_keys::block(height))) {
     auto stored = decode<StoredBlock>(*bytes);
     if (stored && stored->header.height == height) return stored;
-    return wrong_store(name + " is not readable");
+    return damaged_store(name + " is not readable");
   }
-  if (archive_ == nullptr || !archive_->find(height)) return wrong_store(name + " is missing");
+  if (archive_ == nullptr || !archive_->find(height)) return damaged_store(name + " is missing");
   TRY(StoredBlock archived, archive_->block(height));
   const auto own = store_->read(Family::blocks, chain_keys::header(height));
   if (own && *own != encode(archived.header)) {
@@ -165,11 +156,9 @@ Result<StoredBlock> WholeChain::block(Height height) const {
 }
 
 std::optional<crypto::ExecCertificate> WholeChain::certificate(Height height) const {
-  const auto bytes = store_->read(Family::blocks, chain_keys::certificate(height));
-  if (!bytes) return std::nullopt;
-  auto certificate = decode<crypto::ExecCertificate>(*bytes);
-  if (!certificate || certificate->vote.height != height) return std::nullopt;
-  return *std::move(certificate);
+  const auto found = decode_row<crypto::ExecCertificate>(
+      store_->read(Family::blocks, chain_keys::certificate(height)));
+  return found && found->vote.height == height ? found : std::nullopt;
 }
 
 std::optional<crypto::EpochRecord> WholeChain::epoch_fixed_at(Height height) const {

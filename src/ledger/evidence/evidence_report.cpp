@@ -1,6 +1,7 @@
 #include "ledger/evidence/evidence_report.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "ledger/evidence/evidence_facts.h"
@@ -12,49 +13,37 @@ namespace {
 constexpr std::size_t kSummaryLines = 5;
 constexpr std::size_t kShortId = 12;
 
-const Fact* find_fact(const FactGroup& group, std::string_view name) {
-  const auto found = std::find_if(group.facts.begin(), group.facts.end(),
-                                  [&](const Fact& fact) { return fact.name == name; });
-  return found == group.facts.end() ? nullptr : &*found;
-}
-
 std::string value_of(const FactGroup& group, std::string_view name) {
   const Fact* const fact = find_fact(group, name);
   return fact == nullptr ? std::string() : fact->value;
 }
 
+struct RoleText {
+  Role role;
+  const char* en;
+  const char* zh;
+};
+constexpr RoleText kRoleTexts[] = {
+    {Role::system_admin, "system administrator", "系统管理员"},
+    {Role::security_admin, "security administrator", "安全管理员"},
+    {Role::audit_admin, "audit administrator", "审计管理员"},
+    {Role::clinician, "clinician", "临床医务人员"},
+    {Role::claims_adjuster, "claims adjuster", "理赔人员"},
+    {Role::compliance, "compliance officer", "合规人员"},
+    {Role::gateway, "gateway", "网关程序"},
+    {Role::auditor, "auditor", "审计人员"},
+    {Role::data_officer, "data officer", "数据专员"},
+    {Role::lawful_access, "officer for legal orders", "依法调取人员"},
+    {Role::agent, "agent program", "代理程序"},
+    {Role::attestor, "attestor", "见证人员"},
+    {Role::vault, "vault", "病历保管程序"},
+    {Role::escrow_reader, "escrow reader", "托管查阅"},
+};
+static_assert(std::size(kRoleTexts) + 1 == enum_names(Role{}).size(), "each role needs its texts");
+
 TwoTexts role_text(Role role) {
-  switch (role) {
-    case Role::system_admin:
-      return {"system administrator", "系统管理员"};
-    case Role::security_admin:
-      return {"security administrator", "安全管理员"};
-    case Role::audit_admin:
-      return {"audit administrator", "审计管理员"};
-    case Role::clinician:
-      return {"clinician", "临床医务人员"};
-    case Role::claims_adjuster:
-      return {"claims adjuster", "理赔人员"};
-    case Role::compliance:
-      return {"compliance officer", "合规人员"};
-    case Role::gateway:
-      return {"gateway", "网关程序"};
-    case Role::auditor:
-      return {"auditor", "审计人员"};
-    case Role::data_officer:
-      return {"data officer", "数据专员"};
-    case Role::lawful_access:
-      return {"officer for legal orders", "依法调取人员"};
-    case Role::agent:
-      return {"agent program", "代理程序"};
-    case Role::attestor:
-      return {"attestor", "见证人员"};
-    case Role::vault:
-      return {"vault", "病历保管程序"};
-    case Role::escrow_reader:
-      return {"escrow reader", "托管查阅"};
-  }
-  return {};
+  const auto found = std::ranges::find(kRoleTexts, role, &RoleText::role);
+  return found == std::end(kRoleTexts) ? TwoTexts{} : TwoTexts{found->en, found->zh};
 }
 
 /// A step is shown with the first of these facts that it has as its object.
@@ -116,9 +105,7 @@ std::vector<std::string> EvidenceReport::limits() const {
 // ------------------------------------------------------------------ values
 
 std::string EvidenceReport::word(std::string_view kind, const std::string& value) const {
-  if (value.empty()) return "-";
-  const auto found = speaker_.value(kind, value);
-  return found ? pick(*found) : value;
+  return value.empty() ? "-" : pick(speaker_.value_or(kind, value, value));
 }
 
 std::string EvidenceReport::reason(const std::string& code) const { return word("reason", code); }
@@ -159,8 +146,7 @@ std::string EvidenceReport::shown_value(const FactGroup& group, const Fact& fact
     const std::string known = member_roles(group);
     return known.empty() ? fact.value : known + " (" + fact.value.substr(0, kShortId) + ")";
   }
-  const auto found = speaker_.value(fact.name, fact.value);
-  return found ? pick(*found) : quoted_unless_plain(fact.value);
+  return pick(speaker_.value_or(fact.name, fact.value, quoted_unless_plain(fact.value)));
 }
 
 /// `by` is "institution ID", or two of these joined by " and ".
@@ -176,13 +162,9 @@ std::string EvidenceReport::shown_by(const std::string& by) const {
 }
 
 std::string EvidenceReport::fact_line(const FactGroup& group, const Fact& fact) const {
-  constexpr std::array<std::uint16_t, 5> kTemplateOfLabel = {40, 40, 41, 42, 43};
-  const TwoTexts name = speaker_.name(fact.name);
   const std::string value = shown_value(group, fact);
   const std::string by = fact.by.empty() ? std::string() : shown_by(fact.by);
-  const Sentence line = speaker_.say(kTemplateOfLabel[static_cast<std::size_t>(fact.label)],
-                                     {{"name", name.en}, {"value", value}, {"by", by}},
-                                     {{"name", name.zh}, {"value", value}, {"by", by}});
+  const Sentence line = speaker_.say_fact(fact, {value, value}, {by, by});
   return pick({line.en, line.zh});
 }
 

@@ -1,12 +1,14 @@
 #include "ledger/evidence/evidence_speaker.h"
 
 #include <algorithm>
+#include <array>
 
 namespace baolian::ledger {
 namespace {
 
 /// Replaces {name} by its argument in one pass. Braces within arguments are kept.
-std::string fill_text(std::string_view text, const TextArguments& arguments) {
+std::string fill_text(std::string_view text, const TextArguments& arguments,
+                      std::string TwoTexts::*language) {
   std::string out;
   while (true) {
     const std::size_t open = text.find('{');
@@ -15,10 +17,9 @@ std::string fill_text(std::string_view text, const TextArguments& arguments) {
     ASSERT(close != std::string_view::npos);
     out.append(text.substr(0, open));
     const std::string_view name = text.substr(open + 1, close - open - 1);
-    const auto found = std::find_if(arguments.begin(), arguments.end(),
-                                    [&](const auto& a) { return a.first == name; });
+    const auto found = std::ranges::find(arguments, name, &TextArgument::name);
     ASSERT(found != arguments.end());
-    out.append(found->second);
+    out.append(found->texts.*language);
     text.remove_prefix(close + 1);
   }
 }
@@ -89,6 +90,11 @@ std::string evidence_time(TimeMs time, std::uint16_t texts, std::int16_t utc_off
   return texts == 1 ? civil_time(time, utc_offset_minutes) : chain_time(time, utc_offset_minutes);
 }
 
+const Fact* find_fact(const FactGroup& group, std::string_view name) {
+  const auto found = std::ranges::find(group.facts, name, &Fact::name);
+  return found == group.facts.end() ? nullptr : &*found;
+}
+
 std::string in_quotes(std::string_view value) {
   std::string out = "\"";
   for (const char c : value) {
@@ -112,8 +118,7 @@ const TextTemplate& Speaker::text(std::uint16_t number) const {
   const TextTemplate* out = nullptr;
   for (std::uint16_t version = texts_; version > 0 && out == nullptr; --version) {
     const auto rows = text_templates(version);
-    const auto found =
-        std::find_if(rows.begin(), rows.end(), [&](const auto& t) { return t.number == number; });
+    const auto found = std::ranges::find(rows, number, &TextTemplate::number);
     if (found != rows.end()) out = &*found;
   }
   ASSERT(out != nullptr);
@@ -123,17 +128,23 @@ const TextTemplate& Speaker::text(std::uint16_t number) const {
 const NameText* Speaker::find_name(std::string_view name) const {
   for (std::uint16_t version = texts_; version > 0; --version) {
     const auto rows = name_texts(version);
-    const auto found =
-        std::find_if(rows.begin(), rows.end(), [&](const auto& n) { return n.name == name; });
+    const auto found = std::ranges::find(rows, name, &NameText::name);
     if (found != rows.end()) return &*found;
   }
   return nullptr;
 }
 
-Sentence Speaker::say(std::uint16_t number, const TextArguments& en,
-                      const TextArguments& zh) const {
+Sentence Speaker::say(std::uint16_t number, const TextArguments& arguments) const {
   const TextTemplate& t = text(number);
-  return {.text = number, .en = fill_text(t.en, en), .zh = fill_text(t.zh, zh)};
+  return {.text = number,
+          .en = fill_text(t.en, arguments, &TwoTexts::en),
+          .zh = fill_text(t.zh, arguments, &TwoTexts::zh)};
+}
+
+Sentence Speaker::say_fact(const Fact& fact, TwoTexts shown, TwoTexts by) const {
+  constexpr std::array<std::uint16_t, 5> kTemplateOfLabel = {40, 40, 41, 42, 43};
+  return say(kTemplateOfLabel[static_cast<std::size_t>(fact.label)],
+             {{"name", name(fact.name)}, {"value", std::move(shown)}, {"by", std::move(by)}});
 }
 
 TwoTexts Speaker::name(std::string_view name) const {

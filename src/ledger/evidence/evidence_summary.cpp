@@ -9,23 +9,16 @@
 namespace baolian::ledger {
 namespace {
 
-const std::string* find_value(const FactGroup& group, std::string_view name) {
-  for (const Fact& fact : group.facts) {
-    if (fact.name == name) return &fact.value;
-  }
-  return nullptr;
-}
-
 /// Counts accesses: the entries granted, released and received of one grant count once.
 std::size_t count_rows(const std::vector<FactGroup>& facts) {
   std::set<std::string> grants;
   std::size_t others = 0;
   for (const FactGroup& group : facts) {
-    const std::string* const grant = find_value(group, "grant");
+    const Fact* const grant = find_fact(group, "grant");
     if (grant == nullptr) {
       ++others;
     } else {
-      grants.insert(*grant);
+      grants.insert(grant->value);
     }
   }
   return others + grants.size();
@@ -58,9 +51,7 @@ class Summary {
     const std::size_t rows = count_rows(evidence_.facts);
     const auto log = speaker_.value("log", enum_name(question.log.kind));
     ASSERT(log.has_value());
-    const std::string count = std::to_string(rows);
-    out_.push_back(speaker_.say(rows > 0 ? 101 : 102, {{"log", log->en}, {"rows", count}},
-                                {{"log", log->zh}, {"rows", count}}));
+    say(rows > 0 ? 101 : 102, {{"log", *log}, {"rows", std::to_string(rows)}});
     const bool is_known = say_whose(question.log);
     const bool is_from_start = question.from <= genesis_.created;
     say(is_from_start ? 122 : 121, {{"from", time(question.from)}, {"to", time(question.to)}});
@@ -166,19 +157,19 @@ class Summary {
 
   /// The texts of a code; the code itself if it has none.
   TwoTexts reason(const FactGroup& group) const {
-    const std::string* code = find_value(group, "denied_because");
-    if (code == nullptr) code = find_value(group, "code_name");
-    if (code == nullptr) code = find_value(group, "code");
-    if (code == nullptr) return {};
-    return speaker_.value("reason", *code).value_or(TwoTexts{*code, *code});
+    for (const std::string_view name : {"denied_because", "code_name", "code"}) {
+      const Fact* const code = find_fact(group, name);
+      if (code != nullptr) return speaker_.value_or("reason", code->value, code->value);
+    }
+    return {};
   }
 
   TwoTexts operation(const FactGroup& group) const {
-    if (const std::string* const name = find_value(group, "operation")) {
-      return speaker_.value("operation", *name).value_or(TwoTexts{*name, *name});
+    if (const Fact* const name = find_fact(group, "operation")) {
+      return speaker_.value_or("operation", name->value, name->value);
     }
-    const std::string* const kind = find_value(group, "operation_kind");
-    const Sentence text = speaker_.say(148, {{"kind", kind == nullptr ? "-" : *kind}});
+    const Fact* const kind = find_fact(group, "operation_kind");
+    const Sentence text = speaker_.say(148, {{"kind", kind == nullptr ? "-" : kind->value}});
     return {text.en, text.zh};
   }
 
@@ -186,13 +177,10 @@ class Summary {
     ASSERT(evidence_.facts.size() == 1);
     const FactGroup& group = evidence_.facts.front();
     std::uint16_t number = 103;
-    if (find_value(group, "denied_because") != nullptr) number = 108;
-    if (find_value(group, "code") != nullptr) number = 104;
+    if (find_fact(group, "denied_because") != nullptr) number = 108;
+    if (find_fact(group, "code") != nullptr) number = 104;
     if (question.op_index == kWholeTransaction) number = 105;
-    const TwoTexts name = operation(group);
-    const TwoTexts why = reason(group);
-    out_.push_back(speaker_.say(number, {{"operation", name.en}, {"reason", why.en}},
-                                {{"operation", name.zh}, {"reason", why.zh}}));
+    say(number, {{"operation", operation(group)}, {"reason", reason(group)}});
     const PublicKey& sender = std::get<OperationProofs>(evidence_.proofs).leaf.sender;
     const auto* const member = directory_.find_member(sender);
     if (member == nullptr) {

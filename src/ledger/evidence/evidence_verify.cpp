@@ -147,6 +147,17 @@ class Judge {
     return ok();
   }
 
+  /// Checks the path from a lower header to the history root of the certified one.
+  Result<void> check_below(const Header& header, const std::vector<Hash>& path,
+                           const std::string& path_name) const {
+    if (header.chain_id != chain_)
+      return invalid_evidence(block_name(header) + " is of another chain");
+    TRY(const Hash root, root_from_inclusion(merkle_leaf_hash(header_hash(header).view()),
+                                             header.height.value, certified().height.value, path));
+    if (root == certified().history_root) return ok();
+    return invalid_evidence(path_name + " does not lead to the history root");
+  }
+
   Result<void> history() {
     if (!evidence_.certified_header) {
       if (!evidence_.history.empty())
@@ -154,15 +165,8 @@ class Judge {
       detail_ = "it is the certified header";
       return ok();
     }
-    const Header& header = evidence_.header;
-    if (header.chain_id != chain_)
-      return invalid_evidence(block_name(header) + " is of another chain");
-    TRY(const Hash root,
-        root_from_inclusion(merkle_leaf_hash(header_hash(header).view()), header.height.value,
-                            certified().height.value, evidence_.history));
-    if (root != certified().history_root)
-      return invalid_evidence("the path does not lead to the history root");
-    detail_ = block_name(header) + " below " + block_name(certified());
+    TRY(check_below(evidence_.header, evidence_.history, "the path"));
+    detail_ = block_name(evidence_.header) + " below " + block_name(certified());
     return ok();
   }
 
@@ -239,22 +243,14 @@ class Judge {
 
   Result<void> names(const NameProofs& names) {
     if (names.header != certified()) {
-      if (names.header.chain_id != chain_)
-        return invalid_evidence(block_name(names.header) + " is of another chain");
-      TRY(const Hash root,
-          root_from_inclusion(merkle_leaf_hash(header_hash(names.header).view()),
-                              names.header.height.value, certified().height.value, names.history));
-      if (root != certified().history_root)
-        return invalid_evidence("the path of the names' block does not lead to the history root");
+      TRY(check_below(names.header, names.history, "the path of the names' block"));
     } else if (!names.history.empty()) {
       return invalid_evidence("a header that is certified itself needs no history");
     }
-    std::set<InstitutionId> known;
-    for (const Institution& institution : first_members(genesis_).institutions())
-      known.insert(institution.id);
+    const Members known = first_members(genesis_);
     std::optional<InstitutionId> before;
     for (const NamedInstitution& one : names.institutions) {
-      if (known.contains(one.id) || (before && !(*before < one.id)))
+      if (known.institution(one.id) || (before && !(*before < one.id)))
         return invalid_evidence("names are out of order, or of institutions of the genesis");
       before = one.id;
       TRY(check_state_proof(names.header.state_root, reader_.institution_key(one.id), one.value,

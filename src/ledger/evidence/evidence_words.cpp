@@ -10,48 +10,23 @@
 namespace baolian::ledger {
 namespace {
 
-std::uint16_t fact_template(Label label) {
-  switch (label) {
-    case Label::agreed:
-      return 41;
-    case Label::stated:
-      return 42;
-    case Label::recomputed:
-      return 43;
-    case Label::enforced:
-      break;
-  }
-  return 40;
-}
-
 Sentence say_group(const Speaker& speaker, const FactGroup& group) {
-  std::string en;
-  std::string zh;
+  TwoTexts facts;
   for (const Fact& fact : group.facts) {
-    const TwoTexts name = speaker.name(fact.name);
-    const auto value = speaker.value(fact.name, fact.value);
-    const std::string shown = quoted_unless_plain(fact.value);
-    const std::string by = quoted_unless_plain(fact.by);
-    const auto by_name = speaker.value("by", fact.by);
-    const Sentence piece = speaker.say(fact_template(fact.label),
-                                       {{"name", name.en},
-                                        {"value", value ? value->en : shown},
-                                        {"by", by_name ? by_name->en : by}},
-                                       {{"name", name.zh},
-                                        {"value", value ? value->zh : shown},
-                                        {"by", by_name ? by_name->zh : by}});
-    en += (en.empty() ? "" : "; ") + piece.en;
-    zh += (zh.empty() ? "" : "；") + piece.zh;
+    const Sentence piece = speaker.say_fact(
+        fact, speaker.value_or(fact.name, fact.value, quoted_unless_plain(fact.value)),
+        speaker.value_or("by", fact.by, quoted_unless_plain(fact.by)));
+    facts.en += (facts.en.empty() ? "" : "; ") + piece.en;
+    facts.zh += (facts.zh.empty() ? "" : "；") + piece.zh;
   }
-  const std::string entry = std::to_string(group.entry.value_or(0));
-  return speaker.say(group.entry ? 30 : 31, {{"entry", entry}, {"facts", en}},
-                     {{"entry", entry}, {"facts", zh}});
+  return speaker.say(group.entry ? 30 : 31,
+                     {{"entry", std::to_string(group.entry.value_or(0))}, {"facts", facts}});
 }
 
 struct Words {
   const Evidence& evidence;
   const Genesis& genesis;
-  Speaker speaker;
+  Speaker speaker{evidence.texts};
 
   std::string time(TimeMs ms) const {
     return evidence_time(ms, evidence.texts, genesis.utc_offset_minutes);
@@ -65,11 +40,10 @@ struct Words {
   Sentence question(const LogWindowQuestion& q) const {
     const auto log = speaker.value("log", enum_name(q.log.kind));
     ASSERT(log.has_value());
-    const std::string id = q.log.id.hex();
-    const std::string from = exact_time(q.from);
-    const std::string to = exact_time(q.to);
-    return speaker.say(1, {{"log", log->en}, {"id", id}, {"from", from}, {"to", to}},
-                       {{"log", log->zh}, {"id", id}, {"from", from}, {"to", to}});
+    return speaker.say(1, {{"log", *log},
+                           {"id", q.log.id.hex()},
+                           {"from", exact_time(q.from)},
+                           {"to", exact_time(q.to)}});
   }
   Sentence question(const OperationQuestion& q) const {
     return speaker.say(q.op_index == kWholeTransaction ? 3 : 2,
@@ -152,7 +126,7 @@ struct Words {
     return speaker.say(number, {{"code", std::to_string(receipt->code)}});
   }
   Sentence answer(const StateProofs& proofs) const {
-    if (!proofs.value) return speaker.say(26, {});
+    if (!proofs.value) return speaker.say(26);
     return speaker.say(25, {{"bytes", std::to_string(proofs.value->size())},
                             {"hash", crypto::sha256(*proofs.value).hex()}});
   }
@@ -171,13 +145,13 @@ bool is_of_amounts(LogKind kind) {
 }
 
 Sentence evidence_question(const Evidence& evidence, const Genesis& genesis) {
-  const Words words{.evidence = evidence, .genesis = genesis, .speaker = Speaker(evidence.texts)};
+  const Words words{.evidence = evidence, .genesis = genesis};
   return std::visit([&](const auto& question) { return words.question(question); },
                     evidence.question);
 }
 
 std::vector<Sentence> evidence_words(const Evidence& evidence, const Genesis& genesis) {
-  const Words words{.evidence = evidence, .genesis = genesis, .speaker = Speaker(evidence.texts)};
+  const Words words{.evidence = evidence, .genesis = genesis};
   std::vector<Sentence> out;
   if (evidence.texts >= 2) out = evidence_summary(evidence, genesis);
   out.push_back(evidence_question(evidence, genesis));
@@ -190,15 +164,15 @@ std::vector<Sentence> evidence_words(const Evidence& evidence, const Genesis& ge
 }
 
 std::vector<Sentence> evidence_limits(const Evidence& evidence, const Genesis& genesis) {
-  const Words words{.evidence = evidence, .genesis = genesis, .speaker = Speaker(evidence.texts)};
-  const Speaker& speaker = words.speaker;
+  const Words words{.evidence = evidence, .genesis = genesis};
   std::vector<Sentence> out;
-  const auto say = [&](std::uint16_t number) { out.push_back(speaker.say(number, {})); };
+  const auto say = [&](std::uint16_t number, const TextArguments& arguments = {}) {
+    out.push_back(words.speaker.say(number, arguments));
+  };
   say(60);
   if (const auto* window = std::get_if<LogWindowQuestion>(&evidence.question)) {
     say(61);
-    out.push_back(
-        speaker.say(62, {{"from", words.time(window->from)}, {"to", words.time(window->to)}}));
+    say(62, {{"from", words.time(window->from)}, {"to", words.time(window->to)}});
     const bool is_named = evidence.added.person.has_value();
     if (is_of_subject(window->log.kind) && !is_named) say(70);
     if (is_named) say(74);
@@ -206,7 +180,7 @@ std::vector<Sentence> evidence_limits(const Evidence& evidence, const Genesis& g
   } else if (std::holds_alternative<OperationQuestion>(evidence.question)) {
     say(63);
   } else {
-    out.push_back(speaker.say(64, {{"height", std::to_string(evidence.header.height.value)}}));
+    say(64, {{"height", std::to_string(evidence.header.height.value)}});
   }
   say(65);
   if (!std::holds_alternative<StateQuestion>(evidence.question)) say(71);
@@ -214,11 +188,10 @@ std::vector<Sentence> evidence_limits(const Evidence& evidence, const Genesis& g
   if (genesis.subject_id_scheme == 0) say(67);
   const crypto::Quorum quorum{words.epoch().validators.size()};
   const bool is_raft = words.epoch().consensus_kind == crypto::ConsensusKind::raft;
-  out.push_back(
-      speaker.say(is_raft ? 69 : 68, {{"faulty", std::to_string(quorum.faulty_max())},
-                                      {"validators", std::to_string(quorum.validator_count)}}));
+  say(is_raft ? 69 : 68, {{"faulty", std::to_string(quorum.faulty_max())},
+                          {"validators", std::to_string(quorum.validator_count)}});
   if (evidence.trail.empty()) return out;
-  out.push_back(speaker.say(72, {{"changes", std::to_string(evidence.trail.size())}}));
+  say(72, {{"changes", std::to_string(evidence.trail.size())}});
   if (words.has_earlier_raft()) say(73);
   return out;
 }

@@ -22,6 +22,11 @@ std::optional<std::uint64_t> number_of(std::string_view digits) {
   return out;
 }
 
+Error damaged_file(const HeightSpan& span, const Error& error) {
+  return fail(error.code, "archive " + archive_name(span) + ", " + error.context +
+                              "; copy the file from another node, it is the same everywhere");
+}
+
 }  // namespace
 
 std::string archive_name(const HeightSpan& span) {
@@ -109,11 +114,7 @@ Result<std::shared_ptr<const ArchiveFile>> Archive::file_of(Height height) const
                                   "node that keeps it");
   }
   auto opened = ArchiveFile::open(path_of(*span, kArchiveBlocksEnding));
-  if (!opened) {
-    return fail(opened.error().code,
-                "archive " + archive_name(*span) + ", " + opened.error().context +
-                    "; copy the file from another node, it is the same everywhere");
-  }
+  if (!opened) return damaged_file(*span, opened.error());
   if (opened->head().chain_id != chain_id_ || opened->span() != *span) {
     return fail(Errc::wrong_chain, "archive " + archive_name(*span) +
                                        " is of another chain or of other heights than its name");
@@ -127,12 +128,7 @@ Result<StoredBlock> Archive::block(Height height) const {
   ASSERT(height.value > 0);
   TRY(const auto file, file_of(height));
   auto block = file->block(height);
-  if (!block) {
-    return fail(block.error().code, "archive " + archive_name(file->span()) + ", " +
-                                        block.error().context +
-                                        "; copy the file from another node, it is the same "
-                                        "everywhere");
-  }
+  if (!block) return damaged_file(file->span(), block.error());
   return block;
 }
 

@@ -25,6 +25,7 @@
 #include <string>
 #include <vector>
 
+#include "core/file.h"
 #include "core/result.h"
 #include "ledger/header.h"
 #include "ledger/storage/store.h"
@@ -107,9 +108,6 @@ class ArchiveFile {
   /// Reads head and index. Returns: Errc::not_found, Errc::io_failed; Errc::store_corrupt with the
   /// place if head, index and hash do not fit together.
   static Result<ArchiveFile> open(const std::string& path);
-  ~ArchiveFile();
-  ArchiveFile(ArchiveFile&& other) noexcept;
-  ArchiveFile& operator=(ArchiveFile&&) = delete;
 
   const ArchiveHead& head() const { return head_; }
   HeightSpan span() const { return {head_.first, head_.last}; }
@@ -130,18 +128,24 @@ class ArchiveFile {
   Result<StoredBlock> block(Height height) const;
 
  private:
-  struct LastFrame;
-  ArchiveFile();
+  /// Cache of the frame that was read last.
+  struct LastFrame {
+    std::mutex mutex;
+    std::size_t frame = 0;
+    std::shared_ptr<const Bytes> content;
+  };
+
+  ArchiveFile() = default;
   std::size_t frame_of(Height height) const;
   std::uint64_t end_of(std::size_t frame) const;
   Result<std::shared_ptr<const Bytes>> content(std::size_t frame) const;
 
-  int descriptor_ = -1;
+  files::Descriptor descriptor_;
   ArchiveHead head_;
   Hash hash_;
   std::uint64_t size_bytes_ = 0;
   std::vector<ArchivedFrame> index_;
-  std::unique_ptr<LastFrame> last_frame_;  ///< cache of the frame that was read last
+  std::unique_ptr<LastFrame> last_frame_ = std::make_unique<LastFrame>();
 };
 
 /// Writes an archive file from blocks in ascending order.
@@ -149,9 +153,6 @@ class ArchiveWriter {
  public:
   /// Creates the file or truncates an existing one. Returns: Errc::io_failed.
   static Result<ArchiveWriter> create(const std::string& path, const ArchiveHead& head);
-  ~ArchiveWriter();
-  ArchiveWriter(ArchiveWriter&& other) noexcept;
-  ArchiveWriter& operator=(ArchiveWriter&&) = delete;
 
   /// Appends the next block. Returns: Errc::io_failed.
   Result<void> add(BytesView block);
@@ -163,8 +164,9 @@ class ArchiveWriter {
   ArchiveWriter() = default;
   Result<void> close_frame();
   Result<void> write(BytesView bytes);
+  Result<void> write_buffer();
 
-  int descriptor_ = -1;
+  files::Descriptor descriptor_;
   ArchiveHead head_;
   std::uint64_t size_bytes_ = 0;
   std::vector<ArchivedFrame> index_;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 #include <mutex>
 #include <utility>
 
@@ -22,10 +23,7 @@ constexpr std::uint64_t kFrameBytesMax = std::uint64_t{1} << 31;  // a longer fr
 constexpr std::size_t kCountBytes = 4;
 constexpr std::size_t kTailBytes = kCountBytes + Hash::kSize;
 
-std::string name_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string::npos ? path : path.substr(slash + 1);
-}
+std::string name_of(const std::string& path) { return std::filesystem::path(path).filename(); }
 
 Error io_error(const std::string& what) {
   return fail(Errc::io_failed, what + ": " + std::strerror(errno));
@@ -35,12 +33,12 @@ Error corrupt(std::uint64_t offset, const std::string& what) {
   return fail(Errc::store_corrupt, "at byte " + std::to_string(offset) + ": " + what);
 }
 
-Result<Bytes> read_at(int descriptor, std::uint64_t offset, std::size_t size) {
+Result<Bytes> read_at(const files::Descriptor& file, std::uint64_t offset, std::size_t size) {
   Bytes out(size);
   std::size_t got = 0;
   while (got < size) {
     const ssize_t count =
-        ::pread(descriptor, out.data() + got, size - got, static_cast<off_t>(offset + got));
+        ::pread(file.value(), out.data() + got, size - got, static_cast<off_t>(offset + got));
     if (count < 0 && errno == EINTR) continue;
     if (count < 0) return io_error("cannot read at byte " + std::to_string(offset + got));
     if (count == 0) return corrupt(offset + got, "the file ends here");
@@ -49,17 +47,11 @@ Result<Bytes> read_at(int descriptor, std::uint64_t offset, std::size_t size) {
   return out;
 }
 
-std::uint32_t u32_at(BytesView bytes, std::size_t at) {
+std::uint32_t count_in(BytesView bytes) {
   std::uint32_t out = 0;
-  const auto read = Decoder(bytes.subspan(at, kCountBytes)).integer(out);
+  const auto read = Decoder(bytes.first(kCountBytes)).integer(out);
   ASSERT(read.has_value());
   return out;
-}
-
-void append_u32(Bytes& out, std::size_t value) {
-  for (unsigned shift = 0; shift < 32; shift += 8) {
-    out.push_back(static_cast<std::uint8_t>(value >> shift));
-  }
 }
 
 /// The hash that ends a file. `index` includes the count of frames.
@@ -89,23 +81,16 @@ Result<std::vector<ArchivedFrame>> read_index(BytesView bytes, std::uint64_t pla
 
 // ------------------------------------------------------------------ reading
 
-struct ArchiveFile::LastFrame {
-  std::mutex mutex;
-  std::size_t frame = 0;
-  std::shared_ptr<const Bytes> content;
-};
-
-ArchiveFile::ArchiveFile() : last_frame_(std::make_unique<LastFrame>()) {}
-
 Result<ArchiveFile> ArchiveFile::open(const std::string& path) {
   ArchiveFile out;
-  out.descriptor_ = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (out.descriptor_ < 0) {
+  out.descriptor_ = files::Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!out.descriptor_.is_open()) {
     if (errno == ENOENT) return fail(Errc::not_found, name_of(path) + " is not there");
     return io_error("cannot open " + name_of(path));
   }
   struct stat about {};
-  if (::fstat(out.descriptor_, &about) != 0) return io_error("cannot read " + name_of(path));
+  if (::fstat(out.descriptor_.value(), &about) != 0)
+    return io_error("cannot read " + name_of(path));
   out.size_bytes_ = static_cast<std::uint64_t>(about.st_size);
   if (out.size_bytes_ < ArchiveHead::kBytes + ArchivedFrame::kBytes + kTailBytes) {
     return corrupt(out.size_bytes_, "the file is too short");
@@ -120,7 +105,7 @@ Result<ArchiveFile> ArchiveFile::open(const std::string& path) {
   if (!is_span) return corrupt(33, "the head names no span of heights");
   const std::uint64_t tail = out.size_bytes_ - kTailBytes;
   TRY(const Bytes count_bytes, read_at(out.descriptor_, tail, kCountBytes));
-  const std::uint64_t count = u32_at(count_bytes, 0);
+  const std::uint64_t count = count_in(count_bytes);
   const std::uint64_t index_bytes = count * ArchivedFrame::kBytes;
   if (count == 0 || count > span.count() || ArchiveHead::kBytes + index_bytes >= tail) {
     return corrupt(tail, "the count of frames cannot be");
@@ -136,18 +121,6 @@ Result<ArchiveFile> ArchiveFile::open(const std::string& path) {
   TRY(out.index_, read_index(BytesView(rest).first(lines_bytes), place, out.head_));
   return out;
 }
-
-ArchiveFile::~ArchiveFile() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
-ArchiveFile::ArchiveFile(ArchiveFile&& other) noexcept
-    : descriptor_(std::exchange(other.descriptor_, -1)),
-      head_(other.head_),
-      hash_(other.hash_),
-      size_bytes_(other.size_bytes_),
-      index_(std::move(other.index_)),
-      last_frame_(std::move(other.last_frame_)) {}
 
 std::size_t ArchiveFile::frame_of(Height height) const {
   ASSERT(span().contains(height) && !index_.empty());
@@ -189,7 +162,7 @@ Result<Bytes> ArchiveFile::block_bytes(Height height) const {
   TRY(const std::shared_ptr<const Bytes> all, content(frame));
   BytesView rest = *all;
   for (Height at = index_[frame].first;; ++at) {
-    const std::size_t size = rest.size() < kCountBytes ? rest.size() : u32_at(rest, 0);
+    const std::size_t size = rest.size() < kCountBytes ? rest.size() : count_in(rest);
     if (rest.size() < kCountBytes || size > rest.size() - kCountBytes) {
       return corrupt(index_[frame].offset,
                      "the frame does not hold the block of height " + std::to_string(at.value));
@@ -218,30 +191,21 @@ Result<ArchiveWriter> ArchiveWriter::create(const std::string& path, const Archi
   ArchiveWriter out;
   out.head_ = head;
   out.next_ = head.first;
-  out.descriptor_ = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  if (out.descriptor_ < 0) return io_error("cannot make " + name_of(path));
+  out.descriptor_ =
+      files::Descriptor(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  if (!out.descriptor_.is_open()) return io_error("cannot make " + name_of(path));
   TRY(out.write(encode(head)));
   return out;
 }
 
-ArchiveWriter::~ArchiveWriter() {
-  if (descriptor_ >= 0) ::close(descriptor_);
-}
-
-ArchiveWriter::ArchiveWriter(ArchiveWriter&& other) noexcept
-    : descriptor_(std::exchange(other.descriptor_, -1)),
-      head_(other.head_),
-      size_bytes_(other.size_bytes_),
-      index_(std::move(other.index_)),
-      next_(other.next_),
-      frame_(std::move(other.frame_)),
-      buffer_(std::move(other.buffer_)) {}
-
 Result<void> ArchiveWriter::write(BytesView bytes) {
   size_bytes_ += bytes.size();
   append(buffer_, bytes);
-  if (buffer_.size() < kBufferBytes) return ok();
-  if (!baolian::files::write_all(descriptor_, buffer_))
+  return buffer_.size() < kBufferBytes ? ok() : write_buffer();
+}
+
+Result<void> ArchiveWriter::write_buffer() {
+  if (!files::write_all(descriptor_.value(), buffer_))
     return io_error("cannot write the archive file");
   buffer_.clear();
   return ok();
@@ -250,7 +214,7 @@ Result<void> ArchiveWriter::write(BytesView bytes) {
 Result<void> ArchiveWriter::add(BytesView block) {
   ASSERT(!block.empty() && next_ <= head_.last);
   if (frame_.empty()) index_.push_back({.first = next_, .offset = size_bytes_, .hash = {}});
-  append_u32(frame_, block.size());
+  Encoder(frame_).length(block.size());
   append(frame_, block);
   ++next_;
   return frame_.size() < kFrameContentBytes ? ok() : close_frame();
@@ -269,14 +233,12 @@ Result<Hash> ArchiveWriter::finish() {
   Bytes index;
   index.reserve(index_.size() * ArchivedFrame::kBytes + kCountBytes);
   for (const ArchivedFrame& line : index_) append(index, encode(line));
-  append_u32(index, index_.size());
+  Encoder(index).length(index_.size());
   const Hash hash = hash_over(encode(head_), index);
   TRY(write(index));
   TRY(write(hash.view()));
-  if (!baolian::files::write_all(descriptor_, buffer_))
-    return io_error("cannot write the archive file");
-  buffer_.clear();
-  if (::fsync(descriptor_) != 0) return io_error("cannot sync the archive file");
+  TRY(write_buffer());
+  if (::fsync(descriptor_.value()) != 0) return io_error("cannot sync the archive file");
   return hash;
 }
 

@@ -1,11 +1,10 @@
 #include "ledger/files/archive_frame.h"
 
 #include <algorithm>
-#include <array>
-#include <cstring>
 #include <limits>
 
 #include "core/assert.h"
+#include "core/codec.h"
 
 namespace baolian::ledger {
 namespace {
@@ -141,9 +140,7 @@ Bytes pack_frame(BytesView content) {
   ASSERT(content.size() <= std::size_t{1} << 31);
   Bytes out;
   out.reserve(content.size() / 2);
-  for (unsigned shift = 0; shift < 32; shift += 8) {
-    out.push_back(static_cast<std::uint8_t>(content.size() >> shift));
-  }
+  Encoder(out).length(content.size());
   pack(content, out);
   return out;
 }

@@ -40,36 +40,32 @@ class OutputFile {
     std::setvbuf(file, buffer.get(), _IOFBF, kCopyBytes);
     return OutputFile(path, file, std::move(buffer));
   }
-  OutputFile(OutputFile&& other) noexcept
-      : path_(std::move(other.path_)),
-        buffer_(std::move(other.buffer_)),
-        file_(std::exchange(other.file_, nullptr)) {}
-  OutputFile& operator=(OutputFile&&) = delete;
-  ~OutputFile() {
-    if (file_ != nullptr) std::fclose(file_);
-  }
 
   Result<void> write(BytesView bytes) {
-    if (std::fwrite(bytes.data(), 1, bytes.size(), file_) == bytes.size()) return ok();
+    if (std::fwrite(bytes.data(), 1, bytes.size(), file_.get()) == bytes.size()) return ok();
     return failed("cannot write", path_);
   }
   Result<void> flush() {
-    if (std::fflush(file_) == 0) return ok();
+    if (std::fflush(file_.get()) == 0) return ok();
     return failed("cannot write", path_);
   }
   Result<void> sync() {
     TRY(flush());
-    if (::fdatasync(::fileno(file_)) == 0) return ok();
+    if (::fdatasync(::fileno(file_.get())) == 0) return ok();
     return failed("cannot sync", path_);
   }
 
  private:
+  struct Close {
+    void operator()(std::FILE* file) const { std::fclose(file); }
+  };
+
   OutputFile(std::string path, std::FILE* file, std::unique_ptr<char[]> buffer)
       : path_(std::move(path)), buffer_(std::move(buffer)), file_(file) {}
 
   std::string path_;
   std::unique_ptr<char[]> buffer_;
-  std::FILE* file_;
+  std::unique_ptr<std::FILE, Close> file_;  ///< closed before its buffer is freed
 };
 
 std::string part_path(const std::string& directory, unsigned part) {
@@ -199,8 +195,6 @@ Result<std::shared_ptr<const SnapshotFile>> SnapshotFile::open(const std::string
   return std::shared_ptr<const SnapshotFile>(new SnapshotFile(file, std::move(index)));
 }
 
-SnapshotFile::~SnapshotFile() { ::close(file_); }
-
 std::uint64_t SnapshotFile::chunk_bytes(std::uint16_t number) const {
   ASSERT(number < kChunkCount);
   return index_.ends[number] - (number == 0 ? 0 : index_.ends[number - 1U]);
@@ -214,8 +208,8 @@ Result<Bytes> SnapshotFile::read(std::uint16_t number, std::uint64_t offset,
   const std::uint64_t begin = index_.ends[number] - size + offset;
   std::size_t done = 0;
   while (done < out.size()) {
-    const ssize_t got =
-        ::pread(file_, out.data() + done, out.size() - done, static_cast<off_t>(begin + done));
+    const ssize_t got = ::pread(file_.value(), out.data() + done, out.size() - done,
+                                static_cast<off_t>(begin + done));
     if (got < 0 && errno == EINTR) continue;
     if (got <= 0) return fail(Errc::io_failed, "cannot read a chunk of the snapshot");
     done += static_cast<std::size_t>(got);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/codec.h"
+#include "core/file.h"
 #include "core/result.h"
 #include "ledger/files/snapshot.h"
 #include "ledger/files/state_chunk.h"
@@ -54,9 +55,6 @@ class SnapshotFile {
   /// Returns: Errc::io_failed, codec errors, Errc::store_corrupt if index and chunks do not fit
   /// together.
   static Result<std::shared_ptr<const SnapshotFile>> open(const std::string& directory);
-  ~SnapshotFile();
-  SnapshotFile(const SnapshotFile&) = delete;
-  SnapshotFile& operator=(const SnapshotFile&) = delete;
 
   const SnapshotHead& head() const { return index_.head; }
   std::uint64_t size_bytes() const { return index_.ends.back(); }
@@ -68,7 +66,7 @@ class SnapshotFile {
  private:
   SnapshotFile(int file, SnapshotIndex index) : file_(file), index_(std::move(index)) {}
 
-  int file_;
+  files::Descriptor file_;
   SnapshotIndex index_;
 };
 

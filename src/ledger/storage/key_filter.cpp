@@ -17,14 +17,10 @@ constexpr unsigned kPlaceBits = 9;  ///< bits that select a bit within its line
 constexpr std::size_t kRoomMin = 4096;
 constexpr std::size_t kGrowth = 7;
 
-std::size_t line_of(std::uint64_t number, std::size_t words) {
-  return number % (words / kLineWords) * kLineWords;
-}
-
 /// Calls `bit(word, mask)` for each bit of a hash until it returns false.
 template <typename Bit>
 bool for_each_bit(std::uint64_t number, std::size_t words, const Bit& bit) {
-  const std::size_t line = line_of(number, words);
+  const std::size_t line = number % (words / kLineWords) * kLineWords;
   std::uint64_t places = number * 0x9E3779B97F4A7C15ULL;  // the low bits selected the line
   for (unsigned i = 0; i < kBitsSet; ++i, places >>= kPlaceBits) {
     const std::size_t place = places % kLineBits;

@@ -6,7 +6,6 @@
 #include <span>
 
 #include "core/prefetch.h"
-#include "ledger/storage/sort_by_begin.h"
 
 namespace baolian::ledger {
 namespace {

@@ -90,14 +90,6 @@ Result<void> check_blob_files(rocksdb::DB& database) {
   return ok();
 }
 
-/// The least key that is greater than all with this prefix; empty if there is none.
-Bytes first_key_behind(BytesView prefix) {
-  Bytes out = to_bytes(prefix);
-  while (!out.empty() && out.back() == 0xFF) out.pop_back();
-  if (!out.empty()) ++out.back();
-  return out;
-}
-
 }  // namespace
 
 RowStore::RowStore(std::unique_ptr<rocksdb::DB> database, Access access)
@@ -179,7 +171,7 @@ Result<std::optional<Bytes>> RowStore::read(BytesView key) const {
 Result<std::vector<KeyValue>> RowStore::scan(const KeyRange& range, std::size_t limit) const {
   std::vector<KeyValue> out;
   // Without a bound, RocksDB passes all erased rows behind the range before it stops.
-  const Bytes end = first_key_behind(range.prefix);
+  const Bytes end = end_of(range.prefix);
   const rocksdb::Slice bound = slice(end);
   rocksdb::ReadOptions options;
   if (!end.empty()) options.iterate_upper_bound = &bound;

@@ -50,6 +50,17 @@ class StateReader {
   virtual void prefetch(const std::vector<Bytes>& /*keys*/) const {}
 };
 
+/// The decoded value; nullopt if the key is absent. A stored value that does not decode is a bug of
+/// this program.
+template <typename T>
+std::optional<T> read_as(const StateReader& state, BytesView key) {
+  const auto bytes = state.read(key);
+  if (!bytes) return std::nullopt;
+  auto value = decode<T>(*bytes);
+  ASSERT(value.has_value());
+  return std::move(*value);
+}
+
 /// Calls `visit` for each row below the prefix, ascending, until it returns true. Returns whether
 /// it did.
 bool find_row(const StateReader& state, BytesView prefix,
@@ -89,15 +100,9 @@ class StateOverlay final : public StateReader {
   void write(Bytes key, Bytes value);
   void erase(Bytes key);
 
-  /// The decoded value; nullopt if the key is absent. A stored value that does not decode is a bug
-  /// of this program.
   template <typename T>
   std::optional<T> read_as(BytesView key) const {
-    const auto bytes = read(key);
-    if (!bytes) return std::nullopt;
-    auto value = decode<T>(*bytes);
-    ASSERT(value.has_value());
-    return std::move(*value);
+    return ledger::read_as<T>(*this, key);
   }
   template <typename T>
   void write_as(Bytes key, const T& value) {
@@ -116,14 +121,5 @@ class StateOverlay final : public StateReader {
   const StateReader& below_;
   Writes writes_;
 };
-
-template <typename T>
-std::optional<T> read_as(const StateReader& state, BytesView key) {
-  const auto bytes = state.read(key);
-  if (!bytes) return std::nullopt;
-  auto value = decode<T>(*bytes);
-  ASSERT(value.has_value());
-  return std::move(*value);
-}
 
 }  // namespace baolian::ledger

@@ -471,15 +471,12 @@ class RocksdbStore final : public KeyValueStore {
     if (!std::is_sorted(rows.begin(), rows.end(), is_before)) {
       std::stable_sort(rows.begin(), rows.end(), is_before);
     }
-    for (const RowView& row : rows) put(row.family, row.key, row.value, writes);
+    for (const RowView& row : rows) {
+      require(row.value ? writes.Put(handle(row.family), slice(row.key), slice(*row.value))
+                        : writes.Delete(handle(row.family), slice(row.key)),
+              "write batch");
+    }
     require(database_->Write(rocksdb::WriteOptions(), &writes), "write");
-  }
-
-  void put(Family family, BytesView key, const std::optional<BytesView>& value,
-           rocksdb::WriteBatch& writes) {
-    require(value ? writes.Put(handle(family), slice(key), slice(*value))
-                  : writes.Delete(handle(family), slice(key)),
-            "write batch");
   }
 
   /// Empty if the family has no rows.

@@ -54,13 +54,12 @@ rocksdb::ReadOptions read_options() {
 class RocksdbCursor final : public RowCursor {
  public:
   RocksdbCursor(rocksdb::DB& database, rocksdb::ColumnFamilyHandle* family, BytesView prefix)
-      : prefix_(to_bytes(prefix)), end_(end_of(prefix)), upper_bound_(slice(end_)) {
+      : end_(end_of(prefix)), upper_bound_(slice(end_)), from_(to_bytes(prefix)) {
     rocksdb::ReadOptions options = read_options();
     options.readahead_size = kReadAheadBytes;
     options.fill_cache = false;
     if (!end_.empty()) options.iterate_upper_bound = &upper_bound_;
     rows_.reset(database.NewIterator(options, family));
-    from_ = prefix_;
   }
 
   Result<bool> next() override {
@@ -79,7 +78,6 @@ class RocksdbCursor final : public RowCursor {
   BytesView value() const override { return view(rows_->value()); }
 
  private:
-  Bytes prefix_;
   Bytes end_;
   rocksdb::Slice upper_bound_;
   std::optional<Bytes> from_;
