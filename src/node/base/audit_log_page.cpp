@@ -28,25 +28,6 @@ std::string outcome_of(const ledger::OperationRow& row) {
   return out;
 }
 
-/// Caches the names of senders' institutions, because a page has few different senders.
-class Senders {
- public:
-  explicit Senders(const ledger::StateReader& state) : state_(state) {}
-
-  const std::string& institution_of(const PublicKey& sender) {
-    const auto [place, is_new] = names_.try_emplace(sender);
-    if (is_new) {
-      const auto member = member_of_key(state_, sender);
-      if (member) place->second = institution_name(state_, member->institution);
-    }
-    return place->second;
-  }
-
- private:
-  const ledger::StateReader& state_;
-  std::map<PublicKey, std::string> names_;
-};
-
 /// The claim behind an entry of claims_of_insurer; nullopt if this node has no longer its block.
 std::optional<ClaimId> filed_claim(const std::vector<ledger::OperationLeaf>& leaves,
                                    const ledger::LogEntry& entry) {
@@ -84,13 +65,16 @@ std::vector<OperationView> views_of(const ledger::Chain& chain,
                                     const std::vector<ledger::PositionedEntry>& entries) {
   std::vector<OperationView> out;
   out.reserve(entries.size());
-  Senders senders(chain.state());
+  std::map<PublicKey, std::string> institutions;  // a page has few different senders
   for (const auto& row : chain.operations_of(entries)) {
     OperationView& view = out.emplace_back();
     if (!row) continue;
     view.operation = contracts::kind_name(row->kind);
     view.outcome = outcome_of(*row);
-    view.institution = senders.institution_of(row->sender);
+    const auto [known, is_new] = institutions.try_emplace(row->sender);
+    const auto member = is_new ? member_of_key(chain.state(), row->sender) : std::nullopt;
+    if (member) known->second = institution_name(chain.state(), member->institution);
+    view.institution = known->second;
   }
   return out;
 }

@@ -20,79 +20,61 @@ Error bad(std::string_view key, const std::string& what) {
   return fail(Errc::config_invalid, "configuration, '" + std::string(key) + "': " + what);
 }
 
-Result<std::string> text_of(std::string_view key, const toml::node& node) {
-  const auto value = node.value<std::string>();
-  if (!value || !node.is_string()) return bad(key, "must be a text in quotes");
-  return *value;
-}
-
-Result<std::uint64_t> number_of(std::string_view key, const toml::node& node, std::uint64_t low,
-                                std::uint64_t high) {
-  const auto value = node.value<std::int64_t>();
-  if (!value || !node.is_integer()) return bad(key, "must be a whole number");
-  if (*value < 0 || static_cast<std::uint64_t>(*value) < low ||
-      static_cast<std::uint64_t>(*value) > high) {
-    return bad(key, "must be " + std::to_string(low) + " to " + std::to_string(high) + ", not " +
-                        std::to_string(*value));
-  }
-  return static_cast<std::uint64_t>(*value);
-}
-
-std::string resolve(const std::string& directory, const std::string& path) {
-  if (path.empty()) return path;
-  return (std::filesystem::path(directory) / path).lexically_normal().string();
-}
-
 using Setter = std::function<Result<void>(std::string_view, const toml::node&)>;
 
-Setter text(std::string& out) {
-  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(out, text_of(key, node));
-    return ok();
+/// A setter for a text. `take` returns false if it is not as `rule` says.
+Setter text_setter(std::function<bool(const std::string&)> take, const char* rule = "") {
+  return [take, rule](std::string_view key, const toml::node& node) -> Result<void> {
+    const auto value = node.value<std::string>();
+    if (!value || !node.is_string()) return bad(key, "must be a text in quotes");
+    return take(*value) ? ok() : bad(key, rule);
   };
+}
+
+Setter text(std::string& out) {
+  return text_setter([&out](const std::string& value) {
+    out = value;
+    return true;
+  });
 }
 
 Setter path(std::string& out, const std::string& directory) {
-  return [&out, &directory](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(const std::string raw, text_of(key, node));
-    out = resolve(directory, raw);
-    return ok();
-  };
+  return text_setter([&out, &directory](const std::string& value) {
+    out =
+        value.empty() ? "" : (std::filesystem::path(directory) / value).lexically_normal().string();
+    return true;
+  });
 }
 
-Setter address(std::string& out) {
-  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(out, text_of(key, node));
-    if (!parse_host_port(out)) return bad(key, "must be host:port, for example 127.0.0.1:7100");
-    return ok();
+Setter address(std::string& out, bool may_be_empty = false) {
+  const auto take = [&out, may_be_empty](const std::string& value) {
+    out = value;
+    return (may_be_empty && out.empty()) || parse_host_port(out).has_value();
   };
-}
-
-/// An address, or nothing.
-Setter address_or_none(std::string& out) {
-  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(out, text_of(key, node));
-    return out.empty() ? ok() : address(out)(key, node);
-  };
+  return text_setter(take, "must be host:port, for example 127.0.0.1:7100");
 }
 
 template <typename T>
-Setter number(T& out, std::uint64_t low, std::uint64_t high) {
+Setter number(T& out, std::int64_t low, std::int64_t high) {
   return [&out, low, high](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(const std::uint64_t value, number_of(key, node, low, high));
-    out = static_cast<T>(value);
+    const auto value = node.value<std::int64_t>();
+    if (!value || !node.is_integer()) return bad(key, "must be a whole number");
+    if (*value < low || *value > high) {
+      return bad(key, "must be " + std::to_string(low) + " to " + std::to_string(high) + ", not " +
+                          std::to_string(*value));
+    }
+    out = static_cast<T>(*value);
     return ok();
   };
 }
 
 Setter institution_id(InstitutionId& out) {
-  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(const std::string hex, text_of(key, node));
-    auto id = InstitutionId::from_hex_text(hex);
-    if (!id) return bad(key, "must be the 64 hexadecimal digits of an institution id");
-    out = *id;
-    return ok();
+  const auto take = [&out](const std::string& hex) {
+    const auto id = InstitutionId::from_hex_text(hex);
+    if (id) out = *id;
+    return id.has_value();
   };
+  return text_setter(take, "must be the 64 hexadecimal digits of an institution id");
 }
 
 /// "1095d", "12h", "30m" or "5s", in milliseconds.
@@ -112,23 +94,20 @@ std::optional<std::uint64_t> span_ms(std::string_view words) {
 }
 
 Setter span(std::uint64_t& out_ms) {
-  return [&out_ms](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(const std::string words, text_of(key, node));
-    const auto read = span_ms(words);
-    if (!read) return bad(key, "must be a number and s, m, h or d, as in \"30d\"");
-    out_ms = *read;
-    return ok();
+  const auto take = [&out_ms](const std::string& words) {
+    out_ms = span_ms(words).value_or(0);
+    return out_ms > 0;
   };
+  return text_setter(take, "must be a number and s, m, h or d, as in \"30d\"");
 }
 
 /// A span, or "forever".
 Setter retention(std::optional<std::uint64_t>& out_ms) {
-  return [&out_ms](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(const std::string words, text_of(key, node));
+  const auto take = [&out_ms](const std::string& words) {
     out_ms = span_ms(words);
-    if (out_ms || words == "forever") return ok();
-    return bad(key, "must be a number and s, m, h or d, as in \"1095d\", or \"forever\"");
+    return out_ms || words == "forever";
   };
+  return text_setter(take, "must be a number and s, m, h or d, as in \"1095d\", or \"forever\"");
 }
 
 /// A table of consensus keys and addresses.
@@ -167,13 +146,11 @@ Setter command(std::vector<std::string>& out) {
 }
 
 Setter level(std::string& out) {
-  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
-    TRY(out, text_of(key, node));
-    for (const auto* known : {"trace", "debug", "info", "warn", "error"}) {
-      if (out == known) return ok();
-    }
-    return bad(key, "must be trace, debug, info, warn or error");
+  const auto take = [&out](const std::string& value) {
+    out = value;
+    return out == "trace" || out == "debug" || out == "info" || out == "warn" || out == "error";
   };
+  return text_setter(take, "must be trace, debug, info, warn or error");
 }
 
 Result<void> check_complete(const Config& config) {
@@ -236,8 +213,8 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
       {"passphrase_file", path(config.passphrase_file, directory)},
       {"mesh_listen", address(config.mesh_listen)},
       {"api_listen", address(config.api_listen)},
-      {"metrics_listen", address_or_none(config.metrics_listen)},
-      {"public_api_listen", address_or_none(config.public_api_listen)},
+      {"metrics_listen", address(config.metrics_listen, /*may_be_empty=*/true)},
+      {"public_api_listen", address(config.public_api_listen, /*may_be_empty=*/true)},
       {"public_api_certificate", path(config.public_api_certificate, directory)},
       {"public_api_key", path(config.public_api_key, directory)},
       {"log_level", level(config.log_level)},

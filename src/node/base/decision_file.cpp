@@ -3,7 +3,6 @@
 #include "contracts/claims/decision_operations.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
-#include "crypto/pedersen.h"
 
 namespace baolian::node {
 namespace {

@@ -15,31 +15,25 @@
 namespace baolian::node {
 namespace {
 
-/// spdlog does not escape messages: a quote or line break would end the JSON string.
-class EscapedText final : public spdlog::custom_flag_formatter {
+/// The text of another node must not look like a line of this one.
+std::string one_line(std::string_view text) {
+  std::string out(text);
+  std::ranges::replace_if(
+      out, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, ' ');
+  return out;
+}
+
+/// A flag of the pattern for the message as `kChange` returns it.
+template <std::string (*kChange)(std::string_view)>
+class ChangedText final : public spdlog::custom_flag_formatter {
  public:
   void format(const spdlog::details::log_msg& message, const std::tm& /*time*/,
               spdlog::memory_buf_t& out) override {
-    const std::string text = json_escaped({message.payload.data(), message.payload.size()});
+    const std::string text = kChange({message.payload.data(), message.payload.size()});
     out.append(text.data(), text.data() + text.size());
   }
   std::unique_ptr<custom_flag_formatter> clone() const override {
-    return std::make_unique<EscapedText>();
-  }
-};
-
-/// The text of another node must not look like a line of this one.
-class OneLine final : public spdlog::custom_flag_formatter {
- public:
-  void format(const spdlog::details::log_msg& message, const std::tm& /*time*/,
-              spdlog::memory_buf_t& out) override {
-    for (const char c : message.payload) {
-      const bool is_control = static_cast<unsigned char>(c) < 0x20 || c == 0x7F;
-      out.push_back(is_control ? ' ' : c);
-    }
-  }
-  std::unique_ptr<custom_flag_formatter> clone() const override {
-    return std::make_unique<OneLine>();
+    return std::make_unique<ChangedText>();
   }
 };
 
@@ -91,7 +85,8 @@ std::string json_escaped(std::string_view text) {
 
 void set_up_log(const Config& config) {
   auto formatter = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
-  formatter->add_flag<EscapedText>('*').add_flag<OneLine>('~');
+  // spdlog does not escape messages: a quote or line break would end the JSON string.
+  formatter->add_flag<ChangedText<json_escaped>>('*').add_flag<ChangedText<one_line>>('~');
   formatter->set_pattern(config.log_json != 0 ? json_pattern(config.name) : kPeoplePattern);
   auto logger = std::make_shared<spdlog::logger>(config.name, std::make_shared<LimitedSink>());
   logger->set_formatter(std::move(formatter));

@@ -41,9 +41,7 @@ Result<const ledger::Member*> find_member(const ledger::Institution& institution
                                           const RoleEntry& entry, const PublicKey& key) {
   for (const ledger::Member& member : institution.members) {
     if (member.signing_key != key) continue;
-    if (std::find(member.roles.begin(), member.roles.end(), entry.role) != member.roles.end()) {
-      return &member;
-    }
+    if (std::ranges::find(member.roles, entry.role) != member.roles.end()) return &member;
     return foreign_entry(entry.name, "a member without this role");
   }
   return foreign_entry(entry.name, "no member of this institution");
@@ -52,8 +50,7 @@ Result<const ledger::Member*> find_member(const ledger::Institution& institution
 /// The consensus key identifies the node; the TLS key must match the pin of that node.
 Result<void> check_node(const ledger::Institution& institution, const PublicKey& consensus,
                         const crypto::Secret& tls_seed) {
-  const auto node = std::find_if(institution.nodes.begin(), institution.nodes.end(),
-                                 [&](const auto& n) { return n.consensus_key == consensus; });
+  const auto node = std::ranges::find(institution.nodes, consensus, &ledger::Node::consensus_key);
   if (node == institution.nodes.end()) {
     return foreign_entry(key_name::kConsensus, "no node of this institution");
   }

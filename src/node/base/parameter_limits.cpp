@@ -26,8 +26,7 @@ Result<void> check_value(const crypto::Parameter& changed, std::uint16_t protoco
   }
   if (!name.empty()) return ok();
   const auto known = contracts::default_parameters(protocol_version);
-  const auto usual = std::find_if(known.begin(), known.end(),
-                                  [&](const auto& one) { return one.id == changed.id; });
+  const auto usual = std::ranges::find(known, changed.id, &crypto::Parameter::id);
   if (usual == known.end() || changed.value >= usual->value) return ok();
   return fail(Errc::bad_argument,
               "parameter " + std::to_string(changed.id) + " is the weight of an operation; below " +

@@ -10,7 +10,6 @@
 #include "crypto/sealed_box.h"
 #include "ledger/chain/covering_certificate.h"
 #include "ledger/members.h"
-#include "ledger/merkle.h"
 #include "node/base/refusal.h"
 
 namespace baolian::node {
@@ -65,24 +64,19 @@ vault::TrustRoot trust_root(const ledger::Chain& chain) {
 
 std::optional<contracts::MemberState> member_of_key(const ledger::StateReader& state,
                                                     const PublicKey& key) {
-  return ledger::read_as<contracts::MemberState>(state, keys::member(key));
+  return contracts::find_member(state, key);
 }
 
 std::optional<contracts::MemberState> member_by_id(const ledger::StateReader& state,
                                                    const InstitutionId& institution,
                                                    const MemberId& member) {
-  const auto key =
-      ledger::read_as<contracts::MemberKey>(state, keys::member_id(institution, member));
-  return key ? member_of_key(state, key->signing_key) : std::nullopt;
+  return contracts::find_member(state, institution, member);
 }
 
 std::optional<EncryptionKey> vault_key_of(const ledger::Members& members, const InstitutionId& id) {
-  for (const auto& institution : members.institutions()) {
-    if (institution.id != id) continue;
-    const ledger::Member* const vault = program_of_node(institution, {ledger::Role::vault});
-    return vault != nullptr ? std::optional(vault->encryption_key) : std::nullopt;
-  }
-  return std::nullopt;
+  const auto institution = members.institution(id);
+  const auto* vault = institution ? program_of_node(*institution, {ledger::Role::vault}) : nullptr;
+  return vault != nullptr ? std::optional(vault->encryption_key) : std::nullopt;
 }
 
 std::optional<EncryptionKey> escrow_key_of(const ledger::Members& members) {
@@ -130,14 +124,11 @@ std::optional<RecordFacts> record_facts(const ledger::StateReader& state,
 }
 
 std::optional<GrantView> grant_view(const ledger::StateReader& state, const GrantId& id) {
-  auto grant = contracts::find_grant(state, id);
+  const auto grant = contracts::find_grant(state, id);
   if (!grant) return std::nullopt;
   const auto record = record_facts(state, grant->record);
   if (!record) return std::nullopt;
-  GrantView out;
-  out.facts = {id, grant->record, record->version.commitment, grant->recipient_key};
-  out.grant = std::move(*grant);
-  return out;
+  return GrantView{*grant, {id, grant->record, record->version.commitment, grant->recipient_key}};
 }
 
 void for_each_consent(const ledger::StateReader& state, const contracts::SubjectId& subject,

@@ -6,7 +6,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -14,7 +13,6 @@
 
 #include "core/file.h"
 #include "crypto/keystore.h"
-#include "crypto/signing.h"
 #include "ledger/members.h"
 #include "net/pem_identity.h"
 #include "node/base/disk_space.h"
@@ -72,20 +70,18 @@ Result<void> check_address(const std::string& name, const std::string& text, Por
   if (!is_v4 && ::inet_pton(AF_INET6, address.host.c_str(), &v6.sin6_addr) != 1) {
     return bad("must be an IP address and a port, such as 127.0.0.1:8443");
   }
-  const int socket = ::socket(is_v4 ? AF_INET : AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  if (socket < 0) return bad(std::strerror(errno));
+  const files::Descriptor socket(
+      ::socket(is_v4 ? AF_INET : AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  if (!socket.is_open()) return bad(std::strerror(errno));
   const int yes = 1;
-  ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+  ::setsockopt(socket.value(), SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
   const auto* const bound =
       is_v4 ? reinterpret_cast<const sockaddr*>(&v4) : reinterpret_cast<const sockaddr*>(&v6);
   const socklen_t size = is_v4 ? sizeof v4 : sizeof v6;
-  const bool listens = ::bind(socket, bound, size) == 0 && ::listen(socket, 1) == 0;
-  const int error = errno;
-  ::close(socket);
-  if (listens) return ok();
-  if (error == EADDRINUSE) return bad("another program listens there; choose another port");
-  if (error == EADDRNOTAVAIL) return bad("is no address of this machine");
-  return bad(std::strerror(error));
+  if (::bind(socket.value(), bound, size) == 0 && ::listen(socket.value(), 1) == 0) return ok();
+  if (errno == EADDRINUSE) return bad("another program listens there; choose another port");
+  if (errno == EADDRNOTAVAIL) return bad("is no address of this machine");
+  return bad(std::strerror(errno));
 }
 
 /// The default address of the metrics is not checked: if it is in use, the node runs without
@@ -121,14 +117,12 @@ Result<void> check_keys(const Config& config, const ledger::Genesis& genesis,
 }  // namespace
 
 std::optional<int> writer_of(const std::string& store) {
-  const std::string path = store + "/LOCK";
-  const int file = ::open(path.c_str(), O_RDWR | O_CLOEXEC);
-  if (file < 0) return std::nullopt;
+  const files::Descriptor file(::open((store + "/LOCK").c_str(), O_RDWR | O_CLOEXEC));
+  if (!file.is_open()) return std::nullopt;
   struct flock lock {};
   lock.l_type = F_WRLCK;
   lock.l_whence = SEEK_SET;
-  const bool is_known = ::fcntl(file, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-  ::close(file);
+  const bool is_known = ::fcntl(file.value(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
   return is_known ? std::optional(static_cast<int>(lock.l_pid)) : std::nullopt;
 }
 

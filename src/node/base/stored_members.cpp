@@ -51,7 +51,7 @@ Result<std::vector<ledger::Institution>> stored_members(const std::string& data_
   TRY(ledger::check_genesis_in(*opened->store, genesis));
   const StoredState state(*opened->store);
   auto out = contracts::read_institutions(genesis, state, wall_clock());
-  if (!state.problem()) return state.problem().error();
+  TRY(state.problem());
   return out;
 }
 

@@ -47,8 +47,7 @@ Result<void> set_votes(std::vector<InstitutionCard>& cards,
                        const std::vector<std::string>& voters) {
   if (voters.empty()) return ok();
   for (const std::string& name : voters) {
-    const auto count = std::count_if(cards.begin(), cards.end(),
-                                     [&](const auto& card) { return card.short_name == name; });
+    const auto count = std::ranges::count(cards, name, &InstitutionCard::short_name);
     if (count == 1) continue;
     return fail(Errc::bad_argument,
                 (count == 0 ? "no card has" : "several cards have") + (" the short name " + name));
@@ -92,9 +91,7 @@ bool has_institution_of(const ledger::Members& members, InstitutionKind kind) {
 Result<void> check_parameters(const GenesisTerms& terms) {
   const auto known = contracts::default_parameters(terms.protocol_version);
   for (const crypto::Parameter& own : terms.parameters) {
-    const bool is_known =
-        std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.id == own.id; });
-    if (!is_known) {
+    if (std::ranges::find(known, own.id, &crypto::Parameter::id) == known.end()) {
       return fail(Errc::bad_argument, "parameter " + std::to_string(own.id) +
                                           " is unknown in protocol version " +
                                           std::to_string(terms.protocol_version));

@@ -56,16 +56,13 @@ Bytes card_message(const InstitutionCard& card) {
   return out;
 }
 
-bool has_member_of(const ledger::Institution& institution, MemberKind kind, Role role) {
-  return std::any_of(institution.members.begin(), institution.members.end(), [&](const auto& m) {
-    return m.kind == kind && std::find(m.roles.begin(), m.roles.end(), role) != m.roles.end();
-  });
-}
-
 Result<void> check_needs(const InstitutionCard& card) {
   for (const Need& need : kNeeds) {
     if (need.of && !has_kind(card.institution, *need.of)) continue;
-    if (has_member_of(card.institution, need.kind, need.role)) continue;
+    const auto fits = [&](const auto& one) {
+      return one.kind == need.kind && has_role(one, need.role);
+    };
+    if (std::ranges::any_of(card.institution.members, fits)) continue;
     return bad_card(card, "it has no " + std::string(enum_name(need.kind)) + " with the role " +
                               std::string(enum_name(need.role)) + ", who " + std::string(need.why));
   }
@@ -120,10 +117,8 @@ Result<void> check_signatures(const InstitutionCard& card) {
   std::set<PublicKey> administrators;
   for (const ledger::Node& node : card.institution.nodes) nodes.insert(node.consensus_key);
   for (const ledger::Member& member : card.institution.members) {
-    const auto& roles = member.roles;
     const bool may_sign =
-        member.kind == MemberKind::person &&
-        std::find(roles.begin(), roles.end(), Role::security_admin) != roles.end();
+        member.kind == MemberKind::person && has_role(member, Role::security_admin);
     if (may_sign) administrators.insert(member.signing_key);
   }
   const Bytes message = card_message(card);
@@ -150,8 +145,11 @@ Result<void> check_signatures(const InstitutionCard& card) {
 }  // namespace
 
 bool has_kind(const ledger::Institution& institution, InstitutionKind kind) {
-  return std::find(institution.kinds.begin(), institution.kinds.end(), kind) !=
-         institution.kinds.end();
+  return std::ranges::find(institution.kinds, kind) != institution.kinds.end();
+}
+
+bool has_role(const ledger::Member& member, Role role) {
+  return std::ranges::find(member.roles, role) != member.roles.end();
 }
 
 bool is_short_name(std::string_view text) {

@@ -164,10 +164,7 @@ Result<NodeAddresses> plan_addresses(const AddressPlan& plan) {
 
 Result<InstitutionFiles> create_institution(const NewInstitution& wanted) {
   const std::string& root = wanted.directory;
-  std::error_code error;
-  if (std::filesystem::exists(root, error) && !std::filesystem::is_empty(root, error)) {
-    return fail(Errc::already_exists, root + " holds something; name a new directory or empty it");
-  }
+  TRY(check_new_directory(root));
   if (!is_short_name(wanted.plan.slug)) {
     return fail(Errc::bad_argument, "a short name is 1 to 32 of a-z, 0-9 and -");
   }

@@ -42,7 +42,6 @@ void add_member(InstitutionKeys& keys, ledger::MemberKind kind, const MemberId& 
   member.encryption_key = encryption;
   std::sort(roles.begin(), roles.end());
   member.roles = std::move(roles);
-  member.valid_from = TimeMs{0};
   member.valid_to = TimeMs{253'402'300'799'000};  // 9999-12-31
   if (kind == ledger::MemberKind::system) {
     member.software = "baolian " + version_number();
@@ -51,13 +50,14 @@ void add_member(InstitutionKeys& keys, ledger::MemberKind kind, const MemberId& 
   keys.institution.members.push_back(std::move(member));
 }
 
-void add_person(InstitutionKeys& keys, const PersonPlan& plan) {
-  crypto::Secret seed = crypto::new_seed();
-  crypto::Secret encryption_seed = crypto::new_seed();
-  const MemberId id = crypto::random_id<MemberId>();
-  keys.holders.push_back({std::string(plan.slug), id, seed.clone(), encryption_seed.clone()});
-  add_member(keys, ledger::MemberKind::person, id, public_key_of(seed),
-             crypto::make_encryption_key_pair(encryption_seed).public_key, plan.roles);
+/// Adds a person, or a system outside of the node: a member with a profile.
+void add_holder(InstitutionKeys& keys, ledger::MemberKind kind, std::string slug,
+                std::vector<Role> roles) {
+  keys.holders.push_back(
+      {std::move(slug), crypto::random_id<MemberId>(), crypto::new_seed(), crypto::new_seed()});
+  const InstitutionKeys::Holder& holder = keys.holders.back();
+  add_member(keys, kind, holder.id, public_key_of(holder.seed),
+             crypto::make_encryption_key_pair(holder.encryption_seed).public_key, std::move(roles));
 }
 
 std::vector<PersonPlan> persons_of(const ledger::Institution& institution) {
@@ -120,19 +120,6 @@ Result<void> add_systems(InstitutionKeys& keys, std::uint16_t protocol_version) 
   return ok();
 }
 
-/// Adds the institution's systems outside of its node.
-void add_departments(InstitutionKeys& keys, std::size_t count) {
-  for (std::size_t i = 1; i <= count; ++i) {
-    crypto::Secret seed = crypto::new_seed();
-    crypto::Secret encryption_seed = crypto::new_seed();
-    const MemberId id = crypto::random_id<MemberId>();
-    add_member(keys, ledger::MemberKind::system, id, public_key_of(seed),
-               crypto::make_encryption_key_pair(encryption_seed).public_key, {Role::gateway});
-    keys.holders.push_back(
-        {"department-" + std::to_string(i), id, std::move(seed), std::move(encryption_seed)});
-  }
-}
-
 Result<void> add_node(InstitutionKeys& keys, bool votes) {
   TRY(const crypto::Secret consensus, add_seed(keys, key_name::kConsensus));
   TRY(const crypto::Secret tls, add_seed(keys, key_name::kTls));
@@ -167,9 +154,14 @@ Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
   keys.institution.kinds = plan.kinds;
   std::sort(keys.institution.kinds.begin(), keys.institution.kinds.end());
   keys.institution.region = plan.region;
-  for (const auto& person : persons_of(keys.institution)) add_person(keys, person);
+  for (const auto& person : persons_of(keys.institution)) {
+    add_holder(keys, ledger::MemberKind::person, std::string(person.slug), person.roles);
+  }
   TRY(add_systems(keys, protocol_version));
-  add_departments(keys, plan.departments);
+  for (std::size_t i = 1; i <= plan.departments; ++i) {
+    add_holder(keys, ledger::MemberKind::system, "department-" + std::to_string(i),
+               {Role::gateway});
+  }
   TRY(add_node(keys, plan.votes));
   TRY(add_seed(keys, key_name::kKeyEncryption));
   return keys;

@@ -1,6 +1,7 @@
 #include "node/founding/key_files.h"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -31,22 +32,25 @@ Result<crypto::Secret> write_passphrase(const std::string& path) {
 }
 
 std::string config_text(const InstitutionKeys& keys) {
-  return "# Configuration of one node; all options are in docs/operations.md.\n"
-         "name = \"" +
-         keys.slug +
-         "\"\n"
-         "institution = \"" +
-         keys.institution.id.hex() +
-         "\"\n"
-         "data_directory = \"data\"\n"
-         "genesis = \"../../genesis.json\"\n"
-         "keystore = \"node.keystore\"\n"
-         "passphrase_file = \"passphrase\"\n"
-         "mesh_listen = \"" +
-         keys.addresses.mesh_listen +
-         "\"\n"
-         "api_listen = \"" +
-         keys.addresses.api_listen + "\"\n";
+  constexpr std::string_view kText =
+      R"(# Configuration of one node; all options are in docs/operations.md.
+name = "{}"
+institution = "{}"
+data_directory = "data"
+genesis = "../../genesis.json"
+keystore = "node.keystore"
+passphrase_file = "passphrase"
+mesh_listen = "{}"
+api_listen = "{}"
+)";
+  return fmt::format(kText, keys.slug, keys.institution.id.hex(), keys.addresses.mesh_listen,
+                     keys.addresses.api_listen);
+}
+
+/// Only root can write the file of another user, and may then also give it back to him.
+bool take_owner(const std::string& file, const struct stat& old) {
+  return (old.st_uid == ::geteuid() && old.st_gid == ::getegid()) ||
+         ::chown(file.c_str(), old.st_uid, old.st_gid) == 0;
 }
 
 }  // namespace
@@ -66,10 +70,7 @@ Result<void> replace_owned_file(const std::string& path, std::string_view conten
   const std::string written = path + ".new";
   TRY(files::remove_file(written));
   TRY(write_new_file(written, content, old.st_mode & 0777U));
-  // Only root can write the file of another user, and may then also give it back to him.
-  const bool is_owned = (old.st_uid == ::geteuid() && old.st_gid == ::getegid()) ||
-                        ::chown(written.c_str(), old.st_uid, old.st_gid) == 0;
-  if (!is_owned || std::rename(written.c_str(), path.c_str()) != 0) {
+  if (!take_owner(written, old) || std::rename(written.c_str(), path.c_str()) != 0) {
     (void)files::remove_file(written);
     return fail(Errc::io_failed, "cannot replace " + path + "; run this as its owner or as root");
   }
@@ -79,9 +80,7 @@ Result<void> replace_owned_file(const std::string& path, std::string_view conten
 Result<void> take_access_rights(const std::string& file, const std::string& from) {
   struct stat old {};
   const bool is_done = ::stat(from.c_str(), &old) == 0 &&
-                       ::chmod(file.c_str(), old.st_mode & 0777U) == 0 &&
-                       ((old.st_uid == ::geteuid() && old.st_gid == ::getegid()) ||
-                        ::chown(file.c_str(), old.st_uid, old.st_gid) == 0);
+                       ::chmod(file.c_str(), old.st_mode & 0777U) == 0 && take_owner(file, old);
   if (is_done) return ok();
   return fail(Errc::io_failed, "cannot give " + file + " to the owner of " + from +
                                    "; run this as that user or as root");
@@ -92,6 +91,12 @@ Result<void> make_directories(const std::string& path) {
   std::filesystem::create_directories(path, error);
   if (error) return fail(Errc::io_failed, "cannot make " + path);
   return ok();
+}
+
+Result<void> check_new_directory(const std::string& path) {
+  std::error_code error;
+  if (!std::filesystem::exists(path, error) || std::filesystem::is_empty(path, error)) return ok();
+  return fail(Errc::already_exists, path + " holds something; name a new directory or empty it");
 }
 
 Result<std::string> write_node_files(const std::string& root, const InstitutionKeys& keys,

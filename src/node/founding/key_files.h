@@ -5,7 +5,6 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/ids.h"
 #include "core/result.h"
@@ -25,6 +24,8 @@ Result<void> replace_owned_file(const std::string& path, std::string_view conten
 Result<void> take_access_rights(const std::string& file, const std::string& from);
 /// Returns: Errc::io_failed.
 Result<void> make_directories(const std::string& path);
+/// Returns: Errc::already_exists if the directory exists and is not empty.
+Result<void> check_new_directory(const std::string& path);
 
 /// Writes the files of the node into `root`/nodes/SLUG. Returns the path of node.toml.
 Result<std::string> write_node_files(const std::string& root, const InstitutionKeys& keys,

@@ -62,12 +62,9 @@ Result<std::vector<PseudonymKey>> chosen_keys(const std::vector<PseudonymKey>& k
 }
 
 Result<void> check_sender(const PassedKeys& passed, const ledger::Institution& from) {
-  const bool is_gateway =
-      std::any_of(from.members.begin(), from.members.end(), [&](const ledger::Member& member) {
-        return member.signing_key == passed.signer &&
-               std::find(member.roles.begin(), member.roles.end(), ledger::Role::gateway) !=
-                   member.roles.end();
-      });
+  const bool is_gateway = std::ranges::any_of(from.members, [&](const ledger::Member& member) {
+    return member.signing_key == passed.signer && has_role(member, ledger::Role::gateway);
+  });
   if (is_gateway &&
       crypto::ed25519_verifier().verify(passed.signer, passed_message(passed), passed.signature)) {
     return ok();
@@ -149,9 +146,7 @@ std::vector<std::string> joined_key_warnings(const ledger::Genesis& genesis,
   const ledger::Members first = ledger::first_members(genesis);
   std::vector<std::string> out;
   for (const ledger::Institution& one : members.institutions()) {
-    const bool is_insurer =
-        std::find(one.kinds.begin(), one.kinds.end(), InstitutionKind::insurer) != one.kinds.end();
-    if (!is_insurer || first.institution(one.id) != nullptr) continue;
+    if (!has_kind(one, InstitutionKind::insurer) || first.institution(one.id) != nullptr) continue;
     const PseudonymKey key{std::string(kJoinedPrefix) + one.id.hex(), one.name, one.id, {}};
     if (may_hold(self, key) && !held.holds(key.entry)) {
       out.push_back(insurer_key_warning(one.name) + ". Both add --joined with the insurer's card");
@@ -182,22 +177,15 @@ std::vector<std::string> missing_key_warnings(const ledger::Genesis& genesis,
   return out;
 }
 
-const ledger::Member* vault_member(const ledger::Institution& institution) {
-  for (const ledger::Member& member : institution.members) {
-    const auto& roles = member.roles;
-    if (std::find(roles.begin(), roles.end(), ledger::Role::vault) != roles.end()) return &member;
-  }
-  return nullptr;
-}
-
 Result<PassedKeys> pass_keys(const ledger::Genesis& genesis, const InstitutionId& from,
                              const crypto::Keystore& keystore,
                              const std::vector<std::string>& names, const ledger::Institution& to,
                              const std::vector<InstitutionCard>& joined) {
   TRY(const std::vector<PseudonymKey> keys,
       chosen_keys(pseudonym_keys(genesis, joined), from, keystore, names, to));
-  const ledger::Member* receiver = vault_member(to);
-  if (receiver == nullptr) return fail(Errc::bad_argument, to.name + " has no vault");
+  const auto receiver = std::ranges::find_if(
+      to.members, [](const auto& one) { return has_role(one, ledger::Role::vault); });
+  if (receiver == to.members.end()) return fail(Errc::bad_argument, to.name + " has no vault");
   PassedKeys out;
   out.chain_id = ledger::chain_id_of(genesis);
   out.from = from;

@@ -115,7 +115,4 @@ Result<std::vector<std::string>> accept_keys(const PassedKeys& passed,
 Result<PassedKeys> read_passed_keys(std::string_view json);
 std::string passed_keys_to_json(const PassedKeys& passed);
 
-/// The key to which records and keys for an institution are sealed; nullptr if it has no vault.
-const ledger::Member* vault_member(const ledger::Institution& institution);
-
 }  // namespace baolian::node

@@ -105,6 +105,12 @@ Result<CopiedFile> read_hashed(const files::Descriptor& file, const std::string&
   return out;
 }
 
+/// None if the folder cannot be listed.
+std::vector<std::string> entries_of(const std::string& folder) {
+  auto names = files::names_in(folder, "");
+  return names ? *std::move(names) : std::vector<std::string>{};
+}
+
 json info_json(const BackupInfo& info) {
   return {{"format", kBackupFormat},
           {"node", info.name},
@@ -129,9 +135,7 @@ struct Earlier {
 
   const Hash* find(const std::string& path_below) const {
     const Hash key = crypto::sha256(as_bytes(path_below));
-    const auto found =
-        std::lower_bound(sums.begin(), sums.end(), key,
-                         [](const auto& one, const Hash& wanted) { return one.first < wanted; });
+    const auto found = std::ranges::lower_bound(sums, key, {}, &std::pair<Hash, Hash>::first);
     return found != sums.end() && found->first == key ? &found->second : nullptr;
   }
 };
@@ -143,8 +147,7 @@ class BackupRun {
 
   Result<BackupSummary> run() {
     TRY(prepare());
-    auto done = copy_all();
-    if (!done) {
+    if (auto done = copy_all(); !done) {
       std::error_code ignored;
       fs::remove_all(partial_, ignored);
       return std::move(done).error();
@@ -193,21 +196,16 @@ class BackupRun {
     return fail(Errc::busy, "another backup is being written to " + options_.directory);
   }
 
-  std::vector<std::string> backups() const {
-    auto names = files::names_in(options_.directory, "");
-    return names ? *std::move(names) : std::vector<std::string>{};
-  }
-
   /// Removes what an interrupted run left. The lock shows that no other run writes it.
   void remove_unfinished() const {
-    for (const std::string& name : backups()) {
+    for (const std::string& name : entries_of(options_.directory)) {
       std::error_code ignored;
       if (name.ends_with(kUnfinished)) fs::remove_all(options_.directory + "/" + name, ignored);
     }
   }
 
   void find_earlier() {
-    for (const std::string& name : backups()) {
+    for (const std::string& name : entries_of(options_.directory)) {
       const std::string path = options_.directory + "/" + name;
       const auto info = read_backup_info(path);
       const bool is_newer = info && info->institution == info_.institution &&
@@ -215,10 +213,8 @@ class BackupRun {
                             info->finished_ms >= earlier_.info.finished_ms;
       if (is_newer) earlier_ = {name, path, *info, {}};
     }
-    const auto sums =
-        earlier_.name.empty()
-            ? Result<std::vector<BackedUpFile>>(fail(Errc::not_found, "no earlier backup"))
-            : read_backup_sums(earlier_.path, earlier_.info);
+    if (earlier_.name.empty()) return;
+    const auto sums = read_backup_sums(earlier_.path, earlier_.info);
     if (!sums) {
       earlier_ = {};
       return;
@@ -429,8 +425,7 @@ class BackupRun {
 /// For a folder of backups in place of a backup: the name of the newest one.
 std::string hint_of(const std::string& folder) {
   std::string newest;
-  const auto names = files::names_in(folder, "");
-  for (const std::string& name : names ? *names : std::vector<std::string>{}) {
+  for (const std::string& name : entries_of(folder)) {
     std::error_code error;
     if (fs::exists(folder + "/" + name + "/" + std::string(kInfoFile), error)) newest = name;
   }
@@ -496,8 +491,7 @@ Result<std::vector<BackedUpFile>> read_backup_sums(const std::string& backup,
     const std::size_t end = std::min(text.find('\n', at), text.size());
     const std::string_view line = text.substr(at, end - at);
     at = end + 1;
-    const auto hash = line.size() > kPathAt ? Hash::from_hex_text(line.substr(0, 2 * Hash::kSize))
-                                            : Result<Hash>(fail(Errc::truncated, ""));
+    const auto hash = Hash::from_hex_text(line.substr(0, 2 * Hash::kSize));
     const std::string below(line.size() > kPathAt ? line.substr(kPathAt) : "");
     const bool is_safe = (below.starts_with("config/") || below.starts_with("data/")) &&
                          ("/" + below + "/").find("/../") == std::string::npos;
@@ -514,8 +508,7 @@ Result<CopiedFile> copy_hashed(const std::string& from, const std::string& to) {
   if (::fstat(in.value(), &info) != 0) return file_error("cannot look at", from);
   const files::Descriptor out(::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!out.is_open()) {
-    const int cause = errno;
-    errno = cause == ENOENT ? ENOTDIR : cause;  // ENOENT would mean that `from` is gone
+    if (errno == ENOENT) errno = ENOTDIR;  // ENOENT would mean that `from` is gone
     return file_error("cannot create", to);
   }
   TRY(const CopiedFile copied, read_hashed(in, from, [&](BytesView piece) -> Result<void> {

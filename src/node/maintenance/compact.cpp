@@ -1,6 +1,5 @@
 #include "node/maintenance/compact.h"
 
-#include <array>
 #include <atomic>
 #include <filesystem>
 
@@ -10,10 +9,7 @@ namespace baolian::node {
 namespace {
 
 namespace fs = std::filesystem;
-using ledger::Family;
-
-constexpr std::array<Family, 4> kFamilies = {Family::blocks, Family::state, Family::index,
-                                             Family::meta};
+using ledger::kFamilyCount;
 
 std::uint64_t bytes_below(const std::string& directory) {
   std::uint64_t out = 0;
@@ -40,11 +36,11 @@ Result<Compaction> compact_directory(const std::string& data_directory,
   {
     TRY(const auto store, ledger::open_rocksdb_store(directory, ledger::Packing::dense));
     std::atomic<bool> cancelled = false;
-    for (std::size_t i = 0; i < kFamilies.size(); ++i) {
-      if (progress) progress(i, kFamilies.size());
-      store->reclaim(kFamilies[i], {}, {}, cancelled);
+    for (std::size_t i = 0; i < kFamilyCount; ++i) {
+      if (progress) progress(i, kFamilyCount);
+      store->reclaim(static_cast<ledger::Family>(i), {}, {}, cancelled);
     }
-    if (progress) progress(kFamilies.size(), kFamilies.size());
+    if (progress) progress(kFamilyCount, kFamilyCount);
   }
   out.bytes_after = bytes_below(directory);
   return out;

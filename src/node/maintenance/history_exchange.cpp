@@ -196,14 +196,8 @@ Result<void> HistoryExchange::begin(const Wanted& wanted, const InstitutionId& s
                                      .chain_id = ports_.chain.chain_id(),
                                      .first = wanted.span.first,
                                      .last = wanted.span.last}));
-  fetching_.emplace(Fetching{wanted.span,
-                             wanted.last_header,
-                             source,
-                             std::move(writer),
-                             wanted.span.first,
-                             std::nullopt,
-                             PartReader{kBlockBytesMax, HistoryPart::kBytesMax},
-                             {}});
+  fetching_.emplace(
+      Fetching{wanted.span, wanted.last_header, source, std::move(writer), wanted.span.first});
   ask();
   return ok();
 }

@@ -70,10 +70,10 @@ class HistoryExchange {
     Hash last_header;  ///< hash that its last header must have
     InstitutionId source;
     ledger::ArchiveWriter writer;
-    Height next;                 ///< the block that is being fetched
-    std::optional<Hash> parent;  ///< hash of the header below it, if that is in the file
+    Height next;                   ///< the block that is being fetched
+    std::optional<Hash> parent{};  ///< hash of the header below it, if that is in the file
     PartReader block{kBlockBytesMax, HistoryPart::kBytesMax};
-    Steady::time_point asked_at;
+    Steady::time_point asked_at{};
   };
   struct Wanted {
     ledger::HeightSpan span;

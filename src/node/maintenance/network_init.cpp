@@ -2,22 +2,20 @@
 
 #include <netinet/in.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <fstream>
 #include <optional>
 #include <set>
 
 #include "core/clock.h"
+#include "core/file.h"
 #include "crypto/random.h"
 #include "crypto/signing.h"
 #include "ledger/genesis_json.h"
 #include "ledger/members.h"
 #include "node/base/node_keys.h"
-#include "node/founding/first_genesis.h"
 #include "node/founding/institution_card.h"
 #include "node/founding/institution_directory.h"
 #include "node/founding/key_files.h"
@@ -49,11 +47,6 @@ std::uint16_t first_outgoing_port() {
 class Ports {
  public:
   explicit Ports(std::uint16_t base) : next_(base) {}
-  ~Ports() {
-    for (const int fd : bound_) ::close(fd);
-  }
-  Ports(const Ports&) = delete;
-  Ports& operator=(const Ports&) = delete;
 
   Result<std::uint16_t> take() {
     if (next_ != 0) return next_++;
@@ -77,25 +70,23 @@ class Ports {
 
   /// Binds this port, or any free one for 0. Returns nullopt if it is in use.
   std::optional<std::uint16_t> bind_port(std::uint16_t port) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (fd < 0) return std::nullopt;
+    files::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    if (!socket.is_open()) return std::nullopt;
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     address.sin_port = htons(port);
     socklen_t size = sizeof address;
-    const bool found = ::bind(fd, reinterpret_cast<sockaddr*>(&address), size) == 0 &&
-                       ::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size) == 0;
-    if (!found) {
-      ::close(fd);
-      return std::nullopt;
-    }
-    bound_.push_back(fd);
+    const bool found =
+        ::bind(socket.value(), reinterpret_cast<sockaddr*>(&address), size) == 0 &&
+        ::getsockname(socket.value(), reinterpret_cast<sockaddr*>(&address), &size) == 0;
+    if (!found) return std::nullopt;
+    bound_.push_back(std::move(socket));
     return ntohs(address.sin_port);
   }
 
   std::uint16_t next_ = 0;
-  std::vector<int> bound_;
+  std::vector<files::Descriptor> bound_;
 };
 
 SharedKeys make_shared_keys(const std::vector<InstitutionKeys>& institutions) {
@@ -136,19 +127,6 @@ Result<void> write_card(const std::string& directory, const InstitutionKeys& key
   return write_new_file(directory + "/" + keys.slug + ".card.json", card_to_json(card), 0644);
 }
 
-GenesisTerms terms_of(const NetworkPlan& plan) {
-  GenesisTerms terms;
-  terms.chain_name = plan.chain_name;
-  terms.currency = plan.currency;
-  terms.minor_digits = plan.minor_digits;
-  terms.utc_offset_minutes = plan.utc_offset_minutes;
-  terms.consensus = plan.consensus;
-  terms.protocol_version = plan.protocol_version;
-  terms.parameters = plan.parameters;
-  terms.person_id_systems = plan.person_id_systems;
-  return terms;
-}
-
 Result<ledger::Genesis> make_genesis_of(const NetworkPlan& plan,
                                         const std::vector<InstitutionKeys>& institutions,
                                         const SharedKeys& keys) {
@@ -160,16 +138,11 @@ Result<ledger::Genesis> make_genesis_of(const NetworkPlan& plan,
   checks.day_tag = vault::key_check(as_bytes("day"), keys.day_tag);
   std::vector<ledger::Institution> members;
   for (const auto& one : institutions) members.push_back(one.institution);
-  return make_genesis(terms_of(plan), wall_clock(), std::move(members), std::move(checks));
+  return make_genesis(plan, wall_clock(), std::move(members), std::move(checks));
 }
 
 Result<void> check_plan(const NetworkPlan& plan) {
-  std::error_code error;
-  if (std::filesystem::exists(plan.directory, error) &&
-      !std::filesystem::is_empty(plan.directory, error)) {
-    return fail(Errc::already_exists,
-                plan.directory + " holds something; name a new directory or empty it");
-  }
+  TRY(check_new_directory(plan.directory));
   std::set<std::string> slugs;
   for (const auto& institution : plan.institutions) {
     if (!is_short_name(institution.slug)) {
@@ -183,11 +156,9 @@ Result<void> check_plan(const NetworkPlan& plan) {
   if (plan.base_port != 0 && plan.base_port + ports > 65'535) {
     return fail(Errc::bad_argument, "the ports from the base port on end above 65535");
   }
-  TRY(check_parameters(terms_of(plan)));
-  const auto voting = std::count_if(plan.institutions.begin(), plan.institutions.end(),
-                                    [](const auto& i) { return i.votes; });
-  if (voting == 0) return fail(Errc::bad_argument, "at least one institution must vote");
-  return ok();
+  TRY(check_parameters(plan));
+  if (std::ranges::any_of(plan.institutions, &InstitutionPlan::votes)) return ok();
+  return fail(Errc::bad_argument, "at least one institution must vote");
 }
 
 Result<InstitutionKeys> make_keys(const InstitutionPlan& institution, const NetworkPlan& plan,

@@ -10,26 +10,18 @@
 #include "core/result.h"
 #include "crypto/keystore.h"
 #include "crypto/validator_set.h"
-#include "ledger/genesis.h"
+#include "node/founding/first_genesis.h"
 #include "node/founding/institution_keys.h"
 
 namespace baolian::node {
 
-struct NetworkPlan {
+/// InstitutionPlan::votes says who votes, not GenesisTerms::voters.
+struct NetworkPlan : GenesisTerms {
   std::string directory;  ///< must not exist or be empty
-  std::string chain_name = "baolian";
-  std::string currency = "CNY";
-  std::uint8_t minor_digits = 2;
-  std::int16_t utc_offset_minutes = 480;
   std::string host = "127.0.0.1";
   std::uint16_t base_port = 0;  ///< 0: use free ports
-  crypto::ConsensusKind consensus = crypto::ConsensusKind::pbft;
-  std::uint16_t protocol_version = crypto::kProtocolVersionMax;  ///< 1: for nodes of version 0.1.0
   crypto::Keystore::Cost keystore_cost = crypto::Keystore::Cost::moderate;
   std::vector<InstitutionPlan> institutions;
-  /// Parameters of the first epoch that differ from the defaults (contracts/parameters.h).
-  std::vector<crypto::Parameter> parameters;
-  std::vector<std::string> person_id_systems;  ///< besides those that every chain knows
 };
 
 /// Two hospitals, two insurers, and an observer that is regulator and medical-insurance bureau.

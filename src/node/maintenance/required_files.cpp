@@ -13,6 +13,7 @@
 #include "contracts/state_keys.h"
 #include "core/clock.h"
 #include "node/base/decision_id.h"
+#include "node/maintenance/verify_parts.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -155,21 +156,6 @@ class RequiredCheck {
     }
   }
 
-  template <typename T>
-  std::optional<T> state(const Bytes& key) const {
-    const auto raw = chain_.read(Family::state, key);
-    if (!raw || !*raw) return std::nullopt;
-    auto value = decode<T>(**raw);
-    return value ? std::optional(*std::move(value)) : std::nullopt;
-  }
-
-  bool has(const std::string& directory, const std::string& file) const {
-    return is_file(data_ + "/" + directory + "/" + file);
-  }
-  bool has_sealed(const std::string& directory, const std::string& name) const {
-    return has(directory, name + ".sealed");
-  }
-
   /// In the local store, or in the folder that it replaced.
   template <typename Key, typename Value>
   bool has_row(const Table<Key, Value>& table, const std::type_identity_t<Key>& key,
@@ -184,7 +170,7 @@ class RequiredCheck {
     report_.advance();
   }
   void add(Part& part, const std::string& name, TimeMs at = {}) {
-    add(part, name, at, has_sealed(part.directory(), name));
+    add(part, name, at, is_file(data_ + "/" + part.directory() + "/" + name + ".sealed"));
   }
 
   void check_records() {
@@ -216,12 +202,11 @@ class RequiredCheck {
   /// What opens the balances of a report was stored together. Earlier programs named the file by
   /// the first of them.
   bool has_balances(const contracts::EncounterState& encounter) const {
-    return std::any_of(encounter.invoices.begin(), encounter.invoices.end(),
-                       [&](const InvoiceTag& tag) {
-                         const auto invoice = state<contracts::InvoiceState>(keys::invoice(tag));
-                         return invoice && has_row(kSums, {invoice->reported, Hash()},
-                                                   "openings/sums-" + invoice->reported.hex());
-                       });
+    return std::ranges::any_of(encounter.invoices, [&](const InvoiceTag& tag) {
+      const auto invoice = state_value<contracts::InvoiceState>(&chain_, keys::invoice(tag));
+      return invoice && has_row(kSums, {invoice->reported, Hash()},
+                                "openings/sums-" + invoice->reported.hex());
+    });
   }
 
   void check_stays() {
@@ -254,7 +239,8 @@ class RequiredCheck {
       add(payees_, id.hex(), {},
           has_row(kPersons, contracts::id_cast<Hash>(id), "recipients/" + id.hex()));
       for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-        const auto decision = state<contracts::DecisionState>(keys::decision(id, number));
+        const auto decision =
+            state_value<contracts::DecisionState>(&chain_, keys::decision(id, number));
         if (decision) check_decision(id, number, *decision);
       }
     });
@@ -302,7 +288,7 @@ class RequiredCheck {
   void check_contents() {
     const auto need = [&](const Hash& content) {
       if (content.is_zero()) return;
-      add(contents_, content.hex(), {}, has("contents", content.hex() + ".content"));
+      add(contents_, content.hex(), {}, is_file(data_ + "/contents/" + content.hex() + ".content"));
     };
     each<contracts::ProductState>("product/", [&](BytesView, const auto& product) {
       if (product.insurer == self_) need(product.content);
@@ -343,9 +329,7 @@ std::vector<RequiredFiles> verify_required(const std::string& data_directory,
                                            const AuditStore& chain, const InstitutionId& self,
                                            const LocalData& books, ledger::AuditReport& report) {
   std::vector<RequiredFiles> out = RequiredCheck(data_directory, chain, self, books, report).run();
-  const bool is_complete = std::all_of(out.begin(), out.end(),
-                                       [](const RequiredFiles& one) { return one.missing == 0; });
-  if (!is_complete) {
+  if (std::ranges::any_of(out, [](const RequiredFiles& one) { return one.missing > 0; })) {
     report.remark(
         "a node that was installed anew or joined with an empty disk lacks all older files of its "
         "institution. Other nodes do not have them: only a backup brings them back. Without one "

@@ -25,6 +25,7 @@ namespace {
 namespace fs = std::filesystem;
 using ledger::AuditReport;
 using ledger::Damage;
+using ledger::RowStore;
 
 constexpr std::string_view kDataFolder = "data/";
 constexpr std::string_view kConfigFile = "config/node.toml";
@@ -57,19 +58,22 @@ Result<void> note_restored_log(const std::string& data, const BackupInfo& info) 
                              as_bytes(std::to_string(info.started_ms)));
 }
 
-/// No restore brings one-time codes back: nothing shows which were used after the backup.
-Result<void> erase_codes(const std::string& data) {
-  using ledger::RowStore;
-  std::vector<RowStore::Change> changes;
-  if (const auto store = RowStore::open(data + kLocal, RowStore::Access::read)) {
-    TRY(const auto rows, (*store)->scan({Bytes{kCodes.number}, {}, {}}, LocalStore::kAllRows));
-    for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
-  }
+Result<void> change_store(const std::string& data, const std::vector<RowStore::Change>& changes) {
   if (changes.empty()) return ok();
   const AsOwner owner(data);
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
   store->commit(changes);
   return ok();
+}
+
+/// No restore brings one-time codes back: nothing shows which were used after the backup.
+Result<void> erase_codes(const std::string& data) {
+  std::vector<RowStore::Change> changes;
+  if (const auto store = RowStore::open(data + kLocal, RowStore::Access::read)) {
+    TRY(const auto rows, (*store)->scan({Bytes{kCodes.number}, {}, {}}, LocalStore::kAllRows));
+    for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
+  }
+  return change_store(data, changes);
 }
 
 /// Writes files of a backup back.
@@ -124,11 +128,6 @@ class RestoreRun {
   fs::path made_;
   RestoreSummary out_;
 };
-
-/// The target of a file in config/; empty for node.toml, which is written last.
-std::string config_target(const std::string& path, const std::string& directory) {
-  return path == kConfigFile ? "" : directory + "/" + path.substr(path.find('/') + 1);
-}
 
 /// Writes the configuration with the new places of the other files.
 Result<void> write_config(const std::string& backup, const RestoreTarget& target,
@@ -213,10 +212,9 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
   TRY(check_empty(data));
   TRY(make_folders(data));  // a node that never ran has no files in it
   for (const BackedUpFile& file : listed) {
-    const bool is_data = file.path.starts_with(kDataFolder);
-    const std::string to = is_data ? data + "/" + file.path.substr(kDataFolder.size())
-                                   : config_target(file.path, target.directory);
-    if (!to.empty()) TRY(run.put(file, to));
+    if (file.path == kConfigFile) continue;  // written last
+    const std::string& folder = file.path.starts_with(kDataFolder) ? data : target.directory;
+    TRY(run.put(file, folder + file.path.substr(file.path.find('/'))));
   }
   TRY(erase_codes(data));
   TRY(note_restored_log(data, run.info()));
@@ -227,8 +225,6 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
 }
 
 namespace {
-
-using ledger::RowStore;
 
 /// Folders whose files a node never removes, and the marks for manual review. Nothing tells a mark
 /// that was ended from one that was lost, and without a mark the program pays.
@@ -243,11 +239,8 @@ std::vector<std::string> permanent_folders() {
 
 /// A folder whose files are rows of the local store now.
 bool is_in_store(const std::string& folder) {
-  return std::any_of(kTables.begin(), kTables.end(),
-                     [&](const TableInfo& table) { return table.folder == folder; });
+  return std::ranges::find(kTables, folder, &TableInfo::folder) != kTables.end();
 }
-
-constexpr std::size_t kRestoredAtOnce = 1000;
 
 /// The changes to kLosses that a restore of this backup makes. They erase each loss that came after
 /// the backup, and add the losses that the backup itself has.
@@ -257,7 +250,7 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
   if (!RowStore::exists(data + kLocal)) return out;
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::read));
   const Bytes table = {kLosses.number};
-  TRY(const auto losses, store->scan({table, {}, {}}, kRestoredAtOnce));
+  TRY(const auto losses, store->scan({table, {}, {}}, kRowsOfPage));
   std::unique_ptr<RowStore> old;  // a backup of format 1 has none
   if (!losses.empty() && RowStore::exists(backup + "/data/local")) {
     TRY(old, RowStore::open(backup + "/data/local", RowStore::Access::read));
@@ -266,7 +259,7 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
     if (!old || !old->has(row.key)) out.push_back({row.key, std::nullopt});
   }
   if (!old || out.empty()) return out;
-  TRY(const auto earlier, old->scan({table, {}, {}}, kRestoredAtOnce));
+  TRY(const auto earlier, old->scan({table, {}, {}}, kRowsOfPage));
   for (const ledger::KeyValue& row : earlier) out.push_back({row.key, row.value});
   return out;
 }
@@ -282,10 +275,8 @@ Result<void> restore_rows(const std::string& backup, const std::string& data,
     const bool is_wanted = std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
       return folder == table.folder || folder == "local";
     });
-    const Bytes prefix = {table.number};
-    Bytes from;
-    for (bool has_more = is_wanted; has_more;) {
-      TRY(const auto rows, old->scan({prefix, from, {}}, kRestoredAtOnce));
+    if (!is_wanted) continue;
+    TRY(for_each_page(*old, Bytes{table.number}, [&](const auto& rows) -> Result<void> {
       std::vector<RowStore::Change> missing;
       for (const ledger::KeyValue& row : rows) {
         TRY(const std::optional<Bytes> present, store->read(row.key));
@@ -294,10 +285,8 @@ Result<void> restore_rows(const std::string& backup, const std::string& data,
       store->commit(missing);
       summary.files += missing.size();
       summary.present += rows.size() - missing.size();
-      has_more = rows.size() == kRestoredAtOnce;
-      if (has_more) from = rows.back().key;
-      if (has_more) from.push_back(0);
-    }
+      return ok();
+    }));
   }
   return ok();
 }
@@ -365,12 +354,11 @@ Result<void> check_folders(const std::vector<BackedUpFile>& listed,
 Result<RestoreSummary> restore_missing(const std::string& backup, const Config& config,
                                        const std::vector<std::string>& asked,
                                        const BackupProgress& progress) {
-  std::vector<std::string> folders = permanent_folders();
-  if (!asked.empty()) {
-    folders.clear();
-    std::transform(asked.begin(), asked.end(), std::back_inserter(folders), normal_folder);
-  }
-  const bool has_staff_log = fs::exists(config.data_directory + kStaffLog);
+  const std::string& data = config.data_directory;
+  std::vector<std::string> folders =
+      asked.empty() ? permanent_folders() : std::vector<std::string>();
+  for (const std::string& typed : asked) folders.push_back(normal_folder(typed));
+  const bool has_staff_log = fs::exists(data + kStaffLog);
   const bool has_store = fs::exists(backup + "/data/local");
   RestoreRun run(backup, progress);
   TRY(const std::vector<BackedUpFile> listed, run.open());
@@ -386,10 +374,8 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   std::vector<RowStore::Change> losses;
   if (asked.empty()) {
-    for (const std::string& folder : lost_folders(listed, config.data_directory)) {
-      folders.push_back(folder);
-    }
-    TRY(losses, losses_after(backup, config.data_directory));
+    for (const std::string& folder : lost_folders(listed, data)) folders.push_back(folder);
+    TRY(losses, losses_after(backup, data));
     for (const TableInfo& table : kTables) {
       if (!losses.empty()) folders.emplace_back(table.folder);
     }
@@ -397,9 +383,9 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     TRY(check_folders(listed, folders, has_store));
   }
   // Files of a store that exists belong together: rows are added to it, one by one.
-  const bool had_store = RowStore::exists(config.data_directory + kLocal);
+  const bool had_store = RowStore::exists(data + kLocal);
   const bool adds_rows = has_store && had_store;
-  if (adds_rows) TRY(restore_rows(backup, config.data_directory, folders, run.summary()));
+  if (adds_rows) TRY(restore_rows(backup, data, folders, run.summary()));
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());
@@ -408,19 +394,15 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     const bool is_wanted =
         is_single || std::any_of(folders.begin(), folders.end(),
                                  [&](const auto& folder) { return is_in(below, folder); });
-    if (is_wanted) TRY(run.put(file, config.data_directory + "/" + below));
+    if (is_wanted) TRY(run.put(file, data + "/" + below));
   }
   if (!had_store) {
-    remove_half_store(listed, config.data_directory, run.summary());
-    TRY(erase_codes(config.data_directory));
+    remove_half_store(listed, data, run.summary());
+    TRY(erase_codes(data));
   }
-  if (!has_staff_log) TRY(note_restored_log(config.data_directory, run.info()));
-  TRY(sync_file_system(config.data_directory));
-  if (!losses.empty()) {
-    const AsOwner owner(config.data_directory);
-    TRY(const auto store, RowStore::open(config.data_directory + kLocal, RowStore::Access::write));
-    store->commit(losses);
-  }
+  if (!has_staff_log) TRY(note_restored_log(data, run.info()));
+  TRY(sync_file_system(data));
+  TRY(change_store(data, losses));
   return std::move(run.summary());
 }
 

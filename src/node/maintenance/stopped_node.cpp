@@ -38,9 +38,8 @@ void wait_until_executed(const Replica& replica) {
 }
 
 bool has_node(const std::vector<ledger::Institution>& institutions, const PublicKey& node) {
-  return std::any_of(institutions.begin(), institutions.end(), [&](const auto& one) {
-    return std::any_of(one.nodes.begin(), one.nodes.end(),
-                       [&](const ledger::Node& known) { return known.consensus_key == node; });
+  return std::ranges::any_of(institutions, [&](const ledger::Institution& one) {
+    return std::ranges::find(one.nodes, node, &ledger::Node::consensus_key) != one.nodes.end();
   });
 }
 

@@ -62,13 +62,11 @@ void found(AuditReport& report, std::string place, std::string what) {
 /// Notes a decision by its commitment on the chain.
 void note_decision(BytesView plain, LocalData& out) {
   const auto kept = KeptDecision::from_stored(plain);
-  const auto content = kept ? decode<contracts::ClaimsDecide>(kept->file.content)
-                            : Result<contracts::ClaimsDecide>(kept.error());
+  if (!kept) return;
+  const auto content = decode<contracts::ClaimsDecide>(kept->file.content);
   if (!content) return;
-  const auto& payouts = kept->file.payouts;
-  const bool pays = std::any_of(payouts.begin(), payouts.end(),
-                                [](const BalanceOpening& payout) { return payout.amount > 0; });
-  out.decisions[content->decision] = pays;
+  out.decisions[content->decision] = std::ranges::any_of(
+      kept->file.payouts, [](const BalanceOpening& payout) { return payout.amount > 0; });
 }
 
 void note_forms(BytesView plain, LocalData& out) {
@@ -114,7 +112,6 @@ std::string table_name(const Bytes& row_key) {
 /// Reads each row of the local store, so that RocksDB checks all blocks in use.
 void check_local(const std::string& data, const crypto::Secret* key, LocalData& opened,
                  AuditReport& report) {
-  constexpr std::size_t kRowsAtOnce = 1000;
   const std::string path = data + "/local";
   if (!is_directory(path)) return;  // of an earlier program
   auto store = ledger::RowStore::open(path, ledger::RowStore::Access::read);
@@ -123,11 +120,8 @@ void check_local(const std::string& data, const crypto::Secret* key, LocalData& 
   }
   if (!store) return found(report, "local/", store.error().context);
   opened.local = *std::move(store);
-  Bytes from;
-  for (;;) {
-    const auto rows = opened.local->scan({{}, from, {}}, kRowsAtOnce);
-    if (!rows) return found(report, "local/", rows.error().context);
-    for (const ledger::KeyValue& row : *rows) {
+  const auto read = for_each_page(*opened.local, {}, [&](const auto& rows) {
+    for (const ledger::KeyValue& row : rows) {
       report.advance();
       if (key == nullptr) continue;
       const auto plain = decrypt_row(*key, row.key, row.value);
@@ -140,10 +134,9 @@ void check_local(const std::string& data, const crypto::Secret* key, LocalData& 
         note_forms(plain->view(), opened);
       }
     }
-    if (rows->size() < kRowsAtOnce) return;
-    from = rows->back().key;
-    from.push_back(0);
-  }
+    return ok();
+  });
+  if (!read) found(report, "local/", read.error().context);
 }
 
 void check_contents(const std::string& data, AuditReport& report) {

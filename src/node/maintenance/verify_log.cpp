@@ -1,7 +1,6 @@
 /// The part of verify_node() for the consensus log.
 #include <fcntl.h>
 #include <sys/file.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <charconv>
@@ -75,50 +74,36 @@ bool is_zero_from(const files::ZeroPaddedContent& content, std::size_t offset) {
   return offset >= end || is_zero(content.bytes().subspan(offset, end - offset));
 }
 
-class SegmentWalk {
- public:
-  explicit SegmentWalk(AuditReport& report) : report_(report) {}
-
-  /// Checks every record and byte of a segment. `end`: the offset of the log's end, if it is in
-  /// this segment. Data behind it was never acknowledged.
-  void walk(const SegmentFile& file, std::optional<std::size_t> end) {
-    const SegmentImage image = file.image();
-    std::size_t offset = 0;
-    while (offset < image.bytes.size()) {
-      if (end && offset >= *end) {
-        check_tail(file, offset);
-        return;
-      }
-      const auto frame = frame_at(image, offset);
-      if (!frame) break;
-      const std::size_t padding = offset + kLogHeaderBytes + frame->payload.size();
-      const std::size_t next = std::min(frame->end, image.bytes.size());
-      if (!is_zero(image.bytes.subspan(padding, next - padding))) {
-        found(file, padding, "the bytes that fill up a record are not zero");
-      }
-      report_.advance();
-      offset = next;
+/// Checks every record and byte of a segment. `end`: the offset of the log's end, if it is in this
+/// segment. Data behind it was never acknowledged.
+void check_segment(const SegmentFile& file, std::optional<std::size_t> end, AuditReport& report) {
+  const auto found_at = [&](std::size_t at, const char* what) {
+    report.found(Damage::consensus_log, std::nullopt,
+                 "log/" + file.name + " at byte " + std::to_string(at), what);
+  };
+  const SegmentImage image = file.image();
+  std::size_t offset = 0;
+  while (offset < image.bytes.size()) {
+    if (end && offset >= *end) {
+      if (is_zero_from(file.content, offset)) return;
+      return report.remark("log/" + file.name + " ends at byte " + std::to_string(offset) +
+                           " with an unfinished write: a crash leaves that, a clean stop does not");
     }
-    // A segment is closed before the next one begins, so only zeros may follow its last record.
-    if (!is_zero_from(file.content, offset)) {
-      found(file, offset, "neither a whole record nor zeros: its CRC or header is wrong");
+    const auto frame = frame_at(image, offset);
+    if (!frame) break;
+    const std::size_t padding = offset + kLogHeaderBytes + frame->payload.size();
+    const std::size_t next = std::min(frame->end, image.bytes.size());
+    if (!is_zero(image.bytes.subspan(padding, next - padding))) {
+      found_at(padding, "the bytes that fill up a record are not zero");
     }
+    report.advance();
+    offset = next;
   }
-
- private:
-  void found(const SegmentFile& file, std::size_t offset, std::string what) {
-    report_.found(Damage::consensus_log, std::nullopt,
-                  "log/" + file.name + " at byte " + std::to_string(offset), std::move(what));
+  // A segment is closed before the next one begins, so only zeros may follow its last record.
+  if (!is_zero_from(file.content, offset)) {
+    found_at(offset, "neither a whole record nor zeros: its CRC or header is wrong");
   }
-
-  void check_tail(const SegmentFile& file, std::size_t offset) {
-    if (is_zero_from(file.content, offset)) return;
-    report_.remark("log/" + file.name + " ends at byte " + std::to_string(offset) +
-                   " with an unfinished write: a crash leaves that, a clean stop does not");
-  }
-
-  AuditReport& report_;
-};
+}
 
 /// Returns false if a running node may have caused the findings and the check should be repeated.
 bool verify_once(const std::string& directory, AuditReport& report, bool is_last_attempt) {
@@ -138,12 +123,11 @@ bool verify_once(const std::string& directory, AuditReport& report, bool is_last
     report.remark("there is no consensus log");
     return true;
   }
-  SegmentWalk walk(report);
   const std::uint64_t before = report.damage_count();
   for (std::size_t i = scan ? scan->first_segment : 0; i < segments->size(); ++i) {
     const bool is_end = scan && i >= scan->end_segment;
     const std::size_t end = scan && i == scan->end_segment ? scan->end_offset : 0;
-    walk.walk((*segments)[i], is_end ? std::optional(end) : std::nullopt);
+    check_segment((*segments)[i], is_end ? std::optional(end) : std::nullopt, report);
   }
   if (!scan && report.damage_count() == before) {
     report.found(Damage::consensus_log, std::nullopt, "log/", scan.error().context);
@@ -195,11 +179,8 @@ Height newest_in_log(const std::string& directory) {
 }
 
 bool log_is_in_use(const std::string& directory) {
-  const int fd = ::open((directory + "/lock").c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return false;
-  const bool is_free = ::flock(fd, LOCK_SH | LOCK_NB) == 0;
-  ::close(fd);
-  return !is_free;
+  const files::Descriptor lock(::open((directory + "/lock").c_str(), O_RDONLY | O_CLOEXEC));
+  return lock.is_open() && ::flock(lock.value(), LOCK_SH | LOCK_NB) != 0;
 }
 
 void verify_log(const std::string& directory, LogUse use, AuditReport& report) {

@@ -1,8 +1,10 @@
 /// Internal parts of verify_node() for everything except the chain.
 #pragma once
 
+#include <optional>
 #include <string>
 
+#include "core/codec.h"
 #include "crypto/secret.h"
 #include "ledger/audit/archive_check.h"
 #include "ledger/audit/report.h"
@@ -13,6 +15,29 @@ namespace baolian::node {
 
 /// A running node can remove a file of a database while the check opens it. Damage lasts.
 inline constexpr int kOpenAttempts = 4;
+
+inline constexpr std::size_t kRowsOfPage = 1000;
+
+/// Calls `visit` with the rows below a prefix, a page at a time. The first error ends it.
+template <typename Visit>
+Result<void> for_each_page(const ledger::RowStore& store, BytesView prefix, const Visit& visit) {
+  for (Bytes from;; from.push_back(0)) {
+    TRY(const auto rows, store.scan({prefix, from, {}}, kRowsOfPage));
+    TRY(visit(rows));
+    if (rows.size() < kRowsOfPage) return ok();
+    from = rows.back().key;
+  }
+}
+
+/// A value of the state; nullopt also if it is unreadable, which the check of the state reports.
+template <typename T>
+std::optional<T> state_value(const ledger::AuditStore* chain, const Bytes& key) {
+  if (chain == nullptr) return std::nullopt;
+  const auto raw = chain->read(ledger::Family::state, key);
+  if (!raw || !*raw) return std::nullopt;
+  auto value = decode<T>(**raw);
+  return value ? std::optional(*std::move(value)) : std::nullopt;
+}
 
 /// True if a process has the log in this directory open.
 bool log_is_in_use(const std::string& directory);

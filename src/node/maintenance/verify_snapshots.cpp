@@ -27,19 +27,6 @@ std::vector<std::string> names_of_snapshots(const std::string& directory) {
   return out;
 }
 
-/// Describes a position, such as "snapshots/0000000200/chunks, chunk 17".
-class Place {
- public:
-  explicit Place(const std::string& name) : directory_("snapshots/" + name) {}
-  std::string index() const { return directory_ + "/index"; }
-  std::string chunk(std::uint16_t number) const {
-    return directory_ + "/chunks, chunk " + std::to_string(number);
-  }
-
- private:
-  std::string directory_;
-};
-
 Result<void> check_chunk(const ledger::SnapshotFile& file, std::uint16_t number) {
   TRY(const Bytes bytes, file.read(number, 0, ledger::kChunkBytesMax));
   TRY(const auto chunk, decode<ledger::StateChunk>(bytes));
@@ -53,25 +40,24 @@ Result<void> check_chunk(const ledger::SnapshotFile& file, std::uint16_t number)
 void check_snapshot(const std::string& directory, const std::string& name,
                     const ledger::ChainAuditConfig& config, const ledger::OwnHeaders& own,
                     AuditReport& report) {
-  const Place place(name);
+  const std::string index = "snapshots/" + name + "/index";
   const auto file = ledger::SnapshotFile::open(directory + "/" + name);
-  if (!file) {
-    return report.found(Damage::snapshot, std::nullopt, place.index(), file.error().context);
-  }
+  if (!file) return report.found(Damage::snapshot, std::nullopt, index, file.error().context);
   const ledger::SnapshotHead& head = (*file)->head();
   const Height height = head.header.height;
   if (const auto holds = ledger::check_snapshot_head(head, config.genesis, config.verifier);
       !holds) {
-    report.found(Damage::snapshot, height, place.index(), holds.error().context);
+    report.found(Damage::snapshot, height, index, holds.error().context);
   }
   const auto header = own(height);
   if (header && *header != head.header) {
-    report.found(Damage::snapshot, height, place.index(),
+    report.found(Damage::snapshot, height, index,
                  "it belongs to another header than the chain has");
   }
   for (std::uint16_t number = 0; number < ledger::kChunkCount; ++number) {
     if (const auto holds = check_chunk(**file, number); !holds) {
-      report.found(Damage::snapshot, height, place.chunk(number), holds.error().context);
+      const std::string place = "snapshots/" + name + "/chunks, chunk " + std::to_string(number);
+      report.found(Damage::snapshot, height, place, holds.error().context);
     }
     report.advance();
   }

@@ -78,16 +78,6 @@ class VaultCheck {
     report_.found(Damage::record, std::nullopt, "vault/" + file, std::move(what));
   }
 
-  /// A value of the state; nullopt also if it is unreadable, which the check of the state reports.
-  template <typename T>
-  std::optional<T> state(const Bytes& key) const {
-    if (chain_ == nullptr) return std::nullopt;
-    const auto raw = chain_->read(ledger::Family::state, key);
-    if (!raw || !*raw) return std::nullopt;
-    auto value = decode<T>(**raw);
-    return value ? std::optional(*std::move(value)) : std::nullopt;
-  }
-
   void check_record(const std::string& name, bool has_key) {
     const std::string file = "records/" + name + ".sealed";
     const auto record = parse_record(name);
@@ -95,29 +85,22 @@ class VaultCheck {
     if (!has_key) return found(file, "its key file is missing: it cannot be opened");
     const auto ciphertext = files::read_file(directory_ + "/" + file);
     if (!ciphertext) return found(file, ciphertext.error().context);
-    const auto key_file = files::read_file(directory_ + "/records/" + name + ".key");
-    if (!key_file) return found("records/" + name + ".key", key_file.error().context);
-    if (key_file->size() <= kKeyEpochBytes) {
-      return found("records/" + name + ".key", "it is cut short");
-    }
-    if (key_ != nullptr) check_opened(*record, name, *ciphertext, *key_file);
-  }
-
-  void check_opened(const RecordRef& record, const std::string& name, const Bytes& ciphertext,
-                    const Bytes& key_file) {
-    const auto wrap = crypto::decrypt_stream(*key_, vault::associated_data(record),
-                                             BytesView(key_file).subspan(kKeyEpochBytes));
-    if (!wrap) {
-      return found("records/" + name + ".key", "it was changed, or is of another node's key");
-    }
+    const std::string key_place = "records/" + name + ".key";
+    const auto key_file = files::read_file(directory_ + "/" + key_place);
+    if (!key_file) return found(key_place, key_file.error().context);
+    if (key_file->size() <= kKeyEpochBytes) return found(key_place, "it is cut short");
+    if (key_ == nullptr) return;
+    const auto wrap = crypto::decrypt_stream(*key_, vault::associated_data(*record),
+                                             BytesView(*key_file).subspan(kKeyEpochBytes));
+    if (!wrap) return found(key_place, "it was changed, or is of another node's key");
     const auto registered =
-        state<contracts::RecordVersion>(contracts::keys::record_version(record));
+        state_value<contracts::RecordVersion>(chain_, contracts::keys::record_version(*record));
     if (!registered && chain_ != nullptr) ++unregistered_;
-    const auto own = own_commitment(record, ciphertext, wrap->view());
-    if (!own) return found("records/" + name + ".key", own.error().context);
-    const auto checked = vault::check_record(record, registered ? registered->commitment : *own,
-                                             ciphertext, wrap->view());
-    if (!checked) found("records/" + name + ".sealed", checked.error().context);
+    const auto own = own_commitment(*record, *ciphertext, wrap->view());
+    if (!own) return found(key_place, own.error().context);
+    const auto checked = vault::check_record(*record, registered ? registered->commitment : *own,
+                                             *ciphertext, wrap->view());
+    if (!checked) found(file, checked.error().context);
   }
 
   /// The commitment computed from the wrap's own content.
@@ -141,7 +124,7 @@ class VaultCheck {
     if (!id) return found(file, "no grant has this name");
     const auto bytes = files::read_file(directory_ + "/" + file);
     if (!bytes) return found(file, bytes.error().context);
-    const auto grant = state<contracts::GrantState>(contracts::keys::grant(*id));
+    const auto grant = state_value<contracts::GrantState>(chain_, contracts::keys::grant(*id));
     const bool is_released = grant && !grant->wrap_hash.is_zero();
     if (is_released && vault::delivery_hash(*bytes) != grant->wrap_hash) {
       found(file, "it is not the wrap that the release on the chain names");

@@ -134,8 +134,11 @@ PeerIncarnations::Role role_of(const PublicKey& key, const ledger::Chain& chain)
 
 }  // namespace
 
-MeshTransport::MeshTransport(const Replica& replica, const PublicKey& own)
-    : replica_(replica), self_(replica.self()), permission_(own, start_of(replica)) {}
+MeshTransport::MeshTransport(Replica& replica, PeerIncarnations& memory, const PublicKey& own)
+    : replica_(replica),
+      memory_(memory),
+      self_(replica.self()),
+      permission_(own, start_of(replica)) {}
 
 Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Replica& replica,
                                                              PeerIncarnations& memory,
@@ -145,17 +148,15 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
   const bool has_fixed_nodes =
       !contracts::Rules{chain.epoch_at(chain.height().next()).protocol_version}.has_governance;
   for (const auto& one : config.addresses) {
-    const bool is_known = std::any_of(nodes.begin(), nodes.end(), [&](const NetworkNode& node) {
-      return node.node.consensus_key == one.first;
-    });
-    if (is_known) continue;
+    const auto has_key = [&](const NetworkNode& of) { return of.node.consensus_key == one.first; };
+    if (std::ranges::any_of(nodes, has_key)) continue;
     const std::string what =
         "configuration, 'peer_addresses': " + one.first.hex() + " is the consensus key of no node";
     if (has_fixed_nodes) return fail(Errc::config_invalid, what + "; take it from genesis.json");
     spdlog::warn("{}; remove the line if the node has left or has a new key", what);
   }
   std::unique_ptr<MeshTransport> out(
-      new MeshTransport(replica, config.keys->consensus().public_key()));
+      new MeshTransport(replica, memory, config.keys->consensus().public_key()));
   out->addresses_ = config.addresses;
   out->set_known(nodes);
   out->update_permission();
@@ -170,7 +171,7 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
   mesh.peers = out->peer_configs(nodes);
   TRY(out->mesh_,
       net::PeerMesh::create(std::move(mesh), config.keys->consensus(), crypto::ed25519_verifier(),
-                            out->callbacks(config, replica, memory, std::move(on_problem))));
+                            out->callbacks(std::move(on_problem))));
   replica.on_nodes_changed(
       [self = out.get()](const std::vector<NetworkNode>& now) { self->on_nodes_changed(now); });
   return out;
@@ -198,8 +199,7 @@ std::vector<net::PeerConfig> MeshTransport::peer_configs(
     const std::vector<NetworkNode>& nodes) const {
   std::vector<net::PeerConfig> out;
   for (const NetworkNode& one : nodes) {
-    if (one.id == self_) continue;
-    out.push_back(peer_config(one, addresses_));
+    if (one.id != self_) out.push_back(peer_config(one, addresses_));
   }
   return out;
 }
@@ -211,36 +211,35 @@ void MeshTransport::on_nodes_changed(const std::vector<NetworkNode>& nodes) {
                    peer_configs(nodes));
 }
 
-net::MeshCallbacks MeshTransport::callbacks(const Config&, Replica& replica,
-                                            PeerIncarnations& memory, OnProblem on_problem) {
+net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
   net::MeshCallbacks out;
-  out.local_run = [this, &replica] {
-    const BootRecord boot = replica.boot();
+  out.local_run = [this] {
+    const BootRecord boot = replica_.boot();
     // Counter 0 is below each that a peer knows, so peers go on ignoring the votes of this key when
     // the program starts again.
-    return net::LocalRun{boot.incarnation, replica.is_silenced() ? 0 : boot.boot_counter, process_,
-                         newest_vote(replica)};
+    return net::LocalRun{boot.incarnation, replica_.is_silenced() ? 0 : boot.boot_counter, process_,
+                         newest_vote(replica_)};
   };
-  out.judge_hello = [this, &replica, &memory](net::PeerIndex peer, const net::Hello& hello) {
-    return judge(peer, hello, replica, memory);
+  out.judge_hello = [this](net::PeerIndex peer, const net::Hello& hello) {
+    return judge(peer, hello);
   };
-  out.on_connected = [this, &replica, &memory](net::PeerIndex peer, const net::Hello& hello) {
+  out.on_connected = [this](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
-    replica.on_peer_epoch(peer, hello.last_vote.epoch);
+    replica_.on_peer_epoch(peer, hello.last_vote.epoch);
     // The reason stays: two connections of a peer can both be judged before either is made.
     const std::string reason = judged_[peer];
     links_[peer] = {hello.process_id, steady_ms(), reason};
     if (!reason.empty()) {
       refusals_.on_ignored(peer, reason, steady_ms());
-      const auto told = std::make_shared<const Bytes>(encode(VotesIgnored{{}, reason}));
-      static_cast<void>(mesh_->send(peer, net::MessageClass::sync, told));
+      tell(peer, encode(VotesIgnored{{}, reason}));
     }
-    tell_newest_vote(peer, memory);
+    // A validator that lost its disk has forgotten the votes of others too, so it tells nothing.
+    if (replica_.is_silenced()) return;
+    tell(peer, encode(NewestVote{{}, memory_.votes().newest((*known())[peer].key).message}));
   };
   out.on_disconnected = [this](net::PeerIndex peer) { links_.erase(peer); };
-  out.on_frame = [this, &replica, &memory](net::PeerIndex peer, net::MessageClass message_class,
-                                           Bytes bytes) {
-    on_frame(peer, message_class, std::move(bytes), replica, memory);
+  out.on_frame = [this](net::PeerIndex peer, net::MessageClass message_class, Bytes bytes) {
+    on_frame(peer, message_class, std::move(bytes));
   };
   out.on_problem = [this, on_problem](std::optional<net::PeerIndex> peer, const Error& error) {
     if (peer) refusals_.on_ended(*peer, error, steady_ms());
@@ -253,8 +252,7 @@ net::MeshCallbacks MeshTransport::callbacks(const Config&, Replica& replica,
 /// A validator that may have forgotten votes is connected: its institution needs the chain. Its
 /// votes are ignored. A second process with a node's key is refused while the first one answers: it
 /// would vote twice, or take over payments of an institution that only observes.
-Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello, const Replica& replica,
-                                  PeerIncarnations& memory) {
+Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello) {
   const auto link = links_.find(peer);
   const bool is_second = link != links_.end() && link->second.process != hello.process_id &&
                          steady_ms() < link->second.heard_at_ms + kAnswersMs;
@@ -262,40 +260,36 @@ Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello, const
     return fail(Errc::peer_unknown,
                 "another process with its key is connected: a copy of a node must not run");
   }
-  const PeerIncarnations::Role role = role_of(hello.node, replica.chain());
+  const PeerIncarnations::Role role = role_of(hello.node, replica_.chain());
   // An observer receives no votes, so it cannot tell a rolled-back disk from the right one.
   const Result<void> judged =
-      memory.judge(hello, replica.is_validator() ? role : PeerIncarnations::Role::observes);
+      memory_.judge(hello, replica_.is_validator() ? role : PeerIncarnations::Role::observes);
   if (!judged && judged.error().code != Errc::peer_unknown) return judged;
   judged_[peer] = judged ? "" : judged.error().context;
   refusals_.on_recognized(peer, steady_ms());
   return ok();
 }
 
-bool MeshTransport::is_ignored(ReplicaId peer, net::MessageClass message_class) const {
+void MeshTransport::on_frame(ReplicaId peer, net::MessageClass message_class, Bytes bytes) {
   const auto link = links_.find(peer);
-  return link != links_.end() && !link->second.ignored_because.empty() &&
-         message_class != net::MessageClass::sync &&
-         message_class != net::MessageClass::transactions;
-}
-
-void MeshTransport::on_frame(ReplicaId peer, net::MessageClass message_class, Bytes bytes,
-                             Replica& replica, PeerIncarnations& memory) {
-  const auto link = links_.find(peer);
-  if (link != links_.end()) link->second.heard_at_ms = steady_ms();
-  if (is_ignored(peer, message_class)) return;
+  if (link != links_.end()) {
+    link->second.heard_at_ms = steady_ms();
+    const bool always_passes = message_class == net::MessageClass::sync ||
+                               message_class == net::MessageClass::transactions;
+    if (!link->second.ignored_because.empty() && !always_passes) return;
+  }
   if (bytes.empty() || bytes.front() < kDeliveryPart) {
     if (message_class == net::MessageClass::votes) {
-      memory.votes().note((*known())[peer].key, bytes);
+      memory_.votes().note((*known())[peer].key, bytes);
     }
     // The engine must not write votes that nobody may see: they would hide the gap in the log.
-    const bool waits = replica.is_validator() && !permission_.is_given();
+    const bool waits = replica_.is_validator() && !permission_.is_given();
     if (waits && is_of_consensus(replica_class(message_class))) {
-      if (const auto epoch = consensus::envelope_epoch(bytes)) replica.on_peer_epoch(peer, *epoch);
+      if (const auto epoch = consensus::envelope_epoch(bytes)) replica_.on_peer_epoch(peer, *epoch);
       return;
     }
-    return replica.receive(peer, replica_class(message_class),
-                           std::make_shared<const Bytes>(std::move(bytes)));
+    return replica_.receive(peer, replica_class(message_class),
+                            std::make_shared<const Bytes>(std::move(bytes)));
   }
   on_mesh_message(peer, std::move(bytes));
 }
@@ -320,12 +314,9 @@ void MeshTransport::on_mesh_message(ReplicaId peer, Bytes bytes) {
   on_message_((*nodes)[peer].institution, std::move(bytes));
 }
 
-/// A validator that lost its disk has forgotten the votes of others too, so it tells nothing.
-void MeshTransport::tell_newest_vote(ReplicaId peer, PeerIncarnations& memory) {
-  if (replica_.is_silenced()) return;
-  NewestVote told{{}, memory.votes().newest((*known())[peer].key).message};
-  static_cast<void>(
-      mesh_->send(peer, net::MessageClass::sync, std::make_shared<const Bytes>(encode(told))));
+void MeshTransport::tell(ReplicaId peer, Bytes message) {
+  const auto frame = std::make_shared<const Bytes>(std::move(message));
+  static_cast<void>(mesh_->send(peer, net::MessageClass::sync, frame));
 }
 
 void MeshTransport::update_permission() {

@@ -88,7 +88,7 @@ class MeshTransport final : public Transport {
     bool has_left = false;
   };
   using KnownNodes = std::vector<Known>;  // indexed by ReplicaId
-  MeshTransport(const Replica& replica, const PublicKey& own);
+  MeshTransport(Replica& replica, PeerIncarnations& memory, const PublicKey& own);
   /// A message that arrives in pieces.
   struct LongMessage {
     std::uint64_t number = 0;
@@ -102,24 +102,21 @@ class MeshTransport final : public Transport {
     std::string ignored_because;  ///< its votes are ignored; empty: they count
     LongMessage message{};
   };
-  Result<void> judge(ReplicaId peer, const net::Hello& hello, const Replica& replica,
-                     PeerIncarnations& memory);
-  bool is_ignored(ReplicaId peer, net::MessageClass message_class) const;
-  void tell_newest_vote(ReplicaId peer, PeerIncarnations& memory);
+  Result<void> judge(ReplicaId peer, const net::Hello& hello);
+  void tell(ReplicaId peer, Bytes message);
   void on_mesh_message(ReplicaId peer, Bytes bytes);
   void add_piece(ReplicaId peer, const LongMessagePart& piece);
   void update_permission();
-  void on_frame(ReplicaId peer, net::MessageClass message_class, Bytes bytes, Replica& replica,
-                PeerIncarnations& memory);
+  void on_frame(ReplicaId peer, net::MessageClass message_class, Bytes bytes);
   std::shared_ptr<const KnownNodes> known() const;
   void set_known(const std::vector<NetworkNode>& nodes);
   std::vector<net::PeerConfig> peer_configs(const std::vector<NetworkNode>& nodes) const;
   void on_nodes_changed(const std::vector<NetworkNode>& nodes);
   std::string refusal_text(const std::vector<ReplicaId>& by) const;
-  net::MeshCallbacks callbacks(const Config& config, Replica& replica, PeerIncarnations& memory,
-                               OnProblem on_problem);
+  net::MeshCallbacks callbacks(OnProblem on_problem);
 
-  const Replica& replica_;
+  Replica& replica_;
+  PeerIncarnations& memory_;
   const ReplicaId self_;
   std::map<PublicKey, std::string> addresses_;  // Config::addresses
   mutable std::mutex known_mutex_;

@@ -36,28 +36,18 @@ auto order_of(const net::VotePosition& vote) {
 std::optional<net::VotePosition> vote_position(BytesView message) {
   const auto envelope = decode<consensus::Envelope>(message);
   if (!envelope) return {};
-  switch (envelope->kind) {
-    case MessageKind::prepare:
-    case MessageKind::commit:
-      if (const auto vote = decode<crypto::Vote>(envelope->body)) {
-        return net::VotePosition{envelope->epoch, vote->view, vote->height};
-      }
-      return {};
-    case MessageKind::exec:
-      if (const auto vote = decode<crypto::ExecVote>(envelope->body)) {
-        return net::VotePosition{envelope->epoch, {}, vote->height};
-      }
-      return {};
-    case MessageKind::vote_reply:
-      if (const auto reply = decode<consensus::raft::VoteReply>(envelope->body)) {
-        if (reply->granted && !reply->pre_vote) {
-          return net::VotePosition{envelope->epoch, reply->term, {}};
-        }
-      }
-      return {};
-    default:
-      return {};
+  if (envelope->kind == MessageKind::prepare || envelope->kind == MessageKind::commit) {
+    const auto vote = decode<crypto::Vote>(envelope->body);
+    if (vote) return net::VotePosition{envelope->epoch, vote->view, vote->height};
+  } else if (envelope->kind == MessageKind::exec) {
+    const auto vote = decode<crypto::ExecVote>(envelope->body);
+    if (vote) return net::VotePosition{envelope->epoch, {}, vote->height};
+  } else if (envelope->kind == MessageKind::vote_reply) {
+    const auto reply = decode<consensus::raft::VoteReply>(envelope->body);
+    const bool is_vote = reply && reply->granted && !reply->pre_vote;
+    if (is_vote) return net::VotePosition{envelope->epoch, reply->term, {}};
   }
+  return {};
 }
 
 bool lacks_vote(const net::VotePosition& before, const net::VotePosition& now) {

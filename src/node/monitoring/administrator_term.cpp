@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
+#include "node/founding/institution_card.h"
 
 namespace baolian::node {
 
@@ -13,9 +14,7 @@ std::optional<std::string> term_warning(const ledger::Members& members, const In
   if (own == nullptr) return std::nullopt;
   TimeMs last;
   for (const ledger::Member& member : own->members) {
-    const bool is_administrator = std::find(member.roles.begin(), member.roles.end(),
-                                            ledger::Role::security_admin) != member.roles.end();
-    if (is_administrator) last = std::max(last, member.valid_to);
+    if (has_role(member, ledger::Role::security_admin)) last = std::max(last, member.valid_to);
   }
   if (last == TimeMs{} || now + 60 * kDayMs < last) return std::nullopt;
   return "the membership of the last security administrator ends on " +

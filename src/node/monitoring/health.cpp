@@ -23,6 +23,11 @@ std::string clock_words(std::int64_t ms) {
   return fmt::format("{} min", (size + 30'000) / 60'000);
 }
 
+std::string wrong_clock(std::string_view machine, std::int64_t error_ms) {
+  return fmt::format("the clock of {} is {} {} those of the other nodes", machine,
+                     clock_words(error_ms), error_ms > 0 ? "ahead of" : "behind");
+}
+
 std::string quorum_words(const NodeFacts& facts) {
   return fmt::format("{} of {} validators vote, {} are needed", voting_validators(facts),
                      facts.validators, facts.quorum);
@@ -78,39 +83,30 @@ void add_clock_obstacles(const NodeFacts& facts, std::vector<std::string>& out) 
     // Two clocks do not tell which of them is wrong.
     const std::int64_t apart = clocks.back() - clocks.front();
     if (apart <= kClockDifferenceMaxMs) return;
-    out.push_back(
-        fmt::format("the clocks of this machine and of {} differ by {}; check both (NTP)",
-                    std::find_if(facts.peers.begin(), facts.peers.end(),
-                                 [](const PeerFacts& peer) { return peer.clock_ms.has_value(); })
-                        ->name,
-                    clock_words(apart)));
+    const auto other = std::ranges::find_if(
+        facts.peers, [](const PeerFacts& peer) { return peer.clock_ms.has_value(); });
+    out.push_back(fmt::format("the clocks of this machine and of {} differ by {}; check both (NTP)",
+                              other->name, clock_words(apart)));
     return;
   }
   const std::int64_t own = *own_clock_error_ms(facts);
   if (std::abs(own) > kClockDifferenceMaxMs) {
-    out.push_back(
-        fmt::format("the clock of this machine is {} {} those of the other nodes; set it "
-                    "(NTP)",
-                    clock_words(own), own > 0 ? "ahead of" : "behind"));
+    out.push_back(wrong_clock("this machine", own) + "; set it (NTP)");
     return;
   }
   for (const PeerFacts& peer : facts.peers) {
     if (!peer.clock_ms) continue;
     const std::int64_t apart = *peer.clock_ms + own;  // to the median
     if (std::abs(apart) <= kClockDifferenceMaxMs) continue;
-    out.push_back(
-        fmt::format("the clock of {} is {} {} those of the other nodes; inform that "
-                    "institution",
-                    peer.name, clock_words(apart), apart > 0 ? "ahead of" : "behind"));
+    out.push_back(wrong_clock(peer.name, apart) + "; inform that institution");
   }
 }
 
 }  // namespace
 
 std::size_t reachable_validators(const NodeFacts& facts) {
-  const auto peers =
-      std::count_if(facts.peers.begin(), facts.peers.end(),
-                    [](const PeerFacts& peer) { return peer.votes && peer.is_reachable(); });
+  const auto peers = std::ranges::count_if(
+      facts.peers, [](const PeerFacts& peer) { return peer.votes && peer.is_reachable(); });
   return static_cast<std::size_t>(peers) + (facts.is_validator && !facts.is_stopped ? 1 : 0);
 }
 
@@ -132,9 +128,9 @@ std::string no_vote_because(const NodeFacts& facts) {
 }
 
 std::size_t voting_validators(const NodeFacts& facts) {
-  const auto peers = std::count_if(
-      facts.peers.begin(), facts.peers.end(),
-      [&](const PeerFacts& peer) { return peer.votes && no_vote_because(facts, peer).empty(); });
+  const auto peers = std::ranges::count_if(facts.peers, [&](const PeerFacts& peer) {
+    return peer.votes && no_vote_because(facts, peer).empty();
+  });
   const bool votes = facts.is_validator && no_vote_because(facts).empty();
   return static_cast<std::size_t>(peers) + (votes ? 1 : 0);
 }
@@ -149,9 +145,9 @@ bool knows_leader(const NodeFacts& facts) {
   if (facts.is_validator && no_vote_because(facts).empty()) {
     return facts.is_active && !facts.leader.empty();
   }
-  const auto told = std::count_if(
-      facts.peers.begin(), facts.peers.end(),
-      [](const PeerFacts& peer) { return peer.votes && peer.is_reachable() && peer.has_leader; });
+  const auto told = std::ranges::count_if(facts.peers, [](const PeerFacts& peer) {
+    return peer.votes && peer.is_reachable() && peer.has_leader;
+  });
   return static_cast<std::size_t>(told) > facts.lying_max;
 }
 
@@ -219,10 +215,7 @@ Health judge(const NodeFacts& facts) {
   }
   const std::int64_t clock = own_clock_error_ms(facts).value_or(0);
   if (std::abs(clock) > kClockRefusesMs) {
-    return {false, "clock",
-            fmt::format("the clock of this machine is {} {} those of the other nodes, so requests "
-                        "are refused",
-                        clock_words(clock), clock > 0 ? "ahead of" : "behind"),
+    return {false, "clock", wrong_clock("this machine", clock) + ", so requests are refused",
             "set the clock (NTP)"};
   }
   if (facts.have_programs_ended) {

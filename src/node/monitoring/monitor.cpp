@@ -85,8 +85,7 @@ void Monitor::watch() {
   disk_.look();
   const auto known = nodes();
   for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
-    const auto node = known.find(peer.id);
-    if (node == known.end()) continue;
+    if (!known.contains(peer.id)) continue;
     if (peer.connected) {
       reports_.ask_if_due(peer.id);
     } else {

@@ -81,7 +81,7 @@ bool PeerReports::on_message(ReplicaId from, BytesView message) {
   if (message.front() == kVoterReport) {
     const auto told = decode<VoterReport>(message);
     const std::lock_guard lock(mutex_);
-    if (told) peers_[from].voter = *told;
+    if (told) peers_[from].told.voter = *told;
     return true;
   }
   if (message.front() != kReportAnswer) return false;
@@ -123,10 +123,10 @@ void PeerReports::on_answer(ReplicaId from, const ReportAnswer& answer) {
   const std::lock_guard lock(mutex_);
   Peer& known = peers_[from];
   known.has_answered = true;
-  known.behind = here > answer.height.value ? here - answer.height.value : 0;
+  known.told.behind = here > answer.height.value ? here - answer.height.value : 0;
   known.unanswered = 0;
-  known.height = answer.height;
-  known.program = answer.program;
+  known.told.height = answer.height;
+  known.told.program = answer.program;
   if (answer.asked_at_ms > now.steady_ms) return;
   const std::uint64_t round_trip_ms = now.steady_ms - answer.asked_at_ms;
   if (round_trip_ms > kRoundTripMaxMs) return;
@@ -152,11 +152,7 @@ std::optional<PeerReports::Report> PeerReports::report(ReplicaId peer) const {
   const auto found = peers_.find(peer);
   if (found == peers_.end() || !found->second.has_answered) return std::nullopt;
   const Peer& known = found->second;
-  Report out;
-  out.height = known.height;
-  out.behind = known.behind;
-  out.program = known.program;
-  out.voter = known.voter;
+  Report out = known.told;
   out.is_silent = known.unanswered > kSilentAfter;  // the newest may still be answered
   const std::int64_t own = to_steady(now.civil, now.steady_ms);
   const bool was_set = std::abs(own - own_offset_ms_) > kClockSetMs;

@@ -109,10 +109,7 @@ class PeerReports {
     std::uint32_t unanswered = 0;  ///< questions since the last answer
     bool has_answered = false;
     std::optional<Sample> clock;
-    Height height;
-    std::uint64_t behind = 0;
-    std::string program;
-    std::optional<VoterReport> voter;
+    Report told;  ///< report() fills in clock_ms and is_silent
   };
   void ask(ReplicaId peer);
   void on_question(ReplicaId from, const ReportQuestion& question);

@@ -2,8 +2,6 @@
 
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
-
 #include "core/assert.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"

@@ -14,21 +14,16 @@ constexpr std::string_view kGuardianMark = "guardian=";
 
 /// The form with this commitment; nullptr if there is none.
 const KeptForm* form_of(const KeptForms& kept, const Commitment& commitment) {
-  const auto found = std::find_if(
-      kept.forms.begin(), kept.forms.end(),
-      [&](const KeptForm& candidate) { return commitment_of(candidate) == commitment; });
-  return found == kept.forms.end() ? nullptr : &*found;
+  for (const KeptForm& form : kept.forms) {
+    if (commitment_of(form) == commitment) return &form;
+  }
+  return nullptr;
 }
 
 }  // namespace
 
 KeptForm new_form(const ConsentId& consent, std::string person, std::string reference) {
-  KeptForm out;
-  out.form.consent = consent;
-  out.form.person = std::move(person);
-  out.form.reference = std::move(reference);
-  out.salt = crypto::new_salt();
-  return out;
+  return {{{}, consent, std::move(person), std::move(reference)}, crypto::new_salt()};
 }
 
 Commitment commitment_of(const KeptForm& form) {
