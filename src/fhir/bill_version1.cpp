@@ -12,7 +12,6 @@
 namespace baolian::fhir {
 namespace {
 
-using contracts::CatalogueClass;
 using contracts::CodedValue;
 using contracts::CodeRange;
 using Codes = std::vector<CodedValue>;

@@ -90,6 +90,13 @@ Result<TimeMs> since_1970(std::int64_t ms) {
   return TimeMs{static_cast<std::uint64_t>(ms)};
 }
 
+std::string date_text(std::int64_t day) {
+  const std::chrono::year_month_day date{
+      std::chrono::sys_days{std::chrono::days{static_cast<int>(day)}}};
+  return fmt::format("{:04}-{:02}-{:02}", static_cast<int>(date.year()),
+                     static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()));
+}
+
 }  // namespace
 
 Result<FhirTime> parse_fhir_time(std::string_view text, int utc_offset_minutes) {
@@ -118,24 +125,16 @@ Result<CivilDay> civil_day(TimeMs at, int utc_offset_minutes) {
   return static_cast<CivilDay>(day);
 }
 
-std::string format_civil_day(CivilDay day) {
-  const std::chrono::year_month_day date{
-      std::chrono::sys_days{std::chrono::days{static_cast<int>(day)}}};
-  return fmt::format("{:04}-{:02}-{:02}", static_cast<int>(date.year()),
-                     static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()));
-}
+std::string format_civil_day(CivilDay day) { return date_text(day); }
 
 std::string format_time(TimeMs at, int utc_offset_minutes) {
   const std::int64_t local = static_cast<std::int64_t>(at.value) + utc_offset_minutes * kMinuteMs;
   const std::int64_t day = local >= 0 ? local / kDayMs : -1;
   const std::int64_t second = (local - day * kDayMs) / 1000;
   const int offset = utc_offset_minutes < 0 ? -utc_offset_minutes : utc_offset_minutes;
-  const std::chrono::year_month_day date{
-      std::chrono::sys_days{std::chrono::days{static_cast<int>(day)}}};
-  return fmt::format("{:04}-{:02}-{:02} {:02}:{:02}:{:02}{}{:02}:{:02}",
-                     static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                     static_cast<unsigned>(date.day()), second / 3600, second / 60 % 60,
-                     second % 60, utc_offset_minutes < 0 ? '-' : '+', offset / 60, offset % 60);
+  return fmt::format("{} {:02}:{:02}:{:02}{}{:02}:{:02}", date_text(day), second / 3600,
+                     second / 60 % 60, second % 60, utc_offset_minutes < 0 ? '-' : '+', offset / 60,
+                     offset % 60);
 }
 
 }  // namespace baolian::fhir

@@ -59,20 +59,18 @@ Result<void> read_period(const BundleEntry& encounter, const FhirOptions& option
   std::int64_t bare_dates = 0;
   const auto read = [&](const std::string& text, TimeMs& at, CivilDay& day) -> Result<void> {
     if (text.empty()) {
-      return fail(Errc::fhir_invalid, place + ": a finished stay has a start and an end");
+      return invalid_at(place, "a finished stay has a start and an end");
     }
-    const Result<FhirTime> time = parse_fhir_time(text, options.utc_offset_minutes);
-    if (!time.has_value()) return error_at(place, time.error());
-    if (time->precision == Precision::day) ++bare_dates;
-    at = time->at;
+    TRY(const FhirTime time, with_place(place, parse_fhir_time(text, options.utc_offset_minutes)));
+    if (time.precision == Precision::day) ++bare_dates;
+    at = time.at;
     TRY(day, civil_day(at, options.utc_offset_minutes));
     return ok();
   };
   TRY(read(discharge.admitted_text, payload.admitted, payload.admitted_day));
   TRY(read(discharge.discharged_text, payload.discharged, payload.discharged_day));
   if (options.today && payload.discharged_day > *options.today) {
-    return fail(Errc::fhir_invalid,
-                place + ": the discharge lies in the future; report it when it has happened");
+    return invalid_at(place, "the discharge lies in the future; report it when it has happened");
   }
   if (bare_dates > 0) payload.problems.push_back({ProblemCode::time_without_hours, bare_dates});
   // A date without time does not show the order of two events on the same day.
@@ -90,14 +88,11 @@ enum class NumberOf : std::uint8_t { stay, unknown, person };
 
 Result<NumberOf> what_is_numbered(const JsonNode& identifier, const std::string& place) {
   TRY(const JsonNode* type, object_member(identifier, "type", place));
-  TRY(const bool is_visit, has_code(type, "VN", place));
+  TRY(const bool is_visit, has_code(type, {"VN"}, place));
   if (is_visit) return NumberOf::stay;
   // The number of a patient's file is the same for all stays of the patient.
-  for (const char* code : {"MR", "PI", "PT"}) {
-    TRY(const bool is_person, has_code(type, code, place));
-    if (is_person) return NumberOf::person;
-  }
-  return NumberOf::unknown;
+  TRY(const bool is_person, has_code(type, {"MR", "PI", "PT"}, place));
+  return is_person ? NumberOf::person : NumberOf::unknown;
 }
 
 // The first identifier of the stay, else the first of unknown type, else the id. The order of a
@@ -118,7 +113,7 @@ Result<std::string> encounter_number(const BundleEntry& encounter) {
   if (!out.empty()) return out;
   TRY(std::string id, code_member(*encounter.resource, "id", kIdentifierBytesMax, place));
   if (!id.empty()) return id;
-  return fail(Errc::fhir_invalid, place + ": neither an identifier nor an id names the stay");
+  return invalid_at(place, "neither an identifier nor an id names the stay");
 }
 
 Result<std::vector<std::string>> identifiers_of(const BundleEntry& encounter) {
@@ -150,13 +145,12 @@ Result<std::vector<const BundleEntry*>> source_entries(const Bundle& bundle,
   std::set<const BundleEntry*> persons{&patient};
   for (const BundleEntry* entry : entries) {
     for (const std::string_view key : {"subject", "patient"}) {
-      const BundleEntry* about = bundle.resolve(*entry, entry->resource->find(key));
+      const BundleEntry* about = bundle.follow(*entry, key);
       if (about == nullptr || about->type != "Patient") continue;
       // Includes a Patient record that was replaced, because other entries refer to it.
       persons.insert(about);
       if (same_patient(bundle, about, &patient)) continue;
-      return fail(Errc::fhir_invalid,
-                  entry->place() + ": it belongs to the stay but is about another Patient");
+      return invalid_at(entry->place(), "it belongs to the stay but is about another Patient");
     }
   }
   entries.insert(persons.begin(), persons.end());
@@ -181,13 +175,8 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));
   TRY(payload.department, department_of(encounter));
 
-  StayContext context{bundle,
-                      stay.encounters,
-                      options.utc_offset_minutes,
-                      options.base_cost_item,
-                      MoneyReader(options.currency, options.minor_digits),
-                      {},
-                      {}};
+  StayContext context{bundle, stay.encounters, options.utc_offset_minutes, options.base_cost_item,
+                      MoneyReader(options.currency, options.minor_digits)};
   for (const BundleEntry* claim : stay.claims) {
     TRY(check_patient(bundle, *claim, *patient));
     TRY(append_invoice(context, *claim, payload));
@@ -200,8 +189,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   TRY(std::set<const BundleEntry*> sources, append_diagnoses(bundle, stay, payload));
   // Problems are reported in the order of their codes, and for each code in the order of the
   // invoices.
-  std::stable_sort(payload.problems.begin(), payload.problems.end(),
-                   [](const Problem& a, const Problem& b) { return a.code < b.code; });
+  std::ranges::stable_sort(payload.problems, {}, &Problem::code);
 
   sources.insert(stay.named_by.begin(), stay.named_by.end());
   sources.insert(stay.encounters.begin(), stay.encounters.end());
@@ -236,7 +224,7 @@ Result<FhirOptions> with_currency(const FhirOptions& options, const std::vector<
       TRY(const std::string currency, stated_currency(*claim));
       if (currency.empty()) continue;
       if (!is_currency_code(currency)) {
-        return fail(Errc::bad_amount, claim->place() + ": the currency is no ISO 4217 code");
+        return fail_at(Errc::bad_amount, claim->place(), "the currency is no ISO 4217 code");
       }
       out.currency = currency;
       out.minor_digits = currency_minor_digits(currency);

@@ -14,8 +14,8 @@ bool is_directory(std::string_view type) {
   return type == "Organization" || type == "Location" || type == "Medication";
 }
 
-std::string_view text_view(const JsonNode& node, std::string_view key) {
-  const JsonNode* member = node.find(key);
+std::string_view text_view(const JsonNode* node, std::string_view key) {
+  const JsonNode* member = member_in(node, key);
   return member == nullptr ? std::string_view{} : std::string_view(member->text);
 }
 
@@ -28,20 +28,16 @@ Error incomplete() {
 /// Whether the entry is a result of the search. Others were included because a result refers to
 /// them, or report on the search.
 bool is_match(const JsonNode& entry) {
-  const JsonNode* search = entry.find("search");
-  const std::string mode =
-      search == nullptr ? std::string() : normalized(text_view(*search, "mode"));
+  const std::string mode = text_in(entry.find("search"), "mode");
   return mode != "INCLUDE" && mode != "OUTCOME";
 }
 
 /// Refuses versions that do not count any more: an entry that deletes a resource has no content.
 Result<void> check_current(const JsonNode& bundle, std::span<const JsonNode> entries) {
   const auto is_deletion = [](const JsonNode& entry) {
-    const JsonNode* request = entry.find("request");
-    return request != nullptr && same_normalized(text_view(*request, "method"), "DELETE");
+    return text_in(entry.find("request"), "method") == "DELETE";
   };
-  if (!same_normalized(text_view(bundle, "type"), "history") &&
-      std::none_of(entries.begin(), entries.end(), is_deletion)) {
+  if (text_in(&bundle, "type") != "HISTORY" && std::ranges::none_of(entries, is_deletion)) {
     return ok();
   }
   return fail(Errc::fhir_invalid,
@@ -53,7 +49,7 @@ Result<void> check_current(const JsonNode& bundle, std::span<const JsonNode> ent
 Result<void> check_complete(const JsonNode& bundle, std::span<const JsonNode> entries) {
   TRY(const auto links, list_member(bundle, "link", "Bundle"));
   for (const JsonNode& link : links) {
-    const std::string relation = normalized(text_view(link, "relation"));
+    const std::string relation = text_in(&link, "relation");
     if (relation == "NEXT" || relation == "PREVIOUS" || relation == "PREV") return incomplete();
   }
   TRY(const std::string total, number_member(bundle, "total", "Bundle"));
@@ -62,11 +58,9 @@ Result<void> check_complete(const JsonNode& bundle, std::span<const JsonNode> en
   if (matches && *matches > static_cast<std::uint64_t>(found)) return incomplete();
   for (const JsonNode& entry : entries) {
     const JsonNode* resource = entry.find("resource");
-    if (resource == nullptr || text_view(*resource, "resourceType") != "OperationOutcome") continue;
-    const JsonNode* issues = resource->find("issue");
-    if (issues == nullptr) continue;
-    for (const JsonNode& issue : issues->items) {
-      if (same_normalized(text_view(issue, "code"), "incomplete")) return incomplete();
+    if (text_view(resource, "resourceType") != "OperationOutcome") continue;
+    for (const JsonNode& issue : resource->items_of("issue")) {
+      if (text_in(&issue, "code") == "INCOMPLETE") return incomplete();
     }
   }
   return ok();
@@ -79,22 +73,21 @@ Result<BundleEntry> entry_of(std::size_t index, const JsonNode& resource, std::s
   // FHIR type names consist of letters. Other text must not appear in an error.
   if (type.empty() || type.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ"
                                              "abcdefghijklmnopqrstuvwxyz") != std::string::npos) {
-    return fail(Errc::fhir_invalid, place + ": the resource has no resourceType");
+    return invalid_at(place, "the resource has no resourceType");
   }
   return BundleEntry{.index = index,
                      .resource = &resource,
-                     .type = text_view(resource, "resourceType"),
-                     .id = text_view(resource, "id"),
+                     .type = text_view(&resource, "resourceType"),
+                     .id = text_view(&resource, "id"),
                      .full_url = url};
 }
 
 /// Whether the resource is a Bundle with entries that would be read if they stood outside of it.
 bool has_part_of_stay(const JsonNode& resource) {
-  const JsonNode* entries = resource.find("entry");
-  if (entries == nullptr || text_view(resource, "resourceType") != "Bundle") return false;
-  return std::ranges::any_of(entries->items, [](const JsonNode& entry) {
+  if (text_view(&resource, "resourceType") != "Bundle") return false;
+  return std::ranges::any_of(resource.items_of("entry"), [](const JsonNode& entry) {
     const JsonNode* inner = entry.find("resource");
-    const std::string_view type = inner == nullptr ? "" : text_view(*inner, "resourceType");
+    const std::string_view type = text_view(inner, "resourceType");
     return type == "Claim" || type == "Invoice" || type == "Encounter" || type == "Condition" ||
            (inner != nullptr && has_part_of_stay(*inner));
   });
@@ -107,18 +100,16 @@ bool same_content(const JsonNode& a, const JsonNode& b) {
   if (a.kind != JsonNode::Kind::object) {
     return std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), same_content);
   }
-  const auto held_by = [](const JsonNode& holder, const JsonNode& from) {
-    for (std::size_t i = 0; i < from.keys.size(); ++i) {
-      if (from.keys[i] == "meta") continue;
-      const JsonNode* other = holder.find(from.keys[i]);
-      if (other == nullptr || !same_content(*other, from.items[i])) return false;
-    }
-    return true;
-  };
   const auto size = [](const JsonNode& node) {
     return node.keys.size() - (node.find("meta") == nullptr ? 0U : 1U);
   };
-  return size(a) == size(b) && held_by(b, a);
+  if (size(a) != size(b)) return false;
+  for (std::size_t i = 0; i < a.keys.size(); ++i) {
+    if (a.keys[i] == "meta") continue;
+    const JsonNode* other = b.find(a.keys[i]);
+    if (other == nullptr || !same_content(*other, a.items[i])) return false;
+  }
+  return true;
 }
 
 std::string BundleEntry::place() const {
@@ -161,18 +152,17 @@ Result<void> Bundle::add_entry(std::size_t index, const JsonNode& entry) {
   TRY(const JsonNode* resource, object_member(entry, "resource", place));
   if (resource == nullptr) return ok();
   TRY(text_member(entry, "fullUrl", 2048, place));
-  TRY(const BundleEntry added, entry_of(index, *resource, text_view(entry, "fullUrl"), place));
+  TRY(const BundleEntry added, entry_of(index, *resource, text_view(&entry, "fullUrl"), place));
   TRY(check_server(added));
   if (has_part_of_stay(*resource)) {
-    return fail(Errc::fhir_invalid,
-                place + ": a Bundle in the Bundle has parts of a stay; send all entries in one");
+    return invalid_at(place, "a Bundle in the Bundle has parts of a stay; send all entries in one");
   }
   const BundleEntry* earlier = find_same_name(added);
   const bool is_repeated = earlier != nullptr && same_content(*earlier->resource, *resource);
   if (earlier != nullptr && !is_repeated && !is_directory(added.type)) {
-    return fail(Errc::fhir_invalid, added.place() +
-                                        ": an earlier entry has the same fullUrl or the same id, "
-                                        "and other content");
+    return invalid_at(added.place(),
+                      "an earlier entry has the same fullUrl or the same id, "
+                      "and other content");
   }
   std::size_t position = entries_.size();
   if (is_repeated) {
@@ -208,14 +198,13 @@ Result<void> Bundle::check_server(const BundleEntry& entry) {
   const std::string_view server = entry.full_url.substr(0, entry.full_url.size() - tail.size());
   if (server_.empty()) server_ = server;
   if (server == server_) return ok();
-  return fail(Errc::fhir_invalid, entry.place() +
-                                      ": its fullUrl is of another server than that of "
-                                      "earlier entries; send one bundle for each");
+  return invalid_at(entry.place(),
+                    "its fullUrl is of another server than that of "
+                    "earlier entries; send one bundle for each");
 }
 
 const BundleEntry* Bundle::resolve(const BundleEntry& from, const JsonNode* reference) const {
-  if (reference == nullptr) return nullptr;
-  const JsonNode* node = reference->find("reference");
+  const JsonNode* node = member_in(reference, "reference");
   if (node == nullptr || node->kind != JsonNode::Kind::text) return nullptr;
   const std::string_view text = node->text;
   if (text.starts_with('#')) {
@@ -235,13 +224,11 @@ const BundleEntry* Bundle::resolve(const BundleEntry& from, const JsonNode* refe
 std::string Bundle::extract(const std::vector<const BundleEntry*>& entries,
                             std::string_view source) {
   std::string out = R"({"resourceType":"Bundle","type":"collection","entry":[)";
-  bool first = true;
   for (const BundleEntry* entry : entries) {
     const JsonNode& resource = *entry->resource;
     ASSERT(resource.end <= source.size() && resource.begin < resource.end);
     ASSERT(source[resource.begin] == '{' && source[resource.end - 1] == '}');
-    out += first ? "{" : ",{";
-    first = false;
+    out += out.ends_with('[') ? "{" : ",{";
     if (!entry->full_url.empty()) out += "\"fullUrl\":" + json_quoted(entry->full_url) + ',';
     out += "\"resource\":";
     out += source.substr(resource.begin, resource.end - resource.begin);
@@ -253,10 +240,9 @@ std::string Bundle::extract(const std::vector<const BundleEntry*>& entries,
 
 Result<void> refuse_modifiers(const JsonNode& node, std::string_view place) {
   if (node.find("modifierExtension") != nullptr || node.find("implicitRules") != nullptr) {
-    return fail(Errc::fhir_invalid,
-                std::string(place) +
-                    ": modifierExtension or implicitRules may change the meaning and are not known "
-                    "here; send the resource without them");
+    return invalid_at(place,
+                      "modifierExtension or implicitRules may change the meaning and are not known "
+                      "here; send the resource without them");
   }
   return ok();
 }
@@ -278,14 +264,13 @@ Result<std::span<const JsonNode>> shared_list(const JsonNode& object, std::strin
   constexpr std::size_t kSharedMax = 64;
   TRY(const std::span<const JsonNode> list, list_member(object, key, place));
   if (list.size() <= kSharedMax) return list;
-  return fail(Errc::limit_exceeded, std::string(place) + ": " + std::string(key) +
-                                        " has more than " + std::to_string(kSharedMax) +
-                                        " entries; leave out what the stay does not need");
+  return fail_at(Errc::limit_exceeded, place,
+                 std::string(key) + " has more than " + std::to_string(kSharedMax) +
+                     " entries; leave out what the stay does not need");
 }
 
 std::string text_in(const JsonNode* node, std::string_view key) {
-  const JsonNode* member = node == nullptr ? nullptr : node->find(key);
-  return member == nullptr ? std::string() : normalized(member->text);
+  return normalized(text_view(node, key));
 }
 
 Result<std::vector<Coding>> codings_of(const JsonNode* concept_node, std::string_view place) {
@@ -313,14 +298,15 @@ Result<void> append_codes(std::vector<FurtherCode>& out, std::size_t index,
     if (at == out.end() || *at != added) out.insert(at, added);
   }
   if (out.size() <= codes_max) return ok();
-  return fail(Errc::limit_exceeded, std::string(place) + ": the stay has more than " +
-                                        std::to_string(codes_max) + " further codes");
+  return fail_at(Errc::limit_exceeded, place,
+                 "the stay has more than " + std::to_string(codes_max) + " further codes");
 }
 
-Result<bool> has_code(const JsonNode* concept_node, std::string_view code, std::string_view place) {
+Result<bool> has_code(const JsonNode* concept_node, std::initializer_list<std::string_view> codes,
+                      std::string_view place) {
   TRY(const std::vector<Coding> codings, codings_of(concept_node, place));
-  return std::any_of(codings.begin(), codings.end(),
-                     [&](const Coding& coding) { return same_normalized(coding.code, code); });
+  return std::ranges::find_first_of(codings, codes, same_normalized, &Coding::code) !=
+         codings.end();
 }
 
 Result<std::string> concept_name(const JsonNode* concept_node, std::string_view place) {
@@ -349,7 +335,7 @@ Result<const JsonNode*> extension(const JsonNode& node, std::string_view url,
     TRY(check_visible(name->text, std::string(place) + ": the url of an extension"));
     if (!same_normalized(name->text, url)) continue;
     if (found != nullptr) {
-      return fail(Errc::fhir_invalid, std::string(place) + ": one of our extensions appears twice");
+      return invalid_at(place, "one of our extensions appears twice");
     }
     found = &candidate;
   }

@@ -1,8 +1,8 @@
 /// The entries of a FHIR Bundle, and the resolution of references between them. Internal to fhir/.
 #pragma once
 
+#include <initializer_list>
 #include <map>
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -54,6 +54,10 @@ class Bundle {
   /// /_history/..., or by #id to a resource that `from` contains. Returns null if `reference` is
   /// null, malformed or leads to no resource of the Bundle.
   const BundleEntry* resolve(const BundleEntry& from, const JsonNode* reference) const;
+  /// Resolves the Reference that is the member `key` of the resource of `from`.
+  const BundleEntry* follow(const BundleEntry& from, std::string_view key) const {
+    return resolve(from, from.resource->find(key));
+  }
 
   /// A Bundle of type collection with these entries in this order. The bytes of each resource are
   /// unchanged. Requires: `source` is the text from which this Bundle was parsed.
@@ -113,8 +117,9 @@ Result<void> append_codes(std::vector<FurtherCode>& out, std::size_t index,
                           std::span<const Coding> codes, std::size_t codes_max,
                           std::string_view place);
 
-/// Whether a coding of the concept has this code, in any spelling (core/normalized_text.h).
-Result<bool> has_code(const JsonNode* concept_node, std::string_view code, std::string_view place);
+/// Whether the concept has one of these codes, in any spelling (core/normalized_text.h).
+Result<bool> has_code(const JsonNode* concept_node, std::initializer_list<std::string_view> codes,
+                      std::string_view place);
 
 /// The name of a CodeableConcept: its text, else the first coding's display, else its code.
 Result<std::string> concept_name(const JsonNode* concept_node, std::string_view place);

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "core/normalized_text.h"
-#include "fhir/fhir_invoice.h"
 #include "fhir/money.h"
 #include "fhir/strict_object.h"
 
@@ -41,25 +40,22 @@ JsonNode list_of(JsonNode one) {
 /// Adds up the components of a line's price.
 class PriceSum {
  public:
-  enum class Sign { as_written, taken_off };
-
   /// Returns: whether the amount is stated; Errc::bad_amount if it cannot be added.
-  Result<bool> add(const JsonNode* money, Sign sign, std::string_view place) {
+  Result<bool> add(const JsonNode* money, bool is_deduction, std::string_view place) {
     if (money == nullptr) return false;
     TRY(const std::string value, number_member(*money, "value", place));
     if (value.empty()) return false;
     TRY(const std::string currency, text_member(*money, "currency", 64, place));
     if (!is_first_ && !same_normalized(currency, currency_)) {
-      return fail(Errc::bad_amount, std::string(place) + ": its prices are in several currencies");
+      return fail_at(Errc::bad_amount, place, "its prices are in several currencies");
     }
     is_first_ = false;
     currency_ = currency;
-    const Result<SignedAmount> amount = parse_signed_amount(value, kMinorDigitsMax);
-    if (!amount.has_value()) return error_at(place, amount.error());
+    TRY(const SignedAmount amount, with_place(place, parse_signed_amount(value, kMinorDigitsMax)));
     // Some programs write deductions as negative numbers, others as positive ones.
-    const bool is_less = amount->is_negative || sign == Sign::taken_off;
+    const bool is_less = amount.is_negative || is_deduction;
     std::uint64_t& sum = is_less ? less_ : more_;
-    TRY(sum, add_amounts(sum, amount->value));
+    TRY(sum, add_amounts(sum, amount.value));
     return true;
   }
 
@@ -95,13 +91,12 @@ Result<void> add_price(const JsonNode& line, const JsonNode* charge, std::string
     if (type == "INFORMATIONAL") continue;
     const bool is_less = type == "DEDUCTION" || type == "DISCOUNT";
     if (!is_less && type != "BASE" && type != "SURCHARGE" && type != "TAX") {
-      return fail(Errc::fhir_invalid, std::string(place) +
-                                          ": a priceComponent has no known type; use base, "
-                                          "surcharge, deduction, discount, tax or informational");
+      return invalid_at(place,
+                        "a priceComponent has no known type; use base, "
+                        "surcharge, deduction, discount, tax or informational");
     }
     TRY(const JsonNode* amount, object_member(component, "amount", place));
-    TRY(const bool is_stated,
-        sum.add(amount, is_less ? PriceSum::Sign::taken_off : PriceSum::Sign::as_written, place));
+    TRY(const bool is_stated, sum.add(amount, is_less, place));
     // If one component is not stated, the price is unknown.
     if (!is_stated) return ok();
     has_price = true;
@@ -117,29 +112,24 @@ Result<void> check_charge(const BundleEntry& charge) {
   TRY(std::string status, code_member(*charge.resource, "status", 64, place));
   status = normalized(status);
   if (status != "ENTERED-IN-ERROR" && status != "ABORTED" && status != "NOT-BILLABLE") return ok();
-  return fail(Errc::fhir_invalid, place +
-                                      ": an Invoice charges it, but its status is "
-                                      "not to be charged");
+  return invalid_at(place, "an Invoice charges it, but its status is not to be charged");
 }
 
 /// The extensions of the line, and those of its ChargeItem that the line does not have.
 JsonNode extensions_of(const JsonNode& line, const JsonNode& charge) {
-  const auto url_of = [](const JsonNode& extension) {
-    const JsonNode* url = extension.find("url");
-    return url == nullptr ? std::string() : normalized(url->text);
-  };
   JsonNode out = *line.find("extension");
   std::set<std::string> urls;
-  for (const JsonNode& one : out.items) urls.insert(url_of(one));
-  for (const JsonNode& one : charge.find("extension")->items) {
-    if (out.kind == JsonNode::Kind::list && !urls.contains(url_of(one))) out.items.push_back(one);
+  for (const JsonNode& one : out.items) urls.insert(text_in(&one, "url"));
+  for (const JsonNode& one : charge.items_of("extension")) {
+    if (out.kind == JsonNode::Kind::list && !urls.contains(text_in(&one, "url")))
+      out.items.push_back(one);
   }
   return out;
 }
 
 /// Without its sign; nullopt if it is not stated or cannot be read.
 std::optional<std::uint64_t> size_of(const JsonNode* money) {
-  const JsonNode* value = money == nullptr ? nullptr : money->find("value");
+  const JsonNode* value = member_in(money, "value");
   if (value == nullptr) return std::nullopt;
   const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
   return amount ? std::optional(amount->value) : std::nullopt;
@@ -162,11 +152,10 @@ Result<void> check_discounts(const JsonNode& invoice, const std::string& place) 
   const auto gross = size_of(invoice.find("totalGross"));
   const auto net = size_of(invoice.find("totalNet"));
   if (!has_discount || !gross || (net && *gross == *net + tax)) return ok();
-  return fail(Errc::bad_amount,
-              place +
-                  ": totalPriceComponent has a discount; give totalNet and totalGross after the "
-                  "discount, so that they differ only by the tax. What a fund paid is no discount: "
-                  "leave it in the lines and totals, and state it only in invoice-payment");
+  return fail_at(Errc::bad_amount, place,
+                 "totalPriceComponent has a discount; give totalNet and totalGross after the "
+                 "discount, so that they differ only by the tax. What a fund paid is no discount: "
+                 "leave it in the lines and totals, and state it only in invoice-payment");
 }
 
 Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
@@ -185,13 +174,12 @@ Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
   }
   const BundleEntry* charge = bundle.resolve(invoice, reference);
   if (charge == nullptr || charge->type != "ChargeItem") {
-    return fail(Errc::fhir_invalid,
-                place +
-                    ": its ChargeItem is not in the file; send it along, or name the service "
-                    "in chargeItemCodeableConcept");
+    return invalid_at(place,
+                      "its ChargeItem is not in the file; send it along, or name the service "
+                      "in chargeItemCodeableConcept");
   }
   if (!charged.insert(charge).second) {
-    return fail(Errc::fhir_invalid, place + ": an earlier line charges the same ChargeItem");
+    return invalid_at(place, "an earlier line charges the same ChargeItem");
   }
   TRY(check_charge(*charge));
   const JsonNode& resource = *charge->resource;
@@ -216,9 +204,7 @@ Result<JsonNode> item_of_line(const Bundle& bundle, const BundleEntry& invoice,
 
 std::vector<const BundleEntry*> charges_of(const Bundle& bundle, const BundleEntry& invoice) {
   std::vector<const BundleEntry*> out;
-  const JsonNode* lines = invoice.resource->find("lineItem");
-  if (lines == nullptr) return out;
-  for (const JsonNode& line : lines->items) {
+  for (const JsonNode& line : invoice.resource->items_of("lineItem")) {
     const BundleEntry* charge = bundle.resolve(invoice, line.find("chargeItemReference"));
     if (charge != nullptr && charge->type == "ChargeItem") out.push_back(charge);
   }
@@ -231,11 +217,9 @@ Result<JsonNode> claim_of_invoice(const Bundle& bundle, const BundleEntry& invoi
   TRY(refuse_modifiers(resource, place));
   TRY(check_discounts(resource, place));
   JsonNode claim = node_of(JsonNode::Kind::object);
-  copy_member(claim, "id", resource, "id");
-  copy_member(claim, "identifier", resource, "identifier");
-  copy_member(claim, "status", resource, "status");
-  copy_member(claim, "type", resource, "type");
-  copy_member(claim, "extension", resource, "extension");
+  for (const char* key : {"id", "identifier", "status", "type", "extension"}) {
+    copy_member(claim, key, resource, key);
+  }
   copy_member(claim, "patient", resource, "subject");
   copy_member(claim, "total", resource, "totalGross");
   copy_member(claim, "total", resource, "totalNet");

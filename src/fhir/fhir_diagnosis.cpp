@@ -48,11 +48,11 @@ class DiagnosisList {
     TRY(refuse_modifiers(*condition.resource, place));
     TRY(const JsonNode* status, object_member(*condition.resource, "verificationStatus", place));
     // A Condition that was excluded, or only suspected, is not a diagnosis of the stay.
-    for (const char* doubt :
-         {"refuted", "entered-in-error", "unconfirmed", "provisional", "differential"}) {
-      TRY(const bool is_doubtful, has_code(status, doubt, place));
-      if (is_doubtful) return ok();
-    }
+    TRY(const bool is_doubtful,
+        has_code(status,
+                 {"refuted", "entered-in-error", "unconfirmed", "provisional", "differential"},
+                 place));
+    if (is_doubtful) return ok();
     const bool seen_before = !conditions_.insert(&condition).second;
     TRY(const JsonNode* code, object_member(*condition.resource, "code", place));
     TRY(const std::vector<Coding> codings, codings_of(code, place));
@@ -71,8 +71,8 @@ class DiagnosisList {
     while (index < known.size() && !is_known(index, codings)) ++index;
     if (index == known.size()) {
       if (known.size() >= kDiagnosesMax) {
-        return fail(Errc::limit_exceeded,
-                    place + ": a stay has at most " + std::to_string(kDiagnosesMax) + " diagnoses");
+        return fail_at(Errc::limit_exceeded, place,
+                       "a stay has at most " + std::to_string(kDiagnosesMax) + " diagnoses");
       }
       const Coding& first = codings.front();
       known.push_back({first.system, first.code, first.version, role});
@@ -119,11 +119,10 @@ class DiagnosisList {
   std::int64_t without_code_ = 0;
 };
 
-template <std::size_t N>
-Result<DiagnosisRole> role_of(const JsonNode* concept_node, const std::array<RoleName, N>& names,
+Result<DiagnosisRole> role_of(const JsonNode* concept_node, std::span<const RoleName> names,
                               DiagnosisRole otherwise, std::string_view place) {
   for (const auto& [code, role] : names) {
-    TRY(const bool found, has_code(concept_node, code, place));
+    TRY(const bool found, has_code(concept_node, {code}, place));
     if (found) return role;
   }
   return otherwise;
@@ -134,13 +133,12 @@ Result<std::uint32_t> rank_of(const JsonNode& node, const std::string& place) {
   if (text.empty()) return kNoRank;
   const Result<std::uint64_t> rank = parse_amount(text, 0);  // some programs write 1.0
   if (rank && *rank > 0 && *rank < kNoRank) return static_cast<std::uint32_t>(*rank);
-  return fail(Errc::fhir_invalid, place + ": rank must be a positive integer");
+  return invalid_at(place, "rank must be a positive integer");
 }
 
 // In R5 the Reference is inside a CodeableReference, and references and uses are lists.
 const JsonNode* reference_in(const JsonNode* node) {
-  if (node == nullptr) return nullptr;
-  const JsonNode* inner = node->find("reference");
+  const JsonNode* inner = member_in(node, "reference");
   return inner != nullptr && inner->kind == JsonNode::Kind::object ? inner : node;
 }
 
@@ -171,10 +169,9 @@ Result<void> add_encounter_diagnoses(const BundleEntry& encounter, DiagnosisList
     }
     for (const JsonNode& one : named->items) ranked.push_back({rank, &one, role});
   }
-  std::stable_sort(ranked.begin(), ranked.end(),
-                   [](const Ranked& a, const Ranked& b) { return a.rank < b.rank; });
+  std::ranges::stable_sort(ranked, {}, &Ranked::rank);
   for (const Ranked& r : ranked) {
-    const JsonNode* code = r.condition == nullptr ? nullptr : r.condition->find("concept");  // R5
+    const JsonNode* code = member_in(r.condition, "concept");  // R5
     TRY(const std::vector<Coding> codings, codings_of(code, place));
     if (!codings.empty()) TRY(list.add(codings, r.role, place));
     if (codings.empty() || r.condition->find("reference") != nullptr) {
@@ -193,7 +190,7 @@ Result<void> add_claim_diagnoses(const BundleEntry& claim, DiagnosisList& list) 
     bool was_considered = false;
     for (const JsonNode& type : types) {
       TRY(role, role_of(&type, kClaimTypes, role, place));
-      TRY(const bool is_differential, has_code(&type, "differential", place));
+      TRY(const bool is_differential, has_code(&type, {"differential"}, place));
       was_considered = was_considered || is_differential;
     }
     if (was_considered) continue;

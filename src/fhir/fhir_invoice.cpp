@@ -28,15 +28,6 @@ constexpr std::string_view kBaseCostName =
     "base encounter cost, added by --base-cost-item (not in the source) "
     "就诊基础费用（按 --base-cost-item 添加，源文件中没有）";
 
-// Counts the faults of items. Each kind gives one problem for the invoice.
-struct ItemFaults {
-  std::int64_t self_pay_exceeds_amount = 0;
-  std::int64_t quantity_unreadable = 0;
-  std::int64_t other_encounters_named = 0;
-  std::int64_t catalogue_class_unreadable = 0;
-  std::int64_t date_incomplete = 0;
-};
-
 /// An item, and its data that version 1 of the payload cannot contain.
 struct ReadItem {
   Item item;
@@ -46,6 +37,14 @@ struct ReadItem {
 };
 
 using CareTeam = std::map<std::string, std::string, std::less<>>;  // sequence -> practitioner
+
+/// What all items of one invoice share.
+struct ItemContext {
+  StayContext& stay;
+  const BundleEntry& claim;
+  const CareTeam& team;
+  std::map<ProblemCode, std::int64_t> faults = {};  ///< counts; one problem for each kind
+};
 
 Result<std::string> first_identifier(const JsonNode& resource, std::string_view place) {
   TRY(const auto identifiers, shared_list(resource, "identifier", place));
@@ -106,16 +105,14 @@ Result<bool> read_numbers(const BundleEntry& claim, Invoice& invoice,
   invoice.code.clear();
   TRY(invoice.number, code_member(*claim.resource, "id", kIdentifierBytesMax, place));
   if (!invoice.number.empty()) return false;
-  return fail(Errc::fhir_invalid,
-              place + ": neither an invoice number nor an id; give the Claim an identifier");
+  return invalid_at(place, "neither an invoice number nor an id; give the Claim an identifier");
 }
 
 constexpr std::array<std::string_view, 7> kPaymentParts = {
     "basic-pool", "serious-illness", "aid", "other-funds", "account", "cash", "rest"};
 
 Error amount_missing(std::string_view place) {
-  return fail(Errc::fhir_invalid,
-              std::string(place) + ": a part without valueMoney; give its amount, or leave it out");
+  return invalid_at(place, "a part without valueMoney; give its amount, or leave it out");
 }
 
 // Reads the amount of one of our own extensions. It must not be absent, because it would count as
@@ -134,11 +131,10 @@ Result<void> check_parts(const JsonNode& payment, std::string_view place) {
   for (const JsonNode& part : parts) {
     TRY(const std::string url, code_member(part, "url", kSystemBytesMax, place));
     if (std::find(kPaymentParts.begin(), kPaymentParts.end(), url) == kPaymentParts.end()) {
-      return fail(
-          Errc::fhir_invalid,
-          std::string(place) +
-              ": a part has an unknown name; use basic-pool, serious-illness, aid, other-funds, "
-              "account, cash or rest");
+      return invalid_at(
+          place,
+          "a part has an unknown name; use basic-pool, serious-illness, aid, other-funds, "
+          "account, cash or rest");
     }
   }
   return ok();
@@ -192,8 +188,8 @@ Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& 
   return ok();
 }
 
-Result<void> read_quantity(const JsonNode& node, std::string_view place, ReadItem& out,
-                           ItemFaults& faults) {
+Result<void> read_quantity(ItemContext& context, const JsonNode& node, std::string_view place,
+                           ReadItem& out) {
   TRY(const JsonNode* quantity, object_member(node, "quantity", place));
   if (quantity == nullptr) return ok();
   TRY(const std::string text, number_member(*quantity, "value", place));
@@ -203,32 +199,32 @@ Result<void> read_quantity(const JsonNode& node, std::string_view place, ReadIte
   // may lack its minus sign, but that of a charge must not be negative.
   if (!millionths.has_value() || quantity->find("comparator") != nullptr ||
       (millionths->is_negative && !out.is_credit)) {
-    ++faults.quantity_unreadable;
+    ++context.faults[ProblemCode::quantity_unreadable];
     return ok();
   }
   out.item.quantity_millionths = millionths->value;
   return ok();
 }
 
-Result<void> read_item_extensions(StayContext& stay, const JsonNode& node, std::string_view place,
-                                  ReadItem& out, ItemFaults& faults) {
+Result<void> read_item_extensions(ItemContext& context, const JsonNode& node,
+                                  std::string_view place, ReadItem& out) {
   Item& item = out.item;
   TRY(const JsonNode* catalogue, extension(node, kCatalogueExtension, place));
   out.states_class = catalogue != nullptr;
   if (catalogue != nullptr) {
     TRY(const std::string code, code_member(*catalogue, "valueCode", kIdentifierBytesMax, place));
     const auto known = enum_from_name<CatalogueClass>(code);
-    if (!known) ++faults.catalogue_class_unreadable;
+    if (!known) ++context.faults[ProblemCode::catalogue_class_unreadable];
     item.catalogue_class = known.value_or(CatalogueClass::unknown);
   }
   TRY(const JsonNode* self_pay, extension(node, kSelfPayExtension, place));
   if (self_pay == nullptr) return ok();
   TRY(const JsonNode* money, object_member(*self_pay, "valueMoney", place));
-  TRY(const std::optional<SignedAmount> amount, stay.money.read_signed(money, place));
+  TRY(const std::optional<SignedAmount> amount, context.stay.money.read_signed(money, place));
   if (!amount) return amount_missing(place);
   item.self_pay = amount->value;
   if (item.amount && *item.self_pay > *item.amount) {
-    ++faults.self_pay_exceeds_amount;
+    ++context.faults[ProblemCode::self_pay_exceeds_amount];
   }
   return ok();
 }
@@ -238,8 +234,8 @@ bool is_year_or_month(std::string_view text) {
   return text.size() <= 7 && text.find_first_not_of("0123456789-") == std::string_view::npos;
 }
 
-Result<void> read_item_day(const StayContext& stay, const JsonNode& node, std::string_view place,
-                           Item& item, ItemFaults& faults) {
+Result<void> read_item_day(ItemContext& context, const JsonNode& node, std::string_view place,
+                           Item& item) {
   TRY(std::string text, text_member(node, "servicedDate", 64, place));
   TRY(const JsonNode* period, object_member(node, "servicedPeriod", place));
   if (text.empty() && period != nullptr) {
@@ -247,24 +243,23 @@ Result<void> read_item_day(const StayContext& stay, const JsonNode& node, std::s
   }
   if (text.empty()) return ok();
   if (is_year_or_month(text)) {
-    ++faults.date_incomplete;
+    ++context.faults[ProblemCode::item_date_incomplete];
     return ok();
   }
-  const Result<FhirTime> time = parse_fhir_time(text, stay.utc_offset_minutes);
-  if (!time.has_value()) return error_at(place, time.error());
-  TRY(item.day, civil_day(time->at, stay.utc_offset_minutes));
+  const int zone = context.stay.utc_offset_minutes;
+  TRY(const FhirTime time, with_place(place, parse_fhir_time(text, zone)));
+  TRY(item.day, civil_day(time.at, zone));
   return ok();
 }
 
-Result<void> count_other_encounters(const StayContext& stay, const BundleEntry& claim,
-                                    const JsonNode& node, std::string_view place,
-                                    ItemFaults& faults) {
+Result<void> count_other_encounters(ItemContext& context, const JsonNode& node,
+                                    std::string_view place) {
   TRY(const auto encounters, list_member(node, "encounter", place));
-  for (const JsonNode& reference : encounters) {
-    if (stay.encounters.contains(stay.bundle.resolve(claim, &reference))) continue;
-    ++faults.other_encounters_named;
-    break;
-  }
+  const auto is_own = [&](const JsonNode& reference) {
+    return context.stay.encounters.contains(context.stay.bundle.resolve(context.claim, &reference));
+  };
+  if (!std::ranges::all_of(encounters, is_own))
+    ++context.faults[ProblemCode::other_encounters_named];
   return ok();
 }
 
@@ -274,15 +269,13 @@ Result<std::string> prescriber_of(const JsonNode& node, const CareTeam& team,
   if (sequences == nullptr) return std::string{};
   if (sequences->kind != JsonNode::Kind::list || sequences->items.empty() ||
       sequences->items.front().kind != JsonNode::Kind::number) {
-    return fail(Errc::fhir_invalid,
-                std::string(place) + ": careTeamSequence must be a list of numbers");
+    return invalid_at(place, "careTeamSequence must be a list of numbers");
   }
   const auto member = team.find(sequences->items.front().text);
   return member == team.end() ? std::string{} : member->second;
 }
 
-Result<ReadItem> read_item(StayContext& stay, const BundleEntry& claim, const JsonNode& node,
-                           const CareTeam& team, const std::string& place, ItemFaults& faults) {
+Result<ReadItem> read_item(ItemContext& context, const JsonNode& node, const std::string& place) {
   TRY(refuse_modifiers(node, place));
   ReadItem out;
   Item& item = out.item;
@@ -295,41 +288,34 @@ Result<ReadItem> read_item(StayContext& stay, const BundleEntry& claim, const Js
   }
   TRY(item.name, concept_name(product, place));
   TRY(const JsonNode* net, object_member(node, "net", place));
-  TRY(const std::optional<SignedAmount> amount, stay.money.read_signed(net, place));
+  TRY(const std::optional<SignedAmount> amount, context.stay.money.read_signed(net, place));
   if (amount) {
     item.amount = amount->value;
     out.is_credit = amount->is_negative;
   }
-  TRY(read_quantity(node, place, out, faults));
-  TRY(read_item_extensions(stay, node, place, out, faults));
-  TRY(read_item_day(stay, node, place, item, faults));
-  TRY(count_other_encounters(stay, claim, node, place, faults));
-  TRY(item.prescriber, prescriber_of(node, team, place));
+  TRY(read_quantity(context, node, place, out));
+  TRY(read_item_extensions(context, node, place, out));
+  TRY(read_item_day(context, node, place, item));
+  TRY(count_other_encounters(context, node, place));
+  TRY(item.prescriber, prescriber_of(node, context.team, place));
   return out;
 }
 
 Error too_many_items(std::string_view place) {
-  return fail(Errc::limit_exceeded,
-              std::string(place) + ": a stay has at most " + std::to_string(kItemsMax) + " items");
-}
-
-std::vector<Coding> codes_of(const ReadItem& read) {
-  std::vector<Coding> out = read.further_codes;
-  if (read.item.code.empty()) return out;
-  Coding& first = out.emplace_back();
-  first.system = read.item.system;
-  first.code = read.item.code;
-  return out;
+  return fail_at(Errc::limit_exceeded, place,
+                 "a stay has at most " + std::to_string(kItemsMax) + " items");
 }
 
 /// Gives a part of an item the item's codes, and the values that the part does not state.
 void inherit(ReadItem& part, const ReadItem& whole) {
   Item& item = part.item;
-  const auto codes = item.code.empty() ? whole.further_codes : codes_of(whole);
+  const auto& codes = whole.further_codes;
   part.further_codes.insert(part.further_codes.end(), codes.begin(), codes.end());
   if (item.code.empty()) {
     item.system = whole.item.system;
     item.code = whole.item.code;
+  } else if (!whole.item.code.empty()) {
+    part.further_codes.push_back({whole.item.system, whole.item.code, "", ""});
   }
   std::erase_if(part.further_codes, [&](const Coding& one) {
     return one.system == item.system && one.code == item.code;
@@ -358,11 +344,10 @@ Result<bool> add_up(const std::vector<ReadItem>& parts, const ReadItem& whole) {
 
 /// The lines of an item: its details, such as the parts of a package, or else the item itself.
 /// `levels`: the names of the lists below this node.
-Result<std::vector<ReadItem>> read_lines(StayContext& stay, const BundleEntry& claim,
-                                         const JsonNode& node, const CareTeam& team,
+Result<std::vector<ReadItem>> read_lines(ItemContext& context, const JsonNode& node,
                                          const std::string& place,
-                                         std::span<const char* const> levels, ItemFaults& faults) {
-  TRY(ReadItem whole, read_item(stay, claim, node, team, place, faults));
+                                         std::span<const char* const> levels) {
+  TRY(ReadItem whole, read_item(context, node, place));
   std::span<const JsonNode> nodes;
   if (!levels.empty()) {
     TRY(nodes, list_member(node, levels.front(), place));
@@ -371,7 +356,7 @@ Result<std::vector<ReadItem>> read_lines(StayContext& stay, const BundleEntry& c
   bool has_own_terms = false;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const std::string inner = place + " " + levels.front() + " " + std::to_string(i);
-    TRY(auto lines, read_lines(stay, claim, nodes[i], team, inner, levels.subspan(1), faults));
+    TRY(auto lines, read_lines(context, nodes[i], inner, levels.subspan(1)));
     for (ReadItem& line : lines) {
       has_own_terms = has_own_terms || !line.item.code.empty() || line.states_class;
       inherit(line, whole);
@@ -382,10 +367,10 @@ Result<std::vector<ReadItem>> read_lines(StayContext& stay, const BundleEntry& c
   if (!has_own_terms) return std::vector{std::move(whole)};
   TRY(const bool is_whole, add_up(parts, whole));
   if (is_whole) return parts;
-  return fail(Errc::fhir_invalid,
-              place + ": its " + levels.front() +
-                  " has codes or classes, but no amounts that add up to its net; give each part "
-                  "its net, or leave the parts out");
+  return invalid_at(
+      place, std::string("its ") + levels.front() +
+                 " has codes or classes, but no amounts that add up to its net; give each part "
+                 "its net, or leave the parts out");
 }
 
 Result<void> append_item(ReadItem read, std::string_view place, ClaimPayload& payload) {
@@ -398,24 +383,21 @@ Result<void> append_item(ReadItem read, std::string_view place, ClaimPayload& pa
   return ok();
 }
 
-void say(ProblemCode code, std::int64_t detail, std::vector<Problem>& problems) {
-  if (detail != 0) problems.push_back({code, detail});
-}
-
 // Handles a difference between the total of an invoice and the sum of its items: adds a problem, or
 // the one line for the base cost. Requires: the invoice is not yet in the payload.
 // Returns: Errc::limit_exceeded if the payload cannot have another item.
 Result<void> settle_difference(const StayContext& stay, std::string_view place,
                                std::int64_t difference, ClaimPayload& payload) {
+  if (difference == 0) return ok();
   // Base cost can explain only a total above the sum of the items.
-  if (difference <= 0 || stay.base_cost_item == BaseCostItem::leave_out) {
-    say(ProblemCode::items_total_mismatch, difference, payload.problems);
+  if (difference < 0 || stay.base_cost_item == BaseCostItem::leave_out) {
+    payload.problems.push_back({ProblemCode::items_total_mismatch, difference});
     return ok();
   }
   if (payload.items.size() >= kItemsMax) {
-    return fail(Errc::limit_exceeded, std::string(place) + ": no room for the base cost item; a " +
-                                          "stay has at most " + std::to_string(kItemsMax) +
-                                          " items");
+    return fail_at(Errc::limit_exceeded, place,
+                   "no room for the base cost item; a stay has at most " +
+                       std::to_string(kItemsMax) + " items");
   }
   Item item;
   item.invoice = static_cast<std::uint16_t>(payload.invoices.size());
@@ -424,7 +406,7 @@ Result<void> settle_difference(const StayContext& stay, std::string_view place,
   item.name = kBaseCostName;
   item.amount = static_cast<std::uint64_t>(difference);
   payload.items.push_back(std::move(item));
-  say(ProblemCode::base_cost_item_added, difference, payload.problems);
+  payload.problems.push_back({ProblemCode::base_cost_item_added, difference});
   return ok();
 }
 
@@ -434,17 +416,15 @@ Result<void> read_items(StayContext& stay, const BundleEntry& claim, const Invoi
   TRY(const auto nodes, list_member(*claim.resource, "item", claim.place()));
   if (nodes.size() > kItemsMax - payload.items.size()) return too_many_items(claim.place());
   constexpr std::array kLevels{"detail", "subDetail"};
-  ItemFaults faults;
+  ItemContext context{stay, claim, team};
   std::uint64_t charged = 0;
   std::uint64_t credited = 0;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const std::string place = claim.place() + " item " + std::to_string(i);
-    TRY(auto lines, read_lines(stay, claim, nodes[i], team, place, kLevels, faults));
+    TRY(auto lines, read_lines(context, nodes[i], place, kLevels));
     for (ReadItem& read : lines) {
       std::uint64_t& sum = read.is_credit ? credited : charged;
-      const Result<std::uint64_t> more = add_amounts(sum, read.item.amount.value_or(0));
-      if (!more.has_value()) return error_at(place, more.error());
-      sum = *more;
+      TRY(sum, with_place(place, add_amounts(sum, read.item.amount.value_or(0))));
       TRY(append_item(std::move(read), place, payload));
     }
   }
@@ -454,11 +434,7 @@ Result<void> read_items(StayContext& stay, const BundleEntry& claim, const Invoi
                             static_cast<std::int64_t>(credited);
     TRY(settle_difference(stay, claim.place(), difference, payload));
   }
-  say(ProblemCode::self_pay_exceeds_amount, faults.self_pay_exceeds_amount, payload.problems);
-  say(ProblemCode::quantity_unreadable, faults.quantity_unreadable, payload.problems);
-  say(ProblemCode::other_encounters_named, faults.other_encounters_named, payload.problems);
-  say(ProblemCode::catalogue_class_unreadable, faults.catalogue_class_unreadable, payload.problems);
-  say(ProblemCode::item_date_incomplete, faults.date_incomplete, payload.problems);
+  for (const auto& [code, count] : context.faults) payload.problems.push_back({code, count});
   return ok();
 }
 
@@ -484,11 +460,10 @@ Result<void> check_told_apart(const StayContext& stay, const ClaimPayload& paylo
                           charges_in(payload, i) == charges_in(payload, last);
     const auto& own = stay.other_numbers;
     if (!is_equal && (own[i].empty() || own[i] != own[last])) continue;
-    return fail(Errc::fhir_invalid,
-                place +
-                    ": an earlier Claim of the stay has the same amounts or identifiers, and one "
-                    "of them has no "
-                    "invoice number; send a bill once, or give each its invoice number");
+    return invalid_at(
+        place,
+        "an earlier Claim of the stay has the same amounts or identifiers, and one of "
+        "them has no invoice number; send a bill once, or give each its invoice number");
   }
   return ok();
 }
@@ -500,19 +475,14 @@ bool is_same_currency(std::string_view written, std::string_view code) {
 
 }  // namespace
 
-Error error_at(std::string_view place, Error error) {
-  error.context = std::string(place) + ": " + error.context;
-  return error;
-}
-
 Result<std::optional<std::uint64_t>> MoneyReader::read(const JsonNode* money,
                                                        std::string_view place) {
   TRY(const std::optional<SignedAmount> amount, read_signed(money, place));
   if (!amount) return std::optional<std::uint64_t>{};
   if (!amount->is_negative) return std::optional(amount->value);
-  return fail(Errc::bad_amount, std::string(place) +
-                                    ": an amount is negative; only lines of a bill may be, not its "
-                                    "total or a payment");
+  return fail_at(Errc::bad_amount, place,
+                 "an amount is negative; only lines of a bill may be, not its "
+                 "total or a payment");
 }
 
 Result<std::optional<SignedAmount>> MoneyReader::read_signed(const JsonNode* money,
@@ -522,19 +492,18 @@ Result<std::optional<SignedAmount>> MoneyReader::read_signed(const JsonNode* mon
   TRY(const std::string currency, text_member(*money, "currency", 64, place));
   if (value.empty()) return std::optional<SignedAmount>{};
   if (currency_.empty()) {
-    return fail(Errc::bad_amount, std::string(place) +
-                                      ": an amount without a currency, and none is given; name "
-                                      "the currency of the file");
+    return fail_at(Errc::bad_amount, place,
+                   "an amount without a currency, and none is given; name "
+                   "the currency of the file");
   }
   if (currency.empty()) ++without_currency_;
   if (!currency.empty() && !is_same_currency(currency, currency_)) {
     const std::string found = is_currency_code(currency) ? currency : "another currency";
-    return fail(Errc::bad_amount, std::string(place) + ": an amount is in " + found +
-                                      ", but amounts here are in " + currency_);
+    return fail_at(Errc::bad_amount, place,
+                   "an amount is in " + found + ", but amounts here are in " + currency_);
   }
-  const Result<SignedAmount> amount = parse_signed_amount(value, minor_digits_);
-  if (!amount.has_value()) return error_at(place, amount.error());
-  return std::optional(*amount);
+  TRY(const SignedAmount amount, with_place(place, parse_signed_amount(value, minor_digits_)));
+  return std::optional(amount);
 }
 
 Result<std::string> stated_currency(const BundleEntry& claim) {
@@ -573,15 +542,15 @@ Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPa
   const std::string place = claim.place();
   TRY(refuse_modifiers(*claim.resource, place));
   if (payload.invoices.size() >= kInvoicesMax) {
-    return fail(Errc::limit_exceeded,
-                place + ": a stay has at most " + std::to_string(kInvoicesMax) + " invoices");
+    return fail_at(Errc::limit_exceeded, place,
+                   "a stay has at most " + std::to_string(kInvoicesMax) + " invoices");
   }
   Invoice invoice;
   TRY(const bool has_number, read_numbers(claim, invoice, stay.other_numbers.emplace_back()));
   if (!has_number) stay.numbered_by_id.push_back(payload.invoices.size());
   for (const Invoice& other : payload.invoices) {
     if (is_same_invoice(other, invoice)) {
-      return fail(Errc::fhir_invalid, place + ": an earlier Claim of the stay is the same invoice");
+      return invalid_at(place, "an earlier Claim of the stay is the same invoice");
     }
   }
   TRY(const JsonNode* total, object_member(*claim.resource, "total", place));

@@ -46,8 +46,8 @@ struct StayContext {
   int utc_offset_minutes;
   BaseCostItem base_cost_item;
   MoneyReader money;
-  std::vector<std::size_t> numbered_by_id;           ///< see Discharge::numbered_by_id
-  std::vector<std::set<std::string>> other_numbers;  ///< of each invoice, in other systems
+  std::vector<std::size_t> numbered_by_id = {};           ///< see Discharge::numbered_by_id
+  std::vector<std::set<std::string>> other_numbers = {};  ///< of each invoice, in other systems
 };
 
 /// The first currency that the Claim states, in its total or else in an item; empty if none.
@@ -56,8 +56,5 @@ Result<std::string> stated_currency(const BundleEntry& claim);
 /// Appends the Claim's invoice, items and problems to the payload.
 /// Returns: Errc::fhir_invalid, bad_amount, limit_exceeded (kInvoicesMax, kItemsMax, text lengths).
 Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPayload& payload);
-
-/// Adds the place to the front of the error's text.
-Error error_at(std::string_view place, Error error);
 
 }  // namespace baolian::fhir

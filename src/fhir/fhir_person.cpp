@@ -15,33 +15,19 @@ constexpr std::size_t kReplacedMax = 16;
 /// Returns: Errc::fhir_no_person if the replacing record is not in the Bundle.
 Result<const BundleEntry*> valid_record(const Bundle& bundle, const BundleEntry* patient) {
   for (std::size_t i = 0; i < kReplacedMax; ++i) {
-    const JsonNode* links = patient->resource->find("link");
-    if (links == nullptr) return patient;
-    const auto replacing =
-        std::find_if(links->items.begin(), links->items.end(), [](const JsonNode& link) {
-          const JsonNode* type = link.find("type");
-          return type != nullptr && same_normalized(type->text, "replaced-by");
-        });
-    if (replacing == links->items.end()) return patient;
+    const auto links = patient->resource->items_of("link");
+    const auto replacing = std::ranges::find_if(
+        links, [](const JsonNode& link) { return text_in(&link, "type") == "REPLACED-BY"; });
+    if (replacing == links.end()) return patient;
     const BundleEntry* next = bundle.resolve(*patient, replacing->find("other"));
     if (next == nullptr || next->type != "Patient") {
-      return fail(Errc::fhir_no_person,
-                  patient->place() +
-                      ": this record was replaced by another one, which is not in the bundle; "
-                      "send it along");
+      return fail_at(Errc::fhir_no_person, patient->place(),
+                     "this record was replaced by another one, which is not in the bundle; "
+                     "send it along");
     }
     patient = next;
   }
-  return fail(Errc::fhir_no_person, patient->place() + ": records replace each other in a circle");
-}
-
-/// The system in the spelling of the chain; null if it does not name persons there.
-const std::string* system_of_chain(const std::string& system,
-                                   const std::vector<std::string>& systems) {
-  const auto found = std::find_if(systems.begin(), systems.end(), [&](const std::string& one) {
-    return same_normalized(one, system);
-  });
-  return found == systems.end() ? nullptr : &*found;
+  return fail_at(Errc::fhir_no_person, patient->place(), "records replace each other in a circle");
 }
 
 /// Whether a reference that leads to no entry has another id than this Patient, or another number
@@ -53,10 +39,9 @@ bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
     return true;
   }
   const JsonNode* number = reference.find("identifier");
-  const JsonNode* own = patient.resource->find("identifier");
-  if (text_in(number, "value").empty() || own == nullptr) return false;
+  if (text_in(number, "value").empty()) return false;
   bool has_system = false;
-  for (const JsonNode& one : own->items) {
+  for (const JsonNode& one : patient.resource->items_of("identifier")) {
     if (text_in(&one, "system") != text_in(number, "system")) continue;
     if (text_in(&one, "value") == text_in(number, "value")) return false;
     has_system = true;
@@ -67,11 +52,8 @@ bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
 /// Whether the reference has an identifier of this Patient, with its system.
 bool identifies(const JsonNode& reference, const BundleEntry& patient) {
   const JsonNode* number = reference.find("identifier");
-  const JsonNode* own = patient.resource->find("identifier");
-  if (own == nullptr || text_in(number, "system").empty() || text_in(number, "value").empty()) {
-    return false;
-  }
-  return std::ranges::any_of(own->items, [&](const JsonNode& one) {
+  if (text_in(number, "system").empty() || text_in(number, "value").empty()) return false;
+  return std::ranges::any_of(patient.resource->items_of("identifier"), [&](const JsonNode& one) {
     return text_in(&one, "system") == text_in(number, "system") &&
            text_in(&one, "value") == text_in(number, "value");
   });
@@ -86,17 +68,16 @@ Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& e
     for (const BundleEntry& entry : bundle.entries()) {
       if (entry.type != "Patient") continue;
       if (found != nullptr) {
-        return fail(Errc::fhir_no_person,
-                    encounter.place() + ": no subject, and the bundle has several Patients");
+        return fail_at(Errc::fhir_no_person, encounter.place(),
+                       "no subject, and the bundle has several Patients");
       }
       found = &entry;
     }
   }
   if (found == nullptr || found->type != "Patient") {
-    return fail(Errc::fhir_no_person,
-                encounter.place() +
-                    ": the subject leads to no Patient of the file; send it along, and refer to it "
-                    "by its fullUrl or as Patient/ID");
+    return fail_at(Errc::fhir_no_person, encounter.place(),
+                   "the subject leads to no Patient of the file; send it along, and refer to it "
+                   "by its fullUrl or as Patient/ID");
   }
   return valid_record(bundle, found);
 }
@@ -123,12 +104,12 @@ Result<void> check_patient(const Bundle& bundle, const BundleEntry& claim,
   const auto is_other = [&](const BundleEntry& entry) {
     return entry.type == "Patient" && !same_patient(bundle, &entry, &patient);
   };
-  const bool is_about_other =
-      named != nullptr || (reference != nullptr && contradicts(*reference, patient)) ||
-      std::any_of(bundle.entries().begin(), bundle.entries().end(), is_other) ||
-      std::any_of(bundle.contained().begin(), bundle.contained().end(), is_other);
+  const bool is_about_other = named != nullptr ||
+                              (reference != nullptr && contradicts(*reference, patient)) ||
+                              std::ranges::any_of(bundle.entries(), is_other) ||
+                              std::ranges::any_of(bundle.contained(), is_other);
   if (!is_about_other) return ok();
-  return fail(Errc::fhir_invalid, claim.place() + ": its patient is not the person of the stay");
+  return invalid_at(claim.place(), "its patient is not the person of the stay");
 }
 
 Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::string>& systems,
@@ -141,8 +122,9 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
     TRY(const bool is_valid, is_in_use(identifier, place, day));
     if (!is_valid) continue;
     TRY(std::string system, code_member(identifier, "system", kSystemBytesMax, place));
-    const std::string* known = system_of_chain(system, systems);
-    if (known == nullptr) continue;
+    const auto known = std::ranges::find_if(
+        systems, [&](const std::string& one) { return same_normalized(one, system); });
+    if (known == systems.end()) continue;
     TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
     const auto number = read_person_number(value, {*known});
     // An insurer may know a resident number whose check character is wrong. The node decides.
@@ -154,10 +136,9 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
   if (!wrong.empty()) {
     return fail(Errc::fhir_no_person, place + " identifier: " + wrong + "; correct the number");
   }
-  return fail(Errc::fhir_no_person,
-              place +
-                  ": no identifier of a system that names persons on this chain (genesis "
-                  "person_id_systems)");
+  return fail_at(Errc::fhir_no_person, place,
+                 "no identifier of a system that names persons on this chain (genesis "
+                 "person_id_systems)");
 }
 
 }  // namespace baolian::fhir

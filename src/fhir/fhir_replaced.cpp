@@ -16,7 +16,7 @@ namespace baolian::fhir {
 namespace {
 
 std::optional<SignedAmount> amount_in(const JsonNode* money) {
-  const JsonNode* value = money == nullptr ? nullptr : money->find("value");
+  const JsonNode* value = member_in(money, "value");
   if (value == nullptr || value->kind != JsonNode::Kind::number) return std::nullopt;
   const auto amount = parse_signed_amount(value->text, kMinorDigitsMax);
   return amount ? std::optional(*amount) : std::nullopt;
@@ -39,9 +39,7 @@ std::vector<std::string> charges_of_bill(const BundleEntry& bill, bool is_revers
     return true;
   };
   if (!add("", bill.resource->find("total"))) return {};
-  const JsonNode* items = bill.resource->find("item");
-  if (items == nullptr) return out;
-  for (const JsonNode& item : items->items) {
+  for (const JsonNode& item : bill.resource->items_of("item")) {
     const auto codings = codings_of(item.find("productOrService"), bill.place());
     if (!codings.has_value()) return {};
     std::set<std::string> codes;
@@ -134,12 +132,11 @@ bool resembles(const JsonNode& relation, const BundleEntry& bill) {
   if (mentions(relation, words_of(bill.id)) || mentions(relation, words_of(bill.full_url))) {
     return true;
   }
-  const JsonNode* identifiers = bill.resource->find("identifier");
-  return identifiers != nullptr && std::ranges::any_of(identifiers->items, [&](const auto& one) {
-           // Many invoices have the same code.
-           return !text_in(&one, "system").ends_with("/INVOICE-CODE") &&
-                  mentions(relation, words_of(text_in(&one, "value")));
-         });
+  return std::ranges::any_of(bill.resource->items_of("identifier"), [&](const auto& one) {
+    // Many invoices have the same code.
+    return !text_in(&one, "system").ends_with("/INVOICE-CODE") &&
+           mentions(relation, words_of(text_in(&one, "value")));
+  });
 }
 
 /// A single relation is sometimes written without its list.
@@ -167,8 +164,8 @@ class ReplacedBills {
   std::vector<ReplacedBill> remove(const std::vector<UnreadBill>& unread) {
     for (Stay& stay : stays_) {
       if (stay.claims.size() > kBillsMax) {
-        refuse(stay, Errc::limit_exceeded,
-               stay.encounter->place() + ": a stay has at most 64 invoices");
+        stay.refuse(fail_at(Errc::limit_exceeded, stay.encounter->place(),
+                            "a stay has at most 64 invoices"));
         continue;
       }
       for (const BundleEntry* bill : stay.claims) add_numbers(stay, *bill);
@@ -182,10 +179,10 @@ class ReplacedBills {
         if (is_credit_note(*bill)) continue;
         replacing.emplace_back(&stay, bill);
         if (!has_credit_type(*bill)) continue;
-        refuse(stay, Errc::bad_amount,
-               bill->place() +
-                   ": its type is that of a credit note, but its total is not negative; give its "
-                   "amounts a minus sign, or send only the valid bills");
+        stay.refuse(
+            fail_at(Errc::bad_amount, bill->place(),
+                    "its type is that of a credit note, but its total is not negative; give its "
+                    "amounts a minus sign, or send only the valid bills"));
       }
     }
     remove_found();
@@ -212,10 +209,6 @@ class ReplacedBills {
  private:
   using Bills = std::vector<const BundleEntry*>;
 
-  static void refuse(Stay& stay, Errc code, std::string what) {
-    if (!stay.refused) stay.refused = fail(code, std::move(what));
-  }
-
   void add(const BundleEntry* bill, const char* reason) {
     if (found_.insert(bill).second) out_.push_back({bill, reason});
   }
@@ -228,10 +221,8 @@ class ReplacedBills {
   }
 
   void cancel_credited(Stay& stay) {
-    if (std::none_of(stay.claims.begin(), stay.claims.end(),
-                     [](const BundleEntry* bill) { return is_credit_note(*bill); })) {
-      return;
-    }
+    const auto is_note = [](const BundleEntry* bill) { return is_credit_note(*bill); };
+    if (std::ranges::none_of(stay.claims, is_note)) return;
     std::map<std::vector<std::string>, Bills> charged;
     for (const BundleEntry* bill : stay.claims) {
       if (!is_credit_note(*bill)) charged[charges_of_bill(*bill, false)].push_back(bill);
@@ -253,11 +244,10 @@ class ReplacedBills {
       Bills& bills = charged[credited];
       if (credited.empty() || bills.empty()) {
         unmatched_.push_back({note, {}, true});
-        refuse(stay, Errc::bad_amount,
-               note->place() +
-                   ": the total is negative, and the stay has no bill with the same lines "
-                   "that this credit note cancels; send only the corrected bill, with "
-                   "returns as negative lines");
+        stay.refuse(fail_at(Errc::bad_amount, note->place(),
+                            "the total is negative, and the stay has no bill with the same lines "
+                            "that this credit note cancels; send only the corrected bill, with "
+                            "returns as negative lines"));
         continue;
       }
       const BundleEntry* bill = credited_one(stay, *note, named, bills);
@@ -287,10 +277,9 @@ class ReplacedBills {
     };
     if (is_one_of_them(named)) return named[0];
     if (!named.empty()) {
-      refuse(stay, Errc::fhir_invalid,
-             note.place() +
-                 ": this credit note has the lines of one bill, but related names "
-                 "another one, or none of the file; send only the valid bills");
+      stay.refuse(invalid_at(note.place(),
+                             "this credit note has the lines of one bill, but related names "
+                             "another one, or none of the file; send only the valid bills"));
     }
     for (const BundleEntry* one : bills) {
       for (const JsonNode& relation : relations_of(*one)) {
@@ -302,19 +291,16 @@ class ReplacedBills {
       return have_same(*bills[0], *other, "extension") && have_same(*bills[0], *other, "item");
     };
     if (stay.has_cancelled_bill || !std::ranges::all_of(bills, is_alike)) {
-      refuse(stay, Errc::fhir_invalid,
-             note.place() +
-                 ": this credit note fits several bills; name the cancelled one in "
-                 "related, or send only the valid bill");
+      stay.refuse(invalid_at(note.place(),
+                             "this credit note fits several bills; name the cancelled one in "
+                             "related, or send only the valid bill"));
     }
     return bills[0];
   }
 
   void add_numbers(Stay& stay, const BundleEntry& bill) {
     stay_of_.emplace(&bill, &stay);
-    const JsonNode* identifiers = bill.resource->find("identifier");
-    if (identifiers == nullptr) return;
-    for (const JsonNode& one : identifiers->items) {
+    for (const JsonNode& one : bill.resource->items_of("identifier")) {
       by_number_[{text_in(&one, "system"), text_in(&one, "value")}].insert(&bill);
     }
   }
@@ -329,8 +315,8 @@ class ReplacedBills {
     if (const BundleEntry* target = bundle_.resolve(bill, reference)) {
       return is_other(target) ? Bills{target} : Bills{};
     }
-    const JsonNode* number = reference == nullptr ? nullptr : reference->find("identifier");
-    if (number == nullptr || text_in(number, "value").empty()) return {};
+    const JsonNode* number = member_in(reference, "identifier");
+    if (text_in(number, "value").empty()) return {};
     const auto found = by_number_.find({text_in(number, "system"), text_in(number, "value")});
     if (found == by_number_.end()) return {};
     const auto own = stay_of_.find(&bill);
@@ -345,7 +331,7 @@ class ReplacedBills {
   }
 
   static bool is(const BundleEntry& bill, const JsonNode& relation, std::string_view code) {
-    const auto found = has_code(relation.find("relationship"), code, bill.place());
+    const auto found = has_code(relation.find("relationship"), {code}, bill.place());
     return found && *found;
   }
   static bool is_replacing(const BundleEntry& bill, const JsonNode& relation) {
@@ -353,7 +339,7 @@ class ReplacedBills {
   }
 
   const BundleEntry* person_of(const Stay& stay) const {
-    return bundle_.resolve(*stay.encounter, stay.encounter->resource->find("subject"));
+    return bundle_.follow(*stay.encounter, "subject");
   }
   bool is_same_person(const Stay& a, const Stay& b) const {
     return &a == &b || same_patient(bundle_, person_of(a), person_of(b));
@@ -373,10 +359,11 @@ class ReplacedBills {
     }
     for (const BundleEntry* other : stay.claims) {
       if (other == &bill || !resembles(relation, *other)) continue;
-      refuse(stay, Errc::fhir_invalid,
-             bill.place() + ": related seems to name " + other->place() +
-                 ", but not directly or in another form; refer to that entry in related.claim, or "
-                 "send only the valid bill");
+      stay.refuse(invalid_at(
+          bill.place(),
+          "related seems to name " + other->place() +
+              ", but not directly or in another form; refer to that entry in related.claim, or "
+              "send only the valid bill"));
     }
   }
 
@@ -393,18 +380,16 @@ class ReplacedBills {
       const bool is_clear =
           targets.size() == 1 && (!is_by_number || is_same_person(stay, *stay_of_.at(targets[0])));
       if (!is_replacing(bill, one)) {
-        refuse(stay, Errc::fhir_invalid,
-               bill.place() +
-                   ": related names another bill of the file, but not whether this one "
-                   "replaces it; use the relationship prior, replaces or associated");
+        stay.refuse(invalid_at(bill.place(),
+                               "related names another bill of the file, but not whether this one "
+                               "replaces it; use the relationship prior, replaces or associated"));
       } else if (is_clear) {
         add(targets[0], "another bill replaces it");
         replaced_by_.emplace(targets[0], &bill);
       } else {
-        refuse(stay, Errc::fhir_invalid,
-               bill.place() +
-                   ": the number in related is that of several bills, or of another "
-                   "person's; refer to the entry itself, or send only the valid bill");
+        stay.refuse(invalid_at(bill.place(),
+                               "the number in related is that of several bills, or of another "
+                               "person's; refer to the entry itself, or send only the valid bill"));
       }
     }
   }
@@ -430,10 +415,10 @@ class ReplacedBills {
 
   static void refuse_for_unread(Stay& stay, const BundleEntry& bill) {
     if (stay.refused) return;
-    refuse(stay, Errc::fhir_invalid,
-           bill.place() +
-               ": it may correct a bill of the stay, but is no invoice of the stay; send only the "
-               "valid bills, or send it in their form and with a line that names the Encounter");
+    stay.refuse(invalid_at(
+        bill.place(),
+        "it may correct a bill of the stay, but is no invoice of the stay; send only the "
+        "valid bills, or send it in their form and with a line that names the Encounter"));
   }
 
   /// For a valid bill that is not read, but may replace one that is.
@@ -487,8 +472,8 @@ class ReplacedBills {
         next = replaced_by_.at(next);
       }
       if (next != bill) continue;
-      refuse(*stay_of_.at(bill), Errc::fhir_invalid,
-             bill->place() + ": bills replace each other in a circle; send only the valid one");
+      stay_of_.at(bill)->refuse(invalid_at(
+          bill->place(), "bills replace each other in a circle; send only the valid one"));
     }
   }
 

@@ -1,7 +1,6 @@
 #include "fhir/fhir_stays.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <map>
 
@@ -16,7 +15,9 @@ constexpr std::size_t kPartsDeep = 16;
 
 /// Codes of HL7 v3 ActCode. Day surgery (SS) is a short stay; an observation (OBSENC) is not an
 /// admission.
-constexpr std::array<std::string_view, 4> kInpatientClasses{"IMP", "ACUTE", "NONAC", "SS"};
+bool is_inpatient_class(std::string_view code) {
+  return code == "IMP" || code == "ACUTE" || code == "NONAC" || code == "SS";
+}
 
 /// The class of an Encounter; empty if it has none. R4 has one Coding, R5 a list of
 /// CodeableConcepts.
@@ -34,10 +35,7 @@ Result<std::string> class_of(const BundleEntry& entry) {
     TRY(const std::vector<Coding> codings, codings_of(&one, place));
     for (const Coding& coding : codings) {
       out = normalized(coding.code);
-      if (std::find(kInpatientClasses.begin(), kInpatientClasses.end(), out) !=
-          kInpatientClasses.end()) {
-        return out;
-      }
+      if (is_inpatient_class(out)) return out;
     }
   }
   return out;
@@ -56,8 +54,7 @@ Result<EncounterFacts> facts_of(const BundleEntry& entry) {
   const std::string status = normalized(out.status);
   out.is_finished = status == "FINISHED" || status == "COMPLETED";  // R4, R5
   TRY(out.class_code, class_of(entry));
-  out.is_inpatient = std::find(kInpatientClasses.begin(), kInpatientClasses.end(),
-                               out.class_code) != kInpatientClasses.end();
+  out.is_inpatient = is_inpatient_class(out.class_code);
   return out;
 }
 
@@ -69,7 +66,7 @@ Result<std::string> why_no_bill(const BundleEntry& entry) {
   TRY(const std::string status, text_member(*entry.resource, "status", 64, place));
   TRY(const std::string use, text_member(*entry.resource, "use", 64, place));
   TRY(const JsonNode* type, object_member(*entry.resource, "type", place));
-  TRY(const bool is_institutional, has_code(type, "institutional", place));
+  TRY(const bool is_institutional, has_code(type, {"institutional"}, place));
   if (!same_normalized(status, "active")) return std::string("its status is not active");
   if (!same_normalized(use, "claim")) return std::string("its use is not claim");
   if (!is_institutional) return std::string("its type has no coding institutional");
@@ -151,38 +148,33 @@ class StayFinder {
  private:
   /// Adds messages about resources that a user could mistake for a stay or a bill.
   void say_what_is_none() {
+    const auto say = [this](std::size_t count, const std::string& noun, const std::string& rest) {
+      found_.passed_over.push_back(std::to_string(count) + " " + noun + (count == 1 ? " " : "s ") +
+                                   rest);
+    };
     for (const auto& [status, count] : unfinished_) {
-      found_.passed_over.push_back(std::to_string(count) + " inpatient encounter" +
-                                   (count == 1 ? "" : "s") + " with status " + status +
-                                   ": not finished");
+      say(count, "inpatient encounter", "with status " + status + ": not finished");
     }
     for (const auto& [code, count] : other_classes_) {
-      found_.passed_over.push_back(std::to_string(count) + " finished encounter" +
-                                   (count == 1 ? "" : "s") + " of class " + code +
-                                   ": no inpatient stay");
+      say(count, "finished encounter", "of class " + code + ": no inpatient stay");
     }
     if (conditions_astray_ > 0) {
-      found_.passed_over.push_back(std::to_string(conditions_astray_) + " Condition" +
-                                   (conditions_astray_ == 1 ? "" : "s") +
-                                   " of an Encounter that is not in the file: no diagnosis, unless "
-                                   "a stay or bill names it");
+      say(conditions_astray_, "Condition",
+          "of an Encounter that is not in the file: no diagnosis, unless a stay or bill names it");
     }
     for (const auto& [reason, places] : no_bills_) {
-      found_.passed_over.push_back(places.front() +
-                                   (places.size() == 1
-                                        ? std::string()
-                                        : " and " + std::to_string(places.size() - 1) + " more") +
-                                   ": no bill of its stay, since " + reason);
+      const std::string more =
+          places.size() == 1 ? "" : " and " + std::to_string(places.size() - 1) + " more";
+      found_.passed_over.push_back(places.front() + more + ": no bill of its stay, since " +
+                                   reason);
     }
   }
 
   void look_at(const BundleEntry& entry) {
     if (const JsonNode* accounts = entry.resource->find("account")) accounts_[&entry] = accounts;
-    if (const JsonNode* identifiers = entry.resource->find("identifier")) {
-      for (const JsonNode& one : identifiers->items) {
-        const JsonNode* value = one.find("value");
-        if (value != nullptr) by_number_.emplace(normalized(value->text), &entry);
-      }
+    for (const JsonNode& one : entry.resource->items_of("identifier")) {
+      if (const JsonNode* value = one.find("value"))
+        by_number_.emplace(normalized(value->text), &entry);
     }
     const Result<EncounterFacts> facts = facts_of(entry);
     if (!facts.has_value()) return add_stay(entry, facts.error());
@@ -201,13 +193,8 @@ class StayFinder {
 
   void add_stay(const BundleEntry& entry, std::optional<Error> refused) {
     stay_of_.emplace(&entry, found_.stays.size());
-    found_.stays.push_back({.encounter = &entry,
-                            .encounters = {&entry},
-                            .claims = {},
-                            .named_by = {},
-                            .has_bill = false,
-                            .has_cancelled_bill = false,
-                            .refused = std::move(refused)});
+    found_.stays.push_back(
+        {.encounter = &entry, .encounters = {&entry}, .refused = std::move(refused)});
   }
 
   /// Adds the Encounter to a known stay if it is a copy of that stay's Encounter, and returns
@@ -227,7 +214,7 @@ class StayFinder {
   const BundleEntry* whole_of(const BundleEntry& entry) const {
     const BundleEntry* out = &entry;
     for (std::size_t i = 0; i < kPartsDeep; ++i) {
-      const BundleEntry* above = bundle_.resolve(*out, out->resource->find("partOf"));
+      const BundleEntry* above = bundle_.follow(*out, "partOf");
       if (above == nullptr || above->type != "Encounter" || above == &entry) return out;
       const Result<EncounterFacts> facts = facts_of(*above);
       if (!facts.has_value() || !facts->is_inpatient || !is_same_subject(entry, *above)) return out;
@@ -237,8 +224,7 @@ class StayFinder {
   }
 
   bool is_same_subject(const BundleEntry& a, const BundleEntry& b) const {
-    return same_patient(bundle_, bundle_.resolve(a, a.resource->find("subject")),
-                        bundle_.resolve(b, b.resource->find("subject")));
+    return same_patient(bundle_, bundle_.follow(a, "subject"), bundle_.follow(b, "subject"));
   }
 
   /// Adds a transfer to its stay. If the stay has not ended, the transfer is ignored: it is not a
@@ -255,15 +241,13 @@ class StayFinder {
   std::set<const BundleEntry*> encounters_by_number(const BundleEntry& condition) const {
     const JsonNode* named = condition.resource->find("encounter");
     if (named == nullptr) return {};
-    const auto person_of = [&](const BundleEntry& one) {
-      return bundle_.resolve(one, one.resource->find("subject"));
-    };
     std::set<const BundleEntry*> out;
     for (const std::string& number : numbers_in(*named)) {
       const auto [first, last] = by_number_.equal_range(number);
       for (auto one = first; one != last; ++one) {
         const BundleEntry& encounter = *one->second;
-        const bool is_known = person_of(condition) != nullptr && person_of(encounter) != nullptr;
+        const bool is_known = bundle_.follow(condition, "subject") != nullptr &&
+                              bundle_.follow(encounter, "subject") != nullptr;
         if (!is_known || is_same_subject(condition, encounter)) out.insert(&encounter);
       }
     }
@@ -278,16 +262,12 @@ class StayFinder {
       if (const BundleEntry* encounter = bundle_.resolve(entry, reference)) out.insert(encounter);
     };
     const auto add = [&](const JsonNode& owner) {
-      const JsonNode* encounter = owner.find("encounter");
-      if (encounter == nullptr) return;
-      add_one(encounter);
-      for (const JsonNode& reference : encounter->items) add_one(&reference);
+      add_one(owner.find("encounter"));
+      for (const JsonNode& reference : owner.items_of("encounter")) add_one(&reference);
     };
     add(*entry.resource);
     if (out.empty() && entry.type == "Condition") return encounters_by_number(entry);
-    if (const JsonNode* items = entry.resource->find("item")) {
-      for (const JsonNode& item : items->items) add(item);
-    }
+    for (const JsonNode& item : entry.resource->items_of("item")) add(item);
     return out;
   }
 
@@ -302,11 +282,11 @@ class StayFinder {
       ++conditions_astray_;
     }
     const Result<std::string> no_bill = why_no_bill(entry);
-    if (encounters.empty() && no_bill.has_value() && no_bill->empty()) {
+    const bool is_bill = no_bill.has_value() && no_bill->empty();
+    if (is_bill && encounters.empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
     }
-    const bool is_bill = !named.empty() && no_bill.has_value() && no_bill->empty();
-    if (!is_bill && entry.type == "Claim") {
+    if (entry.type == "Claim" && (!is_bill || named.empty())) {
       unread_.push_back({&entry, named, named.empty() && has_encounter(encounters)});
     }
     if (named.empty()) return;
@@ -315,14 +295,13 @@ class StayFinder {
       stay.named_by.insert(&entry);
       if (entry.type == "Claim") stay.has_bill = true;
       if (is_cancelled_bill(entry)) stay.has_cancelled_bill = true;
-      if (!no_bill.has_value()) refuse(stay, no_bill.error());
-      if (!no_bill.has_value() || !no_bill->empty()) continue;
+      if (!no_bill.has_value()) stay.refuse(no_bill.error());
+      if (!is_bill) continue;
       stay.claims.push_back(&entry);
       if (named.size() == 1) continue;
-      refuse(stay,
-             fail(Errc::fhir_invalid,
-                  entry.place() + ": an invoice belongs to one inpatient stay; its items name " +
-                      std::to_string(named.size())));
+      stay.refuse(
+          invalid_at(entry.place(), "an invoice belongs to one inpatient stay; its items name " +
+                                        std::to_string(named.size())));
     }
     if (entry.type == "Claim" && no_bill.has_value() && !no_bill->empty()) {
       no_bills_[*no_bill].push_back(entry.place());
@@ -336,7 +315,7 @@ class StayFinder {
     const auto container =
         std::ranges::lower_bound(entries, condition.index, {}, &BundleEntry::index);
     const JsonNode* named = condition.resource->find("encounter");
-    const JsonNode* reference = named == nullptr ? nullptr : named->find("reference");
+    const JsonNode* reference = member_in(named, "reference");
     if (named == nullptr || (reference != nullptr && reference->text == "#")) {
       encounters.insert(&*container);
     }
@@ -350,7 +329,7 @@ class StayFinder {
     std::set<const BundleEntry*> out;
     for (const BundleEntry* charge : charges_of(bundle_, invoice)) {
       for (const char* key : {"context", "encounter"}) {  // R4, R5
-        const BundleEntry* named = bundle_.resolve(*charge, charge->resource->find(key));
+        const BundleEntry* named = bundle_.follow(*charge, key);
         if (named != nullptr && named->type == "Encounter") out.insert(named);
       }
     }
@@ -388,11 +367,9 @@ class StayFinder {
 
   /// Why an Invoice is not the bill of a stay. Empty if it is one.
   std::string why_no_bill_of(const BundleEntry& invoice, const std::set<std::size_t>& stays) const {
-    const JsonNode* status = invoice.resource->find("status");
-    if (status == nullptr ||
-        (!same_normalized(status->text, "issued") && !same_normalized(status->text, "balanced"))) {
+    const std::string status = text_in(invoice.resource, "status");
+    if (status != "ISSUED" && status != "BALANCED")
       return "its status is neither issued nor balanced";
-    }
     if (stays.empty()) {
       return "neither the context of its ChargeItems nor its account leads to an inpatient stay";
     }
@@ -431,25 +408,22 @@ class StayFinder {
     }
     if (charged.size() > 1) {
       for (const std::size_t index : charged) {
-        refuse(found_.stays[index],
-               fail(Errc::fhir_invalid,
-                    entry.place() +
-                        ": an invoice belongs to one inpatient stay; its charges or its "
-                        "account name " +
-                        std::to_string(charged.size())));
+        found_.stays[index].refuse(invalid_at(
+            entry.place(),
+            "an invoice belongs to one inpatient stay; its charges or its account name " +
+                std::to_string(charged.size())));
       }
       return;
     }
     Stay& stay = found_.stays[*charged.begin()];
     Result<JsonNode> claim = claim_of_invoice(bundle_, entry);
-    if (!claim.has_value()) return refuse(stay, claim.error());
+    if (!claim.has_value()) return stay.refuse(claim.error());
     stay.claims.push_back(keep_converted(entry, *std::move(claim)));
     const bool is_by_account = !has_encounter(encounters_named(*stay.claims.back()));
     if (is_by_account && !std::ranges::includes(stay.encounters, encounters)) {
-      refuse(stay, fail(Errc::fhir_invalid,
-                        entry.place() +
-                            ": its account is also that of an Encounter outside of the stay; give "
-                            "a line a ChargeItem whose context names the Encounter"));
+      stay.refuse(invalid_at(entry.place(),
+                             "its account is also that of an Encounter outside of the stay; give "
+                             "a line a ChargeItem whose context names the Encounter"));
     }
     invoice_of_.emplace(stay.claims.back(), &entry);
     stay.named_by.insert(&entry);
@@ -463,14 +437,9 @@ class StayFinder {
       if (invoice == invoice_of_.end()) continue;
       for (const BundleEntry* charge : charges_of(bundle_, *invoice->second)) {
         if (charged_.insert(charge).second) continue;
-        refuse(stay, fail(Errc::fhir_invalid,
-                          bill->place() + ": an earlier Invoice charges the same ChargeItem"));
+        stay.refuse(invalid_at(bill->place(), "an earlier Invoice charges the same ChargeItem"));
       }
     }
-  }
-
-  static void refuse(Stay& stay, Error error) {
-    if (!stay.refused) stay.refused = std::move(error);
   }
 
   const Bundle& bundle_;
@@ -491,10 +460,9 @@ class StayFinder {
 }  // namespace
 
 bool is_cancelled_bill(const BundleEntry& entry) {
-  const JsonNode* status = entry.resource->find("status");
-  return (entry.type == "Claim" || entry.type == "Invoice") && status != nullptr &&
-         (same_normalized(status->text, "cancelled") ||
-          same_normalized(status->text, "entered-in-error"));
+  const std::string status = text_in(entry.resource, "status");
+  return (entry.type == "Claim" || entry.type == "Invoice") &&
+         (status == "CANCELLED" || status == "ENTERED-IN-ERROR");
 }
 
 FoundStays find_stays(const Bundle& bundle) { return StayFinder(bundle).find(); }

@@ -17,12 +17,16 @@ namespace baolian::fhir {
 /// Bundle.
 struct Stay {
   const BundleEntry* encounter = nullptr;
-  std::set<const BundleEntry*> encounters;  ///< the stay and its transfers between wards
-  std::vector<const BundleEntry*> claims;   ///< its bills
-  std::set<const BundleEntry*> named_by;
+  std::set<const BundleEntry*> encounters;      ///< the stay and its transfers between wards
+  std::vector<const BundleEntry*> claims = {};  ///< its bills
+  std::set<const BundleEntry*> named_by = {};
   bool has_bill = false;            ///< a Claim or Invoice names it, whether or not that counts
   bool has_cancelled_bill = false;  ///< a credit note may be for that one
   std::optional<Error> refused;     ///< why the stay cannot be read, if already known
+
+  void refuse(Error error) {
+    if (!refused) refused = std::move(error);
+  }
 };
 
 struct FoundStays {

@@ -16,9 +16,10 @@ namespace {
 
 constexpr std::string_view kFhirNamespace = "http://hl7.org/fhir";
 
-Error wrong_xml(std::string_view text, std::size_t offset, std::string_view what) {
-  return fail(Errc::bad_json, "the XML at " + place_in_text(text, std::min(offset, text.size())) +
-                                  ": " + std::string(what));
+/// `offset` may lie outside of the text: the parser gives -1 for a node without a position.
+Error wrong_xml(std::string_view text, std::ptrdiff_t offset, const std::string& what) {
+  const auto at = static_cast<std::size_t>(std::max<std::ptrdiff_t>(offset, 0));
+  return fail_at(Errc::bad_json, "the XML at " + place_in_text(text, at), what);
 }
 
 bool is_known_entity(std::string_view text) {
@@ -35,15 +36,16 @@ Result<void> check_markup(std::string_view text) {
   std::size_t at = text.find_first_of("<&");
   while (at != std::string_view::npos) {
     const std::string_view rest = text.substr(at);
+    const std::ptrdiff_t offset = rest.data() - text.data();
     std::size_t end = at + 1;
     if (rest.starts_with("<!--")) {
       end = text.find("-->", at);
     } else if (rest.starts_with("<![CDATA[")) {
       end = text.find("]]>", at);
     } else if (rest.starts_with("<!")) {
-      return wrong_xml(text, at, "a document type (DTD) is not read; export FHIR without it");
+      return wrong_xml(text, offset, "a document type (DTD) is not read; export FHIR without it");
     } else if (rest.front() == '&' && !is_known_entity(rest)) {
-      return wrong_xml(text, at,
+      return wrong_xml(text, offset,
                        "an '&' that begins no character of XML; write &amp;, or the character "
                        "itself in place of an entity");
     } else if (rest.front() == '<' && ++tags > 2 * kJsonValuesMax) {
@@ -82,9 +84,7 @@ class JsonWriter {
     const std::string_view type = local_name(node);
     TRY(check_attributes(node));
     out_ += R"({"resourceType":)" + json_quoted(type);
-    TRY(members(node, type, depth, true));
-    out_ += '}';
-    return ok();
+    return finish_object(node, type, depth);
   }
 
   /// Stores the prefix that the root declares for the namespace of FHIR, such as "f:".
@@ -100,9 +100,8 @@ class JsonWriter {
   std::string take() { return std::move(out_); }
 
  private:
-  Error wrong(pugi::xml_node node, std::string_view what) const {
-    return wrong_xml(
-        text_, static_cast<std::size_t>(std::max<std::ptrdiff_t>(node.offset_debug(), 0)), what);
+  Error wrong(pugi::xml_node node, const std::string& what) const {
+    return wrong_xml(text_, node.offset_debug(), what);
   }
 
   std::string_view local_name(pugi::xml_node node) const {
@@ -156,28 +155,43 @@ class JsonWriter {
     return out;
   }
 
-  /// Writes the members of an object, without its braces. `has_begun`: whether a member has already
-  /// been written.
-  Result<void> members(pugi::xml_node node, std::string_view name, std::size_t depth,
-                       bool has_begun) {
+  /// Writes the remaining members of an object that has begun, and its closing brace.
+  Result<void> finish_object(pugi::xml_node node, std::string_view name, std::size_t depth) {
     if (depth > kJsonDepthMax) {
       return fail(Errc::limit_exceeded, "XML nested deeper than 64 levels");
     }
     for (const char* attribute : {"id", "url"}) {
       if (!node.attribute(attribute)) continue;
-      key(attribute, has_begun);
+      key(attribute);
       out_ += json_quoted(node.attribute(attribute).value());
     }
     TRY(const std::vector<Member> all, members_of(node));
-    for (const Member& member : all) TRY(write(member, name, depth, has_begun));
+    for (const Member& member : all) TRY(write(member, name, depth));
+    out_ += '}';
     return ok();
   }
 
-  void key(std::string_view name, bool& has_begun) {
-    if (has_begun) out_ += ',';
-    has_begun = true;
+  void key(std::string_view name) {
+    if (!out_.ends_with('{')) out_ += ',';
     out_ += json_quoted(name) + ':';
   }
+
+  /// Writes the key, and as its value what `write_one` writes for each element.
+  template <typename Write>
+  Result<void> write_each(std::string_view name, const Member& member, bool is_list,
+                          const Write& write_one) {
+    key(name);
+    if (is_list) out_ += '[';
+    for (const pugi::xml_node node : member.nodes) {
+      if (node != member.nodes.front()) out_ += ',';
+      TRY(write_one(node));
+    }
+    if (is_list) out_ += ']';
+    return ok();
+  }
+
+  static bool has_value(pugi::xml_node node) { return bool(node.attribute("value")); }
+  static bool has_more(pugi::xml_node node) { return node.attribute("id") || node.first_child(); }
 
   bool is_value(const Member& member) const {
     const auto says_why_absent = [&](pugi::xml_node node) {
@@ -185,10 +199,8 @@ class JsonWriter {
       return std::all_of(children.begin(), children.end(),
                          [&](pugi::xml_node child) { return local_name(child) == "extension"; });
     };
-    const auto& nodes = member.nodes;
-    return std::any_of(nodes.begin(), nodes.end(),
-                       [](pugi::xml_node node) { return bool(node.attribute("value")); }) ||
-           (is_fhir_value(member.name) && std::all_of(nodes.begin(), nodes.end(), says_why_absent));
+    return std::ranges::any_of(member.nodes, has_value) ||
+           (is_fhir_value(member.name) && std::ranges::all_of(member.nodes, says_why_absent));
   }
 
   /// Whether the class of an Encounter has the form of R5, a list of CodeableConcepts. In R4 it is
@@ -199,8 +211,7 @@ class JsonWriter {
                [&](pugi::xml_node child) { return local_name(child) == "coding"; });
   }
 
-  Result<void> write(const Member& member, std::string_view parent, std::size_t depth,
-                     bool& has_begun) {
+  Result<void> write(const Member& member, std::string_view parent, std::size_t depth) {
     const bool is_list = member.nodes.size() > 1 || is_fhir_list(parent, member.name) ||
                          is_class_of_r5(member, parent);
     for (const pugi::xml_node node : member.nodes) {
@@ -208,15 +219,10 @@ class JsonWriter {
       TRY(check_attributes(node));
       if (!node.first_child() && !node.first_attribute()) return wrong(node, "an empty element");
     }
-    if (is_value(member)) return write_values(member, parent, depth, is_list, has_begun);
-    key(member.name, has_begun);
-    if (is_list) out_ += '[';
-    for (std::size_t i = 0; i < member.nodes.size(); ++i) {
-      if (i > 0) out_ += ',';
-      TRY(write_object(member.nodes[i], member.name, depth + 1));
-    }
-    if (is_list) out_ += ']';
-    return ok();
+    if (is_value(member)) return write_values(member, parent, depth, is_list);
+    return write_each(member.name, member, is_list, [&](pugi::xml_node node) {
+      return write_object(node, member.name, depth + 1);
+    });
   }
 
   /// Whether the element is XHTML. In JSON it is a single text.
@@ -239,53 +245,36 @@ class JsonWriter {
       return resource(inner, depth);
     }
     out_ += '{';
-    TRY(members(node, name, depth, false));
-    out_ += '}';
-    return ok();
+    return finish_object(node, name, depth);
   }
 
   /// Writes the values as "name", and their ids and extensions as "_name".
   Result<void> write_values(const Member& member, std::string_view parent, std::size_t depth,
-                            bool is_list, bool& has_begun) {
-    const auto has_value = [](pugi::xml_node node) { return bool(node.attribute("value")); };
-    const auto has_more = [](pugi::xml_node node) {
-      return node.attribute("id") || node.first_child();
+                            bool is_list) {
+    const auto write_value = [&](pugi::xml_node node) {
+      out_ += has_value(node) ? value_text(node.attribute("value").value(), parent, member.name)
+                              : "null";
+      return ok();
     };
-    const auto& nodes = member.nodes;
-    if (std::any_of(nodes.begin(), nodes.end(), has_value)) {
-      key(member.name, has_begun);
-      if (is_list) out_ += '[';
-      for (const pugi::xml_node node : nodes) {
-        if (node != nodes.front()) out_ += ',';
-        out_ += has_value(node) ? value_text(node.attribute("value").value(), parent, member.name)
-                                : "null";
-      }
-      if (is_list) out_ += ']';
+    if (std::ranges::any_of(member.nodes, has_value)) {
+      TRY(write_each(member.name, member, is_list, write_value));
     }
-    if (std::none_of(nodes.begin(), nodes.end(), has_more)) return ok();
-    key('_' + std::string(member.name), has_begun);
-    if (is_list) out_ += '[';
-    for (const pugi::xml_node node : nodes) {
-      if (node != nodes.front()) out_ += ',';
-      if (has_more(node)) {
-        TRY(write_more(node, member.name, depth));
-      } else {
-        out_ += "null";
-      }
-    }
-    if (is_list) out_ += ']';
-    return ok();
+    if (std::ranges::none_of(member.nodes, has_more)) return ok();
+    return write_each('_' + std::string(member.name), member, is_list,
+                      [&](pugi::xml_node node) { return write_more(node, member.name, depth); });
   }
 
   Result<void> write_more(pugi::xml_node node, std::string_view name, std::size_t depth) {
+    if (!has_more(node)) {
+      out_ += "null";
+      return ok();
+    }
     for (const pugi::xml_node child : node.children()) {
       if (local_name(child) == "extension") continue;
       return wrong(child, "an element with a value may contain only extensions");
     }
     out_ += '{';
-    TRY(members(node, name, depth + 1, false));
-    out_ += '}';
-    return ok();
+    return finish_object(node, name, depth + 1);
   }
 
   /// The value in JSON. Where a number is expected, any other text is written as a text, so that
@@ -311,15 +300,14 @@ Result<std::string> fhir_xml_to_json(std::string_view text) {
   const pugi::xml_parse_result parsed = document.load_buffer(
       text.data(), text.size(), pugi::parse_default | pugi::parse_fragment, pugi::encoding_utf8);
   if (!parsed) {
-    return wrong_xml(text, static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0)),
+    return wrong_xml(text, parsed.offset,
                      std::string("not well-formed (") + parsed.description() + ")");
   }
   const pugi::xml_node root = document.document_element();
   // Without parse_fragment the parser would drop text outside of the root, such as another file.
   if (!root || root.next_sibling() || root.previous_sibling()) {
     const pugi::xml_node other = root.next_sibling() ? root.next_sibling() : document.first_child();
-    return wrong_xml(text,
-                     static_cast<std::size_t>(std::max<std::ptrdiff_t>(other.offset_debug(), 0)),
+    return wrong_xml(text, other.offset_debug(),
                      "there must be one root element, and no text outside of it");
   }
   JsonWriter writer(text);

@@ -142,8 +142,7 @@ class TreeBuilder {
 };
 
 Error wrong_kind(std::string_view place, std::string_view key, const char* expected) {
-  return fail(Errc::fhir_invalid,
-              std::string(place) + ": " + std::string(key) + " must be " + expected);
+  return invalid_at(place, std::string(key) + " must be " + expected);
 }
 
 }  // namespace
@@ -152,6 +151,12 @@ const JsonNode* JsonNode::find(std::string_view key) const {
   const auto it = std::find(keys.begin(), keys.end(), key);
   if (it == keys.end()) return nullptr;
   return &items[static_cast<std::size_t>(it - keys.begin())];
+}
+
+std::span<const JsonNode> JsonNode::items_of(std::string_view key) const {
+  const JsonNode* member = find(key);
+  if (member == nullptr) return {};
+  return member->items;
 }
 
 Result<JsonNode> parse_json(std::string_view text) {
@@ -196,8 +201,8 @@ Result<std::string> text_member(const JsonNode& object, std::string_view key, st
   if (node == nullptr) return std::string{};
   if (node->kind != JsonNode::Kind::text) return wrong_kind(place, key, "a text");
   if (node->text.size() > size_max) {
-    return fail(Errc::limit_exceeded, std::string(place) + ": " + std::string(key) +
-                                          " is longer than " + std::to_string(size_max) + " bytes");
+    return fail_at(Errc::limit_exceeded, place,
+                   std::string(key) + " is longer than " + std::to_string(size_max) + " bytes");
   }
   return node->text;
 }
@@ -207,7 +212,7 @@ Result<std::string> code_member(const JsonNode& object, std::string_view key, st
   TRY(std::string code, text_member(object, key, size_max, place));
   const auto visible = check_visible(code, key);
   if (visible) return code;
-  return fail(Errc::fhir_invalid, std::string(place) + ": " + visible.error().context);
+  return invalid_at(place, visible.error().context);
 }
 
 Result<std::string> number_member(const JsonNode& object, std::string_view key,

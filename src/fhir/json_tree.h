@@ -31,7 +31,14 @@ struct JsonNode {
 
   /// The value of a key; null if it is absent or this node is not an object.
   const JsonNode* find(std::string_view key) const;
+  /// The items of the value of a key, whatever its kind; empty if it is absent.
+  std::span<const JsonNode> items_of(std::string_view key) const;
 };
+
+/// As JsonNode::find(); null also if `node` is null.
+inline const JsonNode* member_in(const JsonNode* node, std::string_view key) {
+  return node == nullptr ? nullptr : node->find(key);
+}
 
 /// Parses a whole text of at most 4 GiB.
 /// Returns: Errc::bad_json with line and column of the error; Errc::limit_exceeded above the
@@ -41,8 +48,22 @@ Result<JsonNode> parse_json(std::string_view text);
 /// The text as a JSON string, with quotation marks and escapes.
 std::string json_quoted(std::string_view text);
 
-// Access to members of a given kind. `place` is the position in the file for errors, such as "entry
-// 12 (Claim)". All return Errc::fhir_invalid if the member exists but is of another kind.
+/// An error whose text begins with a position in the file, such as "entry 12 (Claim)".
+inline Error fail_at(Errc code, std::string_view place, const std::string& what) {
+  return fail(code, std::string(place) + ": " + what);
+}
+inline Error invalid_at(std::string_view place, const std::string& what) {
+  return fail_at(Errc::fhir_invalid, place, what);
+}
+/// The result, with the place in front of the text of its error.
+template <typename T>
+Result<T> with_place(std::string_view place, Result<T> result) {
+  if (result) return result;
+  return fail_at(result.error().code, place, result.error().context);
+}
+
+// Access to members of a given kind. All return Errc::fhir_invalid if the member exists but is of
+// another kind.
 
 /// The object with this key; null if absent.
 Result<const JsonNode*> object_member(const JsonNode& object, std::string_view key,

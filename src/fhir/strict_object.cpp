@@ -89,9 +89,7 @@ Result<std::uint64_t> StrictObject::whole(std::string_view key, std::uint64_t ma
 Result<std::uint64_t> StrictObject::amount(std::string_view key, unsigned minor_digits) {
   TRY(const JsonNode* found,
       member(key, JsonNode::Kind::text, "an amount as text, such as \"6000.00\""));
-  auto out = parse_amount(found->text, minor_digits);
-  if (!out) return fail(out.error().code, place(key) + ": " + out.error().context);
-  return out;
+  return with_place(place(key), parse_amount(found->text, minor_digits));
 }
 
 Result<std::uint32_t> StrictObject::ratio(std::string_view key) {

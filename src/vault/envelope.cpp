@@ -27,6 +27,34 @@ struct OpenWrap {
 /// key in freed memory.
 constexpr std::size_t kWrapBytesMax = 256;
 
+Result<crypto::Secret> decrypt_record(const contracts::RecordRef& record,
+                                      const Commitment& commitment, BytesView ciphertext,
+                                      BytesView wrap_content) {
+  OpenWrap wrap;
+  WrapContent& content = wrap.content;
+  Decoder decoder(wrap_content);
+  if (!decoder.value(content) || !decoder.finish()) {
+    return fail(Errc::cannot_open, "the wrap has no readable content; ask for it again");
+  }
+  if (content.record != record.record || content.record_version != record.version) {
+    return fail(Errc::wrong_record_version, "the wrap is of another record or version");
+  }
+  const Commitment made =
+      record_commitment(record, content.salt, content.plaintext_hash, crypto::sha256(ciphertext));
+  if (made != commitment) {
+    return fail(Errc::bad_commitment,
+                "salt, plaintext hash or ciphertext do not make the commitment on the chain");
+  }
+  const auto key = crypto::Secret::copy_of(content.data_key.view());
+  TRY(crypto::Secret plaintext, crypto::decrypt_stream(key, associated_data(record), ciphertext));
+  // secretstream does not commit to its key, so another key may open this ciphertext to another
+  // text. Only this check detects it.
+  if (crypto::sha256(plaintext.view()) != content.plaintext_hash) {
+    return fail(Errc::bad_commitment, "the opened text is not the one that was committed to");
+  }
+  return plaintext;
+}
+
 }  // namespace
 
 Commitment record_commitment(const contracts::RecordRef& record, const Salt& salt,
@@ -71,38 +99,6 @@ Result<SealedRecord> seal_record(const contracts::RecordRef& record, BytesView p
   crypto::wipe(encoded);
   return out;
 }
-
-namespace {
-
-Result<crypto::Secret> decrypt_record(const contracts::RecordRef& record,
-                                      const Commitment& commitment, BytesView ciphertext,
-                                      BytesView wrap_content) {
-  OpenWrap wrap;
-  WrapContent& content = wrap.content;
-  Decoder decoder(wrap_content);
-  if (!decoder.value(content) || !decoder.finish()) {
-    return fail(Errc::cannot_open, "the wrap has no readable content; ask for it again");
-  }
-  if (content.record != record.record || content.record_version != record.version) {
-    return fail(Errc::wrong_record_version, "the wrap is of another record or version");
-  }
-  const Commitment made =
-      record_commitment(record, content.salt, content.plaintext_hash, crypto::sha256(ciphertext));
-  if (made != commitment) {
-    return fail(Errc::bad_commitment,
-                "salt, plaintext hash or ciphertext do not make the commitment on the chain");
-  }
-  const auto key = crypto::Secret::copy_of(content.data_key.view());
-  TRY(crypto::Secret plaintext, crypto::decrypt_stream(key, associated_data(record), ciphertext));
-  // secretstream does not commit to its key, so another key may open this ciphertext to another
-  // text. Only this check detects it.
-  if (crypto::sha256(plaintext.view()) != content.plaintext_hash) {
-    return fail(Errc::bad_commitment, "the opened text is not the one that was committed to");
-  }
-  return plaintext;
-}
-
-}  // namespace
 
 Result<void> check_record(const contracts::RecordRef& record, const Commitment& commitment,
                           BytesView ciphertext, BytesView wrap_content) {

@@ -5,9 +5,9 @@ namespace {
 
 Error refuse(std::string why) { return fail(Errc::no_certified_release, std::move(why)); }
 
-/// The release content of a certified and applied release operation.
+/// The release content of a certified and applied operation that releases this grant.
 Result<contracts::RecordsRelease> applied_release(const CertifiedOperation& certified,
-                                                  const TrustRoot& trust) {
+                                                  const GrantId& grant, const TrustRoot& trust) {
   TRY(check_certified(certified, trust));
   auto operation = decode<ledger::Operation>(certified.leaf.operation);
   auto receipt = decode<ledger::Receipt>(certified.leaf.receipt);
@@ -17,6 +17,7 @@ Result<contracts::RecordsRelease> applied_release(const CertifiedOperation& cert
   if (receipt->status != ledger::ReceiptStatus::applied) {
     return refuse("the chain rejected the release");
   }
+  if (release->grant != grant) return refuse("the release is of another grant");
   return release;
 }
 
@@ -31,8 +32,7 @@ Result<ReleaseGate::Prepared> ReleaseGate::prepare(const GrantFacts& grant) {
 
 Result<Delivery> ReleaseGate::deliver(const CertifiedOperation& release, const GrantFacts& grant,
                                       const TrustRoot& trust) const {
-  TRY(const contracts::RecordsRelease content, applied_release(release, trust));
-  if (content.grant != grant.grant) return refuse("the release is of another grant");
+  TRY(const contracts::RecordsRelease content, applied_release(release, grant.grant, trust));
   auto wrap = store_.outgoing(grant.grant);
   if (!wrap && wrap.error().code == Errc::not_found) {
     return fail(Errc::not_found, "there is no wrap for this grant: it was received or has expired");
@@ -53,8 +53,8 @@ Result<Delivery> ReleaseGate::deliver(const CertifiedOperation& release, const G
 
 Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& grant,
                                  const TrustRoot& trust) {
-  TRY(const contracts::RecordsRelease content, applied_release(delivery.release, trust));
-  if (content.grant != grant.grant) return refuse("the release is of another grant");
+  TRY(const contracts::RecordsRelease content,
+      applied_release(delivery.release, grant.grant, trust));
   if (content.wrap_hash != delivery_hash(delivery.sealed_wrap) ||
       content.ciphertext_hash != crypto::sha256(delivery.ciphertext)) {
     return refuse("the release names other bytes");

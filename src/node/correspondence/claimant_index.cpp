@@ -22,18 +22,6 @@ Result<std::set<std::string>> lines(const LocalStore& store, const Table<Id, std
   return lines_of(text.value_or(""));
 }
 
-template <typename Id>
-Result<std::set<std::string>> add_lines(const LocalStore& store, Changes& changes,
-                                        const Table<Id, std::string>& table, const Id& id,
-                                        const std::set<std::string>& more) {
-  TRY(std::set<std::string> all, lines(store, table, id));
-  all.insert(more.begin(), more.end());
-  std::string text;
-  for (const std::string& line : all) text += line + "\n";
-  changes.put(table, id, text);
-  return all;
-}
-
 }  // namespace
 
 void ClaimantIndex::keep_number(const Hash& of, const std::string& person) const {
@@ -52,11 +40,13 @@ Result<std::string> ClaimantIndex::find_number(const Hash& of) const {
 Result<void> ClaimantIndex::keep_corrected(const EncounterId& stay,
                                            const std::vector<RecordId>& records,
                                            const std::string& person) const {
-  std::set<std::string> names;
+  TRY(std::set<std::string> names, lines(store_, kReplacedRecords, stay));
   for (const RecordId& record : records) names.insert(record.hex());
+  std::string text;
+  for (const std::string& name : names) text += name + "\n";
   Changes changes;
-  TRY(const std::set<std::string> all, add_lines(store_, changes, kReplacedRecords, stay, names));
-  for (const std::string& name : all) {
+  changes.put(kReplacedRecords, stay, text);
+  for (const std::string& name : names) {
     TRY(const RecordId record, RecordId::from_hex_text(name));
     changes.put(kLaterPersons, record, person + "\n");
   }

@@ -23,7 +23,6 @@ namespace baolian::node {
 namespace {
 
 using contracts::ClaimPhase;
-using contracts::ClaimsDecide;
 using contracts::ClaimState;
 using contracts::DecisionState;
 using contracts::Language;
@@ -241,7 +240,7 @@ contracts::ClaimsExplained LetterOutbox::explained(const Letter& letter, Languag
 }
 
 Result<Height> LetterOutbox::give(const LetterGiven& given) {
-  TRY(const ClaimState claim, claim_here(services_, given.claim));
+  TRY(claim_here(services_, given.claim));
   TRY(Letter letter, letter_of(given.claim, given.number));
   if (crypto::sha256(as_bytes(letter.text(given.language))) != given.receipt.text) {
     return fail(Errc::request_conflict, "the letter has changed meanwhile; ask for it again");

@@ -10,9 +10,9 @@
 #include <cerrno>
 #include <chrono>
 #include <thread>
-#include <utility>
 
 #include "core/assert.h"
+#include "core/file.h"
 
 namespace baolian::node {
 namespace {
@@ -20,43 +20,26 @@ namespace {
 constexpr auto kExitPollEvery = std::chrono::milliseconds(20);
 
 /// An anonymous file in memory. Unlike a pipe it never blocks the writer.
-class MemoryFile {
- public:
-  static Result<MemoryFile> of(BytesView bytes) {
-    MemoryFile out(::memfd_create("input", MFD_CLOEXEC));
-    if (out.fd_ < 0) return fail(Errc::io_failed, "no memory for a program's input");
-    while (!bytes.empty()) {
-      const ssize_t count = ::write(out.fd_, bytes.data(), bytes.size());
-      if (count < 0 && errno == EINTR) continue;
-      if (count <= 0) return fail(Errc::io_failed, "no memory for a program's input");
-      bytes = bytes.subspan(static_cast<std::size_t>(count));
-    }
-    if (::lseek(out.fd_, 0, SEEK_SET) != 0) {
-      return fail(Errc::io_failed, "a program's input cannot be read back");
-    }
-    return out;
+Result<files::Descriptor> memory_file(BytesView bytes) {
+  files::Descriptor out(::memfd_create("input", MFD_CLOEXEC));
+  if (!out.is_open() || !files::write_all(out.value(), bytes)) {
+    return fail(Errc::io_failed, "no memory for a program's input");
   }
-  ~MemoryFile() {
-    if (fd_ >= 0) ::close(fd_);
+  if (::lseek(out.value(), 0, SEEK_SET) != 0) {
+    return fail(Errc::io_failed, "a program's input cannot be read back");
   }
-  MemoryFile(MemoryFile&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
-  MemoryFile& operator=(MemoryFile&&) = delete;
-  int fd() const { return fd_; }
-
- private:
-  explicit MemoryFile(int fd) : fd_(fd) {}
-  int fd_;
-};
+  return out;
+}
 
 /// Starts the program in its own process group, with default signals and only its input open.
-Result<pid_t> start_program(const std::vector<std::string>& command, const MemoryFile& input) {
+Result<pid_t> start_program(const std::vector<std::string>& command, int input) {
   std::vector<char*> arguments;
   for (const std::string& one : command) arguments.push_back(const_cast<char*>(one.c_str()));
   arguments.push_back(nullptr);
 
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_adddup2(&files, input.fd(), STDIN_FILENO);
+  ::posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
   // Discard the output: it may contain personal data.
   ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
   ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
@@ -96,8 +79,8 @@ Result<void> judge_exit(int status) {
 Result<void> run_program(const std::vector<std::string>& command, BytesView input,
                          std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
   ASSERT(!command.empty());
-  TRY(const MemoryFile file, MemoryFile::of(input));
-  TRY(const pid_t pid, start_program(command, file));
+  TRY(const files::Descriptor file, memory_file(input));
+  TRY(const pid_t pid, start_program(command, file.value()));
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
   while (true) {
     int status = 0;

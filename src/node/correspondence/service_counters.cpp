@@ -13,23 +13,13 @@ using ledger::InstitutionKind;
 /// Whether the institution's node can sign for persons: it has a valid system member of role
 /// attestor, and the chain accepts attestors of institutions of its kind.
 bool speaks_for_persons(const MembersNow& members, const ledger::Institution& institution) {
-  const auto& attesting = members.attestor_kinds;
-  const bool counts = std::any_of(
-      institution.kinds.begin(), institution.kinds.end(), [&](const InstitutionKind kind) {
-        return std::find(attesting.begin(), attesting.end(), kind) != attesting.end();
-      });
-  return counts && std::any_of(institution.members.begin(), institution.members.end(),
-                               [&](const ledger::Member& one) {
-                                 const auto member = member_of_key(members.state, one.signing_key);
-                                 return member && member->has(ledger::Role::attestor) &&
-                                        member->member.kind == ledger::MemberKind::system &&
-                                        member->is_valid_at(members.now);
-                               });
-}
-
-bool is_bureau(const ledger::Institution& institution) {
-  return std::find(institution.kinds.begin(), institution.kinds.end(),
-                   InstitutionKind::medical_insurance) != institution.kinds.end();
+  const auto& kinds = institution.kinds;
+  if (std::ranges::find_first_of(kinds, members.attestor_kinds) == kinds.end()) return false;
+  return std::ranges::any_of(institution.members, [&](const ledger::Member& one) {
+    const auto member = member_of_key(members.state, one.signing_key);
+    return member && member->has(ledger::Role::attestor) &&
+           member->member.kind == ledger::MemberKind::system && member->is_valid_at(members.now);
+  });
 }
 
 }  // namespace
@@ -71,7 +61,7 @@ ServiceCounters service_counters(const MembersNow& members, const InstitutionId&
       out.papers.hospital = true;
       out.letters.hospital = rules.counters_give_letters;
     }
-    if (!is_bureau(one)) continue;
+    if (std::ranges::count(one.kinds, InstitutionKind::medical_insurance) == 0) continue;
     const std::string name = institution_name(members.state, one.id);
     if (speaks && out.requests.bureau.empty()) out.requests.bureau = name;
     if (!out.papers.bureau.empty()) continue;

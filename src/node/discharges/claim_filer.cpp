@@ -150,10 +150,8 @@ std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
     const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
     const bool covers = is_effective(consent, now) && is_wanted &&
                         terms.grantee == subject.audience &&
-                        std::binary_search(terms.purposes.begin(), terms.purposes.end(),
-                                           contracts::Purpose::hpaymt) &&
-                        std::binary_search(terms.classes.begin(), terms.classes.end(),
-                                           contracts::RecordClass::bill) &&
+                        std::ranges::binary_search(terms.purposes, use.purpose) &&
+                        std::ranges::binary_search(terms.classes, use.record_class) &&
                         terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
     if (!covers || (terms.encounter && !is_of_stay)) return;
     const auto attestor = contracts::find_institution(services_.state(), consent.attested_by);

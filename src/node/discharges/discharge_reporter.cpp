@@ -11,7 +11,6 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "core/clock.h"
-#include "core/normalized_text.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
@@ -49,13 +48,18 @@ bool is_duplicate(const std::string& code) {
          code == contracts::code_name(contracts::Code::encounter_already_reported);
 }
 
+void reject(DischargeOutcome& outcome, contracts::Code code, std::string message) {
+  outcome.outcome = "rejected";
+  outcome.code = std::string(contracts::code_name(code));
+  outcome.message = std::move(message);
+}
+
 /// The result for a correction that came after an insurer had decided on a claim of the stay.
 void refuse_late(DischargeOutcome& outcome) {
-  outcome.outcome = "rejected";
-  outcome.code = std::string(contracts::code_name(contracts::Code::payable_already_decided));
-  outcome.message =
-      "the stay was reported with other content, and an insurer has decided on it. The correction "
-      "is not taken; the insurers see that there is one, and their staff speaks with you";
+  reject(outcome, contracts::Code::payable_already_decided,
+         "the stay was reported with other content, and an insurer has decided on it. The "
+         "correction is not taken; the insurers see that there is one, and their staff speaks "
+         "with you");
 }
 
 fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base_cost_item) {
@@ -131,13 +135,13 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
   return out;
 }
 
-/// The result for a bill that this node refuses because of another reported stay.
-DischargeOutcome refuse_reported(const std::string& number, std::string message) {
-  DischargeOutcome out;
-  out.encounter_number = number;
-  out.outcome = "rejected";
-  out.code = std::string(contracts::code_name(contracts::Code::encounter_already_reported));
-  out.message = std::move(message);
+/// The stay of a bill, without its records.
+UnfiledEncounter stay_without_records(const EncounterId& id, const contracts::ClaimPayload& bill) {
+  UnfiledEncounter out;
+  out.encounter = id;
+  out.person = vault::normalize_person_id(bill.person.value);
+  out.admitted_day = bill.admitted_day;
+  out.discharged_day = bill.discharged_day;
   return out;
 }
 
@@ -212,12 +216,21 @@ struct DischargeReporter::Prepared {
   contracts::ClaimsReport report;
   std::vector<ledger::Operation> operations;  // registrations first, the report last
   std::vector<std::string> problems;
-  std::string encounter_number;
   std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
   Commitment corrected_list;            ///< the record list of that report
   RecordId corrected_bill;              ///< and its bill
   BillHashes hashes;
   bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
+
+  /// Puts the operation that takes back the earlier report before all others.
+  void amend(const EarlierReport& earlier) {
+    corrects = earlier.encounter;
+    corrected_list = earlier.state.record_list;
+    corrected_bill = earlier.state.payload.record;
+    const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
+    operations.insert(operations.begin(),
+                      contracts::make_operation(amendment, crypto::random_id<RequestId>()));
+  }
 };
 
 Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
@@ -228,7 +241,6 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   contracts::ClaimPayload& payload = discharge.payload;
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
-  out.encounter_number = payload.encounter_number;
   out.hashes = hashes;
   for (const auto& problem : payload.problems)
     out.problems.push_back(contracts::problem_text(problem));
@@ -239,10 +251,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
       vault::seal_record(bundle, as_bytes(discharge.source_bundle)));
   TRY(services_.records.put(sealed_bundle));
 
-  out.stay.encounter = contracts::encounter_id(services_.self, place.tag);
-  out.stay.person = vault::normalize_person_id(payload.person.value);
-  out.stay.admitted_day = payload.admitted_day;
-  out.stay.discharged_day = payload.discharged_day;
+  out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   out.stay.list_salt = crypto::new_salt();
   out.stay.records = {bundle};
   out.stay.record_commitments = {sealed_bundle.commitment};
@@ -276,14 +285,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     TRY(report.disclosure, filings_.disclose(out.stay));
     out.operations = filings_.registrations(out.stay);
   }
-  if (is_correction) {
-    out.corrects = earlier->encounter;
-    out.corrected_list = earlier->state.record_list;
-    out.corrected_bill = earlier->state.payload.record;
-    const contracts::ClaimsAmendDischarge amendment{{}, earlier->encounter};
-    out.operations.insert(out.operations.begin(),
-                          contracts::make_operation(amendment, crypto::random_id<RequestId>()));
-  }
+  if (is_correction) out.amend(*earlier);
   out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, arrived);
   stores_.stays.keep(out.stay);
@@ -339,11 +341,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   for (const auto& claim : earlier.claims) {
     out.claims.push_back({claim.id, claim.state.insurer()});
   }
-  UnfiledEncounter stay;
-  stay.encounter = earlier.encounter;
-  stay.person = vault::normalize_person_id(payload.person.value);
-  stay.admitted_day = payload.admitted_day;
-  stay.discharged_day = payload.discharged_day;
+  const UnfiledEncounter stay = stay_without_records(earlier.encounter, payload);
   out.outcome = !out.claims.empty()                 ? "filed"
                 : filings_.find(stay).lacks_consent ? "invited"
                                                     : "unfiled";
@@ -376,13 +374,8 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
 Result<DischargeReporter::Prepared> DischargeReporter::take_back(
     const EarlierReport& earlier, const contracts::ClaimPayload& bill, const Hash& hash) const {
   Prepared out;
-  out.encounter_number = bill.encounter_number;
-  out.corrects = earlier.encounter;
-  out.corrected_list = earlier.state.record_list;
-  out.corrected_bill = earlier.state.payload.record;
   out.hashes.bill = hash;
-  const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
-  out.operations = {contracts::make_operation(amendment, crypto::random_id<RequestId>())};
+  out.amend(earlier);
   TRY(keep_earlier(earlier, vault::normalize_person_id(bill.person.value)));
   return out;
 }
@@ -400,10 +393,9 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   out.outcome.encounter_number = number;
   out.is_settled = true;
   if (place.is_ambiguous) {
-    out.outcome =
-        refuse_reported(number,
-                        "the bill may correct either of two stays with this number; check "
-                        "its person, days and invoice number");
+    reject(out.outcome, contracts::Code::encounter_already_reported,
+           "the bill may correct either of two stays with this number; check its person, days and "
+           "invoice number");
     return out;
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
@@ -434,7 +426,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   if (can_correct) others.corrected.insert(stay);
   if (!is_known || others.bills.contains(hashes.stripped)) {
     if (const auto why = copy_message(bill, hashes, stay, others); !why.empty()) {
-      out.outcome = refuse_reported(number, why);
+      reject(out.outcome, contracts::Code::encounter_already_reported, why);
       if (!can_correct) return out;
       TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
       out.prepared.is_copy = true;
@@ -533,10 +525,8 @@ class DischargeReporter::Turn {
               reporter.stores_.reported.find_copy(discharge.payload, stripped, {}, {})) {
         tags_.insert(stay_tag(reporter.services_, *original));
       }
-      for (const contracts::Invoice& invoice : discharge.payload.invoices) {
-        const auto tags = invoice_spellings(reporter.services_, invoice.code, invoice.number);
-        if (!tags.empty()) tags_.insert(tags.back());
-      }
+      const auto invoices = coded_invoices(reporter.services_, discharge.payload);
+      tags_.insert(invoices.begin(), invoices.end());
     }
     std::unique_lock lock(reporter_.mutex_);
     has_begun_ = reporter_.ended_.wait_for(lock, kTurnMax, [this] {
@@ -577,12 +567,11 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
 /// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
 Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   auto out = report_once(source);
-  const auto was_overtaken = [](const DischargeOutcome& one) { return one.was_overtaken; };
-  if (!out || std::none_of(out->outcomes.begin(), out->outcomes.end(), was_overtaken)) return out;
+  if (!out || std::ranges::none_of(out->outcomes, &DischargeOutcome::was_overtaken)) return out;
   TRY(DischargeReport again, report_once(source));
   if (again.outcomes.size() != out->outcomes.size()) return out;
   for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
-    if (was_overtaken(out->outcomes[i])) out->outcomes[i] = std::move(again.outcomes[i]);
+    if (out->outcomes[i].was_overtaken) out->outcomes[i] = std::move(again.outcomes[i]);
   }
   return out;
 }
@@ -636,8 +625,7 @@ void DischargeReporter::send_unsent() {
     // An older file may correct the stay that has an invoice of this one by mistake. So this file
     // has a second turn after all older ones.
     const auto is_taken = [](const DischargeOutcome& one) { return is_duplicate(one.code); };
-    if (report && i + 1 < count &&
-        std::any_of(report->outcomes.begin(), report->outcomes.end(), is_taken)) {
+    if (report && i + 1 < count && std::ranges::any_of(report->outcomes, is_taken)) {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
       continue;
     }
@@ -715,7 +703,6 @@ void DischargeReporter::settle(const Prepared& prepared,
                                const std::vector<OperationOutcome>& outcomes,
                                DischargeOutcome& result) {
   const OperationOutcome& reported = outcomes.back();
-  result.encounter_number = prepared.encounter_number;
   result.payload = prepared.report.payload.record;
   result.problems = prepared.problems;
   result.height = reported.height;

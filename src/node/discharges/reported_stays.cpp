@@ -20,6 +20,14 @@ namespace keys = contracts::keys;
 
 constexpr std::size_t kReportsOfBlockMax = 100'000;
 
+/// A row that cannot be read counts as missing.
+template <typename Key, typename Value>
+std::optional<Value> kept_row(const Services& services, const Table<Key, Value>& table,
+                              const Key& key) {
+  auto row = services.store.get(table, key);
+  return row ? *std::move(row) : std::nullopt;
+}
+
 /// The name does not show the number or the sign: it depends on a key of this node.
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
   const std::string text = normalized(number) + "\n" + sign;
@@ -44,17 +52,6 @@ bool has_moved(const Services& services, const EncounterTag& tag, const StayFact
 
 Salt identifier_name(const Services& services, const std::string& key) {
   return name_of(services, "", "identifier\n" + key);
-}
-
-/// One spelling of each invoice that has a code.
-std::vector<InvoiceTag> coded_invoices(const Services& services,
-                                       const contracts::ClaimPayload& bill) {
-  std::vector<InvoiceTag> out;
-  for (const contracts::Invoice& invoice : bill.invoices) {
-    const auto tags = invoice_spellings(services, invoice.code, invoice.number);
-    if (!tags.empty()) out.push_back(tags.back());
-  }
-  return out;
 }
 
 /// A name for each Likeness: a stay that is like this bill has one of them too.
@@ -88,11 +85,6 @@ std::vector<EncounterTag> stays_named(const Services& services, const Salt& name
   return out;
 }
 
-std::optional<StayTimes> times_of(const Services& services, const Commitment& record_list) {
-  const auto kept = services.store.get(kStayTimes, record_list);
-  return kept ? *kept : std::nullopt;
-}
-
 OtherVersion row_of(const StayFacts& facts, TimeMs until) {
   return {{},
           until,
@@ -117,8 +109,8 @@ StayFacts facts_of_row(const Services& services, const OtherVersion& row) {
 
 /// The report of a stay that its last correction was to replace. Of a void stay, its last report.
 std::optional<StayFacts> last_corrected(const Services& services, const EncounterId& stay) {
-  const auto row = services.store.get(kCorrectedReports, stay);
-  return row && *row ? std::optional(facts_of_row(services, **row)) : std::nullopt;
+  const auto row = kept_row(services, kCorrectedReports, stay);
+  return row ? std::optional(facts_of_row(services, *row)) : std::nullopt;
 }
 
 /// Whether an outdated version comes again, or one whose days have moved. If a correction gave the
@@ -152,6 +144,7 @@ bool was_refused(const Services& services, const contracts::EncounterState& repo
          });
 }
 
+/// Also those that have ended.
 std::vector<EarlierReport::Claim> claims_of(const Services& services,
                                             const EncounterId& encounter) {
   std::vector<EarlierReport::Claim> out;
@@ -160,7 +153,7 @@ std::vector<EarlierReport::Claim> claims_of(const Services& services,
     const auto pointer = decode<contracts::ClaimPointer>(row.value);
     const auto claim = pointer ? contracts::find_claim(services.state(), pointer->claim)
                                : std::optional<contracts::ClaimState>();
-    if (claim && !contracts::is_over(claim->phase)) out.push_back({pointer->claim, *claim});
+    if (claim) out.push_back({pointer->claim, *claim});
   }
   return out;
 }
@@ -178,7 +171,8 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
     const EncounterId stay = contracts::encounter_id(services.self, tag);
     const auto reported = contracts::find_encounter(services.state(), stay);
     const auto whose = ClaimantIndex(services.store).find(stay);
-    const auto times = reported ? times_of(services, reported->record_list) : std::nullopt;
+    const auto times =
+        reported ? kept_row(services, kStayTimes, reported->record_list) : std::nullopt;
     if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
   }
   return newest.second;
@@ -213,17 +207,17 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
 }
 
 void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay) const {
-  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
-  if (!kept || !*kept || (*kept)->encounter != stay) return;
+  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
+  if (!kept || kept->encounter != stay) return;
   if (report_of(stay) || is_version(stripped, stay)) return;
   services_.store.put(kStaysOfBills, copy_name(stripped), KeptStay());
 }
 
 bool ReportedStays::is_version(const Hash& stripped, const EncounterId& stay) const {
-  const std::vector<EncounterTag> tags = stays_named(services_, copy_name(stripped));
-  return std::any_of(tags.begin(), tags.end(), [&](const EncounterTag& tag) {
-    return contracts::encounter_id(services_.self, tag) == stay;
-  });
+  return std::ranges::any_of(stays_named(services_, copy_name(stripped)),
+                             [&](const EncounterTag& tag) {
+                               return contracts::encounter_id(services_.self, tag) == stay;
+                             });
 }
 
 void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
@@ -261,8 +255,7 @@ void ReportedStays::keep_corrected(const EarlierReport& report) const {
 }
 
 bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) const {
-  const auto last = services_.store.get(kLateBills, report.state.record_list);
-  return last && *last == bill;
+  return kept_row(services_, kLateBills, report.state.record_list) == bill;
 }
 
 void ReportedStays::keep_late_bill(const Commitment& record_list, const Hash& bill) const {
@@ -278,9 +271,9 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
                                                     const StaysOfFile& file) const {
   const auto in_file = file.bills.find(stripped);
   if (in_file != file.bills.end()) return in_file->second;
-  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
-  if (!kept || !*kept) return std::nullopt;
-  const KeptStay& stay = **kept;
+  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
+  if (!kept) return std::nullopt;
+  const KeptStay& stay = *kept;
   if (stay.encounter.is_zero() || stay.encounter == own) return std::nullopt;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   const auto present = reported ? facts_of_report(stay.encounter, *reported)
@@ -332,13 +325,15 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   if (!state) return std::nullopt;
   out.state = *std::move(state);
   out.claims = claims_of(services_, out.encounter);
+  std::erase_if(out.claims,
+                [](const auto& claim) { return contracts::is_over(claim.state.phase); });
   for (const EarlierReport::Claim& claim : out.claims) {
     const bool can_end = contracts::is_readable(claim.state) && claim.state.reviews == 0;
     out.has_decision = out.has_decision || !can_end;
   }
-  out.bill = kept_bill(out.state.record_list);
-  const auto arrived = services_.store.get(kArrivals, out.state.record_list);
-  out.arrived = arrived && *arrived ? **arrived : out.state.reported_at;
+  if (const auto kept = kept_row(services_, kBills, out.state.record_list)) out.bill = kept->bill;
+  out.arrived =
+      kept_row(services_, kArrivals, out.state.record_list).value_or(out.state.reported_at);
   // Lost after the last backup. No insurer can get the bill, or no claim can be filed. So a new
   // report replaces it, whatever it says.
   const bool has_bill =
@@ -351,21 +346,16 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   return out;
 }
 
-std::optional<Hash> ReportedStays::kept_bill(const Commitment& record_list) const {
-  const auto kept = services_.store.get(kBills, record_list);
-  return kept && *kept ? std::optional((*kept)->bill) : std::nullopt;
-}
-
 StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
                                          const contracts::EncounterState& reported) const {
   StayFacts out;
-  if (const auto times = times_of(services_, reported.record_list)) {
+  if (const auto times = kept_row(services_, kStayTimes, reported.record_list)) {
     set_times(services_, *times, out);
   }
   out.invoices = {reported.invoices.begin(), reported.invoices.end()};
-  if (const auto kept = services_.store.get(kBills, reported.record_list); kept && *kept) {
-    out.bill = (*kept)->bill;
-    out.stripped = (*kept)->stripped;
+  if (const auto kept = kept_row(services_, kBills, reported.record_list)) {
+    out.bill = kept->bill;
+    out.stripped = kept->stripped;
   }
   const auto stay = stays_.find(reported.record_list, encounter, reported.lapses_at);
   out.has_days = stay.has_value() || out.times.has_value();
@@ -496,11 +486,11 @@ Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const
   const auto earlier = find_by_identifier(discharge);
   if (!earlier || place_of(bill, {}, now).earlier) return ok();
   const Hash stripped = facts_of_report(earlier->encounter, earlier->state).stripped;
-  const auto kept = services_.store.get(kStaysOfBills, copy_name(stripped));
-  const bool is_named = kept && *kept && (*kept)->encounter == earlier->encounter;
+  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
+  const bool is_named = kept && kept->encounter == earlier->encounter;
   return fail(Errc::fhir_invalid,
               "this stay may have been reported " +
-                  (is_named ? "as stay " + (*kept)->number : "under another number") +
+                  (is_named ? "as stay " + kept->number : "under another number") +
                   ": both share the person, a day and an identifier. If it is "
                   "another stay, send it with a number of its own and no other identifier. " +
                   to_correct(*earlier, "send it under that number"));
@@ -518,8 +508,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
     const auto spellings = invoice_spellings(services_, code, invoice.number);
     if (reported || spellings.empty()) return tag;
     // A report with another spelling may be on its way: of this file, or from before a restart.
-    const auto sent = services_.store.get(kSentInvoices, spellings.back());
-    return sent && *sent ? **sent : tag;
+    return kept_row(services_, kSentInvoices, spellings.back()).value_or(tag);
   }
   const InvoiceTag further = further_invoice_tag(services_, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;
@@ -539,13 +528,8 @@ std::vector<RecordId> ReportedStays::records_of(const EarlierReport& report) con
   if (stay) {
     for (const contracts::RecordRef& document : stay->records) out.push_back(document.record);
   }
-  const Bytes prefix = keys::encounter_claims(report.encounter);
-  for (const auto& row : services_.state().scan(prefix, prefix, contracts::kAmendedClaimsMax)) {
-    const auto pointer = decode<contracts::ClaimPointer>(row.value);
-    const auto claim = pointer ? contracts::find_claim(services_.state(), pointer->claim)
-                               : std::optional<contracts::ClaimState>();
-    if (!claim) continue;
-    for (const contracts::RecordRef& paper : claim->supplements) out.push_back(paper.record);
+  for (const EarlierReport::Claim& claim : claims_of(services_, report.encounter)) {
+    for (const contracts::RecordRef& paper : claim.state.supplements) out.push_back(paper.record);
   }
   return out;
 }

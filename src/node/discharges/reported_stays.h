@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -122,7 +121,6 @@ class ReportedStays {
                        TimeMs arrived) const;
   StayFacts facts_of_report(const EncounterId& encounter,
                             const contracts::EncounterState& reported) const;
-  std::optional<Hash> kept_bill(const Commitment& record_list) const;
   Salt copy_name(const Hash& stripped_bill) const;
 
   const Services& services_;

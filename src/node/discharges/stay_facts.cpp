@@ -134,6 +134,16 @@ std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill) {
   return out;
 }
 
+std::vector<InvoiceTag> coded_invoices(const Services& services,
+                                       const contracts::ClaimPayload& bill) {
+  std::vector<InvoiceTag> out;
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto tags = invoice_spellings(services, invoice.code, invoice.number);
+    if (!tags.empty()) out.push_back(tags.back());
+  }
+  return out;
+}
+
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
   StayFacts out;
   out.person = vault::normalize_person_id(bill.person.value);

@@ -20,6 +20,10 @@ BillHashes hashes_of(const contracts::ClaimPayload& bill);
 /// not get the number of the stay before it.
 std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill);
 
+/// One spelling of each invoice that has a code.
+std::vector<InvoiceTag> coded_invoices(const Services& services,
+                                       const contracts::ClaimPayload& bill);
+
 /// What is known of the bill of a stay.
 struct StayFacts {
   std::string person;  ///< normalized id; empty: person and days are not known

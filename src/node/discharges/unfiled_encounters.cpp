@@ -109,8 +109,7 @@ std::vector<UnfiledEncounter> UnfiledEncounters::of_subject(
   const auto rows = store_.scan_of(kStaysOfPersons, hash_of(subject), LocalStore::kAllRows);
   if (!rows) return out;
   for (const auto& row : *rows) {
-    const auto stay = store_.get(kStays, row.key.second);
-    if (stay && *stay) out.push_back(**stay);
+    if (auto stay = waiting(row.key.second)) out.push_back(*std::move(stay));
   }
   return out;
 }

@@ -120,10 +120,7 @@ void BillDeposits::begin(const GrantId& id, const Missing& missing) {
     const auto keeper = choose_keeper(missing.grant);
     if (!keeper) return;
     what.to = *keeper;
-    what.load = [this, id]() -> std::optional<Bytes> {
-      const auto delivery = release_.delivery_of(id);
-      return delivery ? std::optional(encode(*delivery)) : std::nullopt;
-    };
+    what.load = [this, id] { return release_.delivery_of(id); };
     what.encode = [claim = missing.claim](DeliveryPart part) {
       return encode(
           DepositPart{{}, claim, part.grant, part.index, part.count, std::move(part.bytes)});

@@ -84,10 +84,7 @@ void RecordSender::on_released(const contracts::Released& event, Height height,
   const auto view = grant_view(services_.state(), event.grant);
   if (!view) return;  // ended since
   released_[event.grant] = {height, leaf};
-  const auto load = [this, grant = event.grant]() -> std::optional<Bytes> {
-    const auto delivery = delivery_of(grant);
-    return delivery ? std::optional(encode(*delivery)) : std::nullopt;
-  };
+  const auto load = [this, grant = event.grant] { return delivery_of(grant); };
   deliveries_.add(event.grant,
                   {view->grant.reader, load, [](const DeliveryPart& part) { return encode(part); }},
                   steady_ms());
@@ -98,15 +95,15 @@ void RecordSender::on_received(const contracts::Received& event) {
   if (released_.erase(event.grant) > 0) gate_.forget(event.grant);
 }
 
-std::optional<vault::Delivery> RecordSender::delivery_of(const GrantId& grant) const {
+std::optional<Bytes> RecordSender::delivery_of(const GrantId& grant) const {
   const auto place = released_.find(grant);
   const auto view = grant_view(services_.state(), grant);
   if (place == released_.end() || !view) return std::nullopt;
   const auto release =
       certified_operation(services_.chain, place->second.height, place->second.leaf);
   if (!release) return std::nullopt;
-  auto delivery = gate_.deliver(*release, view->facts, services_.trust());
-  return delivery ? std::optional(*std::move(delivery)) : std::nullopt;
+  const auto delivery = gate_.deliver(*release, view->facts, services_.trust());
+  return delivery ? std::optional(encode(*delivery)) : std::nullopt;
 }
 
 Height RecordSender::oldest_open() const {

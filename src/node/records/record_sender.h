@@ -33,8 +33,8 @@ class RecordSender {
   void resend();
   /// The height before the oldest release without confirmation; the largest height if none.
   Height oldest_open() const;
-  /// The delivery for an open release; nullopt if this node cannot make it.
-  std::optional<vault::Delivery> delivery_of(const GrantId& grant) const;
+  /// The canonical vault::Delivery for an open release; nullopt if this node cannot make it.
+  std::optional<Bytes> delivery_of(const GrantId& grant) const;
 
  private:
   void release(const GrantId& grant);
