@@ -1,14 +1,11 @@
 #include "node/api/api_attestation.h"
 
-#include <algorithm>
-
 #include "contracts/state.h"
 #include "core/clock.h"
 #include "crypto/hash.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
-#include "node/records/record_access.h"
 
 namespace baolian::node {
 
@@ -125,17 +122,12 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
     return api::bad_body("the person is under 18: name the guardian who agrees (--guardian)");
   }
   if (authorization.act == AttestedAct::register_key) {
-    TRY(const std::string key, api::text(call.body, "key"));
-    TRY(const PublicKey named, api::id_from<PublicKey>(key, "'key'"));
+    TRY(const PublicKey named, api::id_member<PublicKey>(call.body, "key"));
     authorization.used_for = crypto::sha256(named.view());
   }
   authorization.officer = call.member.member.id;
-  TRY(services_.access.staff_log().add({services_.clock(),
-                                        call.member.member.id,
-                                        "consent authorize",
-                                        person->number,
-                                        guardian ? "guardian " + *guardian : "",
-                                        {}}));
+  TRY(api::log_action(services_, call.member, "consent authorize", person->number,
+                      guardian ? "guardian " + *guardian : ""));
   TRY(const std::string code, client_.attestor().give_code(authorization));
   return json{{"code", code},
               {"for", std::string(enum_name(authorization.act))},
@@ -151,8 +143,7 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
 
 Result<std::string> AttestationApi::take_list(const ApiCall& call) {
   TRY(client_.attestor().require_key());
-  const auto own = contracts::find_institution(services_.state(), services_.self);
-  if (!own || !own->is(ledger::InstitutionKind::medical_insurance)) {
+  if (!api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
     return fail(Errc::not_authorized, "only the medical-insurance bureau's own lists count");
   }
   AgreedListHead head;
@@ -165,15 +156,14 @@ Result<std::string> AttestationApi::take_list(const ApiCall& call) {
   if (agreed_on != 0) head.agreed_at = api::day_start(services_, agreed_on);
   head.taken_at = client_.attestor().newest_block();
   head.officer = call.member.member.id;
-  const auto persons = call.body.find("persons");
-  const bool is_list = persons != call.body.end() && persons->is_array() && !persons->empty() &&
-                       persons->size() <= AgreedLists::kPersonsOfPartMax;
+  const json& persons = api::list_member(call.body, "persons");
+  const bool is_list = !persons.empty() && persons.size() <= AgreedLists::kPersonsOfPartMax;
   if (!is_list) return api::bad_body("'persons' must be a list of 1 to 100,000 numbers");
   const InstitutionId audience = api::audience_of(services_.state(), head.scope.grantee);
   std::vector<contracts::SubjectId> subjects;
   json refused = json::array();
-  for (std::size_t i = 0; i < persons->size(); ++i) {
-    const json& item = (*persons)[i];
+  for (std::size_t i = 0; i < persons.size(); ++i) {
+    const json& item = persons[i];
     const auto person = read_person_number(item.is_string() ? item.get<std::string>() : "",
                                            services_.genesis.person_id_systems);
     if (!person) {
@@ -185,12 +175,9 @@ Result<std::string> AttestationApi::take_list(const ApiCall& call) {
   }
   std::size_t different = 0;
   if (!subjects.empty()) {
-    TRY(services_.access.staff_log().add({services_.clock(),
-                                          call.member.member.id,
-                                          "consent agreed",
-                                          institution_name(services_.state(), head.scope.grantee),
-                                          "list of " + std::to_string(subjects.size()) + " persons",
-                                          {}}));
+    TRY(api::log_action(services_, call.member, "consent agreed",
+                        institution_name(services_.state(), head.scope.grantee),
+                        "list of " + std::to_string(subjects.size()) + " persons"));
     TRY(different, client_.attestor().lists().add(std::move(head), subjects));
   }
   return json{{"taken", subjects.size()}, {"persons", different}, {"refused", refused}}.dump();
@@ -231,8 +218,7 @@ Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
   TRY(client_.attestor().require_key());
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(std::optional<api::Written<contracts::ConsentRegisterKey>> written,
-      api::written_before<contracts::ConsentRegisterKey>(services_, id));
+  TRY(auto written, api::written_before<contracts::ConsentRegisterKey>(services_, id));
   if (!written) {
     TRY(const PublicKey key, api::id_from<PublicKey>(call.path[2], "the key"));
     TRY(const RegisteredKey registered, find_key(services_.state(), key));
@@ -254,12 +240,9 @@ Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
                         shown(forms).forms.front()));
     ledger::Operation operation = contracts::make_operation(content, id);
     operation.cosignatures.push_back(AttestationClient::own(services_, operation));
-    auto outcome = api::send(services_, std::move(operation));
-    if (!outcome) {
-      return api::log_refusal(services_, call.member, "consent remove-key", key.hex(),
-                              outcome.error());
-    }
-    written = {*std::move(outcome), content, /*repeated=*/false};
+    TRY(auto outcome,
+        api::send_logged(call, "consent remove-key", key.hex(), std::move(operation)));
+    written = {std::move(outcome), content, /*repeated=*/false};
   }
   return api::write_fields(*written, watch.ms()).dump();
 }

@@ -1,5 +1,4 @@
 // Policies after their enrolment: confirming consents, and cover that starts in the past.
-#include <algorithm>
 #include <map>
 #include <set>
 
@@ -12,8 +11,6 @@
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
-#include "node/base/staff_log.h"
-#include "node/records/record_access.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -53,7 +50,6 @@ class OpenPolicies {
     }
   }
   bool has_found(const PolicyId& id) const { return found_.contains(id); }
-  std::size_t found() const { return found_.size(); }
 
   ShownForms forms;
 
@@ -67,11 +63,7 @@ class OpenPolicies {
 Result<std::map<std::string, std::string>> read_codes_of_persons(const Services& services,
                                                                  const json& body) {
   std::map<std::string, std::string> out;
-  const auto list = body.find("codes");
-  if (list == body.end()) return out;
-  if (!list->is_array()) return api::bad_body("'codes' must be a list");
-  for (const json& item : *list) {
-    if (!item.is_object()) return api::bad_body("each of 'codes' must be an object");
+  for (const json& item : api::list_member(body, "codes")) {
     TRY(const std::string person, api::known_person(services, item));
     auto code = api::read_one_time_code(item);
     if (!code) {
@@ -84,14 +76,12 @@ Result<std::map<std::string, std::string>> read_codes_of_persons(const Services&
 
 Result<std::set<PolicyId>> read_policies(const json& body) {
   std::set<PolicyId> out;
-  const auto list = body.find("policies");
-  if (list == body.end()) return out;
-  if (!list->is_array() || list->size() > kPoliciesOfCall) {
+  const json& list = api::list_member(body, "policies");
+  if (list.size() > kPoliciesOfCall) {
     return api::bad_body("'policies' must be a list of at most 1,000 ids");
   }
-  for (const json& item : *list) {
-    TRY(const PolicyId id,
-        api::id_from<PolicyId>(item.is_string() ? item.get<std::string>() : "", "each policy"));
+  for (const json& item : list) {
+    TRY(const PolicyId id, api::id_from<PolicyId>(item.get<std::string>(), "each policy"));
     out.insert(id);
   }
   return out;
@@ -197,21 +187,14 @@ Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
 }
 
 Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
-  TRY(const std::string institution, api::text(call.body, "institution"));
-  TRY(const InstitutionId insurer, api::id_from<InstitutionId>(institution, "'institution'"));
-  TRY(const std::string content, api::text(call.body, "content_base64"));
-  TRY(const Bytes content_bytes, crypto::base64_decode(content));
-  TRY(const std::string forms, api::text(call.body, "forms_base64"));
-  TRY(const Bytes forms_bytes, crypto::base64_decode(forms));
+  TRY(const InstitutionId insurer, api::id_member<InstitutionId>(call.body, "institution"));
+  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
+  TRY(const Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
   TRY(const Attestor::PastCover cover,
       client_.attestor().check_past_cover(insurer, content_bytes, forms_bytes));
-  TRY(services_.access.staff_log().add(
-      {services_.clock(),
-       call.member.member.id,
-       "policy approve",
-       institution_name(services_.state(), insurer),
-       "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons",
-       {}}));
+  TRY(api::log_action(
+      services_, call.member, "policy approve", institution_name(services_.state(), insurer),
+      "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons"));
   json lines = json::array();
   for (std::size_t i = 0; i < cover.content.lines.size(); ++i) {
     const auto& line = cover.content.lines[i];
@@ -229,13 +212,10 @@ Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
 Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const std::string content, api::text(call.body, "content_base64"));
-  TRY(const Bytes content_bytes, crypto::base64_decode(content));
+  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
   TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
-  TRY(const std::string forms, api::text(call.body, "forms_base64"));
-  TRY(Bytes forms_bytes, crypto::base64_decode(forms));
-  TRY(std::optional<api::Written<PoliciesEnrol>> written,
-      api::written_before<PoliciesEnrol>(services_, id));
+  TRY(Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
+  TRY(auto written, api::written_before<PoliciesEnrol>(services_, id));
   if (!written) {
     TRY(const auto turn, client_.turns().begin(enrolment));
     if (api::has_enrolled(services_, enrolment)) {
@@ -245,8 +225,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
           "was enrolled: prepare it again with 'policy enrol-past --skip-enrolled'");
     }
     ledger::Operation operation = contracts::make_operation(enrolment, id);
-    TRY(const std::string signature, api::text(call.body, "cosignature"));
-    TRY(const Bytes signature_bytes, from_hex(signature));
+    TRY(const Bytes signature_bytes, api::hex_member(call.body, "cosignature"));
     TRY(ledger::Cosignature cosignature, decode<ledger::Cosignature>(signature_bytes));
     operation.cosignatures.push_back(cosignature);
     TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
@@ -259,11 +238,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
                   states && states->size() == count
                       ? *states
                       : std::vector<AttestationState>(count, AttestationState::not_answered));
-  for (const auto& line : written->content.lines) {
-    const PolicyId policy = contracts::policy_id(line);
-    out["policies"].push_back(policy.hex());
-    out["consents"].push_back(contracts::enrolment_consent(policy).hex());
-  }
+  api::add_policies(out, written->content);
   return out.dump();
 }
 

@@ -10,67 +10,40 @@
 namespace baolian::node::api {
 namespace {
 
-unsigned status_of(Errc code) {
-  switch (code) {
-    case Errc::not_authorized:
-      return 403;
-    case Errc::not_found:
-      return 404;
-    case Errc::pruned:
-      return 410;
-    case Errc::rejected:
-    case Errc::request_conflict:
-    case Errc::already_exists:
-      return 409;
-    case Errc::fhir_too_large:
-    case Errc::limit_exceeded:
-      return 413;
-    case Errc::busy:
-    case Errc::disk_full:
-    case Errc::not_certified:
-    case Errc::timed_out:
-      return 503;
-    case Errc::internal:
-    case Errc::io_failed:
-    case Errc::store_corrupt:
-      return 500;
-    default:
-      return 400;
-  }
-}
+struct ErrorKind {
+  Errc code;
+  unsigned status;
+  std::string_view advice;
+};
 
-std::string_view advice_for(Errc code) {
-  switch (code) {
-    case Errc::busy:
-      return "try again shortly";
-    case Errc::disk_full:
-      return "inform this node's operator, who must free disk space; then send the request again";
-    case Errc::timed_out:
-      return "do as the message says, or try again shortly";
-    case Errc::not_certified:
-      return "send the request again with the same request id: nothing is done twice";
-    case Errc::not_authorized:
-      return "sign as a member that may do this";
-    case Errc::not_found:
-      return "check the id";
-    case Errc::pruned:
-      return "ask another node, or an archive";
-    case Errc::request_conflict:
-      return "use a new request id for this request";
-    case Errc::already_exists:
-      return "use what is there, or ask for something else";
-    case Errc::bad_json:
-      return "send one JSON object in UTF-8";
-    case Errc::fhir_too_large:
-    case Errc::limit_exceeded:
-      return "send less in one request";
-    case Errc::internal:
-    case Errc::io_failed:
-    case Errc::store_corrupt:
-      return "inform this node's operator; its log has the details";
-    default:
-      return "correct the request and send it again";
-  }
+constexpr std::string_view kCorrect = "correct the request and send it again";
+constexpr std::string_view kSendLess = "send less in one request";
+constexpr std::string_view kInformOperator = "inform this node's operator; its log has the details";
+
+constexpr ErrorKind kErrorKinds[] = {
+    {Errc::bad_json, 400, "send one JSON object in UTF-8"},
+    {Errc::not_authorized, 403, "sign as a member that may do this"},
+    {Errc::not_found, 404, "check the id"},
+    {Errc::rejected, 409, kCorrect},
+    {Errc::request_conflict, 409, "use a new request id for this request"},
+    {Errc::already_exists, 409, "use what is there, or ask for something else"},
+    {Errc::pruned, 410, "ask another node, or an archive"},
+    {Errc::fhir_too_large, 413, kSendLess},
+    {Errc::limit_exceeded, 413, kSendLess},
+    {Errc::internal, 500, kInformOperator},
+    {Errc::io_failed, 500, kInformOperator},
+    {Errc::store_corrupt, 500, kInformOperator},
+    {Errc::busy, 503, "try again shortly"},
+    {Errc::disk_full, 503,
+     "inform this node's operator, who must free disk space; then send the request again"},
+    {Errc::not_certified, 503,
+     "send the request again with the same request id: nothing is done twice"},
+    {Errc::timed_out, 503, "do as the message says, or try again shortly"},
+};
+
+ErrorKind kind_of_error(Errc code) {
+  const auto* found = std::ranges::find(kErrorKinds, code, &ErrorKind::code);
+  return found == std::end(kErrorKinds) ? ErrorKind{code, 400, kCorrect} : *found;
 }
 
 /// The parts of a rejection, such as "consent_revoked: The consent was revoked. Ask for a new
@@ -84,8 +57,7 @@ struct Rejection {
 Rejection read_rejection(const std::string& context) {
   const std::size_t colon = context.find(": ");
   if (colon == std::string::npos) {
-    return {std::string(errc_name(Errc::rejected)), context,
-            "correct the request and send it again"};
+    return {std::string(errc_name(Errc::rejected)), context, std::string(kCorrect)};
   }
   Rejection out{context.substr(0, colon), context.substr(colon + 2), ""};
   const auto code = refusal_code({Errc::rejected, context});
@@ -102,12 +74,13 @@ Rejection read_rejection(const std::string& context) {
 
 net::HttpResponse error_response(const Error& error, const std::optional<RequestId>& request_id,
                                  std::string_view what_to_do) {
+  const ErrorKind kind = kind_of_error(error.code);
   net::HttpResponse out;
-  out.status = status_of(error.code);
+  out.status = kind.status;
   if (error.code == Errc::busy) out.headers.emplace_back("Retry-After", "1");  // seconds
   if (error.code == Errc::disk_full) out.headers.emplace_back("Retry-After", "60");
   Rejection shown{std::string(errc_name(error.code)), error.context,
-                  std::string(what_to_do.empty() ? advice_for(error.code) : what_to_do)};
+                  std::string(what_to_do.empty() ? kind.advice : what_to_do)};
   if (error.code == Errc::not_certified && !request_id && what_to_do.empty()) {
     shown.advice = "send the same request again: nothing is done twice";
   }

@@ -1,7 +1,10 @@
 #include "node/api/api_fields.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
-#include <charconv>
+#include <array>
 #include <string>
 
 #include "node/api/api_json.h"
@@ -10,8 +13,7 @@ namespace baolian::node::api {
 namespace {
 
 const Field* find_field(const Fields& fields, std::string_view name) {
-  const auto found = std::find_if(fields.begin(), fields.end(),
-                                  [&](const Field& field) { return field.name == name; });
+  const auto found = std::ranges::find(fields, name, &Field::name);
   return found == fields.end() ? nullptr : &*found;
 }
 
@@ -19,10 +21,7 @@ Error unknown_field(std::string_view what, const std::string& name, const Fields
   std::vector<std::string_view> names;
   for (const Field& field : known) names.push_back(field.name);
   std::sort(names.begin(), names.end());
-  std::string allowed;
-  for (const std::string_view one : names) {
-    allowed += (allowed.empty() ? "" : ", ") + std::string(one);
-  }
+  const std::string allowed = fmt::format("{}", fmt::join(names, ", "));
   return bad_body("unknown " + std::string(what) + shown_name(name) + "; " +
                   (allowed.empty() ? "none is allowed here" : "allowed are " + allowed));
 }
@@ -53,26 +52,12 @@ bool is_kind(const json& value, Field::Kind kind) {
   return false;
 }
 
-std::string_view kind_words(Field::Kind kind) {
-  switch (kind) {
-    case Field::text:
-      return "a text";
-    case Field::number:
-      return "a whole number";
-    case Field::count:
-      return "a whole number from 1 on";
-    case Field::flag:
-      return "true or false";
-    case Field::texts:
-      return "a list of texts";
-    case Field::list:
-      return "a list";
-    case Field::object:
-      return "an object";
-    case Field::objects:
-      return "a list of objects";
-  }
-  return "";
+/// What a field of this kind must be.
+std::string must_be(std::string_view name, Field::Kind kind) {
+  constexpr std::array<std::string_view, Field::objects + 1> kWords = {
+      "a text", "a whole number", "a whole number from 1 on", "true or false", "a list of texts",
+      "a list", "an object",      "a list of objects"};
+  return fmt::format("'{}' must be {}", name, kWords.at(kind));
 }
 
 /// `place` is the prefix for error messages: "" for the body itself, otherwise for example
@@ -82,9 +67,7 @@ Result<void> check_object(const json& object, const Fields& known, const std::st
     const Field* const field = find_field(known, name);
     const std::string path = place + name;
     if (field == nullptr) return unknown_field("member", path, known);
-    if (!is_kind(value, field->kind)) {
-      return bad_body("'" + path + "' must be " + std::string(kind_words(field->kind)));
-    }
+    if (!is_kind(value, field->kind)) return bad_body(must_be(path, field->kind));
     if (field->members.empty()) continue;
     if (field->kind == Field::object) TRY(check_object(value, field->members, path + "."));
     if (field->kind != Field::objects) continue;
@@ -104,9 +87,7 @@ Result<void> check_parameters(const net::HttpRequest& request, const Fields& kno
     }
     if (field->kind != Field::number && field->kind != Field::count) continue;
     TRY(const std::uint64_t number, query_number(request, name.c_str(), 0));
-    if (field->kind == Field::count && number == 0) {
-      return bad_body("'" + name + "' must be " + std::string(kind_words(field->kind)));
-    }
+    if (field->kind == Field::count && number == 0) return bad_body(must_be(name, field->kind));
   }
   return ok();
 }
@@ -149,8 +130,7 @@ Result<json> check_fields(const ApiRoute& route, const net::HttpRequest& request
 Result<void> check_required(const ApiRoute& route, const json& body) {
   for (const Field& field : route.members) {
     if (!field.is_required || body.contains(field.name)) continue;
-    return bad_body("'" + std::string(field.name) + "' must be " +
-                    std::string(kind_words(field.kind)) + "; it is missing");
+    return bad_body(must_be(field.name, field.kind) + "; it is missing");
   }
   return ok();
 }

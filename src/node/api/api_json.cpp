@@ -1,13 +1,13 @@
 #include "node/api/api_json.h"
 
 #include <algorithm>
-#include <chrono>
 #include <functional>
 #include <set>
 
 #include "attestation/person_number.h"
 #include "contracts/codes.h"
 #include "core/bytes.h"
+#include "crypto/base64.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "fhir/dates.h"
@@ -125,17 +125,24 @@ Hash asked_content(const net::HttpRequest& request, const json& body) {
   return hash.finish();
 }
 
+std::optional<std::uint64_t> parse_number(std::string_view digits) {
+  std::uint64_t out = 0;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+  if (error != std::errc{} || end != digits.data() + digits.size()) return std::nullopt;
+  return out;
+}
+
 Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* name,
                                    std::uint64_t fallback) {
   const auto found = request.query.find(name);
   if (found == request.query.end()) return fallback;
-  std::uint64_t out = 0;
-  const char* end = found->second.data() + found->second.size();
-  const auto parsed = std::from_chars(found->second.data(), end, out);
-  if (parsed.ec != std::errc{} || parsed.ptr != end) {
-    return bad_body(std::string("'") + name + "' must be a number");
-  }
-  return out;
+  if (const auto number = parse_number(found->second)) return *number;
+  return bad_body(std::string("'") + name + "' must be a number");
+}
+
+Result<std::size_t> query_limit(const net::HttpRequest& request, std::size_t most) {
+  TRY(const std::uint64_t asked, query_number(request, "limit", most));
+  return std::min<std::size_t>(asked, most);
 }
 
 Result<std::string> text(const json& object, const char* name) {
@@ -168,6 +175,30 @@ Result<bool> flag_or(const json& object, const char* name, bool fallback) {
   if (found == object.end()) return fallback;
   if (!found->is_boolean()) return bad_body(std::string("'") + name + "' must be true or false");
   return found->get<bool>();
+}
+
+Result<Bytes> base64_member(const json& object, const char* name) {
+  TRY(const std::string encoded, text(object, name));
+  return crypto::base64_decode(encoded);
+}
+
+Result<Bytes> hex_member(const json& object, const char* name) {
+  TRY(const std::string hex, text(object, name));
+  return from_hex(hex);
+}
+
+const json& list_member(const json& object, const char* name) {
+  static const json kEmpty = json::array();
+  return object.contains(name) ? object[name] : kEmpty;
+}
+
+Result<std::vector<ledger::Cosignature>> read_cosignatures(const json& list) {
+  std::vector<ledger::Cosignature> out;
+  for (const json& hex : list) {
+    TRY(const Bytes bytes, from_hex(hex.get<std::string>()));
+    TRY(out.emplace_back(), decode<ledger::Cosignature>(bytes));
+  }
+  return out;
 }
 
 Result<std::string> person(const json& object) {
@@ -208,8 +239,7 @@ Result<std::string> form_reference(const json& object) {
 
 Result<std::uint32_t> civil_day_or(const json& object, const char* name,
                                    std::optional<std::uint32_t> fallback) {
-  const auto found = object.find(name);
-  if (found == object.end() && fallback) return *fallback;
+  if (!object.contains(name) && fallback) return *fallback;
   TRY(const std::string date, text(object, name));
   auto time = fhir::parse_fhir_time(date, 0);
   if (!time || time->precision != fhir::Precision::day) {
@@ -219,15 +249,18 @@ Result<std::uint32_t> civil_day_or(const json& object, const char* name,
 }
 
 Result<RequestId> request_id(const ApiCall& call, const json& body) {
-  const auto found = body.find("request_id");
   RequestId id = crypto::random_id<RequestId>();
-  if (found != body.end()) {
-    if (!found->is_string()) return bad_body("'request_id' must be 32 hexadecimal digits");
-    TRY(id, id_from<RequestId>(found->get<std::string>(), "'request_id'"));
+  if (body.contains("request_id")) {
+    TRY(id, id_member<RequestId>(body, "request_id"));
   }
   call.request_id = id;
   TRY(call.bind(id, asked_content(call.http, body)));
   return id;
+}
+
+bool is_own_kind(const Services& services, ledger::InstitutionKind kind) {
+  const auto own = contracts::find_institution(services.state(), services.self);
+  return own && own->is(kind);
 }
 
 Result<OperationOutcome> send(const Services& services, ledger::Operation operation) {

@@ -31,9 +31,13 @@ std::string shown_name(std::string_view name);
 /// Errc::limit_exceeded.
 Result<json> body_object(const net::HttpRequest& request);
 
+/// nullopt unless the whole text is a decimal number.
+std::optional<std::uint64_t> parse_number(std::string_view digits);
 /// A number from the target's query; `fallback` if it is missing.
 Result<std::uint64_t> query_number(const net::HttpRequest& request, const char* name,
                                    std::uint64_t fallback);
+/// The parameter "limit", but no more than `most`.
+Result<std::size_t> query_limit(const net::HttpRequest& request, std::size_t most = kPageMax);
 
 /// Members of an object. Returns: Errc::bad_argument with the member and its allowed values.
 Result<std::string> text(const json& object, const char* name);
@@ -41,6 +45,12 @@ std::string text_or(const json& object, const char* name, const std::string& fal
 Result<std::uint64_t> number_or(const json& object, const char* name, std::uint64_t fallback,
                                 std::uint64_t low, std::uint64_t high);
 Result<bool> flag_or(const json& object, const char* name, bool fallback);
+Result<Bytes> base64_member(const json& object, const char* name);
+Result<Bytes> hex_member(const json& object, const char* name);
+/// Empty if it is missing. Requires: the route declares the member as a list.
+const json& list_member(const json& object, const char* name);
+/// Requires: a list of texts.
+Result<std::vector<ledger::Cosignature>> read_cosignatures(const json& list);
 /// The person id from {"person": {"value": ...}}.
 Result<std::string> person(const json& object);
 /// The same as a person's number, normalized. Returns: Errc::bad_argument with the reason.
@@ -69,6 +79,26 @@ Result<Id> id_from(const std::string& hex, const char* what) {
   auto id = Id::from_hex_text(hex);
   if (!id) return bad_body(std::string(what) + " must be hexadecimal digits of an id");
   return *id;
+}
+
+template <typename Id>
+Result<Id> id_member(const json& object, const std::string& name) {
+  TRY(const std::string hex, text(object, name.c_str()));
+  return id_from<Id>(hex, ("'" + name + "'").c_str());
+}
+
+/// `fallback` if the member is missing or empty.
+template <typename Id>
+Result<Id> id_or(const json& object, const char* name, const Id& fallback) {
+  if (text_or(object, name, "").empty()) return fallback;
+  return id_member<Id>(object, name);
+}
+
+/// The parameter "after"; zeros if it is missing.
+template <typename Id>
+Result<Id> query_after(const net::HttpRequest& request) {
+  if (!request.query.contains("after")) return Id{};
+  return id_from<Id>(request.query.at("after"), "'after'");
 }
 
 /// The enum value with this name. Returns: Errc::bad_argument with the allowed names.
@@ -105,6 +135,9 @@ json enum_list(const std::vector<E>& values) {
   for (const E value : values) out.push_back(std::string(enum_name(value)));
   return out;
 }
+
+/// Whether this node's institution is of that kind.
+bool is_own_kind(const Services& services, ledger::InstitutionKind kind);
 
 /// A certified and applied operation of this node, with its content on the chain.
 template <typename Content>

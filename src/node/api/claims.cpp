@@ -4,10 +4,8 @@
 #include <chrono>
 #include <thread>
 
-#include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
-#include "crypto/base64.h"
 #include "crypto/commitment.h"
 #include "crypto/random.h"
 #include "node/api/api_fields.h"
@@ -15,7 +13,6 @@
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
-#include "node/attestation/attestation_client.h"
 #include "node/base/audit_log_page.h"
 #include "node/base/decision_id.h"
 #include "node/base/refusal.h"
@@ -55,15 +52,20 @@ json claim_json(const ledger::StateReader& state, const ClaimId& id,
           {"version", claim.payload.version}};
 }
 
-Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
+Result<contracts::ClaimState> visible_claim(const Services& services, const ClaimId& id) {
   auto claim = contracts::find_claim(services.state(), id);
   if (!claim || !may_see(services, *claim)) return fail(Errc::not_found, "no such claim here");
-  if (claim->insurer() != services.self && claim->reporter != services.self) {
+  return *std::move(claim);
+}
+
+Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
+  TRY(contracts::ClaimState claim, visible_claim(services, id));
+  if (claim.insurer() != services.self && claim.reporter != services.self) {
     return fail(Errc::not_found,
                 "only the claim's insurer and hospital have its decisions; a regulator opens them "
                 "with `baolian audit claim`");
   }
-  return std::move(*claim);
+  return claim;
 }
 
 /// Checks whether a member's role may see decisions. If the chain records denials, the chain checks
@@ -88,8 +90,7 @@ json facts_json(const DecisionFacts& facts) {
     out["explanation_zh"] = facts.kept->explanation_zh;
     out["explanation_en"] = facts.kept->explanation_en;
   }
-  if (facts.payment)
-    out["payment"] = payment_with_amount(payment_json(*facts.payment), *facts.payment);
+  if (facts.payment) out["payment"] = payment_json(*facts.payment, /*with_amount=*/true);
   return out;
 }
 
@@ -126,17 +127,13 @@ Result<void> find_listed(const Services& services, ClaimPhase phase, bool is_new
 }
 
 Result<std::string> list_claims(const ApiCall& call) {
-  TRY(const std::uint64_t asked, api::query_number(call.http, "limit", api::kPageMax));
-  const std::uint64_t limit = std::min<std::uint64_t>(asked, api::kPageMax);
+  TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(const std::uint64_t newest, api::query_number(call.http, "newest", 0));
   ClaimPhase phase = kAnyPhase;
   if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
     TRY(phase, api::one_of<ClaimPhase>(state->second, "state"));
   }
-  ClaimId after;
-  if (const auto found = call.http.query.find("after"); found != call.http.query.end()) {
-    TRY(after, api::id_from<ClaimId>(found->second, "'after'"));
-  }
+  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
   TRY(call.node.index.wait());
   json claims = json::array();
   json next = nullptr;
@@ -157,15 +154,13 @@ Result<std::string> list_claims(const ApiCall& call) {
 
 Result<std::string> show_claim(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  const auto claim = contracts::find_claim(call.services.state(), id);
-  if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
-  return claim_json(call.services.state(), id, *claim).dump();
+  TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
+  return claim_json(call.services.state(), id, claim).dump();
 }
 
 Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  const auto claim = contracts::find_claim(call.services.state(), id);
-  if (!claim || !may_see(call.services, *claim)) return fail(Errc::not_found, "no such claim here");
+  TRY(visible_claim(call.services, id));
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
       call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
@@ -235,20 +230,18 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const RequestId request, api::request_id(call, call.body));
-  TRY(const std::optional<api::Written<contracts::ClaimsSupplement>> before,
-      api::written_before<contracts::ClaimsSupplement>(call.services, request));
+  TRY(const auto before, api::written_before<contracts::ClaimsSupplement>(call.services, request));
   if (before) return api::write_fields(*before, watch.ms()).dump();
   const auto claim = contracts::find_claim(call.services.state(), id);
   const auto encounter =
       claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;
   if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
-  TRY(const std::string encoded, api::text(call.body, "content_base64"));
-  TRY(const Bytes plain, crypto::base64_decode(encoded));
+  TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
   TRY(const std::string reference, api::form_reference(call.body));
   if (const auto waits = check_waits_for_paper(call.services, id); !waits) {
-    return api::log_refusal(call.services, call.member, "claim supplement",
-                            contracts::id_cast<Hash>(id), waits.error());
+    return api::log_refusal(call.services, call.member, "claim supplement", id.hex(),
+                            waits.error());
   }
 
   contracts::RecordsRegister record;
@@ -290,10 +283,8 @@ Result<std::string> supplement_claim(const ApiCall& call) {
 Result<std::string> withdraw_claim(const ApiCall& call) {
   contracts::ClaimsWithdraw content;
   TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const json answer,
-      api::write_request(call.services, call.node.attestation, call, content,
-                         contracts::id_cast<Hash>(content.claim), "claim withdraw"));
-  return answer.dump();
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.claim),
+                            "claim withdraw");
 }
 
 Result<std::string> request_review(const ApiCall& call) {
@@ -301,10 +292,8 @@ Result<std::string> request_review(const ApiCall& call) {
   TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
   const auto claim = contracts::find_claim(call.services.state(), content.claim);
   if (claim) TRY(check_insurer_stays(call.services.state(), claim->insurer()));
-  TRY(const json answer,
-      api::write_request(call.services, call.node.attestation, call, content,
-                         contracts::id_cast<Hash>(content.claim), "claim request-review"));
-  return answer.dump();
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.claim),
+                            "claim request-review");
 }
 
 Result<std::string> recompute_payout(const ApiCall& call) {

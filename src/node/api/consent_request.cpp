@@ -43,6 +43,16 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services, cons
       contracts::encounter_id(services.self, newest_stay(services, number, person)));
 }
 
+/// Reads what a consent allows.
+Result<void> read_limits(const json& body, std::vector<contracts::Purpose>& purposes,
+                         std::vector<contracts::RecordClass>& classes, contracts::Level& level) {
+  TRY(purposes, enum_set<contracts::Purpose>(body, "purposes"));
+  TRY(classes, enum_set<contracts::RecordClass>(body, "classes"));
+  TRY(const std::uint64_t highest, number_or(body, "level_max", 3, 1, 5));
+  level = static_cast<contracts::Level>(highest);
+  return ok();
+}
+
 /// The newest version of a product; 1 if the product is not on the chain.
 std::uint32_t newest_version(const Services& services, const ProductId& product) {
   std::uint32_t out = 1;
@@ -84,8 +94,7 @@ std::uint32_t civil_today(const Services& services) {
 }
 
 Result<InstitutionId> read_grantee(const Services& services, const json& body) {
-  TRY(const std::string grantee, text(body, "grantee"));
-  TRY(const InstitutionId out, id_from<InstitutionId>(grantee, "'grantee'"));
+  TRY(const InstitutionId out, id_member<InstitutionId>(body, "grantee"));
   if (services.state().read(contracts::keys::institution(out))) return out;
   return bad_body("'grantee' is no institution of this chain");
 }
@@ -93,10 +102,7 @@ Result<InstitutionId> read_grantee(const Services& services, const json& body) {
 Result<AgreedScope> read_scope(const Services& services, const json& body) {
   AgreedScope out;
   TRY(out.grantee, read_grantee(services, body));
-  TRY(out.purposes, enum_set<contracts::Purpose>(body, "purposes"));
-  TRY(out.classes, enum_set<contracts::RecordClass>(body, "classes"));
-  TRY(const std::uint64_t level, number_or(body, "level_max", 3, 1, 5));
-  out.level = static_cast<contracts::Level>(level);
+  TRY(read_limits(body, out.purposes, out.classes, out.level));
   TRY(const std::uint32_t to, civil_day_or(body, "to", std::nullopt));
   if (to < civil_today(services)) return bad_body("'to' is the last day and lies in the past");
   out.to = day_start(services, to + 1);
@@ -145,12 +151,14 @@ Result<void> log_action(const Services& services, const contracts::MemberState& 
 
 Result<void> log_action(const Services& services, const contracts::MemberState& member,
                         std::string action, const Hash& about, std::string evidence) {
-  return services.access.staff_log().add({services.clock(),
-                                          member.member.id,
-                                          std::move(action),
-                                          about.hex(),
-                                          std::move(evidence),
-                                          {}});
+  return log_action(services, member, std::move(action), about.hex(), std::move(evidence));
+}
+
+Result<void> log_action(const Services& services, const contracts::MemberState& member,
+                        std::string action, std::string about, std::string evidence) {
+  const StaffEntry entry{services.clock(), member.member.id,    std::move(action),
+                         std::move(about), std::move(evidence), Commitment{}};
+  return services.access.staff_log().add(entry);
 }
 
 Error log_refusal(const Services& services, const contracts::MemberState& member,
@@ -168,21 +176,23 @@ Error log_refusal(const Services& services, const contracts::MemberState& member
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));
-  const auto kept = services.access.staff_log().add({services.clock(),
-                                                     member.member.id,
-                                                     action,
-                                                     about,
-                                                     std::string(StaffEntry::kRefused) + reason,
-                                                     {}});
+  const auto kept =
+      log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
   return kept ? error : kept.error();
 }
 
-Result<RequestEvidence> take_evidence(const Services& services, const ApiCall& call,
-                                      const json& body, const Hash& about, std::string action) {
+Result<OperationOutcome> send_logged(const ApiCall& call, const std::string& action,
+                                     const std::string& about, ledger::Operation operation) {
+  auto outcome = send(call.services, std::move(operation));
+  if (!outcome) return log_refusal(call.services, call.member, action, about, outcome.error());
+  return outcome;
+}
+
+Result<RequestEvidence> take_evidence(const ApiCall& call, const Hash& about, std::string action) {
   RequestEvidence out;
-  TRY(std::string reference, form_reference(body));
-  TRY(out.person_signs, flag_or(body, "person_signs", false));
-  TRY(std::string code, read_one_time_code(body));
+  TRY(std::string reference, form_reference(call.body));
+  TRY(out.person_signs, flag_or(call.body, "person_signs", false));
+  TRY(std::string code, read_one_time_code(call.body));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
                         call.member.member.signing_key);
   const KeptForm& form = out.kept.forms.front();
@@ -192,11 +202,11 @@ Result<RequestEvidence> take_evidence(const Services& services, const ApiCall& c
         "signed at this counter (--form, --reference; with a digit) or the person's one-time code "
         "(--code-file), or let the person sign with an own key (--person-key)");
   }
-  services.forms.keep(out.kept);
+  call.services.forms.keep(out.kept);
   out.forms = shown(out.kept);
   out.forms.forms.front().code = std::move(code);
-  TRY(log_action(services, call.member, std::move(action), about.hex(), out.forms.forms.front(),
-                 out.person_signs));
+  TRY(log_action(call.services, call.member, std::move(action), about.hex(),
+                 out.forms.forms.front(), out.person_signs));
   return out;
 }
 
@@ -207,15 +217,11 @@ Result<ConsentRequest> read_consent(const Services& services, const json& body,
   TRY(const std::string person, person_number(services, body));
   TRY(std::string reference, form_reference(body));
   terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
-  TRY(const std::string grantee, text(body, "grantee"));
-  TRY(terms.grantee, id_from<InstitutionId>(grantee, "'grantee'"));
+  TRY(terms.grantee, id_member<InstitutionId>(body, "grantee"));
   TRY(terms.subject,
       services.subjects.subject(audience_of(services.state(), terms.grantee), person));
   TRY(terms.encounter, read_encounter(services, body, person));
-  TRY(terms.purposes, enum_set<contracts::Purpose>(body, "purposes"));
-  TRY(terms.classes, enum_set<contracts::RecordClass>(body, "classes"));
-  TRY(const std::uint64_t level, number_or(body, "level_max", 3, 1, 5));
-  terms.level_ceiling = static_cast<contracts::Level>(level);
+  TRY(read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
   TRY(const std::uint32_t from, civil_day_or(body, "from", 0));
   TRY(const std::uint32_t to, civil_day_or(body, "to", civil_today(services) + 365));
   terms.from = from == 0 ? TimeMs{0} : day_start(services, from);
@@ -240,23 +246,18 @@ Result<ConsentRequest> read_consent(const Services& services, const json& body,
 
 Result<EnrolmentRequest> read_enrolment(const Services& services, const json& body) {
   EnrolmentRequest out;
-  TRY(const std::string product, text(body, "product"));
-  TRY(out.content.product, id_from<ProductId>(product, "'product'"));
+  TRY(out.content.product, id_member<ProductId>(body, "product"));
   const std::uint32_t newest = newest_version(services, out.content.product);
   TRY(const std::uint64_t version, number_or(body, "version", newest, 1, UINT32_MAX));
   out.content.product_version = static_cast<std::uint32_t>(version);
-  TRY(out.content.purposes, enum_set<contracts::Purpose>(body, "purposes"));
-  TRY(out.content.classes, enum_set<contracts::RecordClass>(body, "classes"));
-  TRY(const std::uint64_t level, number_or(body, "level_max", 3, 1, 5));
-  out.content.level_ceiling = static_cast<contracts::Level>(level);
+  TRY(read_limits(body, out.content.purposes, out.content.classes, out.content.level_ceiling));
   out.content.automatic = AutomaticReading::allowed;
   out.content.text_version = 1;
-  const auto lines = body.find("lines");
-  if (lines == body.end() || !lines->is_array() || lines->empty() || lines->size() > 1000) {
+  const json& lines = list_member(body, "lines");
+  if (lines.empty() || lines.size() > 1000) {
     return bad_body("'lines' must be a list of 1 to 1,000 persons");
   }
-  for (const auto& item : *lines) {
-    if (!item.is_object()) return bad_body("each of 'lines' must be an object");
+  for (const json& item : lines) {
     TRY(const std::string person, person_number(services, item));
     TRY(std::string reference, form_reference(item));
     TRY(contracts::EnrolLine line, read_enrol_line(services, item, person));
@@ -286,7 +287,7 @@ bool is_enrolled(const Services& services, const ProductId& product,
 }
 
 bool has_enrolled(const Services& services, const contracts::PoliciesEnrol& enrolment) {
-  return std::any_of(enrolment.lines.begin(), enrolment.lines.end(), [&](const auto& line) {
+  return std::ranges::any_of(enrolment.lines, [&](const auto& line) {
     return is_enrolled(services, enrolment.product, line);
   });
 }
@@ -322,10 +323,8 @@ Result<std::size_t> leave_out_enrolled(const Services& services, bool may_skip,
 
 Result<std::vector<std::string>> read_line_codes(const json& body) {
   std::vector<std::string> out;
-  const auto lines = body.find("lines");
-  if (lines == body.end() || !lines->is_array()) return out;
-  for (const auto& item : *lines) {
-    auto code = item.is_object() ? read_one_time_code(item) : Result<std::string>(std::string());
+  for (const json& item : list_member(body, "lines")) {
+    auto code = read_one_time_code(item);
     if (!code) {
       return bad_body("line " + std::to_string(out.size() + 1) + ": " + code.error().context);
     }
@@ -348,8 +347,8 @@ ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptFo
 
 bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& content) {
   const std::uint32_t today = civil_today(services);
-  return std::any_of(content.lines.begin(), content.lines.end(),
-                     [&](const auto& line) { return line.from_day < today; });
+  return std::ranges::any_of(content.lines,
+                             [&](const auto& line) { return line.from_day < today; });
 }
 
 json state_row(const PolicyId& policy, AttestationState state) {
@@ -359,16 +358,23 @@ json state_row(const PolicyId& policy, AttestationState state) {
   return out;
 }
 
+void add_policies(json& out, const contracts::PoliciesEnrol& content) {
+  for (const auto& line : content.lines) {
+    const PolicyId policy = contracts::policy_id(line);
+    out["policies"].push_back(policy.hex());
+    out["consents"].push_back(contracts::enrolment_consent(policy).hex());
+  }
+}
+
 void add_states(json& out, const contracts::PoliciesEnrol& content,
                 const std::vector<AttestationState>& states) {
   out["lines"] = json::array();
   for (std::size_t i = 0; i < states.size() && i < content.lines.size(); ++i) {
     out["lines"].push_back(state_row(contracts::policy_id(content.lines[i]), states[i]));
   }
-  out["attested"] = states.size() == content.lines.size() &&
-                    std::all_of(states.begin(), states.end(), [](AttestationState state) {
-                      return state == AttestationState::confirmed;
-                    });
+  const auto is_confirmed = [](auto state) { return state == AttestationState::confirmed; };
+  out["attested"] =
+      states.size() == content.lines.size() && std::ranges::all_of(states, is_confirmed);
 }
 
 }  // namespace baolian::node::api

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "node/api/api_json.h"
+#include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
 #include "node/store/consent_forms.h"
 
@@ -50,12 +51,18 @@ Result<void> log_action(const Services& services, const contracts::MemberState& 
 /// The same for an action without a form, such as a decision on a claim.
 Result<void> log_action(const Services& services, const contracts::MemberState& member,
                         std::string action, const Hash& about, std::string evidence = {});
+Result<void> log_action(const Services& services, const contracts::MemberState& member,
+                        std::string action, std::string about, std::string evidence);
 
 /// Adds to the staff log that the action before was refused, if that is certain. Returns the error.
 Error log_refusal(const Services& services, const contracts::MemberState& member,
                   const std::string& action, const Hash& about, const Error& error);
 Error log_refusal(const Services& services, const contracts::MemberState& member,
                   const std::string& action, const std::string& about, const Error& error);
+
+/// send() for an action that is in the staff log, which also gets its refusal.
+Result<OperationOutcome> send_logged(const ApiCall& call, const std::string& action,
+                                     const std::string& about, ledger::Operation operation);
 
 /// The evidence for a request of a person about a consent or claim that exists.
 struct RequestEvidence {
@@ -65,39 +72,37 @@ struct RequestEvidence {
 };
 /// Reads "form", "code" and "person_signs", and stores the form and who acted. `action`: the
 /// command, such as "consent revoke". Returns: Errc::bad_argument if there is no evidence.
-Result<RequestEvidence> take_evidence(const Services& services, const ApiCall& call,
-                                      const json& body, const Hash& about, std::string action);
+Result<RequestEvidence> take_evidence(const ApiCall& call, const Hash& about, std::string action);
 
 /// Writes such a request with the signature of an attestor, or returns it for the person's own
 /// signature. `about`: the consent or claim. `content`: everything but the evidence.
 /// `needs_attestor` is false if the chain lets this institution decide alone.
 template <typename Content>
-Result<json> write_request(const Services& services, AttestationClient& attestation,
-                           const ApiCall& call, Content content, const Hash& about,
-                           std::string action, bool needs_attestor = true) {
+Result<std::string> write_request(const ApiCall& call, Content content, const Hash& about,
+                                  const std::string& action, bool needs_attestor = true) {
+  const Services& services = call.services;
   const Stopwatch watch;
   TRY(const RequestId id, request_id(call, call.body));
   TRY(std::optional<Written<Content>> written, written_before<Content>(services, id));
   if (!written) {
-    TRY(const RequestEvidence evidence, take_evidence(services, call, call.body, about, action));
+    TRY(const RequestEvidence evidence, take_evidence(call, about, action));
     content.evidence = commitment_of(evidence.kept.forms.front());
     ledger::Operation operation = contracts::make_operation(content, id);
-    if (evidence.person_signs) return to_sign(call, services, operation);
+    if (evidence.person_signs) return to_sign(call, services, operation).dump();
     const bool has_code = !evidence.forms.forms.front().code.empty();
     if (needs_attestor || has_code) {
-      const auto cosignature = attestation.attest(operation, evidence.forms);
+      const auto cosignature = call.node.attestation.attest(operation, evidence.forms);
       if (!cosignature)
         return log_refusal(services, call.member, action, about, cosignature.error());
       operation.cosignatures.push_back(*cosignature);
     }
-    auto outcome = send(services, std::move(operation));
-    if (!outcome) return log_refusal(services, call.member, action, about, outcome.error());
-    written = {*std::move(outcome), std::move(content), /*repeated=*/false};
+    TRY(auto outcome, send_logged(call, action, about.hex(), std::move(operation)));
+    written = {std::move(outcome), std::move(content), /*repeated=*/false};
   }
   json out = write_fields(*written, watch.ms());
   const auto asked = contracts::find_event<contracts::ReviewRequested>(written->outcome.receipt);
   if (asked) out["due_ms"] = asked->due.value;
-  return out;
+  return out.dump();
 }
 
 struct EnrolmentRequest {
@@ -121,6 +126,8 @@ ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptFo
 
 bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& content);
 
+/// Adds the ids of its "policies" and of their "consents".
+void add_policies(json& out, const contracts::PoliciesEnrol& content);
 /// Adds "lines", a row for each policy, and "attested", whether all policies are confirmed.
 void add_states(json& out, const contracts::PoliciesEnrol& content,
                 const std::vector<AttestationState>& states);

@@ -56,8 +56,7 @@ Result<std::string> attest_consent(AttestationClient& client, const api::Consent
 /// recorded the consent, and another institution is the grantee.
 bool may_revoke_alone(const Services& services, const ConsentId& id) {
   const auto consent = contracts::find_consent(services.state(), id);
-  const auto own = contracts::find_institution(services.state(), services.self);
-  return consent && own && own->is(ledger::InstitutionKind::hospital) &&
+  return consent && api::is_own_kind(services, ledger::InstitutionKind::hospital) &&
          consent->submitted_by == services.self && consent->terms.grantee != services.self;
 }
 
@@ -82,8 +81,7 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
 Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(std::optional<api::Written<ConsentGive>> written,
-      api::written_before<ConsentGive>(call.services, id));
+  TRY(auto written, api::written_before<ConsentGive>(call.services, id));
   std::string reason;
   if (!written) {
     TRY(const api::ConsentRequest request,
@@ -92,21 +90,18 @@ Result<std::string> give_consent(const ApiCall& call) {
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
     TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
-    TRY(api::log_action(call.services, call.member, "consent give", request.terms.id.hex(),
+    const std::string about = request.terms.id.hex();
+    TRY(api::log_action(call.services, call.member, "consent give", about,
                         request.forms.forms.front(), person_signs));
     if (person_signs) return api::to_sign(call, call.services, operation).dump();
     TRY(const bool attest, api::flag_or(call.body, "attest", false));
-    const Hash about = contracts::id_cast<Hash>(request.terms.id);
     auto attested = attest_consent(call.node.attestation, request, attest, operation);
     if (!attested) {
       return api::log_refusal(call.services, call.member, "consent give", about, attested.error());
     }
     reason = *std::move(attested);
-    auto outcome = api::send(call.services, std::move(operation));
-    if (!outcome) {
-      return api::log_refusal(call.services, call.member, "consent give", about, outcome.error());
-    }
-    written = {*std::move(outcome), content, /*repeated=*/false};
+    TRY(auto outcome, api::send_logged(call, "consent give", about, std::move(operation)));
+    written = {std::move(outcome), content, /*repeated=*/false};
   }
   const auto given = contracts::find_event<contracts::ConsentGiven>(written->outcome.receipt);
   json out = api::write_fields(*written, watch.ms());
@@ -121,12 +116,10 @@ Result<std::string> give_consent(const ApiCall& call) {
 Result<std::string> revoke_consent(const ApiCall& call) {
   ConsentRevoke content;
   TRY(content.consent, api::id_from<ConsentId>(call.path[2], "the consent"));
-  TRY(const json answer,
-      api::write_request(call.services, call.node.attestation, call, content,
-                         contracts::id_cast<Hash>(content.consent), "consent revoke",
-                         call.node.attestation.attestor().can_attest() ||
-                             !may_revoke_alone(call.services, content.consent)));
-  return answer.dump();
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.consent),
+                            "consent revoke",
+                            call.node.attestation.attestor().can_attest() ||
+                                !may_revoke_alone(call.services, content.consent));
 }
 
 /// Who brought the lists on which the bureau confirmed a consent. There is no form then.
@@ -175,11 +168,8 @@ Result<std::string> consent_form(const ApiCall& call) {
 
 Result<std::string> query_consents(const ApiCall& call) {
   TRY(const std::string person, api::person_number(call.services, call.body));
-  const std::string wanted = api::text_or(call.body, "grantee", "");
-  InstitutionId grantee;
-  if (!wanted.empty()) {
-    TRY(grantee, api::id_from<InstitutionId>(wanted, "'grantee'"));
-  }
+  const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
+  TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
   // An idle chain makes no blocks.
@@ -191,7 +181,7 @@ Result<std::string> query_consents(const ApiCall& call) {
     TRY(const contracts::SubjectId subject, call.services.subjects.subject(audience, person));
     for (const auto& consent : consents_of(call.services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
-      if (!wanted.empty() && terms.grantee != grantee) continue;
+      if (!is_for_all && terms.grantee != grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
                           {"grantee", terms.grantee.hex()},
                           {"grantee_name", institution_name(call.services.state(), terms.grantee)},

@@ -24,21 +24,18 @@ void add_deciders(json& decision, const PostedDecision& posted) {
   for (const MemberId& one : posted.adjusters) decision["adjusters"].push_back(one.hex());
 }
 
-nlohmann::json payment_json(const PaymentOrder& order) {
-  return {{"claim", order.claim.hex()},
-          {"decision", order.number},
-          {"currency", order.instruction.currency},
-          {"state", std::string(enum_name(order.state))},
-          {"attempts", order.attempts},
-          {"reason", order.last_reason},
-          {"reference", order.answer ? order.answer->reference : std::string()},
-          {"ordered_ms", order.ordered_at.value},
-          {"next_attempt_ms", order.next_attempt.value}};
-}
-
-nlohmann::json payment_with_amount(nlohmann::json payment, const PaymentOrder& order) {
-  payment["amount_fen"] = order.instruction.amount;
-  return payment;
+json payment_json(const PaymentOrder& order, bool with_amount) {
+  json out = {{"claim", order.claim.hex()},
+              {"decision", order.number},
+              {"currency", order.instruction.currency},
+              {"state", std::string(enum_name(order.state))},
+              {"attempts", order.attempts},
+              {"reason", order.last_reason},
+              {"reference", order.answer ? order.answer->reference : std::string()},
+              {"ordered_ms", order.ordered_at.value},
+              {"next_attempt_ms", order.next_attempt.value}};
+  if (with_amount) out["amount_fen"] = order.instruction.amount;
+  return out;
 }
 
 }  // namespace baolian::node

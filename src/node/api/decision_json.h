@@ -14,8 +14,6 @@ nlohmann::json decision_json(const contracts::Decision& decision);
 /// Adds when the decision was posted and which adjusters signed it. None: the program decided.
 void add_deciders(nlohmann::json& decision, const PostedDecision& posted);
 
-/// Without the amount.
-nlohmann::json payment_json(const PaymentOrder& order);
-nlohmann::json payment_with_amount(nlohmann::json payment, const PaymentOrder& order);
+nlohmann::json payment_json(const PaymentOrder& order, bool with_amount);
 
 }  // namespace baolian::node

@@ -21,10 +21,8 @@ constexpr auto kCertificateWait = std::chrono::seconds(20);
 Result<ledger::LogId> log_named(const std::string& kind, const std::string& id) {
   const auto known = enum_from_name<ledger::LogKind>(kind);
   if (!known) return api::bad_body("'kind' is no kind of list; see docs/formats.md");
-  ledger::LogId out;
-  out.kind = *known;
-  TRY(out.id, api::id_from<Hash>(id, "'id'"));
-  return out;
+  TRY(const Hash hash, api::id_from<Hash>(id, "'id'"));
+  return ledger::LogId{*known, hash};
 }
 
 Result<ledger::LogId> query_log(const net::HttpRequest& request) {
@@ -107,8 +105,7 @@ Result<std::string> audit_log(const ApiCall& call) {
   TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
   TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", api::kPageMax));
-  const auto page = static_cast<std::size_t>(std::min<std::uint64_t>(limit, api::kPageMax));
+  TRY(const std::size_t page, api::query_limit(call.http));
   if (from > to) return api::bad_body("'to_ms' lies before 'from_ms'");
   return log_page_json(
       call.services.chain,
@@ -116,8 +113,8 @@ Result<std::string> audit_log(const ApiCall& call) {
 }
 
 /// Evidence of a person's log that names the person. The statement comes from the response to a
-/// recorded question (audit/person_questions.h). It is in the body because it is too private for a
-/// URL.
+/// recorded question (audit/person_questions.cpp). It is in the body because it is too private for
+/// a URL.
 Result<std::string> person_evidence(const ApiCall& call) {
   TRY(const std::string kind, api::text(call.body, "kind"));
   TRY(const std::string id, api::text(call.body, "id"));

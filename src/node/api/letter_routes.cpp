@@ -1,7 +1,5 @@
 #include "node/api/letter_routes.h"
 
-#include <algorithm>
-
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
@@ -13,8 +11,6 @@ namespace baolian::node {
 using api::json;
 
 namespace {
-
-constexpr std::uint64_t kLettersPage = 1'000;
 
 /// State of a claim's letters, visible to every member.
 json letter_state(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
@@ -64,18 +60,13 @@ std::vector<ApiRoute> LetterRoutes::routes() {
 }
 
 Result<std::string> LetterRoutes::list(const ApiCall& call) const {
-  const auto own = contracts::find_institution(services_.state(), services_.self);
-  if (!own || !own->is(ledger::InstitutionKind::insurer)) {
+  if (!api::is_own_kind(services_, ledger::InstitutionKind::insurer)) {
     return fail(Errc::bad_argument,
                 "insurers write letters; ask for those of the person in front of you by his "
                 "number");
   }
-  TRY(const std::uint64_t asked, api::query_number(call.http, "limit", kLettersPage));
-  const std::uint64_t limit = std::clamp<std::uint64_t>(asked, 1, kLettersPage);
-  Hash after;
-  if (const auto cursor = call.http.query.find("after"); cursor != call.http.query.end()) {
-    TRY(after, api::id_from<Hash>(cursor->second, "'after'"));
-  }
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const Hash after, api::query_after<Hash>(call.http));
   TRY(const auto page, letters_.letters().waiting(after, limit));
   json letters = json::array();
   for (const auto& letter : page) {
@@ -96,8 +87,8 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
   TRY(const std::string person, api::person_number(services_, call.body));
   TRY(const Height recorded, services_.access.record_question(call.member, "letter list", person));
   TRY(const std::vector<ClaimId> claims, claims_of_person(services_, letters_, person));
-  const auto own = contracts::find_institution(services_.state(), services_.self);
-  const bool serves_everyone = own && own->is(ledger::InstitutionKind::medical_insurance);
+  const bool serves_everyone =
+      api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance);
   json letters = json::array();
   for (const ClaimId& id : claims) {
     const auto claim = contracts::find_claim(services_.state(), id);

@@ -29,9 +29,7 @@ Result<std::string> list_payments(const ApiCall& call) {
   }
   json payments = json::array();
   for (const auto& order : orders) {
-    const bool shows = with_amounts == 1 && view.shows(order.claim);
-    payments.push_back(shows ? payment_with_amount(payment_json(order), order)
-                             : payment_json(order));
+    payments.push_back(payment_json(order, with_amounts == 1 && view.shows(order.claim)));
   }
   json out = {{"payments", payments}, {"older_to_ms", nullptr}};
   if (page.has_older) out["older_to_ms"] = orders.front().ordered_at.value;

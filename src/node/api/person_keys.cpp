@@ -39,18 +39,12 @@ Result<ledger::Operation> read_operation(const json& body, const RequestId& id) 
   ledger::Operation out;
   out.kind = static_cast<std::uint16_t>(kind);
   out.request_id = id;
-  TRY(const std::string content, api::text(body, "content"));
-  TRY(out.content, from_hex(content));
-  const auto list = body.find("cosignatures");
-  if (list == body.end() || !list->is_array() || list->empty() || list->size() > 4) {
+  TRY(out.content, api::hex_member(body, "content"));
+  const json& list = api::list_member(body, "cosignatures");
+  if (list.empty() || list.size() > 4) {
     return api::bad_body("'cosignatures' must be a list of 1 to 4");
   }
-  for (const auto& one : *list) {
-    if (!one.is_string()) return api::bad_body("each of 'cosignatures' must be hexadecimal");
-    TRY(const Bytes bytes, from_hex(one.get<std::string>()));
-    TRY(ledger::Cosignature cosignature, decode<ledger::Cosignature>(bytes));
-    out.cosignatures.push_back(cosignature);
-  }
+  TRY(out.cosignatures, api::read_cosignatures(list));
   const bool by_person =
       std::any_of(out.cosignatures.begin(), out.cosignatures.end(),
                   [](const auto& one) { return one.capacity == ledger::Capacity::person; });
@@ -82,16 +76,14 @@ std::pair<std::string, std::string> staff_entry_of(const ledger::Operation& oper
 Result<std::string> register_person_key(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const std::optional<api::Written<ConsentRegisterKey>> before,
-      api::written_before<ConsentRegisterKey>(call.services, id));
+  TRY(const auto before, api::written_before<ConsentRegisterKey>(call.services, id));
   if (before) return api::write_fields(*before, watch.ms()).dump();
   TRY(const std::string person, api::person_number(call.services, call.body));
   TRY(const InstitutionId audience, read_audience(call.body));
   TRY(const std::string reference, api::form_reference(call.body));
   ConsentRegisterKey content;
   TRY(content.subject, call.services.subjects.subject(audience, person));
-  TRY(const std::string key, api::text(call.body, "key"));
-  TRY(content.key, api::id_from<PublicKey>(key, "'key'"));
+  TRY(content.key, api::id_member<PublicKey>(call.body, "key"));
   const KeptForms forms =
       taken_form(ConsentId{}, person, reference, call.member.member.signing_key);
   content.evidence = commitment_of(forms.forms.front());
@@ -133,10 +125,8 @@ Result<std::string> send_cosigned(const ApiCall& call) {
   }
   if (!repeated) {
     const auto [action, about] = staff_entry_of(operation);
-    auto outcome = api::send(call.services, std::move(operation));
-    if (!outcome)
-      return api::log_refusal(call.services, call.member, action, about, outcome.error());
-    earlier = {*std::move(outcome), ledger::Operation{}};
+    TRY(auto outcome, api::send_logged(call, action, about, std::move(operation)));
+    earlier = {std::move(outcome), ledger::Operation{}};
   }
   const OperationOutcome& outcome = earlier->outcome;
   json out = api::write_fields(outcome, watch.ms());

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
-#include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "node/api/api_fields.h"
@@ -58,8 +57,7 @@ json nobody_enrolled(const Services& services, std::size_t skipped) {
 Result<std::string> enrol_persons(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(std::optional<api::Written<PoliciesEnrol>> written,
-      api::written_before<PoliciesEnrol>(call.services, id));
+  TRY(auto written, api::written_before<PoliciesEnrol>(call.services, id));
   TRY(const bool attest, api::flag_or(call.body, "attest", true));
   TRY(std::vector<std::string> codes, api::read_line_codes(call.body));
   std::size_t skipped = 0;
@@ -100,11 +98,7 @@ Result<std::string> enrol_persons(const ApiCall& call) {
                     call.node.attestation.confirm(api::shown_enrolment(content, *forms, codes),
                                                   written->outcome.height));
   }
-  for (const auto& line : written->content.lines) {
-    const PolicyId policy = contracts::policy_id(line);
-    out["policies"].push_back(policy.hex());
-    out["consents"].push_back(contracts::enrolment_consent(policy).hex());
-  }
+  api::add_policies(out, written->content);
   return out.dump();
 }
 

@@ -5,7 +5,6 @@
 #include "contracts/adjudication/product.h"
 #include "contracts/policies/state.h"
 #include "core/clock.h"
-#include "crypto/base64.h"
 #include "crypto/random.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
@@ -38,11 +37,10 @@ Result<void> check_published_once(const Services& services,
 }
 
 /// Holds `publishing` from the check of the product until the chain has it.
-Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call, const json& body) {
+Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const RequestId id, api::request_id(call, body));
-  TRY(const std::string encoded, api::text(body, "content_base64"));
-  TRY(const Bytes bytes, crypto::base64_decode(encoded));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const Bytes bytes, api::base64_member(call.body, "content_base64"));
   TRY(const contracts::Product product, contracts::decode_product(bytes));
   if (product.additions != contracts::ProductAdditions{} &&
       !call.services.rules().has_second_formats) {
@@ -56,12 +54,8 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call,
     return api::bad_body("the product is in another currency than the chain");
   }
   contracts::ProductRegister content;
-  content.product = crypto::random_id<ProductId>();
-  const std::string known = api::text_or(body, "product", "");
-  if (!known.empty()) {
-    TRY(content.product, api::id_from<ProductId>(known, "'product'"));
-  }
-  TRY(const std::uint64_t version, api::number_or(body, "version", 1, 1, UINT32_MAX));
+  TRY(content.product, api::id_or(call.body, "product", crypto::random_id<ProductId>()));
+  TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));
   content.product_version = static_cast<std::uint32_t>(version);
   content.insurer = call.services.self;
   // The chain's copy of these fields must match the product's content.
@@ -75,8 +69,7 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call,
   const std::lock_guard lock(publishing);
   TRY(const auto before, api::written_before<contracts::ProductRegister>(call.services, id));
   if (!before) TRY(check_published_once(call.services, content));
-  TRY(const api::Written<contracts::ProductRegister> written,
-      api::write_once(call.services, content, id));
+  TRY(const auto written, api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["product"] = written.content.product.hex();
   out["version"] = written.content.product_version;
@@ -87,7 +80,7 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call,
 Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishing,
                                      const ApiCall& call) {
   const Stopwatch watch;
-  if (call.body.contains("content_base64")) return publish_product(*publishing, call, call.body);
+  if (call.body.contains("content_base64")) return publish_product(*publishing, call);
   contracts::ProductRegister content;
   content.product = crypto::random_id<ProductId>();
   content.insurer = call.services.self;
@@ -103,8 +96,7 @@ Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishi
   TRY(content.from_day, api::civil_day_or(call.body, "from", std::nullopt));
   TRY(content.to_day, api::civil_day_or(call.body, "to", std::nullopt));
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const api::Written<contracts::ProductRegister> written,
-      api::write_once(call.services, content, id));
+  TRY(const auto written, api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["product"] = written.content.product.hex();
   return out.dump();
@@ -113,21 +105,15 @@ Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishi
 Result<std::string> publish_catalog(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const std::string encoded, api::text(call.body, "content_base64"));
-  TRY(const Bytes bytes, crypto::base64_decode(encoded));
+  TRY(const Bytes bytes, api::base64_member(call.body, "content_base64"));
   TRY(const contracts::CodeMap map, decode<contracts::CodeMap>(bytes));
   TRY(contracts::check_code_map(map));
   contracts::CatalogPublish content;
-  content.catalog = crypto::random_id<CatalogId>();
-  const std::string known = api::text_or(call.body, "catalog", "");
-  if (!known.empty()) {
-    TRY(content.catalog, api::id_from<CatalogId>(known, "'catalog'"));
-  }
+  TRY(content.catalog, api::id_or(call.body, "catalog", crypto::random_id<CatalogId>()));
   TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));
   content.catalog_version = static_cast<std::uint32_t>(version);
   TRY(content.content, call.node.contents.put(bytes));
-  TRY(const api::Written<contracts::CatalogPublish> written,
-      api::write_once(call.services, content, id));
+  TRY(const auto written, api::write_once(call.services, content, id));
   json out = api::write_fields(written, watch.ms());
   out["catalog"] = written.content.catalog.hex();
   out["version"] = written.content.catalog_version;

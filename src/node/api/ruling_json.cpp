@@ -12,17 +12,6 @@ using contracts::RulingEntries;
 constexpr std::size_t kReasonBytesMax = 1024;
 constexpr std::size_t kRefusalBytesMax = 512;
 
-/// The objects of a list; empty if the member is missing.
-Result<std::vector<json>> objects(const json& body, const char* name) {
-  const auto found = body.find(name);
-  if (found == body.end()) return std::vector<json>{};
-  const bool is_list =
-      found->is_array() &&
-      std::all_of(found->begin(), found->end(), [](const json& one) { return one.is_object(); });
-  if (!is_list) return api::bad_body("'" + std::string(name) + "' must be a list of objects");
-  return std::vector<json>(found->begin(), found->end());
-}
-
 Result<std::uint16_t> index_of(const json& one, const char* name) {
   if (!one.contains(name)) return api::bad_body("'" + std::string(name) + "' is missing");
   TRY(const std::uint64_t value, api::number_or(one, name, 0, 0, UINT16_MAX));
@@ -40,8 +29,7 @@ Result<std::string> reason_of(const json& one, std::size_t bytes_max) {
 
 Result<RulingEntries> read_entries(const json& body) {
   RulingEntries out;
-  TRY(const std::vector<json> classes, objects(body, "item_classes"));
-  for (const json& one : classes) {
+  for (const json& one : api::list_member(body, "item_classes")) {
     TRY(const std::uint16_t item, index_of(one, "item"));
     const auto value =
         enum_from_name<contracts::CatalogueClass>(api::text_or(one, "class", "unknown"));
@@ -50,14 +38,12 @@ Result<RulingEntries> read_entries(const json& body) {
     }
     out.item_classes.push_back({item, *value});
   }
-  TRY(const std::vector<json> refused, objects(body, "refused_items"));
-  for (const json& one : refused) {
+  for (const json& one : api::list_member(body, "refused_items")) {
     TRY(const std::uint16_t item, index_of(one, "item"));
     TRY(std::string reason, reason_of(one, kRefusalBytesMax));
     out.refused_items.push_back({item, std::move(reason)});
   }
-  TRY(const std::vector<json> expenses, objects(body, "expenses"));
-  for (const json& one : expenses) {
+  for (const json& one : api::list_member(body, "expenses")) {
     TRY(const std::uint16_t liability, index_of(one, "liability"));
     if (!one.contains("amount_fen")) return api::bad_body("'amount_fen' is missing");
     TRY(const std::uint64_t amount, api::number_or(one, "amount_fen", 0, 0, INT64_MAX));

@@ -137,18 +137,16 @@ Result<std::string> show_status(const ApiCall& call) {
         "audience");
   }
   if (facts.is_stopped) warnings.push_back("this node has stopped voting; see its log");
-  for (std::string& text : call.services.submitter.warnings()) warnings.push_back(std::move(text));
+  const auto warn = [&](const std::vector<std::string>& texts) {
+    for (const std::string& text : texts) warnings.push_back(text);
+  };
+  warn(call.services.submitter.warnings());
   if (const auto own = call.services.members().institution(call.services.self)) {
-    for (std::string& text :
-         missing_key_warnings(call.services.genesis, *own, call.services.subjects)) {
-      warnings.push_back(std::move(text));
-    }
-    for (std::string& text : joined_key_warnings(call.services.genesis, call.services.members(),
-                                                 *own, call.services.subjects)) {
-      warnings.push_back(std::move(text));
-    }
+    warn(missing_key_warnings(call.services.genesis, *own, call.services.subjects));
+    warn(joined_key_warnings(call.services.genesis, call.services.members(), *own,
+                             call.services.subjects));
   }
-  for (std::string& text : call.node.monitor.approaching()) warnings.push_back(std::move(text));
+  warn(call.node.monitor.approaching());
   json out = {{"name", call.services.config.name},
               {"institution", call.services.self.hex()},
               {"institution_name", institution_name(call.services.state(), call.services.self)},
@@ -196,17 +194,17 @@ struct HeaderAnswer {
 };
 
 Result<HeaderAnswer> show_header(const ApiCall& call) {
-  std::uint64_t height = 0;
-  const std::string& digits = call.path[2];
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), height);
-  if (error != std::errc{} || end != digits.data() + digits.size()) {
-    return api::bad_body("the height must be a number");
-  }
-  const auto found = call.services.chain.header(Height{height});
+  const auto number = api::parse_number(call.path[2]);
+  if (!number) return api::bad_body("the height must be a number");
+  const Height height{*number};
+  const auto found = call.services.chain.header(height);
   if (!found) return fail(Errc::not_found, "this height is not executed here yet");
-  return HeaderAnswer{Height{height},    ledger::header_hash(*found),
-                      found->state_root, found->operations_root,
-                      found->timestamp,  height <= call.services.chain.certified_height().value};
+  return HeaderAnswer{height,
+                      ledger::header_hash(*found),
+                      found->state_root,
+                      found->operations_root,
+                      found->timestamp,
+                      height <= call.services.chain.certified_height()};
 }
 
 /// Validators that signed two contradictory messages. The response includes bodies and signatures,

@@ -160,10 +160,14 @@ Result<std::size_t> AgreedLists::add(AgreedListHead head,
 
 std::vector<AgreedListHead> AgreedLists::heads(const contracts::SubjectId& subject,
                                                const InstitutionId& grantee) const {
-  const std::lock_guard lock(mutex_);
+  std::vector<std::shared_ptr<const Part>> parts;
+  {
+    const std::lock_guard lock(mutex_);
+    parts = parts_;
+  }
   const PersonMark mark = mark_of(key_, subject);
   std::vector<AgreedListHead> out;
-  for (const auto& part : parts_) {
+  for (const auto& part : parts) {
     if (part->head().scope.grantee == grantee && part->has(mark)) out.push_back(part->head());
   }
   return out;
@@ -172,31 +176,17 @@ std::vector<AgreedListHead> AgreedLists::heads(const contracts::SubjectId& subje
 std::vector<PersonEvidence> AgreedLists::find(const contracts::SubjectId& subject,
                                               const InstitutionId& grantee,
                                               const InstitutionId& attestor) const {
-  std::vector<std::shared_ptr<const Part>> parts;
-  {
-    const std::lock_guard lock(mutex_);
-    parts = parts_;
+  const std::vector<AgreedListHead> lists = heads(subject, grantee);
+  TimeMs first_undated{UINT64_MAX};
+  for (const AgreedListHead& head : lists) {
+    if (head.agreed_at.value == 0) first_undated = std::min(first_undated, head.taken_at);
   }
-  const PersonMark mark = mark_of(key_, subject);
   std::vector<PersonEvidence> out;
-  std::vector<std::size_t> undated;
-  TimeMs first{UINT64_MAX};
-  for (const auto& part : parts) {
-    const AgreedListHead& head = part->head();
-    if (head.scope.grantee != grantee || !part->has(mark)) continue;
-    PersonEvidence evidence;
-    evidence.kind = EvidenceKind::agreed_list;
-    evidence.subject = subject;
-    evidence.taken_by = attestor;
-    evidence.scope = head.scope;
-    evidence.agreed_at = head.agreed_at;
-    if (head.agreed_at.value == 0) {
-      undated.push_back(out.size());
-      first = std::min(first, head.taken_at);
-    }
-    out.push_back(std::move(evidence));
+  for (const AgreedListHead& head : lists) {
+    out.push_back({EvidenceKind::agreed_list, AttestedAct::consent, subject, contracts::Giver::self,
+                   attestor, head.scope,
+                   head.agreed_at.value == 0 ? first_undated : head.agreed_at});
   }
-  for (const std::size_t i : undated) out[i].agreed_at = first;
   return out;
 }
 

@@ -21,8 +21,7 @@ struct AttestorAddress {
 };
 
 bool is_of_kind(const ledger::Institution& institution, ledger::InstitutionKind kind) {
-  return std::find(institution.kinds.begin(), institution.kinds.end(), kind) !=
-         institution.kinds.end();
+  return std::ranges::count(institution.kinds, kind) > 0;
 }
 
 std::optional<AttestorAddress> attestor_at(const Services& services,

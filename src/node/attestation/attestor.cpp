@@ -342,13 +342,12 @@ void Attestor::judge_consents(const InstitutionId& from, const ShownForms& forms
 
 /// Returns false if the chain refused the operation and its consents may be judged again.
 bool Attestor::write_confirmation(Confirmation& confirmation) {
-  const auto failed = [&](AttestationState state) {
+  const auto set_states = [&](AttestationState state) {
     for (const std::size_t line : confirmation.lines) confirmation.states[line] = state;
   };
+  set_states(AttestationState::not_written);
   for (const auto& [code, used_for] : confirmation.codes) {
-    if (codes_->use(code, used_for)) continue;
-    failed(AttestationState::not_written);
-    return false;  // another request used it in the meantime
+    if (!codes_->use(code, used_for)) return false;  // another request used it in the meantime
   }
   contracts::ConsentConfirm content;
   content.consents = confirmation.consents;
@@ -359,14 +358,9 @@ bool Attestor::write_confirmation(Confirmation& confirmation) {
   operation.cosignatures.push_back(AttestationClient::own(services_, operation));
   const auto sent =
       services_.submitter.submit_and_wait(services_.gateway_key(), {std::move(operation)});
-  if (!sent || sent->empty()) {
-    failed(AttestationState::not_written);
-    return true;
-  }
-  if (sent->front().receipt.status != ledger::ReceiptStatus::applied) {
-    failed(AttestationState::not_written);
-    return false;
-  }
+  if (!sent || sent->empty()) return true;
+  if (sent->front().receipt.status != ledger::ReceiptStatus::applied) return false;
+  set_states(AttestationState::confirmed);
   confirmation.height = sent->front().height;
   return true;
 }
@@ -408,11 +402,11 @@ Attestor::Judgement Attestor::judge(const InstitutionId& from, const Line& line,
   // An insurer may ask only for itself: it must not learn what persons agreed to for others, nor
   // by guessing numbers who stands behind a pseudonym that is not its own.
   const bool is_for_itself = line.scope.grantee == from && line.subject.audience == from;
-  if (!is_for_itself && !has_counter(from)) return {AttestationState::no_evidence, std::nullopt};
+  if (!is_for_itself && !has_counter(from)) return {AttestationState::no_evidence};
   const auto subject = services_.subjects.subject(line.subject.audience, form.person);
   if (form.consent != line.form_consent || commitment_of(shown.kept) != line.evidence || !subject ||
       *subject != line.subject) {
-    return {AttestationState::form_differs, std::nullopt};
+    return {AttestationState::form_differs};
   }
   const auto person = read_person_number(form.person, services_.genesis.person_id_systems);
   AttestationQuestion question{
@@ -421,7 +415,7 @@ Attestor::Judgement Attestor::judge(const InstitutionId& from, const Line& line,
   const bool may_help = found.state == AttestationState::no_evidence ||
                         found.state == AttestationState::beyond_evidence ||
                         found.state == AttestationState::revoked_since;
-  if (shown.code.empty() || !may_help) return {found.state, std::nullopt};
+  if (shown.code.empty() || !may_help) return {found.state};
   return judge_code(from, line, shown, question);
 }
 
@@ -429,26 +423,26 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
                                          const ShownForm& shown,
                                          const AttestationQuestion& question) const {
   auto code = read_code(shown.code);
-  if (!code) return {AttestationState::code_wrong, std::nullopt};
+  if (!code) return {AttestationState::code_wrong};
   const auto found = codes_->find({*code, line.subject, line.scope.grantee, from, line.used_for},
                                   services_.clock());
-  if (found.state != AttestationState::confirmed) return {found.state, std::nullopt};
+  if (found.state != AttestationState::confirmed) return {found.state};
   const Authorization& given = found.authorization;
   // Who got the code could otherwise register a key of its own.
   const bool names_key = line.act != AttestedAct::register_key || !given.used_for.is_zero();
-  if (!names_key) return {AttestationState::code_wrong, std::nullopt};
+  if (!names_key) return {AttestationState::code_wrong};
   const FormReference reference = read_reference(shown.kept.form);
   if (given.giver == Giver::guardian) {
     const auto guardian =
         services_.subjects.subject(line.subject.audience, reference.guardian.value_or(""));
     if (!guardian || guardian->value != given.guardian) {
-      return {AttestationState::code_wrong, std::nullopt};
+      return {AttestationState::code_wrong};
     }
   }
   const AttestationDecision decided =
       decide(question, {{EvidenceKind::code, given.act, given.subject, given.giver, services_.self,
                          given.scope, given.agreed_at}});
-  if (decided.state != AttestationState::confirmed) return {decided.state, std::nullopt};
+  if (decided.state != AttestationState::confirmed) return {decided.state};
   return {decided.state, *std::move(code)};
 }
 
@@ -477,15 +471,15 @@ Result<void> Attestor::remember_enrolled(const ShownForms& forms) const {
   for (const ShownForm& form : forms.forms) {
     const auto policy =
         contracts::find_policy(services_.state(), contracts::enrolled_policy(form.consent));
+    if (!policy) continue;
     // Otherwise an insurer could have any stranger informed, as often as it wants.
     const auto subject =
-        policy ? services_.subjects.subject(policy->subject.audience, form.kept.form.person)
-               : Result<contracts::SubjectId>(fail(Errc::not_found, ""));
+        services_.subjects.subject(policy->subject.audience, form.kept.form.person);
     const bool is_of_policy = subject && *subject == policy->subject &&
                               policy->consent.evidence == commitment_of(form.kept);
     const bool is_person =
         read_person_number(form.kept.form.person, services_.genesis.person_id_systems).has_value();
-    const bool is_told = policy && policy->consent.attested_at != TimeMs{} &&
+    const bool is_told = policy->consent.attested_at != TimeMs{} &&
                          policy->consent.attested_at + kConfirmedAgainMs < services_.clock();
     if (is_of_policy && is_person && !is_told && enrolled_->is_new(form.consent)) {
       enrolled.forms.push_back(form);

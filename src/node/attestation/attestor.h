@@ -71,7 +71,7 @@ class Attestor {
   struct Line;
   struct Judgement {
     AttestationState state{AttestationState::no_evidence};
-    std::optional<CodeText> code;  ///< mark as used before signing
+    std::optional<CodeText> code{};  ///< mark as used before signing
   };
   struct Confirmation;
 

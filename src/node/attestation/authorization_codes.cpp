@@ -16,7 +16,6 @@ constexpr std::uint64_t kAgainMs = 24ULL * 3600 * 1000;
 
 constexpr std::string_view kSymbols = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";  // no I, L, O, U
 constexpr std::size_t kCodeLength = 16;
-constexpr std::size_t kAttestorSymbols = 2;
 constexpr std::size_t kGroup = 4;
 constexpr std::uint32_t kSymbolBits = 5;
 
@@ -85,7 +84,6 @@ Result<CodeText> read_code(std::string_view typed) {
   if (check_value(values) != values.back()) {
     return fail(Errc::bad_argument, "the code has a typing error: its characters do not fit");
   }
-  static_assert(kAttestorSymbols == 2);
   out.attestor = (values[0] << kSymbolBits) | values[1];
   return out;
 }

@@ -9,6 +9,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "node/api/api_json.h"
 #include "node/base/services.h"
 
 namespace baolian::node {
@@ -26,6 +27,23 @@ std::uint64_t request_span_ms(const ledger::Chain& chain) {
          contracts::parameter(epoch, ParameterId::release_end_ms);
 }
 
+AccessRow row_at(const ledger::LogEntry& entry, const contracts::RecordRef& record) {
+  AccessRow row;
+  row.time = entry.time;
+  row.height = entry.height;
+  row.leaf = entry.operation;
+  row.record = record;
+  return row;
+}
+
+/// `request`: the content of a reading or a request, or the state of a grant.
+void take_request(AccessRow& row, const auto& request) {
+  row.originator = request.originator;
+  row.purpose = request.purpose;
+  row.basis = request.basis;
+  row.mode = request.mode;
+}
+
 class AccessCollector {
  public:
   AccessCollector(const ledger::Chain& chain, TimeMs from, TimeMs to)
@@ -33,7 +51,7 @@ class AccessCollector {
 
   void add(const ledger::LogEntry& entry) {
     if (!seen_.insert({entry.height, entry.operation}).second) return;
-    if (entry.height != height_ || !is_loaded_) load(entry.height);
+    if (entry.height != height_) load(entry.height);
     if (entry.operation >= leaves_.size()) {
       if (is_in_window(entry)) ++unreadable_;
       return;
@@ -66,7 +84,6 @@ class AccessCollector {
     auto leaves = chain_.read_leaves(height);
     leaves_ = leaves ? *std::move(leaves) : std::vector<ledger::OperationLeaf>{};
     height_ = height;
-    is_loaded_ = true;
   }
 
   bool is_in_window(const ledger::LogEntry& entry) const {
@@ -125,22 +142,12 @@ class AccessCollector {
 
   AccessRow& add_row(const ledger::LogEntry& entry, const ledger::Operation& operation,
                      AccessOutcome outcome, const contracts::RecordRef& record) {
-    AccessRow row;
-    row.time = entry.time;
-    row.height = entry.height;
-    row.leaf = entry.operation;
+    AccessRow row = row_at(entry, record);
     row.outcome = outcome;
-    row.record = record;
-    const auto take_from = [&row](const auto& content) {
-      row.originator = content.originator;
-      row.purpose = content.purpose;
-      row.basis = content.basis;
-      row.mode = content.mode;
-    };
     if (const auto read = contracts::content_of<contracts::RecordsRead>(operation)) {
-      take_from(*read);
+      take_request(row, *read);
     } else if (const auto request = contracts::content_of<contracts::RecordsRequest>(operation)) {
-      take_from(*request);
+      take_request(row, *request);
     }
     rows_.push_back({std::move(row), is_in_window(entry)});
     return rows_.back().row;
@@ -152,21 +159,13 @@ class AccessCollector {
   AccessRow& step(const ledger::LogEntry& entry, const Event& event, AccessOutcome outcome) {
     auto place = by_grant_.find(event.grant);
     if (place == by_grant_.end()) {
-      AccessRow row;
-      row.time = entry.time;
-      row.height = entry.height;
-      row.leaf = entry.operation;
-      row.record = event.record;
+      AccessRow row = row_at(entry, event.record);
       row.originator.institution = event.reader;
       row.custodian = event.custodian;
       row.grant = event.grant;
-      const auto state = contracts::find_grant(chain_.state(), event.grant);
-      if (state) {
+      if (const auto state = contracts::find_grant(chain_.state(), event.grant)) {
         row.time = state->granted_at;
-        row.originator = state->originator;
-        row.purpose = state->purpose;
-        row.basis = state->basis;
-        row.mode = state->mode;
+        take_request(row, *state);
       }
       rows_.push_back({std::move(row), false});
       place = by_grant_.emplace(event.grant, rows_.size() - 1).first;
@@ -184,16 +183,12 @@ class AccessCollector {
   std::map<GrantId, std::size_t> by_grant_;
   std::set<std::pair<Height, std::uint32_t>> seen_;
   std::vector<ledger::OperationLeaf> leaves_;
-  Height height_;
-  bool is_loaded_ = false;
+  std::optional<Height> height_;  ///< of leaves_
   std::size_t unreadable_ = 0;
 };
 
 json roles_json(const std::optional<contracts::MemberState>& member) {
-  json out = json::array();
-  if (!member) return out;
-  for (const auto role : member->member.roles) out.push_back(std::string(enum_name(role)));
-  return out;
+  return member ? api::enum_list(member->member.roles) : json::array();
 }
 
 }  // namespace
@@ -281,6 +276,12 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
     out["code"] = std::string(contracts::code_name(row.code));
     out["why"] = why == nullptr ? std::string() : std::string(why->sentence);
   }
+  return out;
+}
+
+json accesses_json(const ledger::StateReader& state, const AccessList& list) {
+  json out = json::array();
+  for (const AccessRow& row : list.rows) out.push_back(access_json(state, row));
   return out;
 }
 

@@ -71,6 +71,7 @@ void each_access(const ledger::Chain& chain, const ledger::LogId& log,
 /// The row as JSON for the API: names beside ids, the member's roles, and whether it is a person or
 /// a program.
 nlohmann::json access_json(const ledger::StateReader& state, const AccessRow& row);
+nlohmann::json accesses_json(const ledger::StateReader& state, const AccessList& list);
 /// Adds the members "unreadable", "missing" and "more_from_ms" to a response.
 void add_gaps(nlohmann::json& answer, const AccessList& list);
 

@@ -27,6 +27,30 @@ Result<Bytes> first_bytes_of(const std::string& digits, const char* what) {
   return *std::move(bytes);
 }
 
+/// The only key that begins with `prefix` and these hexadecimal digits.
+template <typename Id>
+Result<Id> find_id(const ledger::StateReader& state, const Bytes& prefix, const std::string& text,
+                   const char* what) {
+  std::string digits = text;
+  std::transform(digits.begin(), digits.end(), digits.begin(), [](char c) {
+    return 'A' <= c && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  TRY(const Bytes first, first_bytes_of(digits, what));
+  Bytes wanted = prefix;
+  append(wanted, first);
+  constexpr std::size_t kNeighbours = 32;  // more than the 16 possible last digits
+  std::optional<Hash> found;
+  for (const auto& row : state.scan(wanted, {}, kNeighbours)) {
+    if (row.key.size() != prefix.size() + Hash::kSize) continue;
+    const auto id = contracts::keys::last_id<Hash>(row.key);
+    if (!id.hex().starts_with(digits)) continue;
+    if (found) return api::bad_body(std::string(what) + " is not the only one: give more digits");
+    found = id;
+  }
+  if (!found) return fail(Errc::not_found, std::string(what) + " is not on this chain");
+  return contracts::id_cast<Id>(*found);
+}
+
 }  // namespace
 
 Result<Window> read_window(const net::HttpRequest& request) {
@@ -77,10 +101,6 @@ void add_window(json& answer, const Window& window) {
   answer["to_ms"] = window.to.value == UINT64_MAX ? json(nullptr) : json(window.to.value);
 }
 
-std::optional<contracts::InstitutionState> own_institution(const Services& services) {
-  return contracts::find_institution(services.state(), services.self);
-}
-
 bool is_authority(const Services& services, const InstitutionId& id) {
   const auto found = contracts::find_institution(services.state(), id);
   return found &&
@@ -92,8 +112,7 @@ bool is_authority(const Services& services) { return is_authority(services, serv
 Result<contracts::Purpose> purpose_of_person_question(const Services& services,
                                                       const contracts::MemberState& member) {
   if (is_authority(services) && kAuditRoles.allow(member)) return contracts::Purpose::hoperat;
-  const auto own = own_institution(services);
-  if (own && own->is(InstitutionKind::hospital) && member.has(Role::data_officer)) {
+  if (api::is_own_kind(services, InstitutionKind::hospital) && member.has(Role::data_officer)) {
     return contracts::Purpose::patrqt;
   }
   return fail(Errc::not_authorized,
@@ -149,36 +168,12 @@ json log_json(const ledger::Chain& chain, const ledger::LogId& log) {
           {"count", chain.log_frontier(log).count}};
 }
 
-Result<Hash> find_id(const ledger::StateReader& state, const Bytes& prefix, const std::string& text,
-                     const char* what) {
-  std::string digits = text;
-  std::transform(digits.begin(), digits.end(), digits.begin(), [](char c) {
-    return 'A' <= c && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  TRY(const Bytes first, first_bytes_of(digits, what));
-  Bytes wanted = prefix;
-  append(wanted, first);
-  constexpr std::size_t kNeighbours = 32;  // more than the 16 possible last digits
-  std::optional<Hash> found;
-  for (const auto& row : state.scan(wanted, {}, kNeighbours)) {
-    if (row.key.size() != prefix.size() + Hash::kSize) continue;
-    const auto id = contracts::keys::last_id<Hash>(row.key);
-    if (!id.hex().starts_with(digits)) continue;
-    if (found) return api::bad_body(std::string(what) + " is not the only one: give more digits");
-    found = id;
-  }
-  if (!found) return fail(Errc::not_found, std::string(what) + " is not on this chain");
-  return *found;
-}
-
 Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::string& text) {
-  TRY(const Hash id, find_id(state, contracts::keys::claims(), text, "the claim"));
-  return contracts::id_cast<ClaimId>(id);
+  return find_id<ClaimId>(state, contracts::keys::claims(), text, "the claim");
 }
 
 Result<RecordId> find_record_id(const ledger::StateReader& state, const std::string& text) {
-  TRY(const Hash id, find_id(state, to_bytes("record/"), text, "the record"));
-  return contracts::id_cast<RecordId>(id);
+  return find_id<RecordId>(state, to_bytes("record/"), text, "the record");
 }
 
 std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
@@ -186,6 +181,14 @@ std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
   std::vector<InstitutionId> out;
   for (const auto& row : state.scan(to_bytes("institution/"), {}, kInstitutionsMax)) {
     out.push_back(contracts::keys::last_id<InstitutionId>(row.key));
+  }
+  return out;
+}
+
+std::vector<ledger::LogId> all_denial_logs(const ledger::StateReader& state) {
+  std::vector<ledger::LogId> out;
+  for (const InstitutionId& id : all_institutions(state)) {
+    out.push_back({ledger::LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
   }
   return out;
 }

@@ -32,8 +32,6 @@ json left_out_row(const Services& services, const char* what, const InstitutionI
 void add_letter_readers(const Services& services, json& left_out);
 void add_window(json& answer, const Window& window);
 
-/// This node's institution; nullopt if it is not on the chain.
-std::optional<contracts::InstitutionState> own_institution(const Services& services);
 /// Whether an institution is a bureau or regulator; without `id`, this one.
 bool is_authority(const Services& services, const InstitutionId& id);
 bool is_authority(const Services& services);
@@ -62,15 +60,14 @@ bool can_record(const Services& services);
 /// The log's identity in a response; `--prove` requests evidence of this log.
 json log_json(const ledger::Chain& chain, const ledger::LogId& log);
 
-/// The only key that begins with `prefix` and these hexadecimal digits. Returns: Errc::not_found;
-/// Errc::bad_argument if there are several.
-Result<Hash> find_id(const ledger::StateReader& state, const Bytes& prefix, const std::string& text,
-                     const char* what);
-/// Both accept a complete id or at least its first 8 digits.
+/// Both accept a complete id or at least its first 8 digits. Returns: Errc::not_found;
+/// Errc::bad_argument if several ids begin with them.
 Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::string& text);
 Result<RecordId> find_record_id(const ledger::StateReader& state, const std::string& text);
 
 /// Every institution of the chain.
 std::vector<InstitutionId> all_institutions(const ledger::StateReader& state);
+/// The lists of the accesses that were denied to each of them.
+std::vector<ledger::LogId> all_denial_logs(const ledger::StateReader& state);
 
 }  // namespace baolian::node::audit

@@ -1,33 +1,57 @@
 /// All parts behind the command `baolian audit`, as one object for the node to create.
 #pragma once
 
-#include <memory>
+#include <vector>
 
-#include "node/audit/claim_questions.h"
-#include "node/audit/list_questions.h"
+#include "node/api/api_route.h"
+#include "node/audit/escrow_exchange.h"
 #include "node/audit/list_rights.h"
-#include "node/audit/person_questions.h"
+#include "node/audit/member_history.h"
 
 namespace baolian::node {
+
+class DeliveryReceiver;
+class PublicContents;
+
+// Each file has the routes of one subject. Parameters must outlive the routes.
+std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history);
+std::vector<ApiRoute> person_question_routes(ListRights& rights);
+std::vector<ApiRoute> claim_question_routes(const PublicContents& contents,
+                                            EscrowExchange& escrows);
+std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
+std::vector<ApiRoute> staff_log_routes();
+
+/// Adds this authority's own staff who read letters or decisions to the answer about a person or a
+/// record. It holds no bill, so the chain does not name them as readers.
+ApiHandler with_staff(ApiHandler ask);
 
 class AuditRoutes {
  public:
   /// All parameters must outlive this object.
-  AuditRoutes(const Services& services, DeliveryReceiver& reading, const PublicContents& contents);
+  AuditRoutes(const Services& services, DeliveryReceiver& reading, const PublicContents& contents)
+      : reading_(reading),
+        contents_(contents),
+        rights_(services),
+        escrows_(services),
+        history_(services.chain, services.store) {}
 
   /// API routes. This object must outlive them.
-  std::vector<ApiRoute> routes();
+  std::vector<ApiRoute> routes() {
+    return joined({list_question_routes(rights_, history_), person_question_routes(rights_),
+                   claim_question_routes(contents_, escrows_), bill_order_routes(reading_),
+                   staff_log_routes()});
+  }
   /// Decides who may see complete lists and evidence.
   ListRights& rights() { return rights_; }
   /// Handles the messages kEscrowRequest and kEscrowReply of other nodes.
   EscrowExchange& escrows() { return escrows_; }
 
  private:
+  DeliveryReceiver& reading_;
+  const PublicContents& contents_;
   ListRights rights_;
   EscrowExchange escrows_;
-  ListQuestions lists_;
-  PersonQuestions persons_;
-  ClaimQuestions claims_;
+  MemberHistory history_;
 };
 
 }  // namespace baolian::node

@@ -2,15 +2,15 @@
 // it.
 #include <algorithm>
 
-#include "contracts/codes.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "node/audit/ask.h"
-#include "node/audit/claim_questions.h"
+#include "node/audit/audit_routes.h"
 #include "node/audit/escrow_exchange.h"
+#include "node/records/delivery_receiver.h"
 #include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
@@ -53,26 +53,17 @@ RequestId id_of_part(const RequestId& id, std::size_t part) {
 }
 
 Result<ledger::Operation> read_request(const json& one, const RequestId& id) {
-  if (!one.is_object()) return api::bad_body("each of 'requests' must be an object");
   ledger::Operation out;
   out.kind = static_cast<std::uint16_t>(RecordsRequest::kKind);
   out.request_id = id;
-  TRY(const std::string content, api::text(one, "content"));
-  TRY(out.content, from_hex(content));
+  TRY(out.content, api::hex_member(one, "content"));
   TRY(const RecordsRequest request, decode<RecordsRequest>(out.content));
   if (request.basis.kind != contracts::BasisKind::legal) {
     return api::bad_body("only requests by law are approved here");
   }
-  const auto list = one.find("cosignatures");
-  if (list == one.end() || !list->is_array() || list->size() != 2) {
-    return api::bad_body("'cosignatures' must be those of two persons");
-  }
-  for (const json& text : *list) {
-    if (!text.is_string()) return api::bad_body("each of 'cosignatures' must be hexadecimal");
-    TRY(const Bytes bytes, from_hex(text.get<std::string>()));
-    TRY(const ledger::Cosignature cosignature, decode<ledger::Cosignature>(bytes));
-    out.cosignatures.push_back(cosignature);
-  }
+  const json& list = api::list_member(one, "cosignatures");
+  if (list.size() != 2) return api::bad_body("'cosignatures' must be those of two persons");
+  TRY(out.cosignatures, api::read_cosignatures(list));
   return out;
 }
 
@@ -114,57 +105,56 @@ Result<void> require_regulator(const Services& services) {
                   names);
 }
 
-}  // namespace
-
 /// Prepares the request that the first person signs. The order's reference stays on this node; the
 /// chain gets a salted commitment.
-Result<std::string> ClaimQuestions::prepare_order(const ApiCall& call) {
-  TRY(require_orders(services_));
-  TRY(require_regulator(services_));
+Result<std::string> prepare_order(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(require_orders(services));
+  TRY(require_regulator(services));
   TRY(const std::string reference, api::text(call.body, "order"));
   if (reference.empty() || reference.size() > KeptOrder::kReferenceBytesMax) {
     return api::bad_body("'order' must be the reference of the order, 1 to 128 bytes");
   }
-  TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
-  const auto claim = contracts::find_claim(services_.state(), id);
+  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
+  const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
-  const std::vector<contracts::RecordRef> records = wanted_records(services_, id, *claim);
+  const std::vector<contracts::RecordRef> records = wanted_records(services, id, *claim);
   if (records.empty()) {
     return fail(Errc::already_exists,
                 "the bill is here already: `baolian audit claim --recompute`");
   }
-  const KeptOrder order{{}, id, reference, crypto::new_salt(), services_.clock()};
-  services_.store.put(kBillOrders, {order.claim, order.prepared}, order);
+  const KeptOrder order{{}, id, reference, crypto::new_salt(), services.clock()};
+  services.store.put(kBillOrders, {order.claim, order.prepared}, order);
   RecordsRequest content;
   content.purpose = contracts::Purpose::hlegal;
   content.basis = {contracts::BasisKind::legal, order_id(order.salt, order.reference)};
   content.trigger = contracts::Trigger::audit;
-  content.recipient = services_.vault_member;
-  content.originator = {services_.self, call.member.member.id, contracts::SignedBy::member};
+  content.recipient = services.vault_member;
+  content.originator = {services.self, call.member.member.id, contracts::SignedBy::member};
   json requests = json::array();
   for (const auto& record : records) {
     content.record = record;
     requests.push_back({{"record", record.record.hex()}, {"content", to_hex(encode(content))}});
   }
   const auto nonces = ledger::read_as<contracts::NonceWindow>(
-      services_.state(), contracts::keys::nonce(call.member.member.signing_key));
+      services.state(), contracts::keys::nonce(call.member.member.signing_key));
   return json{{"claim", id.hex()},
               {"order", reference},
               {"salt", order.salt.hex()},
-              {"insurer_name", institution_name(services_.state(), claim->insurer())},
-              {"reporter_name", institution_name(services_.state(), claim->reporter)},
+              {"insurer_name", institution_name(services.state(), claim->insurer())},
+              {"reporter_name", institution_name(services.state(), claim->reporter)},
               {"highest_nonce", nonces ? nonces->highest.value : 0},
               {"requests", std::move(requests)}}
       .dump();
 }
 
-Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
-  TRY(require_orders(services_));
+Result<std::string> approve_order(DeliveryReceiver& reading, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(require_orders(services));
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
-  const auto list = call.body.find("requests");
-  if (list == call.body.end() || !list->is_array() || list->empty() ||
-      list->size() > kRequestsMax) {
+  const json& list = api::list_member(call.body, "requests");
+  if (list.empty() || list.size() > kRequestsMax) {
     return api::bad_body("'requests' must be those that the first person signed");
   }
   json out = json::object();
@@ -172,23 +162,23 @@ Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
   std::optional<contracts::ClaimState> claim;
   if (call.body.contains("claim")) {
     TRY(const std::string text, api::text(call.body, "claim"));
-    TRY(about, audit::find_claim_id(services_.state(), text));
-    claim = contracts::find_claim(services_.state(), about);
+    TRY(about, audit::find_claim_id(services.state(), text));
+    claim = contracts::find_claim(services.state(), about);
     if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
     out = {{"claim", about.hex()},
-           {"insurer_name", institution_name(services_.state(), claim->insurer())},
-           {"reporter_name", institution_name(services_.state(), claim->reporter)}};
+           {"insurer_name", institution_name(services.state(), claim->insurer())},
+           {"reporter_name", institution_name(services.state(), claim->reporter)}};
   }
   std::vector<ledger::Operation> operations;
-  for (std::size_t i = 0; i < list->size(); ++i) {
-    TRY(ledger::Operation operation, read_request((*list)[i], id_of_part(id, i)));
-    if (claim) TRY(check_record(services_, operation, about, *claim));
+  for (std::size_t i = 0; i < list.size(); ++i) {
+    TRY(ledger::Operation operation, read_request(list[i], id_of_part(id, i)));
+    if (claim) TRY(check_record(services, operation, about, *claim));
     operations.push_back(std::move(operation));
   }
   json requests = json::array();
   std::vector<std::optional<GrantId>> grants;
   for (ledger::Operation& operation : operations) {
-    TRY(const OperationOutcome outcome, send_request(services_, std::move(operation)));
+    TRY(const OperationOutcome outcome, send_request(services, std::move(operation)));
     json one = api::write_fields(outcome, watch.ms());
     std::optional<GrantId> grant;
     if (const auto granted = contracts::find_event<contracts::Granted>(outcome.receipt)) {
@@ -196,24 +186,45 @@ Result<std::string> ClaimQuestions::approve_order(const ApiCall& call) {
       one["record"] = granted->record.record.hex();
       one["outcome"] = "granted";
       one["grant"] = grant->hex();
-      if (const auto facts = record_facts(services_.state(), granted->record)) {
-        one["custodian_name"] = institution_name(services_.state(), facts->record.custodian);
+      if (const auto facts = record_facts(services.state(), granted->record)) {
+        one["custodian_name"] = institution_name(services.state(), facts->record.custodian);
       }
     } else if (const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt)) {
       one["record"] = denied->record.record.hex();
-      one["outcome"] = "denied";
-      one["code"] = std::string(contracts::code_name(denied->code));
+      api::add_denial(one, denied->code);
     }
     grants.push_back(grant);
     requests.push_back(std::move(one));
   }
   for (std::size_t i = 0; i < grants.size(); ++i) {
-    if (grants[i] && parts_.reading.wait_received(*grants[i], kArrivalTimeoutMs)) {
+    if (grants[i] && reading.wait_received(*grants[i], kArrivalTimeoutMs)) {
       requests[i]["outcome"] = "received";
     }
   }
   out["requests"] = std::move(requests);
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
+  return {
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/order",
+       .summary = "Prepares an order for the bill of a claim.",
+       .roles = {Role::lawful_access},
+       .members = {required({"order"})},
+       .handler = prepare_order},
+      {.method = "POST",
+       .path = "/v1/audit/orders",
+       .summary = "Sends an order that two persons have signed.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"claim"},
+                   {"requests",
+                    Field::objects,
+                    {{"record"}, {"content"}, {"cosignatures", Field::texts}}}},
+       .handler = std::bind_front(approve_order, std::ref(reading))},
+  };
 }
 
 }  // namespace baolian::node

@@ -1,14 +1,15 @@
-#include "node/audit/claim_questions.h"
-
+// Explains the payout of a claim to a regulator: opens the escrow of its decisions, and recomputes
+// the payout from the bill that was ordered (bill_orders.cpp).
 #include "contracts/adjudication/explain.h"
 #include "contracts/operations.h"
 #include "crypto/base64.h"
+#include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/audit/ask.h"
+#include "node/audit/audit_routes.h"
 #include "node/audit/opened_escrow.h"
 #include "node/audit/ordered_case.h"
 #include "node/claims/recompute.h"
-#include "node/records/record_access.h"
 
 namespace baolian::node {
 namespace {
@@ -31,8 +32,7 @@ Result<void> require_escrow_reader(const Services& services) {
 /// finds the reader here.
 Result<void> log_reader(const Services& services, const contracts::MemberState& member,
                         const ClaimId& claim) {
-  return services.access.staff_log().add(
-      {services.clock(), member.member.id, "audit claim", claim.hex(), {}, {}});
+  return api::log_action(services, member, "audit claim", contracts::id_cast<Hash>(claim));
 }
 
 LogId story_of(const ClaimId& id) { return {LogKind::claim, contracts::id_cast<Hash>(id)}; }
@@ -70,8 +70,7 @@ Result<KeptDecision> opened_by(const Services& services, const json& body, std::
   if (given == body.end() || !given->is_object() || !given->contains(name)) {
     return open_escrow(services.keys.vault_encryption(), sealed);
   }
-  TRY(const std::string encoded, api::text(*given, name.c_str()));
-  TRY(const Bytes plain, crypto::base64_decode(encoded));
+  TRY(const Bytes plain, api::base64_member(*given, name.c_str()));
   KeptDecision out;
   TRY(out.file, decode_decision_file(plain));
   out.escrow = sealed;
@@ -105,65 +104,30 @@ Result<json> recompute_decision(const PublicContents& contents, CaseFile& file,
   return out;
 }
 
-}  // namespace
-
-std::vector<ApiRoute> ClaimQuestions::routes() {
-  return {
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/escrow",
-       .summary = "Opens the decisions on a claim for the regulator.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .members = {{"reason"}, {"openings", Field::flag}},
-       .records_access = true,
-       .handler = std::bind_front(&ClaimQuestions::escrow, this)},
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/recompute",
-       .summary = "Computes the payout again from the ordered bill.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .members = {{"opened", Field::object}, {"openings", Field::flag}},
-       .records_access = true,
-       .handler = std::bind_front(&ClaimQuestions::recompute, this)},
-      {.method = "POST",
-       .path = "/v1/audit/claims/*/order",
-       .summary = "Prepares an order for the bill of a claim.",
-       .roles = {Role::lawful_access},
-       .members = {required({"order"})},
-       .handler = std::bind_front(&ClaimQuestions::prepare_order, this)},
-      {.method = "POST",
-       .path = "/v1/audit/orders",
-       .summary = "Sends an order that two persons have signed.",
-       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
-       .members = {{"claim"},
-                   {"requests",
-                    Field::objects,
-                    {{"record"}, {"content"}, {"cosignatures", Field::texts}}}},
-       .handler = std::bind_front(&ClaimQuestions::approve_order, this)},
-  };
-}
-
 /// Returns an escrow sealed if this node's key does not open it: on older chains it is sealed to a
 /// person.
-Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
-  TRY(require_escrow_reader(services_));
-  TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
-  TRY(const auto decided, payable_decisions(services_.chain, id));
+Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(require_escrow_reader(services));
+  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
+  TRY(const auto decided, payable_decisions(services.chain, id));
   TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
   json recorded = nullptr;
-  if (audit::can_record(services_)) {
+  if (audit::can_record(services)) {
     TRY(const audit::RecordedQuestion question,
-        audit::record_question(services_, call, call.body, {{}, "claim", id.hex(), {}},
+        audit::record_question(services, call, call.body, {{}, "claim", id.hex(), {}},
                                contracts::Purpose::hoperat));
     recorded = audit::recorded_json(question);
   }
-  const auto claim = contracts::find_claim(services_.state(), id);
+  const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
-  TRY(log_reader(services_, call.member, id));
+  TRY(log_reader(services, call.member, id));
   json decisions = json::array();
   for (const PostedDecision& posted : decided) {
     const ClaimsDecide& content = posted.content;
-    TRY(const Bytes sealed, parts_.escrows.fetch(*claim, content.decision, content.escrow));
+    TRY(const Bytes sealed, escrows.fetch(*claim, content.decision, content.escrow));
     json one;
-    if (const auto kept = open_escrow(services_.keys.vault_encryption(), sealed)) {
+    if (const auto kept = open_escrow(services.keys.vault_encryption(), sealed)) {
       TRY(one, opened_escrow_json(claim->policy, content, *kept));
       if (with_openings) one["opening"] = opening_json(*kept);
     } else {
@@ -174,27 +138,29 @@ Result<std::string> ClaimQuestions::escrow(const ApiCall& call) {
     add_deciders(one, posted);
     decisions.push_back(std::move(one));
   }
-  json out = claim_facts(services_, id, *claim);
+  json out = claim_facts(services, id, *claim);
   out["recorded"] = std::move(recorded);
   out["decisions"] = std::move(decisions);
   return out.dump();
 }
 
-Result<std::string> ClaimQuestions::recompute(const ApiCall& call) {
-  TRY(require_escrow_reader(services_));
-  TRY(const ClaimId id, audit::find_claim_id(services_.state(), call.path[3]));
-  TRY(const auto decided, payable_decisions(services_.chain, id));
+Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExchange& escrows,
+                                      const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(require_escrow_reader(services));
+  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
+  TRY(const auto decided, payable_decisions(services.chain, id));
   TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
-  TRY(CaseFile file, open_ordered_case(services_, parts_.contents, call.member, id));
-  TRY(log_reader(services_, call.member, id));
+  TRY(CaseFile file, open_ordered_case(services, contents, call.member, id));
+  TRY(log_reader(services, call.member, id));
   json decisions = json::array();
   bool holds = true;
   std::uint64_t paid = 0;
   for (const PostedDecision& posted : decided) {
     const ClaimsDecide& content = posted.content;
-    TRY(const Bytes sealed, parts_.escrows.fetch(file.claim, content.decision, content.escrow));
-    TRY(const KeptDecision kept, opened_by(services_, call.body, content.number, sealed));
-    TRY(json one, recompute_decision(parts_.contents, file, content, kept, paid));
+    TRY(const Bytes sealed, escrows.fetch(file.claim, content.decision, content.escrow));
+    TRY(const KeptDecision kept, opened_by(services, call.body, content.number, sealed));
+    TRY(json one, recompute_decision(contents, file, content, kept, paid));
     if (with_openings) one["opening"] = opening_json(kept);
     one["number"] = content.number;
     add_deciders(one, posted);
@@ -202,11 +168,33 @@ Result<std::string> ClaimQuestions::recompute(const ApiCall& call) {
     paid += one["payable_fen"].get<std::uint64_t>();
     decisions.push_back(std::move(one));
   }
-  json out = claim_facts(services_, id, file.claim);
+  json out = claim_facts(services, id, file.claim);
   out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(file.payload));
   out["holds"] = holds;
   out["decisions"] = std::move(decisions);
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> claim_question_routes(const PublicContents& contents,
+                                            EscrowExchange& escrows) {
+  return {
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/escrow",
+       .summary = "Opens the decisions on a claim for the regulator.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"reason"}, {"openings", Field::flag}},
+       .records_access = true,
+       .handler = std::bind_front(show_escrows, std::ref(escrows))},
+      {.method = "POST",
+       .path = "/v1/audit/claims/*/recompute",
+       .summary = "Computes the payout again from the ordered bill.",
+       .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .members = {{"opened", Field::object}, {"openings", Field::flag}},
+       .records_access = true,
+       .handler = std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows))},
+  };
 }
 
 }  // namespace baolian::node

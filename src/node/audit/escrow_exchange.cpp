@@ -25,9 +25,7 @@ Result<Bytes> EscrowExchange::fetch(const contracts::ClaimState& claim, const Co
   }
   for (const InstitutionId& party : {claim.insurer(), claim.reporter}) {
     if (party == services_.self) continue;
-    EscrowRequest request;
-    request.request = crypto::random_id<RequestId>();
-    request.decision = decision;
+    const EscrowRequest request{{}, crypto::random_id<RequestId>(), decision};
     asking_.expect(request.request, party);
     services_.send(party, encode(request));
     auto reply = asking_.wait(request.request, kAskTimeoutMs);

@@ -43,12 +43,8 @@ std::optional<json> attempt_at(const Services& services, const ledger::LogEntry&
   const auto receipt = decode<ledger::Receipt>(leaf.receipt);
   if (!operation || !receipt) return std::nullopt;
   const auto report = contracts::content_of<contracts::ClaimsReport>(*operation);
-  const bool names_it =
-      report && std::any_of(report->invoices.begin(), report->invoices.end(),
-                            [&](const contracts::InvoiceLine& line) {
-                              return std::find(tags.begin(), tags.end(), line.tag) != tags.end();
-                            });
-  if (!names_it) return std::nullopt;
+  const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
+  if (!report || std::ranges::none_of(report->invoices, is_asked)) return std::nullopt;
   const auto sender = member_of_key(services.state(), leaf.sender);
   const auto header = services.chain.header(place.height);
   return json{{"time_ms", header ? header->timestamp.value : 0},

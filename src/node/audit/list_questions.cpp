@@ -1,5 +1,6 @@
-#include "node/audit/list_questions.h"
-
+// Audit questions that need no person's name and are answered from complete logs and the state:
+// readings of a record, denials, missed deadlines, an insurer's payments, the members in a period,
+// and whether a saved checkpoint is still part of the chain.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -11,8 +12,8 @@
 #include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
-#include "node/audit/staff_log_routes.h"
 #include "node/base/audit_log_page.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -43,14 +44,12 @@ Result<InstitutionId> read_institution(const Services& services, const net::Http
 
 json listed_accesses(const Services& services, const std::vector<LogId>& logs,
                      const AccessList& list) {
-  json rows = json::array();
-  for (const AccessRow& row : list.rows) rows.push_back(access_json(services.state(), row));
   json lists = json::array();
   for (const LogId& log : logs) {
     json one = audit::log_json(services.chain, log);
     if (one["count"] != 0 || logs.size() == 1) lists.push_back(std::move(one));
   }
-  json out = {{"accesses", std::move(rows)}, {"lists", std::move(lists)}};
+  json out = {{"accesses", accesses_json(services.state(), list)}, {"lists", std::move(lists)}};
   add_gaps(out, list);
   return out;
 }
@@ -79,8 +78,8 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
 
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
   const auto decision = contracts::find_decision(services.state(), paid.claim, paid.number);
-  const auto kept = decision ? services.openings.find(decision->decision)
-                             : Result<KeptDecision>(fail(Errc::not_found, "no such decision"));
+  if (!decision) return;
+  const auto kept = services.openings.find(decision->decision);
   if (!kept) return;
   std::uint64_t amount = 0;
   for (const BalanceOpening& payout : kept->file.payouts) amount += payout.amount;
@@ -113,11 +112,9 @@ Result<void> add_payouts(const Services& services, const contracts::MemberState&
 }
 
 json member_json(const ledger::Member& member) {
-  json roles = json::array();
-  for (const Role role : member.roles) roles.push_back(std::string(enum_name(role)));
   json out = {{"member", member.id.hex()},
               {"kind", std::string(enum_name(member.kind))},
-              {"roles", std::move(roles)},
+              {"roles", api::enum_list(member.roles)},
               {"valid_from_ms", member.valid_from.value},
               {"valid_to_ms", member.valid_to.value}};
   if (member.kind == ledger::MemberKind::system) {
@@ -143,8 +140,7 @@ Result<MemberPage> read_member_page(const Services& services, const net::HttpReq
     if (!out.only) return api::bad_body("'after' needs the 'institution' whose 'next' it is");
     TRY(out.after, api::id_from<PublicKey>(after->second, "after"));
   }
-  TRY(const std::uint64_t limit, api::query_number(request, "limit", kMemberPageMax));
-  out.limit = std::clamp<std::uint64_t>(limit, 1, kMemberPageMax);
+  TRY(out.limit, api::query_limit(request, kMemberPageMax));
   return out;
 }
 
@@ -195,11 +191,8 @@ std::optional<TimeMs> removed_at(const ledger::StateReader& state, const Institu
 }
 
 AccessList all_refused(const Services& services, const audit::Window& window) {
-  std::vector<LogId> logs;
-  for (const InstitutionId& id : audit::all_institutions(services.state())) {
-    logs.push_back({LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
-  }
-  return accesses_of(services.chain, logs, window.from, window.to);
+  return accesses_of(services.chain, audit::all_denial_logs(services.state()), window.from,
+                     window.to);
 }
 
 /// Refused accesses by this institution's members, and by others to records that it holds.
@@ -229,105 +222,57 @@ AccessList refused_accesses(const Services& services, const RecordId& record,
   return out;
 }
 
-}  // namespace
-
-std::vector<ApiRoute> ListQuestions::routes() {
-  return {
-      {.method = "GET",
-       .path = "/v1/audit/records/*",
-       .summary = "The accesses to a record.",
-       .roles = kAuditRoles,
-       .parameters = api::window_fields(),
-       .handler = with_staff(std::bind_front(&ListQuestions::record, this))},
-      {.method = "GET",
-       .path = "/v1/audit/denials",
-       .summary = "Accesses that the chain denied.",
-       .roles = kAuditRoles,
-       .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
-       .handler = std::bind_front(&ListQuestions::denials, this)},
-      {.method = "GET",
-       .path = "/v1/audit/overdue",
-       .summary = "Deadlines that were missed.",
-       .roles = kAuditRoles | Role::claims_adjuster,
-       .parameters = api::window_fields() + Fields{{"after", Field::number}},
-       .handler = std::bind_front(&ListQuestions::overdue, this)},
-      {.method = "GET",
-       .path = "/v1/audit/payouts",
-       .summary = "The payouts of an insurer.",
-       .roles = kAuditRoles | Role::claims_adjuster,
-       .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
-       .records_access = true,
-       .handler = std::bind_front(&ListQuestions::payouts, this)},
-      {.method = "GET",
-       .path = "/v1/audit/members",
-       .summary = "The members that were valid in a period.",
-       .roles = kAnyMember,
-       .parameters =
-           api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
-       .handler = std::bind_front(&ListQuestions::members, this)},
-      {.method = "GET",
-       .path = "/v1/audit/checkpoint",
-       .summary = "The newest certified header, and proof of an older one.",
-       .roles = kAnyMember,
-       .parameters = {{"height", Field::number}},
-       .handler = std::bind_front(&ListQuestions::checkpoint, this)},
-  };
-}
-
-Result<std::string> ListQuestions::record(const ApiCall& call) {
+Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call) {
+  const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(const RecordId id, audit::find_record_id(services_.state(), call.path[3]));
+  TRY(const RecordId id, audit::find_record_id(services.state(), call.path[3]));
   const std::vector<LogId> logs = {{LogKind::reads_of_record, contracts::id_cast<Hash>(id)}};
-  TRY(rights_.admit(call, logs.front()));
+  TRY(rights.admit(call, logs.front()));
   json out =
-      listed_accesses(services_, logs, accesses_of(services_.chain, logs, window.from, window.to));
+      listed_accesses(services, logs, accesses_of(services.chain, logs, window.from, window.to));
   out["record"] = id.hex();
-  const AccessList refused = refused_accesses(services_, id, window);
+  const AccessList refused = refused_accesses(services, id, window);
   // Without a number, the refused accesses were not all read.
   out["refused"] = refused.more_from ? json(nullptr) : json(refused.rows.size());
   out["left_out"] = json::array();
-  const auto state = contracts::find_record(services_.state(), id);
+  const auto state = contracts::find_record(services.state(), id);
   const bool has_claim =
       state && state->subject && state->record_class == contracts::RecordClass::bill;
-  if (has_claim) audit::add_letter_readers(services_, out["left_out"]);
+  if (has_claim) audit::add_letter_readers(services, out["left_out"]);
   audit::add_window(out, window);
   return out.dump();
 }
 
 /// Denials for the members of one institution, or of all whose denials the member may see, or for
 /// one record.
-Result<std::string> ListQuestions::denials(const ApiCall& call) {
+Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
+  const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
-  std::vector<LogId> logs;
-  const auto add = [&logs](const InstitutionId& id) {
-    logs.push_back({LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
-  };
+  std::vector<LogId> logs = {
+      {LogKind::denials_by_institution, contracts::id_cast<Hash>(services.self)}};
   if (call.http.query.contains("institution")) {
-    TRY(const InstitutionId one, read_institution(services_, call.http, "institution"));
-    add(one);
-    TRY(rights_.admit(call, logs.front()));
-  } else if (audit::is_authority(services_)) {
-    for (const InstitutionId& id : audit::all_institutions(services_.state())) add(id);
-  } else {
-    add(services_.self);
+    TRY(const InstitutionId one, read_institution(services, call.http, "institution"));
+    logs.front().id = contracts::id_cast<Hash>(one);
+    TRY(rights.admit(call, logs.front()));
+  } else if (audit::is_authority(services)) {
+    logs = audit::all_denial_logs(services.state());
   }
   json out;
   json left_out = json::array();
-  audit::add_unrecorded_denials(services_.chain, window, left_out);
+  audit::add_unrecorded_denials(services.chain, window, left_out);
   if (const auto record = call.http.query.find("record"); record != call.http.query.end()) {
-    TRY(const RecordId id, audit::find_record_id(services_.state(), record->second));
-    TRY(rights_.admit(call, {LogKind::reads_of_record, contracts::id_cast<Hash>(id)}));
-    const AccessList found = refused_accesses(services_, id, window);
-    out = listed_accesses(services_, logs, found);
-    if (!audit::is_authority(services_)) out["not_in_evidence"] = of_others(services_, found);
+    TRY(const RecordId id, audit::find_record_id(services.state(), record->second));
+    TRY(rights.admit(call, {LogKind::reads_of_record, contracts::id_cast<Hash>(id)}));
+    const AccessList found = refused_accesses(services, id, window);
+    out = listed_accesses(services, logs, found);
+    if (!audit::is_authority(services)) out["not_in_evidence"] = of_others(services, found);
     out["record"] = id.hex();
   } else {
-    const bool is_here =
-        !call.http.query.contains("institution") && !audit::is_authority(services_);
-    const AccessList found = is_here ? refused_here(services_, rights_, window)
-                                     : accesses_of(services_.chain, logs, window.from, window.to);
-    out = listed_accesses(services_, logs, found);
-    out["not_in_evidence"] = of_others(services_, found);
+    const bool is_here = !call.http.query.contains("institution") && !audit::is_authority(services);
+    const AccessList found = is_here ? refused_here(services, rights, window)
+                                     : accesses_of(services.chain, logs, window.from, window.to);
+    out = listed_accesses(services, logs, found);
+    out["not_in_evidence"] = of_others(services, found);
     if (is_here)
       left_out.push_back(
           {{"what", "denials_elsewhere"}, {"institution", nullptr}, {"institution_name", nullptr}});
@@ -337,47 +282,49 @@ Result<std::string> ListQuestions::denials(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> ListQuestions::overdue(const ApiCall& call) {
+Result<std::string> list_overdue(const ApiCall& call) {
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  json out = missed_deadlines(services_, window.from, window.to, after);
+  json out = missed_deadlines(call.services, window.from, window.to, after);
   audit::add_window(out, window);
   return out.dump();
 }
 
-Result<std::string> ListQuestions::payouts(const ApiCall& call) {
+Result<std::string> list_payouts(ListRights& rights, const ApiCall& call) {
+  const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const InstitutionId insurer, read_institution(services_, call.http, "insurer"));
+  TRY(const InstitutionId insurer, read_institution(services, call.http, "insurer"));
   const LogId log{LogKind::payouts_of_insurer, contracts::id_cast<Hash>(insurer)};
-  TRY(rights_.admit(call, log));
+  TRY(rights.admit(call, log));
   json out = json::parse(log_page_json(
-      services_.chain,
+      services.chain,
       {.log = log, .from = window.from, .to = window.to, .after = after, .limit = kPayoutPageMax}));
-  const bool with_amounts = sees_amounts(services_, call.member, insurer);
-  TRY(add_payouts(services_, call.member, out["entries"], with_amounts));
-  out["insurer_name"] = institution_name(services_.state(), insurer);
-  out["currency"] = services_.genesis.currency;
+  const bool with_amounts = sees_amounts(services, call.member, insurer);
+  TRY(add_payouts(services, call.member, out["entries"], with_amounts));
+  out["insurer_name"] = institution_name(services.state(), insurer);
+  out["currency"] = services.genesis.currency;
   out["amounts_shown"] = with_amounts;
   audit::add_window(out, window);
   return out.dump();
 }
 
-Result<std::string> ListQuestions::members(const ApiCall& call) {
+Result<std::string> list_members(MemberHistory& history, const ApiCall& call) {
+  const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
-  if (window.to <= services_.genesis.created) {
+  if (window.to <= services.genesis.created) {
     return api::bad_body("the chain did not exist then: it began later");
   }
-  TRY(const MemberPage page, read_member_page(services_, call.http));
-  const std::map<InstitutionId, TimeMs> since = history_.update();
-  TRY(auto members, valid_members(services_.state(), history_, since, window, page));
+  TRY(const MemberPage page, read_member_page(services, call.http));
+  const std::map<InstitutionId, TimeMs> since = history.update();
+  TRY(auto members, valid_members(services.state(), history, since, window, page));
   json institutions = json::array();
-  for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+  for (const InstitutionId& id : audit::all_institutions(services.state())) {
     if (page.only && id != *page.only) continue;
-    const auto institution = contracts::find_institution(services_.state(), id);
+    const auto institution = contracts::find_institution(services.state(), id);
     const auto joined = since.find(id);
     const bool came_later = joined != since.end() && joined->second >= window.to;
-    const auto removed = removed_at(services_.state(), id);
+    const auto removed = removed_at(services.state(), id);
     if (!institution || came_later || (removed && *removed <= window.from)) continue;
     ValidMembers& list = members[id];
     for (json& one : list.rows) {
@@ -388,21 +335,21 @@ Result<std::string> ListQuestions::members(const ApiCall& call) {
          {"name", institution->name},
          {"kinds", api::enum_list(institution->kinds)},
          {"region", institution->region},
-         {"standing", std::string(enum_name(contracts::standing_of(services_.state(), id)))},
+         {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))},
          {"members", std::move(list.rows)},
          {"next", list.has_more ? json(list.last.hex()) : json(nullptr)}});
   }
   json out = {{"institutions", std::move(institutions)},
-              {"created_ms", services_.genesis.created.value}};
+              {"created_ms", services.genesis.created.value}};
   audit::add_window(out, window);
   return out.dump();
 }
 
 /// The newest certified header, with the proof by which a client checks whether an older header
 /// belongs to its history.
-Result<std::string> ListQuestions::checkpoint(const ApiCall& call) {
+Result<std::string> prove_checkpoint(const ApiCall& call) {
   TRY(const std::uint64_t asked, api::query_number(call.http, "height", 0));
-  const ledger::Chain& chain = services_.chain;
+  const ledger::Chain& chain = call.services.chain;
   const Height newest = chain.certified_height();
   const auto header = chain.header(newest);
   const auto certificate = chain.certificate(newest);
@@ -422,6 +369,51 @@ Result<std::string> ListQuestions::checkpoint(const ApiCall& call) {
     for (const Hash& hash : path) out["history"].push_back(hash.hex());
   }
   return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history) {
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/records/*",
+       .summary = "The accesses to a record.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields(),
+       .handler = with_staff(std::bind_front(list_record_accesses, std::ref(rights)))},
+      {.method = "GET",
+       .path = "/v1/audit/denials",
+       .summary = "Accesses that the chain denied.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
+       .handler = std::bind_front(list_denials, std::ref(rights))},
+      {.method = "GET",
+       .path = "/v1/audit/overdue",
+       .summary = "Deadlines that were missed.",
+       .roles = kAuditRoles | Role::claims_adjuster,
+       .parameters = api::window_fields() + Fields{{"after", Field::number}},
+       .handler = list_overdue},
+      {.method = "GET",
+       .path = "/v1/audit/payouts",
+       .summary = "The payouts of an insurer.",
+       .roles = kAuditRoles | Role::claims_adjuster,
+       .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
+       .records_access = true,
+       .handler = std::bind_front(list_payouts, std::ref(rights))},
+      {.method = "GET",
+       .path = "/v1/audit/members",
+       .summary = "The members that were valid in a period.",
+       .roles = kAnyMember,
+       .parameters =
+           api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
+       .handler = std::bind_front(list_members, std::ref(history))},
+      {.method = "GET",
+       .path = "/v1/audit/checkpoint",
+       .summary = "The newest certified header, and proof of an older one.",
+       .roles = kAnyMember,
+       .parameters = {{"height", Field::number}},
+       .handler = prove_checkpoint},
+  };
 }
 
 }  // namespace baolian::node

@@ -41,12 +41,11 @@ Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
   // the node keeps who asked.
   if (!audit::can_record(services_) && audit::is_authority(services_)) {
     TRY(services_.access.record_question(call.member, "audit log", log.id.hex()));
-    note_question(member, log.id);
-    return ok();
+  } else {
+    const std::string about = std::string(enum_name(log.kind)) + " " + log.id.hex();
+    TRY(audit::record_question(services_, call, audit::json::object(), {{}, "list", about, {}},
+                               purpose));
   }
-  TRY(audit::record_question(
-      services_, call, audit::json::object(),
-      {{}, "list", std::string(enum_name(log.kind)) + " " + log.id.hex(), {}}, purpose));
   note_question(member, log.id);
   return ok();
 }
@@ -61,7 +60,7 @@ Result<void> ListRights::check_own(const ledger::LogId& log) const {
   } else if (log.kind == LogKind::claim) {
     is_own = takes_part(services_, contracts::id_cast<ClaimId>(log.id));
   } else if (log.kind == LogKind::payouts_of_insurer) {
-    const auto own = audit::own_institution(services_);
+    const auto own = contracts::find_institution(services_.state(), services_.self);
     is_own = is_own || (own && !own->is(InstitutionKind::insurer));
   }
   if (is_own) return ok();

@@ -5,7 +5,7 @@
 /// through the pseudonym that evidence shows.
 ///
 /// Whoever asks for a list about a person must be allowed to ask about persons, and the question is
-/// recorded like those of person_questions.h.
+/// recorded like those of person_questions.cpp.
 #pragma once
 
 #include <map>

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "node/api/decision_json.h"
 #include "node/claims/recompute.h"
 
 namespace baolian::node {
@@ -63,20 +64,13 @@ Result<json> opened_escrow_json(const PolicyId& policy, const contracts::ClaimsD
   checks.insert(checks.begin(), {"the escrow is of the decision on the chain", is_same_content});
   json told = json::array();
   for (const auto& check : checks) told.push_back({{"what", check.what}, {"holds", check.holds}});
-  json reasons = json::array();
-  for (const auto& reason : decision.reasons) {
-    reasons.push_back({{"code", std::string(enum_name(reason.code))}, {"detail", reason.detail}});
-  }
-  json out = {{"billed_fen", decision.billed},
-              {"payable_fen", decision.payable},
-              {"withheld", std::string(enum_name(decision.withheld))},
-              {"engine", decision.engine},
-              {"rule_set", decision.rule_set},
-              {"reasons", std::move(reasons)},
-              {"lines", lines_json(decision)},
-              {"checks", std::move(told)},
-              {"holds", std::all_of(checks.begin(), checks.end(),
-                                    [](const auto& check) { return check.holds; })}};
+  json out = decision_json(decision);
+  out.erase("outcome");
+  out["engine"] = decision.engine;
+  out["rule_set"] = decision.rule_set;
+  out["lines"] = lines_json(decision);
+  out["checks"] = std::move(told);
+  out["holds"] = std::ranges::all_of(checks, &Recomputation::Check::holds);
   if (kept.file.ruling) {
     out["ruling"] = {{"verdict", std::string(enum_name(kept.file.ruling->verdict))},
                      {"reason", kept.file.ruling->reason}};

@@ -126,9 +126,7 @@ Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& 
   for (const AccessRow& row : out.accesses.rows) known.insert(place_of(row));
   std::vector<LogId> all = out.lists;
   for (const RecordId& bill : records.bills) all.push_back(reads_of(bill));
-  for (const InstitutionId& id : audit::all_institutions(services.state())) {
-    all.push_back({LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
-  }
+  for (const LogId& log : audit::all_denial_logs(services.state())) all.push_back(log);
   out.accesses = accesses_of(services.chain, all, window.from, window.to);
   std::set<RecordId> added;
   std::erase_if(out.accesses.rows, [&](const AccessRow& row) {
@@ -139,13 +137,10 @@ Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& 
       return false;
     }
     // The lists of refusals are about all persons.
-    return !records.bills.contains(record);
+    const bool is_of_person = records.bills.contains(record);
+    if (is_of_person) ++out.unproved;
+    return !is_of_person;
   });
-  for (const AccessRow& row : out.accesses.rows) {
-    const bool is_elsewhere =
-        row.outcome == AccessOutcome::denied && !known.contains(place_of(row));
-    out.unproved += is_elsewhere ? 1 : 0;
-  }
   for (const RecordId& record : added) out.lists.push_back(reads_of(record));
   return out;
 }

@@ -1,5 +1,6 @@
-#include "node/audit/person_questions.h"
-
+// Audit questions about a person or an invoice. Each is recorded on the chain, in the name of the
+// member who asks, before it is answered. The person id or invoice number is sent in request
+// bodies only and appears neither on the chain nor in a log.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -7,14 +8,15 @@
 #include "contracts/operations.h"
 #include "ledger/evidence/person_statement.h"
 #include "node/api/api_fields.h"
+#include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/audit/audit_routes.h"
 #include "node/audit/invoice_search.h"
-#include "node/audit/staff_log_routes.h"
+#include "node/audit/person_accesses.h"
 #include "node/claims/claim_index.h"
 #include "node/discharges/reported_numbers.h"
-#include "node/records/record_access.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -47,8 +49,7 @@ Result<std::vector<SubjectId>> pseudonyms_of(const Services& services, const std
 /// contains.
 Result<std::string> statement_on(const Services& services, const SubjectId& care,
                                  const std::string& number) {
-  const auto own = audit::own_institution(services);
-  if (!own || !own->is(ledger::InstitutionKind::medical_insurance) ||
+  if (!api::is_own_kind(services, ledger::InstitutionKind::medical_insurance) ||
       !services.keys.has_member(key_name::kAttestor)) {
     return fail(Errc::not_authorized,
                 "only the medical-insurance bureau's node can state in evidence whose list it is; "
@@ -59,12 +60,6 @@ Result<std::string> statement_on(const Services& services, const SubjectId& care
       services.chain.header(services.chain.height())->timestamp,
       services.keys.member(key_name::kAttestor));
   return to_hex(encode(statement));
-}
-
-json rows_json(const ledger::StateReader& state, const AccessList& list) {
-  json out = json::array();
-  for (const AccessRow& row : list.rows) out.push_back(access_json(state, row));
-  return out;
 }
 
 /// Who has accesses that this node does not know: institutions whose bills without a claim may be
@@ -116,9 +111,7 @@ Result<bool> is_known(const Services& services, const std::vector<SubjectId>& su
   return has_record(services, subjects.front());
 }
 
-}  // namespace
-
-struct PersonQuestions::PersonQuestion {
+struct PersonQuestion {
   std::vector<SubjectId> subjects;  ///< care first
   Window window;
   json answer;
@@ -126,31 +119,32 @@ struct PersonQuestions::PersonQuestion {
 
 /// Records the question, then checks that the person is known. The response covers the time until
 /// the question was recorded, even if the question is repeated under the same request id.
-Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const ApiCall& call,
-                                                                          const char* question) {
-  TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
-  TRY(std::string number, api::known_person(services_, call.body));
+Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
+                                        const char* question) {
+  const Services& services = call.services;
+  TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services, call.member));
+  TRY(std::string number, api::known_person(services, call.body));
   PersonQuestion out;
   TRY(const bool names_person, api::flag_or(call.body, "statement", false));
   TRY(out.window, audit::read_window(call.body));
-  TRY(out.subjects, pseudonyms_of(services_, number));
+  TRY(out.subjects, pseudonyms_of(services, number));
   TRY(call.node.index.wait_for_records());
-  TRY(bool knows, is_known(services_, out.subjects));
+  TRY(bool knows, is_known(services, out.subjects));
   if (!knows) {
     // Programs of version 0.1.0 stored records under a number of 15 digits as it was typed.
     TRY(std::string typed, api::person(call.body));
-    TRY(std::vector<SubjectId> as_typed, pseudonyms_of(services_, typed));
-    TRY(knows, is_known(services_, as_typed));
+    TRY(std::vector<SubjectId> as_typed, pseudonyms_of(services, typed));
+    TRY(knows, is_known(services, as_typed));
     if (knows) {
       number = std::move(typed);
       out.subjects = std::move(as_typed);
     }
   }
   TRY(const audit::RecordedQuestion recorded,
-      audit::record_question(services_, call, call.body, {{}, question, number, {}}, purpose));
+      audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   if (!knows) {
-    TRY(knows, is_known(services_, out.subjects));  // this node may have been behind
+    TRY(knows, is_known(services, out.subjects));  // this node may have been behind
   }
   if (!knows) {
     return fail(Errc::not_found,
@@ -159,13 +153,13 @@ Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const 
                 "ask there");
   }
   for (const SubjectId& subject : out.subjects) {
-    rights_.note_question(call.member.member.id, contracts::subject_log_id(subject));
+    rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
   }
   out.window.to = std::min(out.window.to, recorded.outcome.block_time);
   out.window.from = std::min(out.window.from, out.window.to);
   out.answer = {{"question", question}, {"recorded", audit::recorded_json(recorded)}};
   if (names_person) {
-    TRY(std::string statement, statement_on(services_, out.subjects.front(), number));
+    TRY(std::string statement, statement_on(services, out.subjects.front(), number));
     out.answer["statement"] = {{"id", contracts::subject_log_id(out.subjects.front()).hex()},
                                {"canonical", std::move(statement)}};
   }
@@ -173,78 +167,53 @@ Result<PersonQuestions::PersonQuestion> PersonQuestions::ask_about_person(const 
   return out;
 }
 
-std::vector<ApiRoute> PersonQuestions::routes() {
-  return {
-      {.method = "POST",
-       .path = "/v1/audit/person",
-       .summary = "The accesses to the records of a person.",
-       .roles = kAuditRoles,
-       .members = api::window_fields() +
-                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
-       .handler = with_staff(std::bind_front(&PersonQuestions::accesses, this))},
-      {.method = "POST",
-       .path = "/v1/audit/after-revocation",
-       .summary = "Accesses after a consent of a person ended.",
-       .roles = kAuditRoles,
-       .members = api::window_fields() +
-                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
-       .handler = std::bind_front(&PersonQuestions::after_revocation, this)},
-      {.method = "POST",
-       .path = "/v1/audit/invoice",
-       .summary = "Who reported an invoice, and who tried to.",
-       .roles = kAuditRoles,
-       .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
-       .handler = std::bind_front(&PersonQuestions::invoice, this)},
-      {.method = "GET",
-       .path = "/v1/audit/questions/*/*",
-       .summary = "What a recorded question was about.",
-       .roles = {Role::audit_admin, Role::data_officer},
-       .handler = std::bind_front(&PersonQuestions::asked, this)},
-  };
-}
-
-void PersonQuestions::add_lists(json& answer, const std::vector<LogId>& lists) const {
+/// Sets the lists that `--prove` asks for. Other institutions prove the lists of their records.
+/// Also says what the lists lack.
+void add_coverage(const Services& services, const ListRights& rights, const PersonAccesses& found,
+                  PersonQuestion& asked) {
+  json& answer = asked.answer;
   answer["lists"] = json::array();
   std::set<std::string> elsewhere;
-  for (const LogId& list : lists) {
+  for (const LogId& list : found.lists) {
     const auto record = contracts::id_cast<RecordId>(list.id);
-    const bool may_prove = list.kind != LogKind::reads_of_record ||
-                           audit::is_authority(services_) || rights_.holds_record(record);
+    const bool may_prove = list.kind != LogKind::reads_of_record || audit::is_authority(services) ||
+                           rights.holds_record(record);
     if (may_prove) {
-      answer["lists"].push_back(audit::log_json(services_.chain, list));
-    } else if (const auto facts = contracts::find_record(services_.state(), record)) {
-      elsewhere.insert(institution_name(services_.state(), facts->custodian));
+      answer["lists"].push_back(audit::log_json(services.chain, list));
+    } else if (const auto facts = contracts::find_record(services.state(), record)) {
+      elsewhere.insert(institution_name(services.state(), facts->custodian));
     }
   }
   answer["lists_elsewhere"] = elsewhere;
+  answer["left_out"] = left_out_json(services, found, asked.window);
+  answer["not_in_evidence"] = found.unproved;
+  add_gaps(answer, found.accesses);
 }
 
-Result<std::string> PersonQuestions::accesses(const ApiCall& call) {
-  TRY(PersonQuestion asked, ask_about_person(call, "person"));
-  TRY(const PersonAccesses found, find_accesses(services_, asked.subjects.front(), asked.window));
-  asked.answer["accesses"] = rows_json(services_.state(), found.accesses);
-  asked.answer["left_out"] = left_out_json(services_, found, asked.window);
-  add_lists(asked.answer, found.lists);
-  asked.answer["not_in_evidence"] = found.unproved;
-  add_gaps(asked.answer, found.accesses);
+Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call) {
+  TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
+  TRY(const auto found, find_accesses(call.services, asked.subjects.front(), asked.window));
+  asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
+  add_coverage(call.services, rights, found, asked);
   return asked.answer.dump();
 }
 
-Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
-  TRY(PersonQuestion asked, ask_about_person(call, "after-revocation"));
-  TRY(const PersonAccesses found, find_accesses(services_, asked.subjects.front(), asked.window));
+Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(PersonQuestion asked, ask_about_person(rights, call, "after-revocation"));
+  TRY(const PersonAccesses found, find_accesses(services, asked.subjects.front(), asked.window));
   json revocations = json::array();
   json expired = json::array();
-  add_lists(asked.answer, found.lists);
+  add_coverage(services, rights, found, asked);
   json& lists = asked.answer["lists"];
   ConsentsLeftOut left_out;
   std::map<ConsentSource, std::size_t> rows;  // each consent repeats the accesses
   for (const SubjectId& subject : asked.subjects) {
     const LogId consents = log_of(LogKind::consents_of_subject, subject);
-    if (services_.chain.log_frontier(consents).count > 0) {
-      lists.push_back(audit::log_json(services_.chain, consents));
+    if (services.chain.log_frontier(consents).count > 0) {
+      lists.push_back(audit::log_json(services.chain, consents));
     }
-    for (const auto& consent : consents_of(services_.state(), subject, &left_out)) {
+    for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const TimeMs end = end_of(consent);
       const bool is_revoked = end == consent.revoked_at;
       if (end >= asked.window.to) continue;
@@ -253,7 +222,7 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
         ++left_out.attested;
         continue;
       }
-      json one = ended_json(services_.state(), consent, end, found.accesses);
+      json one = ended_json(services.state(), consent, end, found.accesses);
       listed += one["accesses"].size();
       one[is_revoked ? "revoked_ms" : "ended_ms"] = end.value;
       (is_revoked ? revocations : expired).push_back(std::move(one));
@@ -264,65 +233,55 @@ Result<std::string> PersonQuestions::after_revocation(const ApiCall& call) {
   if (const std::size_t count = left_out.attested + left_out.unattested; count > 0) {
     asked.answer["consents_left_out"] = count;
   }
-  asked.answer["not_in_evidence"] = found.unproved;
-  asked.answer["left_out"] = left_out_json(services_, found, asked.window);
-  add_gaps(asked.answer, found.accesses);
   return asked.answer.dump();
 }
 
-Result<std::string> PersonQuestions::invoice(const ApiCall& call) {
-  TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
+Result<std::string> find_invoice_reports(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services, call.member));
   TRY(const std::string number, api::text(call.body, "number"));
   const std::string code = api::text_or(call.body, "code", "");
   TRY(const std::uint64_t after, api::number_or(call.body, "after", 0, 0, UINT64_MAX));
   if (number.empty()) return api::bad_body("'number' must be the number of the invoice");
-  if (!services_.subjects.can_tag()) {
+  if (!services.subjects.can_tag()) {
     return fail(Errc::not_authorized, "this node has no key for the tags of invoices");
   }
   TRY(const audit::RecordedQuestion recorded,
-      audit::record_question(services_, call, call.body, {{}, "invoice", code + "/" + number, {}},
+      audit::record_question(services, call, call.body, {{}, "invoice", code + "/" + number, {}},
                              purpose));
   const auto hospital =
       code.empty() ? Result<InstitutionId>(InstitutionId{}) : InstitutionId::from_hex_text(code);
   std::vector<InvoiceTag> tags;
   if (hospital) {
-    tags = reported_local_invoices(services_, *hospital, number);
-  } else if (const auto known = reported_invoice(services_, code, number)) {
+    tags = reported_local_invoices(services, *hospital, number);
+  } else if (const auto known = reported_invoice(services, code, number)) {
     tags = {*known};
   }
-  if (tags.empty()) tags = {invoice_tag(services_, code, number)};
-  TRY(json answer, search_invoice(services_, tags, Height{after}, recorded.outcome.height));
+  if (tags.empty()) tags = {invoice_tag(services, code, number)};
+  TRY(json answer, search_invoice(services, tags, Height{after}, recorded.outcome.height));
   answer["recorded"] = audit::recorded_json(recorded);
   return answer.dump();
 }
 
 /// Returns the content of a recorded question, for the institution's supervisors.
-Result<std::string> PersonQuestions::asked(const ApiCall& call) {
-  const auto number = [](const std::string& text) -> Result<std::uint64_t> {
-    std::uint64_t out = 0;
-    const char* const end = text.data() + text.size();
-    const auto parsed = std::from_chars(text.data(), end, out);
-    if (parsed.ec != std::errc{} || parsed.ptr != end) {
-      return api::bad_body("height and leaf must be numbers");
-    }
-    return out;
-  };
-  TRY(const std::uint64_t height, number(call.path[3]));
-  TRY(const std::uint64_t leaf, number(call.path[4]));
-  TRY(const auto leaves, services_.chain.read_leaves(Height{height}));
-  if (leaf >= leaves.size()) return fail(Errc::not_found, "the block has no such operation");
-  TRY(const ledger::Operation operation, decode<ledger::Operation>(leaves[leaf].operation));
+Result<std::string> show_question(const ApiCall& call) {
+  const Services& services = call.services;
+  const auto height = api::parse_number(call.path[3]);
+  const auto leaf = api::parse_number(call.path[4]);
+  if (!height || !leaf) return api::bad_body("height and leaf must be numbers");
+  TRY(const auto leaves, services.chain.read_leaves(Height{*height}));
+  if (*leaf >= leaves.size()) return fail(Errc::not_found, "the block has no such operation");
+  TRY(const ledger::Operation operation, decode<ledger::Operation>(leaves[*leaf].operation));
   TRY(const contracts::RecordsList content,
       contracts::content_of<contracts::RecordsList>(operation));
-  if (content.originator.institution != services_.self) {
+  if (content.originator.institution != services.self) {
     return fail(Errc::not_found,
                 "another institution asked this question and keeps it: ask " +
-                    institution_name(services_.state(), content.originator.institution));
+                    institution_name(services.state(), content.originator.institution));
   }
-  TRY(const KeptQuestion kept, question_of(services_.store, content.query));
-  TRY(services_.access.staff_log().add(
-      {services_.clock(), call.member.member.id, "audit question", content.query.hex(), {}, {}}));
-  const auto header = services_.chain.header(Height{height});
+  TRY(const KeptQuestion kept, question_of(services.store, content.query));
+  TRY(api::log_action(services, call.member, "audit question", content.query.hex(), ""));
+  const auto header = services.chain.header(Height{*height});
   return json{{"time_ms", header ? header->timestamp.value : 0},
               {"member", content.originator.member.hex()},
               {"purpose", std::string(enum_name(content.purpose))},
@@ -333,6 +292,38 @@ Result<std::string> PersonQuestions::asked(const ApiCall& call) {
               {"canonical", to_hex(encode(kept.question))},
               {"commitment", content.query.hex()}}
       .dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> person_question_routes(ListRights& rights) {
+  return {
+      {.method = "POST",
+       .path = "/v1/audit/person",
+       .summary = "The accesses to the records of a person.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() +
+                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
+       .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
+      {.method = "POST",
+       .path = "/v1/audit/after-revocation",
+       .summary = "Accesses after a consent of a person ended.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() +
+                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
+       .handler = std::bind_front(list_after_revocation, std::ref(rights))},
+      {.method = "POST",
+       .path = "/v1/audit/invoice",
+       .summary = "Who reported an invoice, and who tried to.",
+       .roles = kAuditRoles,
+       .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
+       .handler = find_invoice_reports},
+      {.method = "GET",
+       .path = "/v1/audit/questions/*/*",
+       .summary = "What a recorded question was about.",
+       .roles = {Role::audit_admin, Role::data_officer},
+       .handler = show_question},
+  };
 }
 
 }  // namespace baolian::node

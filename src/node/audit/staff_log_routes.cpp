@@ -1,5 +1,4 @@
-#include "node/audit/staff_log_routes.h"
-
+// The route by which an institution's auditors read its staff log (node/base/staff_log.h).
 #include <algorithm>
 #include <functional>
 
@@ -7,6 +6,7 @@
 #include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/audit/audit_routes.h"
 #include "node/records/record_access.h"
 
 namespace baolian::node {
@@ -102,8 +102,7 @@ Result<std::string> list_entries(const ApiCall& call) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
-  TRY(const std::uint64_t asked, api::query_number(call.http, "limit", api::kPageMax));
-  const auto limit = static_cast<std::size_t>(std::min<std::uint64_t>(asked, api::kPageMax));
+  TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(const Height recorded, services.access.record_question(call.member, "audit staff", "staff"));
   TRY(const StaffLog::Page page,
       services.access.staff_log().read(after, window.from, window.to, limit));

@@ -125,13 +125,11 @@ json institutions_json(const Services& services) {
   for (const auto& id : contracts::institution_places(services.genesis, services.state())) {
     const auto known = contracts::find_institution(services.state(), id);
     if (!known) continue;
-    json kinds = json::array();
-    for (const auto kind : known->kinds) kinds.push_back(std::string(enum_name(kind)));
     const OpenWork work = open_work(services, id);
     out.push_back(
         {{"institution", id.hex()},
          {"name", known->name},
-         {"kinds", std::move(kinds)},
+         {"kinds", api::enum_list(known->kinds)},
          {"region", known->region},
          {"standing", std::string(enum_name(contracts::standing_of(services.state(), id)))},
          {"open_claims", work.claims},
@@ -248,13 +246,11 @@ Result<std::string> own_members(const Services& services) {
     const auto state = member_of_key(services.state(), key->signing_key);
     ASSERT(state.has_value());
     const ledger::Member& member = state->member;
-    json roles = json::array();
-    for (const Role role : member.roles) roles.push_back(std::string(enum_name(role)));
     const auto program = programs.find(member.id);
     rows.push_back({{"member", member.id.hex()},
                     {"kind", std::string(enum_name(member.kind))},
                     {"key", member.signing_key.hex()},
-                    {"roles", std::move(roles)},
+                    {"roles", api::enum_list(member.roles)},
                     {"software", member.software},
                     {"valid_from_ms", member.valid_from.value},
                     {"valid_to_ms", member.valid_to.value},
