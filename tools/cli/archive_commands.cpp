@@ -17,7 +17,7 @@
 #include "ledger/audit/block_check.h"
 #include "ledger/chain/block_leaves.h"
 #include "ledger/files/archive.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 #include "ledger/json.h"
 #include "ledger/members.h"
 #include "node/maintenance/verify_node.h"
@@ -27,11 +27,6 @@ namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
-
-Result<ledger::Genesis> load_genesis(const std::string& path) {
-  TRY(const std::string text, read_json_file(path, ledger::kGenesisJsonBytesMax));
-  return ledger::genesis_from_json(text);
-}
 
 // ------------------------------------------------------------------ list
 
@@ -115,7 +110,7 @@ Result<Verified> verify(const VerifyArguments& arguments) {
   if (!std::filesystem::is_regular_file(arguments.file, error)) {
     return fail(Errc::not_found, "there is no file " + arguments.file);
   }
-  TRY(const ledger::Genesis genesis, load_genesis(arguments.genesis));
+  TRY(const ledger::Genesis genesis, read_genesis(arguments.genesis));
   TRY(ledger::check_genesis(genesis));
   const auto writes = contracts::genesis_writes(genesis);
   const auto batches = node::batch_reader(ledger::chain_id_of(genesis));
@@ -192,7 +187,7 @@ void add_verify(CLI::App& group, Context& context) {
     const auto verified = verify(*arguments);
     if (!verified) return context.failed(verified.error());
     if (verified->report.damage_count() > 0) context.exit = Exit::invalid;
-    show(context, Result<json>(to_json(*verified)), print_verified);
+    show(context, to_json(*verified), print_verified);
   });
 }
 
@@ -284,7 +279,7 @@ Result<json> show_blocks(const ShowArguments& arguments) {
   TRY(const auto file, ledger::ArchiveFile::open(arguments.file));
   Names names;
   if (!arguments.genesis.empty()) {
-    TRY(const ledger::Genesis genesis, load_genesis(arguments.genesis));
+    TRY(const ledger::Genesis genesis, read_genesis(arguments.genesis));
     if (ledger::chain_id_of(genesis) != file.head().chain_id) {
       return fail(Errc::wrong_chain, "the file is of another chain than this genesis");
     }
@@ -367,8 +362,7 @@ void add_show(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_archive_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("archive", "Files of old blocks: list, verify, show, offline");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "archive", "Files of old blocks: list, verify, show, offline");
   add_archive_list(*group, context);
   add_verify(*group, context);
   add_show(*group, context);

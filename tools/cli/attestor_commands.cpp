@@ -56,7 +56,6 @@ struct AuthorizeOptions {
 
 Result<json> authorize(Context& context, const AuthorizeOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
-  TRY(ApiClient client, context.connect());
   json body = options.scope.body();
   body["person"] = {{"value", person}};
   body["register_key"] = options.register_key;
@@ -66,7 +65,7 @@ Result<json> authorize(Context& context, const AuthorizeOptions& options) {
     body.erase("to");
   }
   if (!options.guardian.empty()) body["guardian"] = options.guardian;
-  return client.request_json("POST", "/v1/authorizations", body);
+  return context.post("/v1/authorizations", body);
 }
 
 void add_authorize(CLI::App& group, Context& context) {
@@ -103,12 +102,11 @@ void add_authorize(CLI::App& group, Context& context) {
     show(context, authorize(context, *options), [&](const json& answer) {
       if (!options->request.empty()) {
         return fmt::print("{}\n\nfor one request at {} ({}); to be used by {}\n",
-                          text_at(answer, "code"),
-                          input::printable(text_at(answer, "grantee_name")), options->request,
-                          iso_time(number_at(answer, "expires_ms")));
+                          text_at(answer, "code"), text_at(answer, "grantee_name"),
+                          options->request, iso_time(number_at(answer, "expires_ms")));
       }
       fmt::print("{}\n\nfor {}, {}, until {}; to be used once, by {}\n", text_at(answer, "code"),
-                 input::printable(text_at(answer, "grantee_name")), answer["purposes"].dump(),
+                 text_at(answer, "grantee_name"), answer["purposes"].dump(),
                  iso_time(number_at(answer, "to_ms")), iso_time(number_at(answer, "expires_ms")));
     });
   });
@@ -265,10 +263,7 @@ void add_keys(CLI::App& group, Context& context) {
   remove->add_option("key", *key, "the key, as baolian consent keys shows it")->required();
   remove->add_option("--form", *form, "number of the paper, scan or recording");
   remove->callback([key, form, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context,
-         client->request_json("POST", "/v1/person-keys/" + *key + "/remove", {{"form", *form}}),
+    show(context, context.post("/v1/person-keys/" + *key + "/remove", {{"form", *form}}),
          [](const json& answer) {
            fmt::print("removed, certified at height {}\n", number_at(answer, "height"));
          });

@@ -19,16 +19,15 @@ using nlohmann::json;
 
 std::string purpose_words(const json& access) {
   const std::string code = text_at(access, "purpose");
-  const char* words = code == "TREAT"     ? "treatment"
-                      : code == "HPAYMT"  ? "claims and payment"
-                      : code == "HOPERAT" ? "operations"
-                      : code == "PATRQT"  ? "the person asked"
-                      : code == "HRESCH"  ? "research"
-                      : code == "PUBHLTH" ? "public health"
-                      : code == "HLEGAL"  ? "legal"
-                      : code == "ETREAT"  ? "emergency"
-                                          : code.c_str();
-  return words;
+  return code == "TREAT"     ? "treatment"
+         : code == "HPAYMT"  ? "claims and payment"
+         : code == "HOPERAT" ? "operations"
+         : code == "PATRQT"  ? "the person asked"
+         : code == "HRESCH"  ? "research"
+         : code == "PUBHLTH" ? "public health"
+         : code == "HLEGAL"  ? "legal"
+         : code == "ETREAT"  ? "emergency"
+                             : code;
 }
 
 std::string basis_words(const json& access) {
@@ -49,14 +48,6 @@ std::string outcome_words(const json& access) {
   return outcome;
 }
 
-std::string role_words(const json& access, const char* name) {
-  std::string out;
-  for (const json& role : access.value(name, json::array())) {
-    out += (out.empty() ? "" : ", ") + role.get<std::string>();
-  }
-  return out.empty() ? "-" : out;
-}
-
 input::Table access_table() {
   return input::Table({{"time (" + zone_text() + ")"},
                        {"reader"},
@@ -72,14 +63,15 @@ input::Table access_table() {
 /// A program that reads for an auditor or clerk is not the reader: the row names the person.
 void add_access_row(input::Table& table, const json& access) {
   const bool is_for_person = access.contains("asked_by");
-  table.add_row({table_time(number_at(access, "time_ms")), text_at(access, "reader_name"),
-                 short_id(access.value(is_for_person ? "asked_by" : "member", json())),
-                 role_words(access, is_for_person ? "asked_by_roles" : "roles"),
-                 is_for_person                               ? "person"
-                 : access.value("for_unnamed_person", false) ? "program, for a person"
-                                                             : text_at(access, "read_by"),
-                 purpose_words(access), basis_words(access), outcome_words(access),
-                 short_id(access.value("record", json()))});
+  table.add_row(
+      {table_time(number_at(access, "time_ms")), text_at(access, "reader_name"),
+       short_id(access.value(is_for_person ? "asked_by" : "member", json())),
+       listed(access.value(is_for_person ? "asked_by_roles" : "roles", json::array()), "-"),
+       is_for_person                               ? "person"
+       : access.value("for_unnamed_person", false) ? "program, for a person"
+                                                   : text_at(access, "read_by"),
+       purpose_words(access), basis_words(access), outcome_words(access),
+       short_id(access.value("record", json()))});
 }
 
 bool is_denied(const json& access) { return text_at(access, "outcome") == "denied"; }

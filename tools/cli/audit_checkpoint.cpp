@@ -9,7 +9,7 @@
 #include "cli/audit_query.h"
 #include "cli/opened_claim.h"
 #include "cli/output.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 #include "ledger/json.h"
 #include "ledger/merkle.h"
 #include "ledger/trail.h"
@@ -47,10 +47,8 @@ struct Verifier {
 };
 
 Result<Verifier> load_verifier(const Context& context) {
-  TRY(const Profile profile, context.profile());
-  TRY(const std::string text, read_json_file(profile.genesis_file, ledger::kGenesisJsonBytesMax));
   Verifier out;
-  TRY(out.genesis, ledger::genesis_from_json(text));
+  TRY(out.genesis, context.genesis());
   out.chain = ledger::chain_id_of(out.genesis);
   return out;
 }
@@ -224,10 +222,7 @@ void add_checkpoint_command(CLI::App& audit_group, Context& context) {
   command->add_option("--min-height", *min_height, "wait a little until the node has this one");
   command->callback([file, min_height, &context] {
     if (!file->empty()) return show(context, compare(context, *file), print_compared);
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context,
-         client->request_json("GET", fmt::format("/v1/checkpoint?min_height={}", *min_height)),
+    show(context, context.get(fmt::format("/v1/checkpoint?min_height={}", *min_height)),
          [](const json& answer) { fmt::print("{}\n", answer.dump(1)); });
   });
 }

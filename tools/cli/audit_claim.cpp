@@ -12,7 +12,6 @@
 #include "crypto/base64.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
-#include "fhir/money.h"
 #include "input/table.h"
 #include "node/audit/opened_escrow.h"
 #include "node/store/audit_questions.h"
@@ -29,23 +28,14 @@ constexpr std::uint64_t kOrderLifeMs = 24ULL * 3600 * 1000;
 /// Requests that wait for approval share the window of 1,024 nonces.
 constexpr std::uint64_t kNonceSpread = 900;
 
-std::string money(const json& object, const char* name, const std::string& currency) {
-  return fhir::format_money(number_at(object, name), fhir::currency_minor_digits(currency),
-                            currency);
-}
-
 // ------------------------------------------------------------------ escrow
 
 /// The profile's own key for what is sealed to this member.
 Result<crypto::EncryptionKeyPair> own_encryption_key(const Context& context) {
   TRY(const Profile profile, context.profile());
-  TRY(const crypto::Secret passphrase, read_passphrase_file(profile.passphrase_file));
-  TRY(const crypto::Keystore keystore, crypto::Keystore::load(profile.keystore_file, passphrase));
-  TRY(const crypto::Secret* seed, keystore.require("encryption"));
-  if (seed->size() != 32) {
-    return fail(Errc::config_invalid, "the key 'encryption' is no 32-byte seed");
-  }
-  return crypto::make_encryption_key_pair(*seed);
+  TRY(const crypto::Secret seed, read_seed(profile.keystore_file, profile.passphrase_file,
+                                           "encryption", "the key 'encryption'"));
+  return crypto::make_encryption_key_pair(seed);
 }
 
 /// Older chains seal escrows to a person: opens those that the node could not. `files` gets what a
@@ -108,8 +98,7 @@ Result<json> ask_claim(Context& context, const ClaimOptions& options) {
     if (options.shows_amounts) body["openings"] = true;
     TRY(answer, client.request_json("POST", path + "/recompute", body));
     answer["recorded"] = recorded;
-    const auto bytes = crypto::base64_decode(answer.value("bill_base64", ""));
-    const auto bill = bytes ? read_bill(*bytes) : std::nullopt;
+    const auto bill = bill_in(answer);
     if (bill) answer["bill"] = bill_json(*bill, bill_money(context));
   }
   if (!options.prove.empty()) {
@@ -130,8 +119,9 @@ void print_lines(const json& decision, const std::string& currency) {
                       {"paid", input::Align::right}});
   for (const json& line : decision["lines"]) {
     table.add_row({text_at(line, "invoice"), text_at(line, "liability"),
-                   money(line, "eligible_fen", currency), money(line, "by_tiers_fen", currency),
-                   money(line, "paid_fen", currency)});
+                   money(number_at(line, "eligible_fen"), currency),
+                   money(number_at(line, "by_tiers_fen"), currency),
+                   money(number_at(line, "paid_fen"), currency)});
   }
   fmt::print("{}", table.text());
 }
@@ -139,12 +129,12 @@ void print_lines(const json& decision, const std::string& currency) {
 void print_decision(const Profile& profile, const json& decision, const std::string& currency,
                     const std::string& language) {
   fmt::print("\ndecision {}: {} of {} paid, withheld: {}\n  decided {} {}\n",
-             number_at(decision, "number"), money(decision, "payable_fen", currency),
-             money(decision, "billed_fen", currency), text_at(decision, "withheld"),
+             number_at(decision, "number"), money(number_at(decision, "payable_fen"), currency),
+             money(number_at(decision, "billed_fen"), currency), text_at(decision, "withheld"),
              table_time(number_at(decision, "decided_ms")), decided_by(decision, profile, "en"));
   if (const auto ruling = decision.find("ruling"); ruling != decision.end()) {
     fmt::print("  a person of the insurer ruled: {}, {}\n", text_at(*ruling, "verdict"),
-               input::printable(text_at(*ruling, "reason")));
+               text_at(*ruling, "reason"));
   }
   for (const json& reason : decision["reasons"]) {
     fmt::print("  reason: {} ({})\n", text_at(reason, "code"), number_at(reason, "detail"));
@@ -155,7 +145,8 @@ void print_decision(const Profile& profile, const json& decision, const std::str
                text_at(check, "what"));
   }
   if (decision.contains("recomputed_fen")) {
-    fmt::print("  recomputed from the bill: {}\n{}", money(decision, "recomputed_fen", currency),
+    fmt::print("  recomputed from the bill: {}\n{}",
+               money(number_at(decision, "recomputed_fen"), currency),
                decision.value("explanation_" + language, ""));
   }
 }
@@ -172,8 +163,7 @@ void print_claim_answer(const Profile& profile, const json& answer, const std::s
 }
 
 void print_ordered_bill(const Context& context, const json& answer, const std::string& language) {
-  const auto bytes = crypto::base64_decode(answer.value("bill_base64", ""));
-  const auto bill = bytes ? read_bill(*bytes) : std::nullopt;
+  const auto bill = bill_in(answer);
   if (!bill) return;
   fmt::print("\n{}\n", bill_text(*bill, bill_money(context), language));
   for (const json& paper : answer.value("papers", json::array())) {
@@ -337,7 +327,7 @@ Result<json> approve(Context& context, const std::string& file) {
 
 void print_approved(const json& answer) {
   fmt::print("claim {} of {}, order {}\n", short_id(answer["claim"]),
-             text_at(answer, "insurer_name"), input::printable(text_at(answer, "order")));
+             text_at(answer, "insurer_name"), text_at(answer, "order"));
   for (const json& request : answer["requests"]) {
     const std::string outcome = text_at(request, "outcome");
     fmt::print("record {}: {}\n", short_id(request.value("record", json())),

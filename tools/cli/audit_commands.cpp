@@ -113,6 +113,14 @@ struct OperationQuery {
   std::string prove;
 };
 
+Result<json> prove_operation(const Context& context, const OperationQuery& query) {
+  TRY(ApiClient client, context.connect());
+  TRY(const std::string evidence,
+      fetch_evidence(client, fmt::format("height={}&leaf={}", query.height, query.leaf)));
+  TRY(write_text_file(query.prove, evidence));
+  return json{{"evidence", query.prove}};
+}
+
 void add_operation_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("operation", "Evidence of one operation and its receipt");
   command->footer(
@@ -123,15 +131,7 @@ void add_operation_command(CLI::App& group, Context& context) {
   command->add_option("--leaf", query->leaf, "index in the block's operations")->required();
   command->add_option("--prove", query->prove, "write the evidence to this file")->required();
   command->callback([query, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    auto evidence =
-        fetch_evidence(*client, fmt::format("height={}&leaf={}", query->height, query->leaf));
-    if (!evidence) return context.failed(evidence.error());
-    if (auto written = write_text_file(query->prove, *evidence); !written) {
-      return context.failed(written.error());
-    }
-    show(context, Result<json>(json{{"evidence", query->prove}}), [](const json& answer) {
+    show(context, prove_operation(context, *query), [](const json& answer) {
       fmt::print("evidence written to {}\n", text_at(answer, "evidence"));
     });
   });
@@ -150,8 +150,7 @@ void run_audit_query(Context& context, const AuditQuery& query) {
 }
 
 void add_audit_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("audit", "Questions of auditors, with proof (docs/audit.md)");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "audit", "Questions of auditors, with proof (docs/audit.md)");
   add_access_commands(*group, context);
   add_list_commands(*group, context);
   add_invoice_command(*group, context);

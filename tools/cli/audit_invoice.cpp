@@ -84,7 +84,7 @@ void print_invoices(const json& answer) {
   for (const json& one : answer["invoices"]) {
     const json& refused = one["refused"];
     const json others = one.value("others", json::array());
-    fmt::print("invoice {}: {}\n", input::printable(text_at(one, "number")),
+    fmt::print("invoice {}: {}\n", text_at(one, "number"),
                !refused.empty() ? "SUBMITTED AGAIN, and refused"
                : others.empty() ? "submitted once"
                                 : "accepted for several stays");
@@ -140,15 +140,12 @@ void add_question(CLI::App& group, Context& context) {
   command->add_option("--height", *height, "block height from the answer")->required();
   command->add_option("--leaf", *leaf, "index in the block's operations");
   command->callback([height, leaf, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context,
-         client->request_json("GET", fmt::format("/v1/audit/questions/{}/{}", *height, *leaf)),
+    show(context, context.get(fmt::format("/v1/audit/questions/{}/{}", *height, *leaf)),
          [](const json& answer) {
            fmt::print("time        {}\nmember      {}\n", iso_time(number_at(answer, "time_ms")),
                       text_at(answer, "member"));
            for (const char* name : {"question", "about", "reason", "salt", "canonical"}) {
-             fmt::print("{:<11} {}\n", name, input::printable(text_at(answer, name)));
+             fmt::print("{:<11} {}\n", name, text_at(answer, name));
            }
            fmt::print("commitment  {}  (on the chain)\n", text_at(answer, "commitment"));
          });

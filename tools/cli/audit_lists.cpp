@@ -8,7 +8,6 @@
 #include "cli/audit_query.h"
 #include "cli/institutions.h"
 #include "cli/output.h"
-#include "fhir/money.h"
 #include "input/table.h"
 
 namespace baolian::cli {
@@ -170,8 +169,7 @@ Result<json> ask_payouts(Context& context, const PayoutOptions& options) {
 std::string amount_text(const json& payout, const std::string& currency) {
   if (!payout.contains("amount_fen")) return "-";
   if (payout.value("nothing_paid", false)) return "0: nothing was paid";
-  return fhir::format_money(number_at(payout, "amount_fen"), fhir::currency_minor_digits(currency),
-                            currency);
+  return money(number_at(payout, "amount_fen"), currency);
 }
 
 void print_payouts(const json& answer) {
@@ -202,8 +200,7 @@ void print_payouts(const json& answer) {
   if (!answer.value("amounts_shown", false)) {
     fmt::print("amounts are for the insurer's own staff; a settled decision may pay 0\n");
   } else if (count > 0) {
-    fmt::print("total {}; {} of them pay nothing\n",
-               fhir::format_money(total, fhir::currency_minor_digits(currency), currency), zeros);
+    fmt::print("total {}; {} of them pay nothing\n", money(total, currency), zeros);
     if (unknown > 0) {
       fmt::print(
           "INCOMPLETE: the total lacks {} that this node cannot show; see `baolian node status`\n",
@@ -266,25 +263,19 @@ Result<json> ask_members(Context& context, const std::string& on) {
   return answer;
 }
 
-std::string joined(const json& texts) {
-  std::string out;
-  for (const json& text : texts) out += (out.empty() ? "" : ", ") + text.get<std::string>();
-  return out;
-}
-
 void print_members(const json& answer) {
   for (const json& institution : answer["institutions"]) {
     const std::string region = institution.value("region", "");
     const std::string standing = institution.value("standing", "active");
-    fmt::print("{} ({}{}{}){}\n", input::printable(text_at(institution, "name")),
-               joined(institution["kinds"]), region.empty() ? "" : ", ", input::printable(region),
+    fmt::print("{} ({}{}{}){}\n", text_at(institution, "name"), listed(institution["kinds"]),
+               region.empty() ? "" : ", ", input::printable(region),
                standing == "active" ? "" : ", now " + standing);
     input::Table table({{"  member"}, {"kind"}, {"roles"}, {"valid from"}, {"until"}});
     for (const json& member : institution["members"]) {
       const std::uint64_t from = number_at(member, "valid_from_ms");
       const std::uint64_t to = number_at(member, "valid_to_ms");
       table.add_row({"  " + short_id(member.value("member", json())), text_at(member, "kind"),
-                     joined(member["roles"]), from == 0 ? "the beginning" : table_time(from),
+                     listed(member["roles"]), from == 0 ? "the beginning" : table_time(from),
                      table_time(to)});
     }
     fmt::print("{}\n", institution["members"].empty() ? "  no valid member\n" : table.text());

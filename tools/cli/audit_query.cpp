@@ -7,6 +7,7 @@
 #include <iostream>
 
 #include "cli/output.h"
+#include "core/bytes.h"
 
 namespace baolian::cli {
 namespace {
@@ -14,16 +15,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t kNumberFileMax = 1024 * 1024;
-
-bool is_utf8(const std::string& text) {
-  // nlohmann/json refuses to write what is not UTF-8, unless told what to do with it.
-  try {
-    (void)json(text).dump();
-    return text.find('\0') == std::string::npos;
-  } catch (const json::type_error&) {
-    return false;
-  }
-}
 
 std::string read_standard_input() {
   std::string out(kNumberFileMax + 1, '\0');
@@ -282,7 +273,7 @@ Result<std::vector<std::string>> NumberOptions::read_all() const {
     TRY(text, read_text_file(file, kNumberFileMax));
   }
   if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
-  if (!is_utf8(text)) {
+  if (!is_utf8(text) || text.find('\0') != std::string::npos) {
     return fail(Errc::bad_argument, (file == "-" ? std::string("standard input") : file) +
                                         " is not UTF-8 text; save it as UTF-8, one number a line");
   }

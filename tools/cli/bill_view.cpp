@@ -5,10 +5,11 @@
 #include <algorithm>
 #include <array>
 
+#include "crypto/base64.h"
 #include "fhir/dates.h"
 #include "fhir/money.h"
 #include "input/table.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 
 namespace baolian::cli {
 namespace {
@@ -199,11 +200,7 @@ json item_json(const ClaimPayload& bill, std::size_t index) {
 }  // namespace
 
 BillMoney bill_money(const Context& context) {
-  const auto profile = context.profile();
-  if (!profile) return {};
-  const auto text = read_json_file(profile->genesis_file, ledger::kGenesisJsonBytesMax);
-  if (!text) return {};
-  const auto genesis = ledger::genesis_from_json(*text);
+  const auto genesis = context.genesis();
   return genesis ? BillMoney{genesis->currency, genesis->minor_digits} : BillMoney{};
 }
 
@@ -211,6 +208,11 @@ std::optional<ClaimPayload> read_bill(BytesView content) {
   auto bill = contracts::decode_bill(content);
   if (!bill) return std::nullopt;
   return std::move(*bill);
+}
+
+std::optional<ClaimPayload> bill_in(const json& answer) {
+  const auto bytes = crypto::base64_decode(answer.value("bill_base64", ""));
+  return bytes ? read_bill(*bytes) : std::nullopt;
 }
 
 std::string bill_text(const ClaimPayload& bill, const BillMoney& money,

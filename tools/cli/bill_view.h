@@ -21,6 +21,8 @@ BillMoney bill_money(const Context& context);
 
 /// nullopt if the content of a record is no bill.
 std::optional<contracts::ClaimPayload> read_bill(BytesView content);
+/// The bill under "bill_base64", if the answer has one.
+std::optional<contracts::ClaimPayload> bill_in(const nlohmann::json& answer);
 
 /// `language` is "en" or "zh".
 std::string bill_text(const contracts::ClaimPayload& bill, const BillMoney& money,

@@ -99,8 +99,7 @@ void add_bill(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_claim_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("claim", "Claims of the node's institution");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "claim", "Claims of the node's institution");
 
   add_decision_commands(*group, context);
   add_bill(*group, context);
@@ -122,19 +121,13 @@ void add_claim_commands(CLI::App& app, Context& context) {
   auto* one = group->add_subcommand("show", "One claim with all its fields");
   one->add_option("claim", *id, "claim id")->required();
   one->footer("Example:\n  baolian claim show 41d0…");
-  one->callback([id, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/claims/" + *id), print_claim);
-  });
+  one->callback([id, &context] { show(context, context.get("/v1/claims/" + *id), print_claim); });
 
   auto* timeline = group->add_subcommand("timeline", "What happened to a claim, with times");
   timeline->add_option("claim", *id, "claim id")->required();
   timeline->footer("Example:\n  baolian claim timeline 41d0…");
   timeline->callback([id, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/claims/" + *id + "/timeline"), print_timeline);
+    show(context, context.get("/v1/claims/" + *id + "/timeline"), print_timeline);
   });
 }
 

@@ -17,6 +17,7 @@
 #include "core/clock.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
+#include "ledger/genesis_json.h"
 #include "node/api/api_auth.h"
 #include "node/base/config.h"
 #include "node/base/json_file.h"
@@ -153,6 +154,16 @@ Result<crypto::Secret> read_passphrase_file(const std::string& path) {
   return passphrase;
 }
 
+Result<crypto::Secret> read_seed(const std::string& keystore_file,
+                                 const std::string& passphrase_file, std::string_view entry,
+                                 const std::string& what) {
+  TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));
+  TRY(const crypto::Keystore keystore, crypto::Keystore::load(keystore_file, passphrase));
+  TRY(const crypto::Secret* seed, keystore.require(entry));
+  if (seed->size() != 32) return fail(Errc::config_invalid, what + " is no 32-byte seed");
+  return seed->clone();
+}
+
 Result<std::string> read_text_file(const std::string& path, std::size_t bytes_max) {
   std::error_code error;
   const auto size = std::filesystem::file_size(path, error);
@@ -173,6 +184,11 @@ Result<std::string> read_json_file(const std::string& path, std::size_t bytes_ma
   auto text = node::json_file_text(bytes);
   if (!text) return fail(text.error().code, path + ": " + text.error().context);
   return text;
+}
+
+Result<ledger::Genesis> read_genesis(const std::string& path) {
+  TRY(const std::string text, read_json_file(path, ledger::kGenesisJsonBytesMax));
+  return ledger::genesis_from_json(text);
 }
 
 Result<void> write_text_file(const std::string& path, std::string_view text, Readers readers) {
@@ -235,11 +251,9 @@ Result<Profile> load_profile(const std::string& path) {
 namespace {
 
 Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
-  TRY(const crypto::Secret passphrase, read_passphrase_file(profile.passphrase_file));
-  TRY(const crypto::Keystore keystore, crypto::Keystore::load(profile.keystore_file, passphrase));
-  TRY(const crypto::Secret* seed, keystore.require("member"));
-  if (seed->size() != 32) return fail(Errc::config_invalid, "the member key is no 32-byte seed");
-  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(*seed));
+  TRY(const crypto::Secret seed,
+      read_seed(profile.keystore_file, profile.passphrase_file, "member", "the member key"));
+  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
 }
 
 }  // namespace
@@ -308,6 +322,21 @@ Result<ApiClient> Context::connect() const {
   TRY(ApiClient client, ApiClient::connect(profile, timeout_ms));
   client.use_request_id(request_id);
   return client;
+}
+
+Result<nlohmann::json> Context::get(const std::string& target) const {
+  TRY(ApiClient client, connect());
+  return client.request_json("GET", target);
+}
+
+Result<nlohmann::json> Context::post(const std::string& target, const nlohmann::json& body) const {
+  TRY(ApiClient client, connect());
+  return client.request_json("POST", target, body);
+}
+
+Result<ledger::Genesis> Context::genesis() const {
+  TRY(const Profile from, profile());
+  return read_genesis(from.genesis_file);
 }
 
 void Context::failed(const Error& error) {

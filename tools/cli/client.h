@@ -11,6 +11,10 @@
 #include "crypto/signing.h"
 #include "net/https_client.h"
 
+namespace baolian::ledger {
+struct Genesis;
+}
+
 namespace baolian::cli {
 
 /// Exit codes (docs/operations.md, Command line).
@@ -87,15 +91,24 @@ struct Context {
   Exit exit = Exit::ok;
 
   Result<ApiClient> connect() const;
+  /// One request on a connection of its own.
+  Result<nlohmann::json> get(const std::string& target) const;
+  Result<nlohmann::json> post(const std::string& target, const nlohmann::json& body) const;
   /// The member's own key, for what a person signs.
   Result<std::unique_ptr<crypto::Signer>> signer() const;
   Result<Profile> profile() const { return load_profile(profile_path); }
+  /// The genesis file that the profile names.
+  Result<ledger::Genesis> genesis() const;
   /// Prints an error for a person (stderr) or a program (stdout as JSON) and sets the exit code.
   void failed(const Error& error);
 };
 
 /// The passphrase in a file. Returns: Errc::io_failed, bad_passphrase.
 Result<crypto::Secret> read_passphrase_file(const std::string& path);
+/// The 32 bytes of a key in a keystore. `what` names the key in an error.
+Result<crypto::Secret> read_seed(const std::string& keystore_file,
+                                 const std::string& passphrase_file, std::string_view entry,
+                                 const std::string& what);
 TimeMs now_ms();
 /// Why the answers so far lack what happened after newest_block_time(); empty if the node follows
 /// the chain.
@@ -107,6 +120,7 @@ Result<std::string> read_text_file(const std::string& path, std::size_t bytes_ma
 /// The same of a JSON file, as UTF-8. Returns: also Errc::bad_json with file, line, column and the
 /// unexpected character.
 Result<std::string> read_json_file(const std::string& path, std::size_t bytes_max);
+Result<ledger::Genesis> read_genesis(const std::string& path);
 /// Who on this computer may read a file. What names a person or shows a bill is the owner's.
 enum class Readers { everybody, owner };
 /// The file is complete or stays as it was. Returns: Errc::io_failed.

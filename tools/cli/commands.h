@@ -10,16 +10,34 @@ class App;
 
 namespace baolian::cli {
 
+/// A command that only has subcommands, one of which must be named.
+CLI::App* add_group(CLI::App& app, const char* name, const char* what);
+
+/// A callback that does `work` and reports the error that it returns.
+template <typename Work>
+auto reporting_errors(Context& context, Work work) {
+  return [&context, work] {
+    if (const Result<void> done = work(); !done) context.failed(done.error());
+  };
+}
+
 void add_network_commands(CLI::App& app, Context& context);
 void add_node_commands(CLI::App& app, Context& context);
+void add_doctor_command(CLI::App& node_group, Context& context);
 /// `keys`: an institution's own keys and its public card.
 void add_keys_commands(CLI::App& app, Context& context);
 /// `genesis`: a new network from the cards of its institutions.
 void add_genesis_commands(CLI::App& app, Context& context);
 /// `gov`: proposals and votes on members, nodes and parameters.
 void add_governance_commands(CLI::App& app, Context& context);
+/// `gov renew-node`: a new consensus and TLS key, which the other institutions must accept.
+void add_node_renewal(CLI::App& governance_group, Context& context);
+/// `gov upgrade`: raises the protocol version of a chain of version 1, which has no votes yet.
+void add_version_switch(CLI::App& governance_group, Context& context);
 /// `member`: persons and programs of the own institution.
 void add_member_commands(CLI::App& app, Context& context);
+/// `member renew-programs`: new keys of gateway, agent, vault and attestor.
+void add_program_renewal(CLI::App& member_group, Context& context);
 /// `backup` and `restore`.
 void add_backup_commands(CLI::App& app, Context& context);
 /// `emergency`: a plan after the loss of too many validators.

@@ -140,11 +140,8 @@ void add_form(CLI::App& group, Context& context) {
       "  baolian consent form 5f3c…");
   auto id = std::make_shared<std::string>();
   command->add_option("consent", *id, "consent id")->required();
-  command->callback([id, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/consents/" + *id + "/form"), print_form);
-  });
+  command->callback(
+      [id, &context] { show(context, context.get("/v1/consents/" + *id + "/form"), print_form); });
 }
 
 void add_new_key(CLI::App& group, Context& context) {
@@ -159,10 +156,9 @@ void add_new_key(CLI::App& group, Context& context) {
   command->callback([key, &context] {
     const auto made = new_person_key(key->file, key->passphrase_file);
     if (!made) return context.failed(made.error());
-    show(context, Result<json>(json{{"key", made->hex()}, {"file", key->file}}),
-         [](const json& answer) {
-           fmt::print("key {} in {}\n", text_at(answer, "key"), text_at(answer, "file"));
-         });
+    show(context, json{{"key", made->hex()}, {"file", key->file}}, [](const json& answer) {
+      fmt::print("key {} in {}\n", text_at(answer, "key"), text_at(answer, "file"));
+    });
   });
 }
 
@@ -211,8 +207,7 @@ void add_register_key(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_consent_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("consent", "Give, revoke and list consents");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "consent", "Give, revoke and list consents");
   add_give(*group, context);
   add_form(*group, context);
   add_new_key(*group, context);
@@ -243,10 +238,7 @@ void add_consent_commands(CLI::App& app, Context& context) {
   auto person = std::make_shared<std::string>();
   list->add_option("--person", *person, "number of the person")->required();
   list->callback([person, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context,
-         client->request_json("POST", "/v1/consents/query", {{"person", {{"value", *person}}}}),
+    show(context, context.post("/v1/consents/query", {{"person", {{"value", *person}}}}),
          print_consents);
   });
 }

@@ -10,10 +10,9 @@
 #include "cli/output.h"
 #include "cli/person_key.h"
 #include "crypto/base64.h"
-#include "fhir/money.h"
 #include "input/supplement_json.h"
 #include "input/table.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 
 namespace baolian::cli {
 namespace {
@@ -21,10 +20,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t kPaperBytesMax = 16 * 1024 * 1024;
-
-std::string money(std::uint64_t minor, const std::string& currency) {
-  return fhir::format_money(minor, fhir::currency_minor_digits(currency), currency);
-}
 
 bool was_denied(const json& answer) { return answer.value("outcome", "") == "denied"; }
 
@@ -100,10 +95,7 @@ void add_explain(CLI::App& group, Context& context) {
   command->add_option("claim", *id, "claim id")->required();
   command->add_option("--language", *language, "zh or en")->check(CLI::IsMember({"zh", "en"}));
   command->callback([id, language, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show_explanation(context, client->request_json("GET", "/v1/claims/" + *id + "/explanation"),
-                     *language);
+    show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), *language);
   });
 }
 
@@ -112,21 +104,17 @@ Result<json> supplement(Context& context, const std::string& claim, const std::s
   Bytes content;
   if (!file.empty()) {
     // Amounts are in the chain's currency, which its genesis names.
-    TRY(const Profile profile, context.profile());
-    TRY(const std::string genesis_text,
-        read_json_file(profile.genesis_file, ledger::kGenesisJsonBytesMax));
-    TRY(const ledger::Genesis genesis, ledger::genesis_from_json(genesis_text));
-    const unsigned minor_digits = genesis.minor_digits;
+    TRY(const ledger::Genesis genesis, context.genesis());
     TRY(const std::string text, read_text_file(file, kPaperBytesMax));
-    TRY(const contracts::BillSupplement facts, input::read_supplement_json(text, minor_digits));
+    TRY(const contracts::BillSupplement facts,
+        input::read_supplement_json(text, genesis.minor_digits));
     content = encode(facts);
   } else {
     TRY(const std::string bytes, read_text_file(paper, kPaperBytesMax));
     content = to_bytes(bytes);
   }
-  TRY(ApiClient client, context.connect());
-  return client.request_json("POST", "/v1/claims/" + claim + "/supplement",
-                             {{"content_base64", crypto::base64_encode(content)}});
+  return context.post("/v1/claims/" + claim + "/supplement",
+                      {{"content_base64", crypto::base64_encode(content)}});
 }
 
 void add_supplement(CLI::App& group, Context& context) {
@@ -242,8 +230,7 @@ void add_decision_commands(CLI::App& claim_group, Context& context) {
 }
 
 void add_payment_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("payment", "Payments of an insurer");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "payment", "Payments of an insurer");
   auto* list = group->add_subcommand("list", "Every payment with its state at the payment service");
   list->footer(
       "The table has no amounts: it is a list to work with, and nothing is recorded. --amounts "
@@ -293,14 +280,10 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   command->add_option("claim", *id, "claim id")->required();
   command->add_flag("--open", *open, "open the amounts: for auditors of the insurer");
   command->callback([id, open, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     if (!*open) {
-      return show_explanation(
-          context, client->request_json("GET", "/v1/claims/" + *id + "/explanation"), "en");
+      return show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), "en");
     }
-    const auto answer =
-        client->request_json("POST", "/v1/claims/" + *id + "/recompute", json::object());
+    const auto answer = context.post("/v1/claims/" + *id + "/recompute", json::object());
     show(context, answer, print_recomputed);
     if (answer && !answer->value("holds", false)) context.exit = Exit::invalid;
   });

@@ -1,5 +1,4 @@
-#include "cli/doctor_command.h"
-
+/// `baolian node doctor`: examines a node and says for each problem what to do.
 #include <fmt/format.h>
 #include <sys/stat.h>
 
@@ -9,10 +8,11 @@
 #include <iterator>
 #include <vector>
 
+#include "cli/commands.h"
 #include "cli/output.h"
 #include "core/clock.h"
 #include "input/table.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 #include "node/base/version.h"
 
 namespace baolian::cli {
@@ -43,9 +43,7 @@ Finding examine_profile(const Profile& profile) {
     out.advice = "run chmod 600 on this file";
     return out;
   }
-  const auto text = read_json_file(profile.genesis_file, ledger::kGenesisJsonBytesMax);
-  const auto genesis =
-      text ? ledger::genesis_from_json(*text) : Result<ledger::Genesis>(text.error());
+  const auto genesis = read_genesis(profile.genesis_file);
   if (!genesis) {
     out.found = genesis.error().context;
     out.advice = "copy the chain's genesis file to " + profile.genesis_file;

@@ -6,10 +6,10 @@
 #include <cstdio>
 
 #include "cli/commands.h"
+#include "cli/json_form.h"
 #include "cli/member_keys.h"
 #include "cli/output.h"
 #include "core/file.h"
-#include "ledger/json.h"
 #include "node/maintenance/emergency.h"
 
 namespace baolian::cli {
@@ -26,20 +26,6 @@ struct Arguments {
   std::string keystore;
   std::string passphrase_file;
 };
-
-template <typename T>
-Result<T> read_form(const std::string& path) {
-  TRY(const std::string text, read_json_file(path, kPlanBytesMax));
-  TRY(const ledger::Json parsed, ledger::parse_json_text(text, {.bytes_max = kPlanBytesMax}));
-  auto out = ledger::from_json_form<T>(parsed);
-  if (!out) return fail(out.error().code, path + ": " + out.error().context);
-  return out;
-}
-
-template <typename T>
-Result<void> write_form(const std::string& path, const T& value) {
-  return write_text_file(path, ledger::json_text(ledger::to_json_form(value)) + "\n");
-}
 
 Result<node::EmergencyBlock> read_block_file(const std::string& path) {
   TRY(const Bytes bytes, files::read_file(path));
@@ -78,7 +64,7 @@ json describe(const node::PlanFile& plan, const std::string& file) {
 Result<json> plan(const Arguments& arguments) {
   std::vector<node::SignedReport> reports;
   for (const std::string& file : arguments.files) {
-    TRY(node::SignedReport one, read_form<node::SignedReport>(file));
+    TRY(node::SignedReport one, read_form<node::SignedReport>(file, kPlanBytesMax));
     reports.push_back(std::move(one));
   }
   TRY(const node::PlanFile made, node::make_plan(std::move(reports)));
@@ -88,7 +74,7 @@ Result<json> plan(const Arguments& arguments) {
 
 Result<json> approve(const Context& context, const Arguments& arguments) {
   const std::string& file = arguments.files.front();
-  TRY(node::PlanFile found, read_form<node::PlanFile>(file));
+  TRY(node::PlanFile found, read_form<node::PlanFile>(file, kPlanBytesMax));
   TRY(node::check_plan(found));
   TRY(const Profile profile, context.profile());
   if (found.reports.front().report.chain_id != profile.chain_id) {
@@ -112,7 +98,8 @@ json describe(const node::EmergencyBlock& block, const std::string& file) {
 Result<json> make_block(const Arguments& arguments) {
   TRY(const node::Config config, node::load_config(arguments.config));
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
-  TRY(const node::PlanFile found, read_form<node::PlanFile>(arguments.files.front()));
+  TRY(const node::PlanFile found,
+      read_form<node::PlanFile>(arguments.files.front(), kPlanBytesMax));
   // The key signs one block only, so that one must not get lost.
   const std::string probe = arguments.output + ".probe";
   TRY(files::replace_file(probe, {}));
@@ -252,9 +239,8 @@ void add_block_commands(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_emergency_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand(
-      "emergency", "Go on after more validators were lost than the network tolerates");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "emergency",
+                          "Go on after more validators were lost than the network tolerates");
   group->footer("The steps are in docs/operations.md, \"After the loss of too many validators\".");
   add_plan_commands(*group, context);
   add_block_commands(*group, context);

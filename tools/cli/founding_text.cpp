@@ -2,9 +2,18 @@
 
 #include <charconv>
 
+#include "cli/client.h"
+#include "cli/output.h"
 #include "contracts/parameters.h"
 
 namespace baolian::cli {
+
+Result<node::InstitutionCard> load_card(const std::string& file) {
+  TRY(const std::string text, read_json_file(file, node::kCardBytesMax));
+  auto card = node::read_card(text);
+  if (!card) return fail(card.error().code, file + ": " + card.error().context);
+  return card;
+}
 
 Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text) {
   std::vector<ledger::InstitutionKind> out;
@@ -27,11 +36,7 @@ Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text
 }
 
 std::string kinds_text(const ledger::Institution& institution) {
-  std::string out;
-  for (const auto kind : institution.kinds) {
-    out += (out.empty() ? "" : "+") + std::string(enum_name(kind));
-  }
-  return out;
+  return listed_names(institution.kinds, "+");
 }
 
 Result<crypto::Parameter> parse_parameter(const std::string& text) {

@@ -7,9 +7,12 @@
 #include "core/result.h"
 #include "crypto/validator_set.h"
 #include "ledger/genesis.h"
+#include "node/founding/institution_card.h"
 
 namespace baolian::cli {
 
+/// Returns: the errors of reading a card, with the file's name.
+Result<node::InstitutionCard> load_card(const std::string& file);
 /// "hospital+regulator". Returns: Errc::bad_argument with all names.
 Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text);
 std::string kinds_text(const ledger::Institution& institution);

@@ -100,10 +100,8 @@ void print_genesis(const json& shown) {
 Result<json> build(const BuildOptions& options) {
   std::vector<node::InstitutionCard> cards;
   for (const std::string& path : options.cards) {
-    TRY(const std::string text, read_json_file(path, node::kCardBytesMax));
-    auto card = node::read_card(text);
-    if (!card) return fail(card.error().code, path + ": " + card.error().context);
-    cards.push_back(*std::move(card));
+    TRY(node::InstitutionCard card, load_card(path));
+    cards.push_back(std::move(card));
   }
   node::GenesisTerms terms = options.terms;
   TRY(terms.consensus, parse_consensus(options.consensus));
@@ -166,7 +164,7 @@ void add_genesis_show_command(CLI::App& group, Context& context) {
   command->callback([file, &context] {
     const auto genesis = node::load_genesis(*file);
     if (!genesis) return context.failed(genesis.error());
-    show(context, Result<json>(genesis_json(*genesis)), print_genesis);
+    show(context, genesis_json(*genesis), print_genesis);
   });
 }
 
@@ -200,8 +198,7 @@ void add_adopt_command(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_genesis_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("genesis", "The beginning of a network, from its cards");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "genesis", "The beginning of a network, from its cards");
   add_build_command(*group, context);
   add_genesis_show_command(*group, context);
   add_adopt_command(*group, context);

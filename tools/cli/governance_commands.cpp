@@ -5,11 +5,9 @@
 
 #include "cli/commands.h"
 #include "cli/governance_words.h"
-#include "cli/node_renewal.h"
 #include "cli/output.h"
 #include "cli/proposal_options.h"
 #include "cli/signed_operation.h"
-#include "cli/version_switch.h"
 #include "contracts/membership/membership.h"
 #include "input/table.h"
 #include "ledger/json.h"
@@ -19,20 +17,6 @@ namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
-
-Result<GovernanceView> read_governance(const Context& context) {
-  TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("GET", "/v1/governance"));
-  return GovernanceView{std::move(answer)};
-}
-
-std::string joined_names(const json& names) {
-  std::string out;
-  for (const json& name : names) {
-    out += (out.empty() ? "" : ", ") + input::printable(name.get<std::string>());
-  }
-  return out.empty() ? "-" : out;
-}
 
 void print_proposals(const GovernanceView& view) {
   const json proposals = view.answer.value("proposals", json::array());
@@ -71,29 +55,30 @@ void print_changes(const contracts::GovernanceChanges& changes, const Governance
   fmt::print("{}\n", strength_of(changes, view).text());
 }
 
-void show_proposal(Context& context, const std::string& text) {
-  const auto view = read_governance(context);
-  if (!view) return context.failed(view.error());
-  const auto id = view->find_proposal(text);
-  if (!id) return context.failed(id.error());
-  const json& proposal = *view->proposal(*id);
-  if (context.json) return static_cast<void>(std::puts(proposal.dump(1).c_str()));
-  const auto changes = changes_of(proposal);
-  if (!changes) return context.failed(changes.error());
-  fmt::print("proposal    {}\n", id->hex());
+Result<void> show_proposal(Context& context, const std::string& text) {
+  TRY(const auto view, read_governance(context));
+  TRY(const auto id, view.find_proposal(text));
+  const json& proposal = *view.proposal(id);
+  if (context.json) {
+    std::puts(proposal.dump(1).c_str());
+    return ok();
+  }
+  TRY(const auto changes, changes_of(proposal));
+  fmt::print("proposal    {}\n", id.hex());
   fmt::print("by          {}, {}\n", text_at(proposal, "by_name"),
              iso_time(number_at(proposal, "proposed_ms")));
   fmt::print("reason      {}\n", text_at(proposal, "reason"));
   const std::string expired = exact_text_at(proposal, "expired_because");
   fmt::print("state       {}{}\n", text_at(proposal, "outcome"),
              expired.empty() ? "" : ": " + expired + "; propose it again");
-  fmt::print("for         {}\n", joined_names(proposal.at("approvals")));
-  fmt::print("against     {}\n", joined_names(proposal.at("rejections")));
+  fmt::print("for         {}\n", input::printable(listed(proposal.at("approvals"), "-")));
+  fmt::print("against     {}\n", input::printable(listed(proposal.at("rejections"), "-")));
   fmt::print("needed      {} of {} institutions with a validator, until {}\n\n",
-             number_at(view->answer, "approvals_needed"), view->answer["voters"].size(),
+             number_at(view.answer, "approvals_needed"), view.answer["voters"].size(),
              iso_time(number_at(proposal, "expires_ms")));
-  print_changes(*changes, *view);
-  for (const std::string& line : side_effects(*changes, *view)) fmt::print("{}\n", line);
+  print_changes(changes, view);
+  for (const std::string& line : side_effects(changes, view)) fmt::print("{}\n", line);
+  return ok();
 }
 
 void print_nodes(const json& answer) {
@@ -230,40 +215,35 @@ Result<void> check_changes(const Context& context, const contracts::GovernanceCh
                           strength.connected_after, strength.after));
 }
 
-void propose(Context& context, const ProposalOptions& options, bool is_confirmed) {
-  const auto view = read_governance(context);
-  if (!view) return context.failed(view.error());
-  const auto content = read_proposal(options, *view);
-  if (!content) return context.failed(content.error());
-  const auto strong = check_changes(context, content->changes, *view, is_confirmed);
-  if (!strong) return context.failed(strong.error());
-  show(context, send_signed(context, *content), [&](const json& answer) {
-    print_changes(content->changes, *view);
+Result<void> propose(Context& context, const ProposalOptions& options, bool is_confirmed) {
+  TRY(const auto view, read_governance(context));
+  TRY(const auto content, read_proposal(options, view));
+  TRY(check_changes(context, content.changes, view, is_confirmed));
+  show(context, send_signed(context, content), [&](const json& answer) {
+    print_changes(content.changes, view);
     fmt::print("proposed in block {}. See 'baolian gov list'.\n", number_at(answer, "height"));
   });
+  return ok();
 }
 
 enum class Vote : std::uint8_t { approve, reject, withdraw };
 
-void vote(Context& context, const std::string& text, Vote how, bool is_confirmed) {
-  const auto view = read_governance(context);
-  if (!view) return context.failed(view.error());
-  const auto id = view->find_proposal(text);
-  if (!id) return context.failed(id.error());
+Result<void> vote(Context& context, const std::string& text, Vote how, bool is_confirmed) {
+  TRY(const auto view, read_governance(context));
+  TRY(const auto id, view.find_proposal(text));
   if (how == Vote::approve) {
-    const auto changes = changes_of(*view->proposal(*id));
-    if (!changes) return context.failed(changes.error());
-    const auto strong = check_changes(context, *changes, *view, is_confirmed);
-    if (!strong) return context.failed(strong.error());
+    TRY(const auto changes, changes_of(*view.proposal(id)));
+    TRY(check_changes(context, changes, view, is_confirmed));
   }
   const auto answer =
-      how == Vote::approve  ? send_signed(context, contracts::MembershipApprove{{}, *id})
-      : how == Vote::reject ? send_signed(context, contracts::MembershipReject{{}, *id})
-                            : send_signed(context, contracts::MembershipWithdraw{{}, *id});
+      how == Vote::approve  ? send_signed(context, contracts::MembershipApprove{{}, id})
+      : how == Vote::reject ? send_signed(context, contracts::MembershipReject{{}, id})
+                            : send_signed(context, contracts::MembershipWithdraw{{}, id});
   show(context, answer, [&](const json& done) {
     fmt::print("{} in block {}\n", how == Vote::withdraw ? "withdrawn" : "voted",
                number_at(done, "height"));
   });
+  return ok();
 }
 
 void add_votes(CLI::App& group, Context& context) {
@@ -277,7 +257,8 @@ void add_votes(CLI::App& group, Context& context) {
     }
     command->footer(fmt::format(
         "Example:\n  baolian --profile profiles/hospital-a-security.json gov {} 3f2a91", name));
-    command->callback([&context, id, confirm, how] { vote(context, *id, how, *confirm); });
+    command->callback(reporting_errors(
+        context, [&context, id, confirm, how] { return vote(context, *id, how, *confirm); }));
   };
   add("approve", "Vote for a proposal, as security administrator", Vote::approve);
   add("reject", "Vote against a proposal, as security administrator", Vote::reject);
@@ -292,46 +273,39 @@ void add_network_card(CLI::App& app, Context& context) {
   command->footer(
       "The node reads it if its configuration has network_card = \"FILE\".\n"
       "Example:\n  baolian --profile profiles/hospital-a-system.json network card network.json");
-  command->callback([&context, file] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    const auto card = client->request_text("GET", "/v1/network/card");
-    if (!card) return context.failed(card.error());
-    const auto written = write_text_file(*file, *card);
-    if (!written) return context.failed(written.error());
-    show(context, Result<json>(json{{"file", *file}}),
+  command->callback(reporting_errors(context, [&context, file]() -> Result<void> {
+    TRY(auto client, context.connect());
+    TRY(const auto card, client.request_text("GET", "/v1/network/card"));
+    TRY(write_text_file(*file, card));
+    show(context, json{{"file", *file}},
          [&](const json&) { fmt::print("written to {}\n", *file); });
-  });
+    return ok();
+  }));
 }
 
 }  // namespace
 
 void add_governance_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("gov", "Propose and vote on institutions, nodes and parameters");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "gov", "Propose and vote on institutions, nodes and parameters");
   auto* list = group->add_subcommand("list", "Proposals and their votes");
   list->callback([&context] {
     const auto view = read_governance(context);
     if (!view) return context.failed(view.error());
-    show(context, Result<json>(view->answer), [&](const json&) { print_proposals(*view); });
+    show(context, view->answer, [&](const json&) { print_proposals(*view); });
   });
   auto* show_one = group->add_subcommand("show", "What a proposal changes, in words");
   auto id = std::make_shared<std::string>();
   show_one->add_option("proposal", *id, "its id or the first digits of it")->required();
-  show_one->callback([&context, id] { show_proposal(context, *id); });
+  show_one->callback(
+      reporting_errors(context, [&context, id] { return show_proposal(context, *id); }));
   auto* nodes = group->add_subcommand("nodes", "Nodes and institutions of the network");
-  nodes->callback([&context] {
-    const auto view = read_governance(context);
-    if (!view) return context.failed(view.error());
-    show(context, Result<json>(view->answer), print_nodes);
-  });
+  nodes->callback([&context] { show(context, context.get("/v1/governance"), print_nodes); });
   auto* parameters = group->add_subcommand(
       "parameters", "Present durations and limits, which 'gov propose --parameter' changes");
   parameters->callback([&context] {
     const auto view = read_governance(context);
     if (!view) return context.failed(view.error());
-    show(context,
-         Result<json>(json{{"parameters", view->answer.value("parameters", json::array())}}),
+    show(context, json{{"parameters", view->answer.value("parameters", json::array())}},
          print_parameters);
   });
   auto* command = group->add_subcommand(
@@ -339,7 +313,8 @@ void add_governance_commands(CLI::App& app, Context& context) {
   auto options = add_proposal_options(*command);
   auto confirm = std::make_shared<bool>(false);
   command->add_flag("--confirm", *confirm, "also if the network would stand still");
-  command->callback([&context, options, confirm] { propose(context, *options, *confirm); });
+  command->callback(reporting_errors(
+      context, [&context, options, confirm] { return propose(context, *options, *confirm); }));
   add_votes(*group, context);
   add_node_renewal(*group, context);
   add_version_switch(*group, context);

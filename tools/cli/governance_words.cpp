@@ -36,12 +36,6 @@ Result<std::string> find_unique(const json& rows, const char* name, const std::s
   return found;
 }
 
-std::string joined_kinds(const std::vector<ledger::InstitutionKind>& kinds) {
-  std::string out;
-  for (const auto kind : kinds) out += (out.empty() ? "" : ", ") + std::string(enum_name(kind));
-  return out;
-}
-
 std::string parameter_words(const crypto::Parameter& one) {
   const std::string_view name = enum_name(static_cast<contracts::ParameterId>(one.id));
   if (!name.empty()) return fmt::format("parameter {} becomes {}", name, one.value);
@@ -102,6 +96,11 @@ std::string standing_words(contracts::Standing standing) {
 }
 
 }  // namespace
+
+Result<GovernanceView> read_governance(const Context& context) {
+  TRY(json answer, context.get("/v1/governance"));
+  return GovernanceView{std::move(answer)};
+}
 
 std::string GovernanceView::institution_name(const InstitutionId& id) const {
   for (const json& row : answer.value("institutions", json::array())) {
@@ -178,7 +177,7 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
                                   const GovernanceView& view) {
   std::vector<std::string> out;
   for (const auto& one : changes.added) {
-    out.push_back(fmt::format("{} joins ({}), with {} members", one.name, joined_kinds(one.kinds),
+    out.push_back(fmt::format("{} joins ({}), with {} members", one.name, listed_names(one.kinds),
                               one.members.size()));
     for (const ledger::Node& node : one.nodes) {
       out.push_back(fmt::format("  its node {} at {} {}", short_key(node.consensus_key),
@@ -193,7 +192,7 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
   }
   for (const auto& one : changes.changed) {
     out.push_back(fmt::format("{} is now called {} ({}, region {})", view.institution_name(one.id),
-                              one.name, joined_kinds(one.kinds), one.region));
+                              one.name, listed_names(one.kinds), one.region));
   }
   for (const auto& one : changes.standings) {
     out.push_back(view.institution_name(one.id) + " " + standing_words(one.standing));
@@ -206,7 +205,7 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
   }
   for (const auto& one : changes.parameters) out.push_back(parameter_words(one));
   if (!changes.attestor_kinds.empty()) {
-    out.push_back("who may attest consents: " + joined_kinds(changes.attestor_kinds));
+    out.push_back("who may attest consents: " + listed_names(changes.attestor_kinds));
   }
   if (changes.protocol_version != 0) {
     out.push_back(fmt::format("the rules of protocol version {} apply; every node must have them",

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/client.h"
 #include "contracts/membership/operations.h"
 #include "core/result.h"
 #include "crypto/validator_set.h"
@@ -31,6 +32,8 @@ struct GovernanceView {
   /// Nodes that take this validator's place once they have all blocks.
   std::vector<PublicKey> successors(const PublicKey& node) const;
 };
+
+Result<GovernanceView> read_governance(const Context& context);
 
 /// One sentence for each change.
 std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,

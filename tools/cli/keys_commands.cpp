@@ -52,14 +52,6 @@ struct PassphraseOptions {
   std::string next;
 };
 
-std::string roles_text(const ledger::Member& member) {
-  std::string out;
-  for (const auto role : member.roles) {
-    out += (out.empty() ? "" : ", ") + std::string(enum_name(role));
-  }
-  return out;
-}
-
 // ------------------------------------------------------------------ keys new
 
 Result<json> new_keys(const KeysNewOptions& options) {
@@ -159,7 +151,7 @@ json card_json(const node::InstitutionCard& card) {
   for (const auto& member : card.institution.members) {
     members.push_back({{"member", member.id.hex()},
                        {"kind", std::string(enum_name(member.kind))},
-                       {"roles", roles_text(member)}});
+                       {"roles", listed_names(member.roles)}});
   }
   json nodes = json::array();
   for (const auto& one : card.institution.nodes) {
@@ -250,11 +242,7 @@ void print_keys_file(const json& shown) {
                one["votes"].get<bool>() ? "validator" : "observer");
   }
   fmt::print("API         {}\n", text_at(shown, "api"));
-  std::string created;
-  for (const json& one : shown["created_keys"]) {
-    created += (created.empty() ? "" : ", ") + one.get<std::string>();
-  }
-  fmt::print("created the pseudonym keys: {}\n\n", created.empty() ? "none" : created);
+  fmt::print("created the pseudonym keys: {}\n\n", listed(shown["created_keys"], "none"));
   input::Table table({{"member"}, {"kind"}, {"roles"}});
   for (const json& member : shown["members"]) {
     table.add_row({short_id(member["member"]), text_at(member, "kind"), text_at(member, "roles")});
@@ -319,13 +307,6 @@ void add_passphrase_command(CLI::App& group, Context& context) {
 
 // ------------------------------------------------------------------ keys pass, keys accept
 
-Result<node::InstitutionCard> card_of_file(const std::string& path) {
-  TRY(const std::string text, read_json_file(path, node::kCardBytesMax));
-  auto card = node::read_card(text);
-  if (!card) return fail(card.error().code, path + ": " + card.error().context);
-  return card;
-}
-
 /// What passing and accepting need of the own node.
 struct OwnNode {
   node::Config config;
@@ -365,7 +346,7 @@ Result<OwnNode> open_own_node(const KeysPassOptions& options) {
   const std::string own = own_card_path(options.config, out.config.name);
   if (std::filesystem::exists(own, error)) cards.push_back(own);
   for (const std::string& path : cards) {
-    TRY(node::InstitutionCard card, card_of_file(path));
+    TRY(node::InstitutionCard card, load_card(path));
     out.joined.push_back(std::move(card));
   }
   TRY(out.genesis, node::load_genesis(out.config.genesis_file));
@@ -401,7 +382,7 @@ Result<ledger::Institution> receiver_of(const node::InstitutionCard& card, const
 
 Result<json> pass_on(const KeysPassOptions& options) {
   TRY(const OwnNode own, open_own_node(options));
-  TRY(const node::InstitutionCard card, card_of_file(options.card));
+  TRY(const node::InstitutionCard card, load_card(options.card));
   TRY(const ledger::Institution to, receiver_of(card, own, options.fingerprint));
   TRY(const node::PassedKeys passed, node::pass_keys(own.genesis, own.config.institution,
                                                      own.keystore, options.names, to, own.joined));
@@ -427,14 +408,6 @@ void add_own_node_options(CLI::App& command, KeysPassOptions& options) {
                      "whose key it is, and of the sender");
 }
 
-std::string joined_keys(const json& answer) {
-  std::string out;
-  for (const json& name : answer["keys"]) {
-    out += (out.empty() ? "" : ", ") + input::printable(name.get<std::string>());
-  }
-  return out;
-}
-
 void add_pass_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("pass", "Pass pseudonym keys on to another institution");
   command->footer(
@@ -454,7 +427,7 @@ void add_pass_command(CLI::App& group, Context& context) {
   command->callback([options, &context] {
     show(context, pass_on(*options), [](const json& passed) {
       fmt::print("{} for {}: {}\n", text_at(passed, "file"), text_at(passed, "to"),
-                 joined_keys(passed));
+                 input::printable(listed(passed["keys"])));
     });
   });
 }
@@ -484,7 +457,7 @@ void print_accepted(const json& accepted) {
     fmt::print("the node already has these keys\n");
   } else {
     fmt::print("added, from {}: {}\nRestart the node: it reads its keys when it starts.\n",
-               text_at(accepted, "from"), joined_keys(accepted));
+               text_at(accepted, "from"), input::printable(listed(accepted["keys"])));
   }
   for (const json& name : accepted["missing"]) {
     fmt::print("still missing: {}\n", input::printable(name.get<std::string>()));
@@ -509,8 +482,7 @@ void add_accept_command(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_keys_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("keys", "Keys of this institution, and its public card");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "keys", "Keys of this institution, and its public card");
   add_new_command(*group, context);
   add_show_command(*group, context);
   add_passphrase_command(*group, context);

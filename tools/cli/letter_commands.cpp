@@ -69,8 +69,7 @@ Result<json> waiting_letters(Context& context) {
 
 Result<json> letters_of(Context& context, const std::string& option) {
   TRY(const std::string person, person_number(option));
-  TRY(ApiClient client, context.connect());
-  return client.request_json("POST", "/v1/letters/query", {{"person", {{"value", person}}}});
+  return context.post("/v1/letters/query", {{"person", {{"value", person}}}});
 }
 
 void add_letter_list(CLI::App& group, Context& context) {
@@ -106,13 +105,10 @@ Result<json> deliver(Context& context, const DeliverOptions& options) {
     path = std::filesystem::absolute(options.output).string();
     TRY(files::create_file(path, {}));
   }
-  const auto answer = [&]() -> Result<json> {
-    TRY(ApiClient client, context.connect());
-    return client.request_json("POST", "/v1/claims/" + options.claim + "/letter",
-                               {{"decision", options.decision},
-                                {"language", options.language},
-                                {"form", options.reference}});
-  }();
+  const auto answer =
+      context.post("/v1/claims/" + options.claim + "/letter", {{"decision", options.decision},
+                                                               {"language", options.language},
+                                                               {"form", options.reference}});
   if (path.empty()) return answer;
   if (!answer) {
     (void)files::remove_file(path);
@@ -129,12 +125,7 @@ void print_letter(const json& answer) {
   if (answer.contains("file")) {
     fmt::print("written to {}\n", text_at(answer, "file"));
   } else {
-    const std::string text = answer.value("letter", "");
-    for (std::size_t at = 0; at < text.size();) {
-      const std::size_t end = std::min(text.size(), text.find('\n', at));
-      fmt::print("{}\n", input::printable(std::string_view(text).substr(at, end - at)));
-      at = end + 1;
-    }
+    print_printable(answer.value("letter", ""));
   }
   std::fflush(stdout);
   fmt::print(stderr, "handed over: recorded at height {}\n", number_at(answer, "height"));
@@ -168,8 +159,7 @@ void add_deliver(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_letter_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("letter", "Letters to insured persons about their claims");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "letter", "Letters to insured persons about their claims");
   add_letter_list(*group, context);
   add_deliver(*group, context);
 }

@@ -11,6 +11,10 @@
 #include "node/base/version.h"
 #include "protect_process.h"
 
+CLI::App* baolian::cli::add_group(CLI::App& app, const char* name, const char* what) {
+  return app.add_subcommand(name, what)->require_subcommand(1);
+}
+
 namespace {
 
 int run(int argc, char** argv) {

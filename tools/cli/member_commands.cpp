@@ -7,7 +7,6 @@
 #include "cli/commands.h"
 #include "cli/member_keys.h"
 #include "cli/member_names.h"
-#include "cli/node_renewal.h"
 #include "cli/output.h"
 #include "cli/signed_operation.h"
 #include "input/table.h"
@@ -19,14 +18,6 @@ using nlohmann::json;
 
 constexpr std::uint64_t kMemberDayMs = 24ULL * 3'600'000;
 
-std::string joined_roles(const json& row) {
-  std::string out;
-  for (const json& role : row.value("roles", json::array())) {
-    out += (out.empty() ? "" : ", ") + role.get<std::string>();
-  }
-  return out;
-}
-
 void print_members(const json& answer) {
   input::Table table({{"member"},
                       {"name"},
@@ -36,7 +27,8 @@ void print_members(const json& answer) {
                       {"valid"}});
   for (const json& row : answer.value("members", json::array())) {
     table.add_row({short_id(row["member"]), text_at(row, "name"), text_at(row, "kind"),
-                   joined_roles(row), table_time(number_at(row, "valid_to_ms")),
+                   listed(row.value("roles", json::array())),
+                   table_time(number_at(row, "valid_to_ms")),
                    row.value("valid", false) ? "yes" : "no"});
   }
   fmt::print("{}", table.text());
@@ -74,16 +66,12 @@ Result<MemberId> find_member(const json& answer, const std::string& text) {
 }
 
 Result<ledger::Role> read_role(const std::string& text) {
-  constexpr auto names = enum_names(ledger::Role{});
-  const auto found = std::find(names.begin(), names.end(), text);
-  if (text.empty() || found == names.end()) {
-    std::string known;
-    for (const std::string_view name : names) {
-      if (!name.empty()) known += (known.empty() ? "" : ", ") + std::string(name);
-    }
-    return fail(Errc::bad_argument, "no role is called '" + text + "'; the roles are " + known);
+  if (const auto role = enum_from_name<ledger::Role>(text)) return *role;
+  std::string known;
+  for (const std::string_view name : enum_names(ledger::Role{})) {
+    if (!name.empty()) known += (known.empty() ? "" : ", ") + std::string(name);
   }
-  return static_cast<ledger::Role>(found - names.begin());
+  return fail(Errc::bad_argument, "no role is called '" + text + "'; the roles are " + known);
 }
 
 void add_new(CLI::App& group, Context& context) {
@@ -107,39 +95,34 @@ void add_new(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian --profile doctor-1.json member new doctor-2 --role clinician\n"
       "  baolian --profile security.json member enrol doctor-2.request.json");
-  command->callback([&context, options] {
-    const auto profile = context.profile();
-    if (!profile) return context.failed(profile.error());
+  command->callback(reporting_errors(context, [&context, options]() -> Result<void> {
+    TRY(const auto profile, context.profile());
     NewMember& wanted = options->member;
     for (const std::string& text : options->roles) {
-      const auto role = read_role(text);
-      if (!role) return context.failed(role.error());
-      wanted.roles.push_back(*role);
+      TRY(const auto role, read_role(text));
+      wanted.roles.push_back(role);
     }
     if (!wanted.software.empty()) {
       wanted.kind = ledger::MemberKind::system;
-      const auto members = read_members(context);
-      if (!members) return context.failed(members.error());
-      const auto person = find_member(*members, options->responsible);
-      if (!person) return context.failed(person.error());
-      wanted.responsible = *person;
+      TRY(const auto members, read_members(context));
+      TRY(wanted.responsible, find_member(members, options->responsible));
     }
     constexpr TimeMs kNoEnd{253'402'300'799'000};  // 9999-12-31
     wanted.valid_to = options->days == 0 ? kNoEnd : now_ms() + options->days * kMemberDayMs;
-    const auto request = make_member(*profile, wanted);
-    if (!request) return context.failed(request.error());
-    name_member(*profile, request->member.id, name_of_request(wanted.files));
+    TRY(const auto request, make_member(profile, wanted));
+    name_member(profile, request.member.id, name_of_request(wanted.files));
     show(context,
-         Result<json>(json{{"member", request->member.id.hex()},
-                           {"request", wanted.files + ".request.json"},
-                           {"profile", wanted.files + ".json"}}),
+         json{{"member", request.member.id.hex()},
+              {"request", wanted.files + ".request.json"},
+              {"profile", wanted.files + ".json"}},
          [&](const json& answer) {
            fmt::print(
                "{}: keys and profile\n{}: give it to the security administrator, who runs "
                "'baolian member enrol'\n",
                text_at(answer, "profile"), text_at(answer, "request"));
          });
-  });
+    return ok();
+  }));
 }
 
 void print_done(const json& answer) {
@@ -167,12 +150,8 @@ void add_enrol(CLI::App& group, Context& context) {
       name_member(*profile, request->member.id, name->empty() ? name_of_request(*file) : *name);
     }
     show(context, answer, [](const json& done) {
-      std::string roles;
-      for (const json& role : done["roles"]) {
-        roles += (roles.empty() ? "" : ", ") + role.get<std::string>();
-      }
       fmt::print("member {} is enrolled in block {} as {}\n", short_id(done["member"]),
-                 number_at(done, "height"), roles);
+                 number_at(done, "height"), listed(done["roles"]));
     });
   });
 }
@@ -217,16 +196,13 @@ void add_suspend(CLI::App& group, Context& context) {
       "whose keys were lost or stolen");
   command->add_option("member", *id, "its name or the first digits of its id")->required();
   command->add_flag("--confirm", *is_confirmed, "also if no administrator remains after a year");
-  command->callback([&context, id, is_confirmed] {
-    const auto members = read_members(context);
-    if (!members) return context.failed(members.error());
-    const auto member = find_member(*members, *id);
-    if (!member) return context.failed(member.error());
-    const auto checked = check_suspension(*members, *member, *is_confirmed);
-    if (!checked) return context.failed(checked.error());
-    show(context, send_signed(context, contracts::MembershipSuspendMember{{}, *member}),
-         print_done);
-  });
+  command->callback(reporting_errors(context, [&context, id, is_confirmed]() -> Result<void> {
+    TRY(const auto members, read_members(context));
+    TRY(const auto member, find_member(members, *id));
+    TRY(check_suspension(members, member, *is_confirmed));
+    show(context, send_signed(context, contracts::MembershipSuspendMember{{}, member}), print_done);
+    return ok();
+  }));
 }
 
 /// Says nothing if the node does not answer.
@@ -260,7 +236,7 @@ void add_new_keys(CLI::App& group, Context& context) {
       const auto taken = take_next_keystore(profile->keystore_file);
       if (!taken) return context.failed(taken.error());
       warn_if_not_rotated(context, *profile);
-      return show(context, Result<json>(json{{"keystore", profile->keystore_file}}),
+      return show(context, json{{"keystore", profile->keystore_file}},
                   [](const json&) { fmt::print("the new keys are in use\n"); });
     }
     if (file->empty()) {
@@ -270,7 +246,7 @@ void add_new_keys(CLI::App& group, Context& context) {
     if (!request) return context.failed(request.error());
     const auto written = write_member_request(*file, *request);
     if (!written) return context.failed(written.error());
-    show(context, Result<json>(json{{"request", *file}}), [](const json& answer) {
+    show(context, json{{"request", *file}}, [](const json& answer) {
       fmt::print("{}: give it to the security administrator\n", text_at(answer, "request"));
     });
   });
@@ -299,8 +275,7 @@ void add_rotate(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_member_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("member", "Persons and programs of your institution");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "member", "Persons and programs of your institution");
   auto* list = group->add_subcommand("list", "Members with roles and validity");
   list->callback([&context] { show(context, read_members(context), print_members); });
   add_new(*group, context);

@@ -1,6 +1,7 @@
 #include "cli/member_request.h"
 
 #include "cli/client.h"
+#include "cli/json_form.h"
 #include "ledger/json.h"
 #include "node/founding/key_files.h"
 
@@ -13,11 +14,7 @@ constexpr unsigned kPublicMode = 0644;
 }  // namespace
 
 Result<MemberRequest> read_member_request(const std::string& file) {
-  TRY(const std::string text, read_json_file(file, kRequestBytesMax));
-  TRY(const ledger::Json parsed, ledger::parse_json_text(text, {.bytes_max = kRequestBytesMax}));
-  auto request = ledger::from_json_form<MemberRequest>(parsed);
-  if (!request) return fail(request.error().code, file + ": " + request.error().context);
-  return request;
+  return read_form<MemberRequest>(file, kRequestBytesMax);
 }
 
 Result<void> write_member_request(const std::string& file, const MemberRequest& request) {

@@ -117,8 +117,7 @@ void print_people(const nlohmann::json& files) {
 }  // namespace
 
 void add_network_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("network", "Lay out a network");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "network", "Lay out a network");
   auto* command =
       group->add_subcommand("init", "Write genesis, keystores, configurations, profiles");
   command->footer(
@@ -168,7 +167,7 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->callback([options, &context] {
     auto files = init(*options);
     if (!files) return context.failed(files.error());
-    show(context, Result<nlohmann::json>(to_json(*files)), print_people);
+    show(context, to_json(*files), print_people);
   });
 }
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "cli/commands.h"
-#include "cli/doctor_command.h"
 #include "cli/output.h"
 #include "input/table.h"
 
@@ -126,16 +125,11 @@ void print_contradictions(const nlohmann::json& answer) {
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("node", "Look at the node of the profile");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "node", "Look at the node of the profile");
   auto* status = group->add_subcommand("status", "Height, view, peers, warnings");
   status->footer(
       "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json node status");
-  status->callback([&context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/status"), print_status);
-  });
+  status->callback([&context] { show(context, context.get("/v1/status"), print_status); });
   add_doctor_command(*group, context);
   auto* contradictions = group->add_subcommand(
       "contradictions", "Validators that signed two things of which a correct one signs one");
@@ -143,11 +137,8 @@ void add_node_commands(CLI::App& app, Context& context) {
       "Bodies and signatures are in the --json answer; anyone with the genesis can check them.\n"
       "Example:\n  baolian --profile demo-network/profiles/bureau-auditor.json --json node "
       "contradictions");
-  contradictions->callback([&context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("GET", "/v1/contradictions"), print_contradictions);
-  });
+  contradictions->callback(
+      [&context] { show(context, context.get("/v1/contradictions"), print_contradictions); });
 }
 
 }  // namespace baolian::cli

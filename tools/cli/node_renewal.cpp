@@ -1,5 +1,4 @@
-#include "cli/node_renewal.h"
-
+/// New keys for a node and its programs (`member renew-programs`, `gov renew-node`).
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -11,7 +10,9 @@
 #include <thread>
 
 #include "cli/client.h"
+#include "cli/commands.h"
 #include "cli/governance_words.h"
+#include "cli/json_form.h"
 #include "cli/member_keys.h"
 #include "cli/output.h"
 #include "cli/signed_operation.h"
@@ -150,12 +151,6 @@ Result<json> renew_programs(const Context& context, const std::string& config_fi
 
 // ------------------------------------------------------------------ gov renew-node
 
-Result<GovernanceView> read_view(const Context& context) {
-  TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("GET", "/v1/governance"));
-  return GovernanceView{std::move(answer)};
-}
-
 const json* find_node(const GovernanceView& view, const PublicKey& key) {
   for (const json& row : view.answer.at("nodes")) {
     if (exact_text_at(row, "node") == key.hex()) return &row;
@@ -263,7 +258,7 @@ Result<json> write_proposal(const RenewalOptions& options) {
   TRY(const contracts::NodeAddition addition,
       next_node(node, present->address, options.is_validator || present->votes));
   changes.nodes_added = {addition};
-  TRY(write_text_file(options.file, ledger::json_text(ledger::to_json_form(changes)) + "\n"));
+  TRY(write_form(options.file, changes));
   return json{
       {"step", "written"}, {"file", options.file}, {"node", addition.node.consensus_key.hex()}};
 }
@@ -316,7 +311,7 @@ const json* proposal_of(const GovernanceView& view, const PublicKey& added) {
 /// Does the next step of a renewal: each call finds out how far it is.
 Result<json> renew_node(const Context& context, const RenewalOptions& options) {
   TRY(NodeKeystore node, open_node(options.config));
-  TRY(const GovernanceView view, read_view(context));
+  TRY(const GovernanceView view, read_governance(context));
   const PublicKey own = node_key(node.keystore);
   const json* const own_row = find_node(view, own);
   if (!node.next && own_row != nullptr && exact_text_at(*own_row, "duty") == "syncs") {
@@ -393,12 +388,9 @@ void print_step(const json& answer) {
   if (step == "proposed") {
     fmt::print("proposed in block {}. ", number_at(answer, "height"));
   } else {
-    std::string names;
-    for (const json& name : answer["approvals"]) {
-      names += (names.empty() ? "" : ", ") + input::printable(name.get<std::string>());
-    }
     fmt::print("{} of {} institutions have approved proposal {}: {}. ", answer["approvals"].size(),
-               number_at(answer, "approvals_needed"), short_id(answer["proposal"]), names);
+               number_at(answer, "approvals_needed"), short_id(answer["proposal"]),
+               input::printable(listed(answer["approvals"])));
   }
   fmt::print("When the others have approved (gov approve), run this again.\n");
 }

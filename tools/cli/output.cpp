@@ -2,14 +2,16 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
 #include <optional>
 
 #include "fhir/dates.h"
+#include "fhir/money.h"
 #include "input/table.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 
 namespace baolian::cli {
 namespace {
@@ -23,11 +25,7 @@ const Context* zone_source = nullptr;
 
 int read_zone() {
   if (zone_source == nullptr || zone_source->profile_path.empty()) return 0;
-  const auto profile = zone_source->profile();
-  const auto text = profile ? read_json_file(profile->genesis_file, ledger::kGenesisJsonBytesMax)
-                            : Result<std::string>(profile.error());
-  const auto genesis =
-      text ? ledger::genesis_from_json(*text) : Result<ledger::Genesis>(text.error());
+  const auto genesis = zone_source->genesis();
   return genesis ? genesis->utc_offset_minutes : 0;
 }
 
@@ -99,6 +97,24 @@ std::string text_at(const nlohmann::json& object, const char* name) {
 std::string exact_text_at(const nlohmann::json& object, const char* name) {
   const auto found = object.find(name);
   return found != object.end() && found->is_string() ? found->get<std::string>() : "";
+}
+
+std::string listed(const nlohmann::json& texts, const char* none) {
+  std::string out;
+  for (const auto& text : texts) out += (out.empty() ? "" : ", ") + text.get<std::string>();
+  return out.empty() ? none : out;
+}
+
+std::string money(std::uint64_t minor, const std::string& currency) {
+  return fhir::format_money(minor, fhir::currency_minor_digits(currency), currency);
+}
+
+void print_printable(std::string_view text) {
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    fmt::print("{}\n", input::printable(text.substr(0, end)));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
 }
 
 void warn_if_behind() {

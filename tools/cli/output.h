@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/client.h"
+#include "core/codec.h"
 
 namespace baolian::cli {
 
@@ -38,6 +39,20 @@ std::string text_at(const nlohmann::json& object, const char* name);
 /// A member's exact text, for programs; empty if it is none.
 std::string exact_text_at(const nlohmann::json& object, const char* name);
 std::uint64_t number_at(const nlohmann::json& object, const char* name);
+
+/// The texts of a list with commas between them; `none` if that is empty.
+std::string listed(const nlohmann::json& texts, const char* none = "");
+/// The names of enumerators, one after the other.
+template <typename E>
+std::string listed_names(const std::vector<E>& values, const char* between = ", ") {
+  std::string out;
+  for (const E value : values) out += (out.empty() ? "" : between) + std::string(enum_name(value));
+  return out;
+}
+/// An amount in minor units, with the currency's usual digits.
+std::string money(std::uint64_t minor, const std::string& currency);
+/// Prints the lines of another system's text without its control characters.
+void print_printable(std::string_view text);
 
 /// The exit code of a command, once all its output is written. A full disk may show only here:
 /// then a message says so, and the code is Exit::failed.

@@ -81,12 +81,10 @@ Result<json> send_approved(Context& context, const std::string& path) {
                                         " has no officer's signature yet: baolian policy approve, "
                                         "by an officer of the bureau");
   }
-  TRY(ApiClient client, context.connect());
-  return client.request_json("POST", "/v1/policies/past/send",
-                             {{"request_id", file["request_id"]},
-                              {"content_base64", file["content_base64"]},
-                              {"forms_base64", file["forms_base64"]},
-                              {"cosignature", file["cosignature"]}});
+  return context.post("/v1/policies/past/send", {{"request_id", file["request_id"]},
+                                                 {"content_base64", file["content_base64"]},
+                                                 {"forms_base64", file["forms_base64"]},
+                                                 {"cosignature", file["cosignature"]}});
 }
 
 void print_approved(const json& answer) {
@@ -95,7 +93,7 @@ void print_approved(const json& answer) {
     table.add_row({text_at(line, "person"), text_at(line, "from"), text_at(line, "to")});
   }
   fmt::print("{}\nsigned for {} in {}; to be sent within {} hours\n", table.text(),
-             input::printable(text_at(answer, "institution_name")), text_at(answer, "file"),
+             text_at(answer, "institution_name"), text_at(answer, "file"),
              number_at(answer, "signature_ms") / kHourMs);
 }
 

@@ -7,7 +7,7 @@
 #include <cctype>
 
 #include "attestation/person_number.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 #include "node/attestation/authorization_codes.h"
 #include "vault/subject_keys.h"
 
@@ -496,9 +496,7 @@ Result<std::optional<PersonFile::Line>> PersonFile::next() {
 }
 
 Result<std::vector<std::string>> person_systems(const Context& context) {
-  TRY(const Profile profile, context.profile());
-  TRY(const std::string text, read_json_file(profile.genesis_file, ledger::kGenesisJsonBytesMax));
-  TRY(ledger::Genesis genesis, ledger::genesis_from_json(text));
+  TRY(ledger::Genesis genesis, context.genesis());
   return std::move(genesis.person_id_systems);
 }
 

@@ -63,11 +63,8 @@ Result<PublicKey> new_person_key(const std::string& path, const std::string& pas
 }
 
 Result<PersonKey> PersonKey::load(const std::string& path, const std::string& passphrase_file) {
-  TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));
-  TRY(const crypto::Keystore keystore, crypto::Keystore::load(path, passphrase));
-  TRY(const crypto::Secret* seed, keystore.require(kEntry));
-  if (seed->size() != 32) return fail(Errc::config_invalid, "the person's key is no 32-byte seed");
-  return PersonKey(crypto::make_ed25519_signer(*seed));
+  TRY(const crypto::Secret seed, read_seed(path, passphrase_file, kEntry, "the person's key"));
+  return PersonKey(crypto::make_ed25519_signer(seed));
 }
 
 Result<json> PersonKey::sign_and_send(ApiClient& client, const Profile& profile, const json& asked,

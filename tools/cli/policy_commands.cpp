@@ -232,8 +232,7 @@ void add_confirm(CLI::App& group, Context& context) {
 }
 
 void add_register(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("product", "Products of an insurer");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "product", "Products of an insurer");
   add_product_commands(*group, context);
   add_publish_command(*group, context);
   auto* command = group->add_subcommand("register", "Register a product without content");
@@ -245,15 +244,13 @@ void add_register(CLI::App& app, Context& context) {
   command->add_option("--from", *from, "first civil day on which cover may start");
   command->add_option("--to", *to, "last one");
   command->callback([from, to, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     const json body = {{"cover_basis", "discharge"},
                        {"per_claim_authorization", false},
                        {"payer_rank", 10},
                        {"premium_sources", {"cash"}},
                        {"from", *from},
                        {"to", *to}};
-    show(context, client->request_json("POST", "/v1/products", body), [](const json& answer) {
+    show(context, context.post("/v1/products", body), [](const json& answer) {
       fmt::print("product {}, certified at height {}\n", text_at(answer, "product"),
                  number_at(answer, "height"));
     });
@@ -264,8 +261,7 @@ void add_register(CLI::App& app, Context& context) {
 
 void add_policy_commands(CLI::App& app, Context& context) {
   add_register(app, context);
-  auto* group = app.add_subcommand("policy", "Enrol insured persons");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "policy", "Enrol insured persons");
   add_policy_show_command(*group, context);
   add_confirm(*group, context);
   add_past_cover_commands(*group, context);

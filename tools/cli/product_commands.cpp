@@ -56,15 +56,15 @@ Result<json> check(const std::string& path) {
 }
 
 void print_checked(const json& answer) {
-  fmt::print("{}\n{}\ncontent hash {}\n", input::printable(text_at(answer["name"], "zh")),
-             input::printable(text_at(answer["name"], "en")), text_at(answer, "content_hash"));
+  fmt::print("{}\n{}\ncontent hash {}\n", text_at(answer["name"], "zh"),
+             text_at(answer["name"], "en"), text_at(answer, "content_hash"));
   fmt::print("{}\n\n", answer["order_free"].get<bool>()
                            ? "order-free: the year's sum does not depend on the order of bills"
                            : "not order-free: the year's sum may depend on the order of bills");
   input::Table table({{"value"}, {""}, {"provenance"}, {"source"}});
   for (const auto& one : answer["values"]) {
-    table.add_row({input::printable(text_at(one, "path")), input::printable(text_at(one, "value")),
-                   text_at(one, "provenance"), input::printable(text_at(one, "source"))});
+    table.add_row({text_at(one, "path"), text_at(one, "value"), text_at(one, "provenance"),
+                   text_at(one, "source")});
   }
   fmt::print("{}", table.text());
 }
@@ -247,20 +247,13 @@ Result<json> explain(const ExplainOptions& options) {
 
 void print_explained(const json& answer) {
   for (const auto& decision : answer["decisions"]) {
-    fmt::print("{}  {}\n", input::printable(text_at(decision, "encounter")),
-               text_at(decision, "outcome"));
+    fmt::print("{}  {}\n", text_at(decision, "encounter"), text_at(decision, "outcome"));
     // Names of items come from the bill: no control character of theirs reaches the terminal.
-    std::string_view rest = decision["explanation"].get_ref<const std::string&>();
-    while (!rest.empty()) {
-      const std::size_t end = std::min(rest.find('\n'), rest.size());
-      fmt::print("{}\n", input::printable(rest.substr(0, end)));
-      rest.remove_prefix(std::min(end + 1, rest.size()));
-    }
+    print_printable(decision["explanation"].get_ref<const std::string&>());
     fmt::print("\n");
   }
   for (const auto& stay : answer["skipped"]) {
-    fmt::print("{}  not read: {}\n", input::printable(text_at(stay, "encounter")),
-               text_at(stay, "message"));
+    fmt::print("{}  not read: {}\n", text_at(stay, "encounter"), text_at(stay, "message"));
   }
 }
 

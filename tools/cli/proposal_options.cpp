@@ -7,10 +7,11 @@
 #include <charconv>
 
 #include "cli/client.h"
+#include "cli/founding_text.h"
+#include "cli/json_form.h"
 #include "cli/member_request.h"
 #include "cli/output.h"
 #include "contracts/parameters.h"
-#include "ledger/json.h"
 #include "node/founding/institution_card.h"
 
 namespace baolian::cli {
@@ -21,13 +22,6 @@ using contracts::Standing;
 using nlohmann::json;
 
 constexpr std::size_t kProposalJsonBytesMax = 1024 * 1024;
-
-Result<node::InstitutionCard> load_card(const std::string& file) {
-  TRY(const std::string text, read_json_file(file, node::kCardBytesMax));
-  auto card = node::read_card(text);
-  if (!card) return fail(card.error().code, file + ": " + card.error().context);
-  return card;
-}
 
 Result<void> add_institutions(const ProposalOptions& options, GovernanceChanges& changes) {
   for (const std::string& file : options.add) {
@@ -137,17 +131,10 @@ Result<void> change_standings(const ProposalOptions& options, const GovernanceVi
   return ok();
 }
 
-std::optional<std::uint16_t> parameter_id(std::string_view name) {
-  constexpr auto names = enum_names(contracts::ParameterId{});
-  const auto found = std::find(names.begin(), names.end(), name);
-  if (name.empty() || found == names.end()) return std::nullopt;
-  return static_cast<std::uint16_t>(found - names.begin());
-}
-
 Result<void> change_rules(const ProposalOptions& options, GovernanceChanges& changes) {
   for (const std::string& text : options.parameters) {
     const std::size_t split = text.find('=');
-    const auto id = parameter_id(std::string_view(text).substr(0, split));
+    const auto id = enum_from_name<contracts::ParameterId>(std::string_view(text).substr(0, split));
     std::uint64_t value = 0;
     const char* const end = text.data() + text.size();
     const char* const digits = split == std::string::npos ? end : text.data() + split + 1;
@@ -157,16 +144,15 @@ Result<void> change_rules(const ProposalOptions& options, GovernanceChanges& cha
       return fail(Errc::bad_argument,
                   "--parameter is NAME=VALUE with a whole number; docs/contracts.md has the names");
     }
-    changes.parameters.push_back({*id, value});
+    changes.parameters.push_back({static_cast<std::uint16_t>(*id), value});
   }
   std::sort(changes.parameters.begin(), changes.parameters.end());
-  constexpr auto kinds = enum_names(ledger::InstitutionKind{});
   for (const std::string& text : options.attestors) {
-    const auto found = std::find(kinds.begin(), kinds.end(), text);
-    if (text.empty() || found == kinds.end()) {
+    const auto kind = enum_from_name<ledger::InstitutionKind>(text);
+    if (!kind) {
       return fail(Errc::bad_argument, "--attestors: no kind of institution is called " + text);
     }
-    changes.attestor_kinds.push_back(static_cast<ledger::InstitutionKind>(found - kinds.begin()));
+    changes.attestor_kinds.push_back(*kind);
   }
   std::sort(changes.attestor_kinds.begin(), changes.attestor_kinds.end());
   return ok();
@@ -228,12 +214,7 @@ Result<contracts::MembershipPropose> read_proposal(const ProposalOptions& option
   if (out.reason.size() > 200) return fail(Errc::bad_argument, "--reason has more than 200 bytes");
   GovernanceChanges& changes = out.changes;
   if (!options.file.empty()) {
-    TRY(const std::string text, read_json_file(options.file, kProposalJsonBytesMax));
-    TRY(const ledger::Json parsed,
-        ledger::parse_json_text(text, {.bytes_max = kProposalJsonBytesMax}));
-    auto read = ledger::from_json_form<GovernanceChanges>(parsed);
-    if (!read) return fail(read.error().code, options.file + ": " + read.error().context);
-    changes = *std::move(read);
+    TRY(changes, read_form<GovernanceChanges>(options.file, kProposalJsonBytesMax));
   }
   TRY(add_institutions(options, changes));
   TRY(add_nodes(options, view, changes));

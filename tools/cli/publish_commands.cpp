@@ -6,7 +6,6 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "crypto/base64.h"
-#include "fhir/money.h"
 #include "input/code_map_json.h"
 #include "input/product_json.h"
 #include "input/table.h"
@@ -34,17 +33,15 @@ Result<json> publish_product(Context& context, const PublishOptions& options) {
   TRY(const std::string text, read_text_file(options.file, kContentBytesMax));
   TRY(const contracts::Product product, input::read_product_json(text));
   TRY(contracts::check_product(product));
-  TRY(ApiClient client, context.connect());
-  return client.request_json("POST", "/v1/products",
-                             publish_body(contracts::encode_product(product), "product", options));
+  return context.post("/v1/products",
+                      publish_body(contracts::encode_product(product), "product", options));
 }
 
 Result<json> publish_map(Context& context, const PublishOptions& options) {
   TRY(const std::string text, read_text_file(options.file, kContentBytesMax));
   TRY(const contracts::CodeMap map, input::read_code_map_json(text));
   TRY(contracts::check_code_map(map));
-  TRY(ApiClient client, context.connect());
-  return client.request_json("POST", "/v1/catalog", publish_body(encode(map), "catalog", options));
+  return context.post("/v1/catalog", publish_body(encode(map), "catalog", options));
 }
 
 void add_options(CLI::App& command, PublishOptions& options, const char* id_name) {
@@ -55,14 +52,11 @@ void add_options(CLI::App& command, PublishOptions& options, const char* id_name
 
 void print_policy(const json& policy) {
   const std::string currency = policy.value("currency", "CNY");
-  const auto money = [&](std::uint64_t minor) {
-    return fhir::format_money(minor, fhir::currency_minor_digits(currency), currency);
-  };
   fmt::print("policy   {}\nproduct  {} version {}\ncover    {} to {}, {}\npaid     {}\n",
              text_at(policy, "policy"), text_at(policy, "product"),
              number_at(policy, "product_version"), text_at(policy, "from"), text_at(policy, "to"),
              text_at(policy, "state"),
-             policy.contains("paid_fen") ? money(number_at(policy, "paid_fen"))
+             policy.contains("paid_fen") ? money(number_at(policy, "paid_fen"), currency)
                                          : "not shown, denied: " + text_at(policy, "code"));
   if (!policy.contains("accumulators")) return;
   input::Table table({{"accumulator"}, {"amount", input::Align::right}});
@@ -71,7 +65,7 @@ void print_policy(const json& policy) {
     const bool is_liability = (id & 0x8000U) != 0;
     table.add_row({is_liability ? fmt::format("paid, liability {}", id & 0x7FFFU)
                                 : fmt::format("expense, group {}", id),
-                   money(number_at(one, "amount_fen"))});
+                   money(number_at(one, "amount_fen"), currency)});
   }
   fmt::print("{}", table.text());
 }
@@ -95,8 +89,7 @@ void add_publish_command(CLI::App& product_group, Context& context) {
 }
 
 void add_catalog_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("catalog", "Code systems and maps between them");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "catalog", "Code systems and maps between them");
   auto* command = group->add_subcommand("publish", "Publish a code map");
   command->footer(
       "For a bureau, regulator or operator.\n\nExample:\n"
@@ -119,9 +112,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
   auto id = std::make_shared<std::string>();
   command->add_option("policy", *id, "policy id")->required();
   command->callback([id, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    const auto answer = client->request_json("GET", "/v1/policies/" + *id);
+    const auto answer = context.get("/v1/policies/" + *id);
     if (answer && answer->value("outcome", "") == "denied") context.exit = Exit::refused;
     show(context, answer, print_policy);
   });

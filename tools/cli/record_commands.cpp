@@ -106,8 +106,7 @@ void add_request(CLI::App& group, Context& context) {
 }  // namespace
 
 void add_record_commands(CLI::App& app, Context& context) {
-  auto* group = app.add_subcommand("record", "Medical records of the node's vault");
-  group->require_subcommand(1);
+  auto* group = add_group(app, "record", "Medical records of the node's vault");
   add_put(*group, context);
   add_read(*group, context);
   add_request(*group, context);
@@ -120,12 +119,10 @@ void add_record_commands(CLI::App& app, Context& context) {
   auto after = std::make_shared<std::string>();
   list->add_option("--after", *after, "begin after this record id");
   list->callback([limit, after, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     std::string target = "/v1/records";
     if (*limit > 0) target += fmt::format("?limit={}", *limit);
     if (!after->empty()) target += (*limit > 0 ? "&after=" : "?after=") + *after;
-    show(context, client->request_json("GET", target), [](const json& answer) {
+    show(context, context.get(target), [](const json& answer) {
       input::Table table(
           {{"record"}, {"version"}, {"class"}, {"level"}, {"custodian"}, {"held as"}});
       for (const auto& record : answer["records"]) {

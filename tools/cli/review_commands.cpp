@@ -8,7 +8,6 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "contracts/claims/decision_operations.h"
-#include "crypto/base64.h"
 #include "crypto/hash.h"
 #include "fhir/money.h"
 #include "input/table.h"
@@ -112,15 +111,6 @@ Result<std::string> sign_proposal(const Context& context, const json& proposal,
   return to_hex(encode(cosignature));
 }
 
-/// The bill as JSON, in the place of its bytes.
-void show_bill(const Context& context, json& proposal) {
-  const auto encoded = proposal.find("bill_base64");
-  if (encoded == proposal.end()) return;
-  const auto bytes = crypto::base64_decode(encoded->get<std::string>());
-  const auto bill = bytes ? read_bill(*bytes) : std::nullopt;
-  if (bill) proposal["bill"] = bill_json(*bill, bill_money(context));
-}
-
 Result<json> prepare(const Context& context, ApiClient& client, const ReviewOptions& options) {
   if (options.proposal.empty()) {
     TRY(const json body, ruling_body(options, bill_money(context)));
@@ -140,7 +130,8 @@ Result<json> review(Context& context, const ReviewOptions& options) {
   TRY(json proposal, prepare(context, client, options));
   if (options.is_preview) {
     proposal["outcome"] = "preview";
-    show_bill(context, proposal);
+    const auto bill = bill_in(proposal);
+    if (bill) proposal["bill"] = bill_json(*bill, bill_money(context));
     return proposal;
   }
   TRY(check_pays(options, proposal));
@@ -178,8 +169,7 @@ void print_liabilities_left(const json& answer) {
 /// Who, what and how much: what an adjuster must see before he signs.
 void print_preview(const Context& context, const ReviewOptions& options, const json& answer) {
   const BillMoney money = bill_money(context);
-  const auto bytes = crypto::base64_decode(answer.value("bill_base64", ""));
-  if (const auto bill = bytes ? read_bill(*bytes) : std::nullopt) {
+  if (const auto bill = bill_in(answer)) {
     fmt::print("{}\n", bill_text(*bill, money, options.language));
   }
   for (const auto& paper : answer.value("papers", json::array())) {
@@ -289,9 +279,7 @@ void add_to_person(CLI::App& group, Context& context) {
   auto id = std::make_shared<std::string>();
   command->add_option("claim", *id, "claim id")->required();
   command->callback([id, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, client->request_json("POST", "/v1/claims/" + *id + "/to-person", json::object()),
+    show(context, context.post("/v1/claims/" + *id + "/to-person", json::object()),
          [](const json& answer) {
            fmt::print("in review, certified at height {}; decide with: baolian claim review {}\n",
                       number_at(answer, "height"), text_at(answer, "claim"));
@@ -324,10 +312,8 @@ void add_cases(CLI::App& group, Context& context) {
   list->add_option("--limit", *limit, "only the most urgent so many claims")
       ->check(CLI::PositiveNumber);
   list->callback([limit, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     const std::string query = *limit == 0 ? "" : fmt::format("?limit={}", *limit);
-    show(context, client->request_json("GET", "/v1/cases" + query), print_cases);
+    show(context, context.get("/v1/cases" + query), print_cases);
   });
 
   auto* close = group.add_subcommand("close-case", "You have looked at a corrected bill");
@@ -344,19 +330,16 @@ void add_cases(CLI::App& group, Context& context) {
   close->add_flag("--same-person", *is_same,
                   "the hospital confirms that the stay is this person's");
   close->callback([id, reason, is_same, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     json body = {{"reason", *reason}};
     if (*is_same) body["same_person"] = true;  // older nodes refuse the field
-    show(context, client->request_json("POST", "/v1/claims/" + *id + "/close-case", body),
-         [](const json& answer) {
-           fmt::print("case of {} closed\n", text_at(answer, "claim"));
-           if (!answer.value("same_person", true)) {
-             fmt::print(
-                 "its letters stay held back; repeat this with --same-person if the stay is this "
-                 "person's\n");
-           }
-         });
+    show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
+      fmt::print("case of {} closed\n", text_at(answer, "claim"));
+      if (!answer.value("same_person", true)) {
+        fmt::print(
+            "its letters stay held back; repeat this with --same-person if the stay is this "
+            "person's\n");
+      }
+    });
   });
 }
 
@@ -403,10 +386,8 @@ void add_manual_review_command(CLI::App& policy_group, Context& context) {
   command->add_option("--reason", options->reason, "why a person decides");
   command->add_flag("--end", options->ends, "the program decides again");
   command->callback([options, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
     if (options->policies.empty()) {
-      return show(context, client->request_json("GET", "/v1/manual-reviews"), print_manual_reviews);
+      return show(context, context.get("/v1/manual-reviews"), print_manual_reviews);
     }
     json body = {{"policies", options->policies}};
     if (options->ends) {
@@ -414,7 +395,7 @@ void add_manual_review_command(CLI::App& policy_group, Context& context) {
     } else {
       body["reason"] = options->reason;
     }
-    show(context, client->request_json("POST", "/v1/manual-reviews", body), print_manual_reviews);
+    show(context, context.post("/v1/manual-reviews", body), print_manual_reviews);
   });
 }
 

@@ -11,9 +11,6 @@ namespace baolian::cli {
 /// Errc::rejected with the receipt's code and advice; the errors of the connection and the node.
 Result<nlohmann::json> send_signed(const Context& context, const ledger::Operation& operation);
 
-template <typename Content>
-Result<nlohmann::json> send_signed(const Context& context, const Content& content);
-
 RequestId new_request_id();
 
 template <typename Content>

@@ -13,7 +13,6 @@
 #include "contracts/facts.h"
 #include "crypto/hash.h"
 #include "crypto/signing.h"
-#include "fhir/money.h"
 #include "input/table.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/evidence_report.h"
@@ -232,13 +231,10 @@ void add_text(std::vector<std::string>& out, const char* what, const std::string
 std::vector<std::string> opened_lines(const Opened& opened, const std::string& currency,
                                       ledger::Language language) {
   const bool is_english = language == ledger::Language::en;
-  const auto money = [&](std::uint64_t amount) {
-    return fhir::format_money(amount, fhir::currency_minor_digits(currency), currency);
-  };
   std::vector<std::string> out;
   for (const auto& [one, decision] : opened.decisions) {
-    const std::string paid = money(decision.payable);
-    const std::string billed = money(decision.billed);
+    const std::string paid = money(decision.payable, currency);
+    const std::string billed = money(decision.billed, currency);
     out.push_back(is_english
                       ? fmt::format("Decision {}: {} of {} paid.", one.number, paid, billed)
                       : fmt::format("决定 {}：账单 {}，赔付 {}。", one.number, billed, paid));
@@ -423,9 +419,8 @@ void add_verify_command(CLI::App& app, Context& context) {
   command->add_option("--language", options->language, "en or zh; default: that of the locale")
       ->check(CLI::IsMember({"en", "zh"}));
   command->add_option("--output", options->output, "also write a page to print (HTML), all rows");
-  command->callback([options, &context] {
-    if (const auto done = verify(*options, context); !done) context.failed(done.error());
-  });
+  command->callback(
+      reporting_errors(context, [options, &context] { return verify(*options, context); }));
 }
 
 }  // namespace baolian::cli

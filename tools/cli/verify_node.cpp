@@ -12,7 +12,7 @@
 #include "cli/output.h"
 #include "crypto/keystore.h"
 #include "input/table.h"
-#include "ledger/genesis_json.h"
+#include "ledger/genesis.h"
 #include "node/base/config.h"
 #include "node/base/node_keys.h"
 #include "progress_bar.h"
@@ -65,12 +65,10 @@ struct Verified {
 Result<Verified> verify(const VerifyNodeArguments& arguments, AuditReport::Progress progress) {
   const auto start = std::chrono::steady_clock::now();
   TRY(const node::Config config, node::load_config(arguments.config));
-  TRY(const std::string genesis_text,
-      read_json_file(config.genesis_file, ledger::kGenesisJsonBytesMax));
   node::VerifyNodeOptions options;
   options.data_directory = config.data_directory;
   options.institution = config.institution;
-  TRY(options.genesis, ledger::genesis_from_json(genesis_text));
+  TRY(options.genesis, read_genesis(config.genesis_file));
   if (arguments.skip_signatures) options.signatures = ledger::TransactionSignatures::skipped;
   if (!arguments.checkpoint.empty()) {
     TRY(const std::string text, read_json_file(arguments.checkpoint, node::kCheckpointFileMax));

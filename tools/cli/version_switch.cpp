@@ -1,11 +1,11 @@
-#include "cli/version_switch.h"
-
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/commands.h"
+#include "cli/json_form.h"
 #include "cli/output.h"
 #include "cli/signed_operation.h"
 #include "contracts/membership/governance.h"
@@ -73,7 +73,7 @@ Result<json> sign_or_send(const Context& context, const std::string& file) {
   auto& all = content.signatures;
   const auto at = std::lower_bound(all.begin(), all.end(), own);
   if (at == all.end() || at->key != own.key) all.insert(at, own);
-  TRY(write_text_file(file, ledger::json_text(ledger::to_json_form(content)) + "\n"));
+  TRY(write_form(file, content));
   const std::uint64_t needed = number_at(governance, "approvals_needed");
   json out = {{"signatures", all.size()}, {"needed", needed}, {"file", file}};
   if (all.size() < needed) return out;
