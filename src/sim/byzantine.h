@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/codec.h"
 #include "core/prng.h"
 #include "sim/event_queue.h"
 #include "sim/wire.h"
@@ -83,7 +84,6 @@ struct ByzantineHands {
                      std::uint64_t delay_ms)>
       transmit;
   std::function<consensus::Status()> status;
-  std::function<node::SharedBytes(const TxHash&)> find_body;  ///< in its pool; null if unknown
 };
 
 class ByzantineScript {
@@ -91,10 +91,11 @@ class ByzantineScript {
   explicit ByzantineScript(ByzantineHands hands);
   virtual ~ByzantineScript() = default;
 
-  /// The node sends one message to one replica.
+  /// The node sends one message to one replica. Default: sent, unless intercepts() takes it.
   virtual void on_send(node::ReplicaId to, node::MessageClass message_class,
                        const node::SharedBytes& bytes) {
-    transmit(to, message_class, bytes);
+    const auto message = peek(*bytes);
+    if (!message || !intercepts(to, *message)) transmit(to, message_class, bytes);
   }
   /// The node sends to all other validators. Default: on_send to each.
   virtual void on_broadcast(node::MessageClass message_class, const node::SharedBytes& bytes);
@@ -106,6 +107,17 @@ class ByzantineScript {
   virtual void on_tick() {}
 
  protected:
+  /// The node sends a consensus message. Return true to drop it, or after sending another one.
+  virtual bool intercepts(node::ReplicaId, const MessageView&) { return false; }
+  /// Sends a message with its body changed; nothing if it does not decode. Returns true.
+  template <typename Body, typename Change>
+  bool say_changed(node::ReplicaId to, const MessageView& message, const Change& change) {
+    if (auto body = decode<Body>(message.body)) {
+      change(*body);
+      say(to, message.kind, encode(*body));
+    }
+    return true;
+  }
   void transmit(node::ReplicaId to, node::MessageClass message_class, node::SharedBytes bytes,
                 std::uint64_t delay_ms = 0) {
     hands_.transmit(to, message_class, std::move(bytes), delay_ms);
@@ -116,6 +128,11 @@ class ByzantineScript {
   }
   void say_to_all(consensus::MessageKind kind, const Bytes& body);
   const std::vector<node::ReplicaId>& others() const { return others_; }
+  node::ReplicaId any_other() { return others_[hands_.prng.below(others_.size())]; }
+  std::size_t quorum() const {
+    const std::size_t count = hands_.world.validator_count;
+    return (count + (count - 1) / 3) / 2 + 1;
+  }
   /// True for a fixed part of the others, about half: at least one is in it and at least one is
   /// not.
   bool in_second_half(node::ReplicaId id) const { return second_half_[id]; }
@@ -129,6 +146,11 @@ class ByzantineScript {
 };
 
 std::unique_ptr<ByzantineScript> make_byzantine(ByzantineKind kind, ByzantineHands hands);
+
+template <typename Script>
+std::unique_ptr<ByzantineScript> script_of(ByzantineHands& hands) {
+  return std::make_unique<Script>(std::move(hands));
+}
 
 // One factory per file of scripts. Returns null if the kind belongs to another file.
 std::unique_ptr<ByzantineScript> make_voting_script(ByzantineKind kind, ByzantineHands& hands);

@@ -15,16 +15,15 @@ namespace pbft = consensus::pbft;
 class ForgedCertificates final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message) return transmit(to, message_class, bytes);
-    if (message->kind == MessageKind::view_change && chance(80)) {
-      return send_view_change(to, *message);
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (message.kind == MessageKind::view_change && chance(80)) {
+      return say_changed<pbft::ViewChange>(to, message, [&](auto& one) { spoil_change(one); });
     }
-    if (message->kind == MessageKind::reply && chance(30)) return send_reply(to, *message);
-    remember(*message);
-    transmit(to, message_class, bytes);
+    if (message.kind == MessageKind::reply && chance(30)) {
+      return say_changed<consensus::Reply>(to, message, [&](auto& one) { spoil_reply(one); });
+    }
+    remember(message);
+    return false;
   }
   bool on_receive(node::ReplicaId, node::MessageClass, BytesView bytes) override {
     if (const auto message = peek(bytes)) remember(*message);
@@ -34,7 +33,7 @@ class ForgedCertificates final : public ByzantineScript {
   void on_tick() override {
     if (!chance(2)) return;
     const consensus::Status status = hands_.status();
-    const node::ReplicaId to = others()[hands_.prng.below(others().size())];
+    const node::ReplicaId to = any_other();
     consensus::Reply reply;
     if (chance(50)) {
       consensus::ReplyCommit commit;
@@ -70,10 +69,6 @@ class ForgedCertificates final : public ByzantineScript {
       }
     }
     return out;
-  }
-  std::size_t quorum() const {
-    const std::size_t count = hands_.world.validator_count;
-    return (count + (count - 1) / 3) / 2 + 1;
   }
 
   /// Collects PREPAREs, to build P entries with fewer signatures than a quorum.
@@ -120,36 +115,30 @@ class ForgedCertificates final : public ByzantineScript {
     }
   }
 
-  void send_view_change(node::ReplicaId to, const MessageView& message) {
-    auto change = decode<pbft::ViewChange>(message.body);
-    if (!change) return;
-    if (change->checkpoint && chance(30)) {
-      spoil(*change->checkpoint);
-    } else if (!change->prepared.empty() && chance(60)) {
-      spoil(change->prepared[hands_.prng.below(change->prepared.size())]);
-    } else if (seen_.vote.height > change->certified) {
+  void spoil_change(pbft::ViewChange& change) {
+    if (change.checkpoint && chance(30)) {
+      spoil(*change.checkpoint);
+    } else if (!change.prepared.empty() && chance(60)) {
+      spoil(change.prepared[hands_.prng.below(change.prepared.size())]);
+    } else if (seen_.vote.height > change.certified) {
       // A P entry for a batch that was never prepared, with the few known signatures, in the
       // highest view.
       crypto::VoteCertificate invented = seen_;
-      invented.vote.view = View{change->new_view.value - 1};
-      std::erase_if(change->prepared,
+      invented.vote.view = View{change.new_view.value - 1};
+      std::erase_if(change.prepared,
                     [&](const auto& entry) { return entry.vote.height >= invented.vote.height; });
-      change->prepared.push_back(std::move(invented));
+      change.prepared.push_back(std::move(invented));
     }
-    say(to, MessageKind::view_change, encode(*change));
   }
 
-  void send_reply(node::ReplicaId to, const MessageView& message) {
-    auto reply = decode<consensus::Reply>(message.body);
-    if (!reply) return;
-    if (auto* held = std::get_if<consensus::ReplyCertificate>(&reply->what)) {
+  void spoil_reply(consensus::Reply& reply) {
+    if (auto* held = std::get_if<consensus::ReplyCertificate>(&reply.what)) {
       spoil(held->certificate);
-    } else if (auto* commit = std::get_if<consensus::ReplyCommit>(&reply->what)) {
+    } else if (auto* commit = std::get_if<consensus::ReplyCommit>(&reply.what)) {
       spoil(commit->certificate);
-    } else if (auto* blocks = std::get_if<consensus::ReplyBlocks>(&reply->what)) {
+    } else if (auto* blocks = std::get_if<consensus::ReplyBlocks>(&reply.what)) {
       if (!blocks->blocks.empty()) spoil_block(blocks->blocks.back());
     }
-    say(to, MessageKind::reply, encode(*reply));
   }
 
   void spoil_block(Bytes& bytes) {
@@ -173,7 +162,7 @@ class ForgedCertificates final : public ByzantineScript {
 std::unique_ptr<ByzantineScript> make_certificate_script(ByzantineKind kind,
                                                          ByzantineHands& hands) {
   if (kind != ByzantineKind::forged_certificates) return nullptr;
-  return std::make_unique<ForgedCertificates>(std::move(hands));
+  return script_of<ForgedCertificates>(hands);
 }
 
 }  // namespace baolian::sim

@@ -4,6 +4,7 @@
 #include "ledger/transaction.h"
 #include "replica/pool_messages.h"
 #include "sim/byzantine.h"
+#include "sim/draw.h"
 
 namespace baolian::sim {
 
@@ -15,10 +16,7 @@ namespace pbft = consensus::pbft;
 /// Sends nothing to all or some nodes, permanently or for periods.
 class Silent final : public ByzantineScript {
  public:
-  explicit Silent(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    to_all_ = chance(50);
-    spell_ms_ = chance(50) ? 0 : hands_.prng.between(500, 10'000);
-  }
+  using ByzantineScript::ByzantineScript;
   void on_send(node::ReplicaId to, node::MessageClass message_class,
                const node::SharedBytes& bytes) override {
     const bool quiet = spell_ms_ == 0 || (hands_.events.now().value / spell_ms_) % 2 == 0;
@@ -27,16 +25,14 @@ class Silent final : public ByzantineScript {
   }
 
  private:
-  bool to_all_ = true;
-  std::uint64_t spell_ms_ = 0;
+  bool to_all_ = chance(50);
+  std::uint64_t spell_ms_ = chance(50) ? 0 : hands_.prng.between(500, 10'000);
 };
 
 /// Proposes late, but just early enough not to be suspected.
 class SlowPrimary final : public ByzantineScript {
  public:
-  explicit SlowPrimary(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    delay_ms_ = hands_.prng.between(100, 800);
-  }
+  using ByzantineScript::ByzantineScript;
   void on_send(node::ReplicaId to, node::MessageClass message_class,
                const node::SharedBytes& bytes) override {
     transmit(to, message_class, bytes,
@@ -44,19 +40,14 @@ class SlowPrimary final : public ByzantineScript {
   }
 
  private:
-  std::uint64_t delay_ms_ = 0;
+  std::uint64_t delay_ms_ = hands_.prng.between(100, 800);
 };
 
 /// Ignores the transactions of one sender: it neither admits nor proposes them.
 class CensoringPrimary final : public ByzantineScript {
  public:
-  explicit CensoringPrimary(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    const auto& senders = hands_.world.senders;
-    victim_ = senders[hands_.prng.below(senders.size())].signer->public_key();
-  }
-  bool on_receive(node::ReplicaId from, node::MessageClass message_class,
-                  BytesView bytes) override {
-    static_cast<void>(from);
+  using ByzantineScript::ByzantineScript;
+  bool on_receive(node::ReplicaId, node::MessageClass message_class, BytesView bytes) override {
     if (message_class != node::MessageClass::transaction || bytes.empty() ||
         bytes.front() != node::kPushTransactions) {
       return true;
@@ -74,7 +65,8 @@ class CensoringPrimary final : public ByzantineScript {
   }
 
  private:
-  PublicKey victim_;
+  PublicKey victim_ =
+      hands_.world.senders[hands_.prng.below(hands_.world.senders.size())].signer->public_key();
 };
 
 /// Proposes transactions that no other node has, and does not serve their bodies.
@@ -103,18 +95,17 @@ class BodyWithholding final : public ByzantineScript {
 /// Sends every message many times and makes needless requests.
 class Flood final : public ByzantineScript {
  public:
-  explicit Flood(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    copies_ = hands_.prng.between(2, 6);
-  }
+  using ByzantineScript::ByzantineScript;
   void on_send(node::ReplicaId to, node::MessageClass message_class,
                const node::SharedBytes& bytes) override {
     for (std::uint64_t i = 0; i < copies_; ++i) transmit(to, message_class, bytes);
   }
   void on_tick() override {
-    const node::ReplicaId to = others()[hands_.prng.below(others().size())];
+    const node::ReplicaId to = any_other();
     const consensus::Status status = hands_.status();
     const Height height{status.certified.value + hands_.prng.below(40)};
-    const crypto::Vote vote{View{status.view.value + hands_.prng.below(3)}, height, random_hash()};
+    const crypto::Vote vote{View{status.view.value + hands_.prng.below(3)}, height,
+                            draw_id<Hash>(hands_.prng)};
     switch (hands_.prng.below(8)) {
       case 0:
         return say(to, MessageKind::prepare, encode(vote));
@@ -135,15 +126,10 @@ class Flood final : public ByzantineScript {
   }
 
  private:
-  Hash random_hash() {
-    Hash out;
-    for (std::uint8_t& byte : out.bytes) byte = static_cast<std::uint8_t>(hands_.prng.next());
-    return out;
-  }
   void fetch(node::ReplicaId to, const consensus::Fetch& what) {
     say(to, MessageKind::fetch, encode(what));
   }
-  std::uint64_t copies_ = 2;
+  std::uint64_t copies_ = hands_.prng.between(2, 6);
 };
 
 /// Tries to leave every view, for any possible reason.
@@ -168,11 +154,7 @@ class ConstantSuspect final : public ByzantineScript {
 /// Delays some messages by seconds: a share of them, some kinds, or those in some periods.
 class TimeShift final : public ByzantineScript {
  public:
-  explicit TimeShift(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    percent_ = chance(50) ? 100 : hands_.prng.between(2, 30);
-    kind_ = static_cast<MessageKind>(hands_.prng.between(1, 10));
-    delay_ms_max_ = hands_.prng.between(500, 20'000);
-  }
+  using ByzantineScript::ByzantineScript;
   void on_send(node::ReplicaId to, node::MessageClass message_class,
                const node::SharedBytes& bytes) override {
     const auto message = peek(*bytes);
@@ -182,27 +164,21 @@ class TimeShift final : public ByzantineScript {
   }
 
  private:
-  std::uint64_t percent_ = 0;
-  MessageKind kind_{};
-  std::uint64_t delay_ms_max_ = 0;
+  std::uint64_t percent_ = chance(50) ? 100 : hands_.prng.between(2, 30);
+  MessageKind kind_ = static_cast<MessageKind>(hands_.prng.between(1, 10));
+  std::uint64_t delay_ms_max_ = hands_.prng.between(500, 20'000);
 };
 
 }  // namespace
 
 std::unique_ptr<ByzantineScript> make_conduct_script(ByzantineKind kind, ByzantineHands& hands) {
-  if (kind == ByzantineKind::silent) return std::make_unique<Silent>(std::move(hands));
-  if (kind == ByzantineKind::slow_primary) return std::make_unique<SlowPrimary>(std::move(hands));
-  if (kind == ByzantineKind::censoring_primary) {
-    return std::make_unique<CensoringPrimary>(std::move(hands));
-  }
-  if (kind == ByzantineKind::body_withholding) {
-    return std::make_unique<BodyWithholding>(std::move(hands));
-  }
-  if (kind == ByzantineKind::flood) return std::make_unique<Flood>(std::move(hands));
-  if (kind == ByzantineKind::constant_suspect) {
-    return std::make_unique<ConstantSuspect>(std::move(hands));
-  }
-  if (kind == ByzantineKind::time_shift) return std::make_unique<TimeShift>(std::move(hands));
+  if (kind == ByzantineKind::silent) return script_of<Silent>(hands);
+  if (kind == ByzantineKind::slow_primary) return script_of<SlowPrimary>(hands);
+  if (kind == ByzantineKind::censoring_primary) return script_of<CensoringPrimary>(hands);
+  if (kind == ByzantineKind::body_withholding) return script_of<BodyWithholding>(hands);
+  if (kind == ByzantineKind::flood) return script_of<Flood>(hands);
+  if (kind == ByzantineKind::constant_suspect) return script_of<ConstantSuspect>(hands);
+  if (kind == ByzantineKind::time_shift) return script_of<TimeShift>(hands);
   return nullptr;
 }
 

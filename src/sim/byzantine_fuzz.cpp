@@ -13,21 +13,13 @@ namespace pbft = consensus::pbft;
 
 class Mutate final : public ByzantineScript {
  public:
-  explicit Mutate(ByzantineHands hands) : ByzantineScript(std::move(hands)) {
-    percent_ = hands_.prng.between(1, 15);
-    // In some runs change only one kind of message: a node whose messages are all broken is soon
-    // banned by all others.
-    if (chance(60)) only_ = static_cast<MessageKind>(hands_.prng.between(1, 10));
-  }
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || (only_ && message->kind != *only_) || !chance(percent_)) {
-      return transmit(to, message_class, bytes);
-    }
-    auto body = changed(message->kind, message->body);
-    if (!body) return transmit(to, message_class, bytes);
-    say(to, message->kind, *std::move(body));
+  using ByzantineScript::ByzantineScript;
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if ((only_ && message.kind != *only_) || !chance(percent_)) return false;
+    auto body = changed(message.kind, message.body);
+    if (!body) return false;
+    say(to, message.kind, *std::move(body));
+    return true;
   }
 
  private:
@@ -73,25 +65,24 @@ class Mutate final : public ByzantineScript {
         return change_one<consensus::Fetch>(body);
       case MessageKind::reply:
         return change_one<consensus::Reply>(body);
-      case MessageKind::request_vote:
-      case MessageKind::vote_reply:
-      case MessageKind::append_entries:
-      case MessageKind::append_reply:
-      case MessageKind::timeout_now:
+      default:
         return std::nullopt;  // Raft tolerates crashes, not lies
     }
-    return std::nullopt;
   }
 
-  std::uint64_t percent_ = 0;
-  std::optional<MessageKind> only_;
+  std::uint64_t percent_ = hands_.prng.between(1, 15);
+  /// In some runs change only one kind of message: a node whose messages are all broken is soon
+  /// banned by all others.
+  std::optional<MessageKind> only_ =
+      chance(60) ? std::optional(static_cast<MessageKind>(hands_.prng.between(1, 10)))
+                 : std::nullopt;
 };
 
 }  // namespace
 
 std::unique_ptr<ByzantineScript> make_fuzzing_script(ByzantineKind kind, ByzantineHands& hands) {
   if (kind != ByzantineKind::mutate) return nullptr;
-  return std::make_unique<Mutate>(std::move(hands));
+  return script_of<Mutate>(hands);
 }
 
 }  // namespace baolian::sim

@@ -18,21 +18,17 @@ namespace pbft = consensus::pbft;
 class OtherBatch : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    if (!is_meant(to)) return transmit(to, message_class, bytes);
-    const auto message = peek(*bytes);
-    if (!message || message->sender != hands_.self) return transmit(to, message_class, bytes);
-    if (message->kind == MessageKind::pre_prepare) return propose_other(to, *message, bytes);
-    if (message->kind != MessageKind::prepare && message->kind != MessageKind::commit) {
-      return transmit(to, message_class, bytes);
-    }
-    auto vote = decode<crypto::Vote>(message->body);
-    if (!vote) return transmit(to, message_class, bytes);
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (!is_meant(to) || message.sender != hands_.self) return false;
+    if (message.kind == MessageKind::pre_prepare) return propose_other(to, message);
+    if (message.kind != MessageKind::prepare && message.kind != MessageKind::commit) return false;
+    auto vote = decode<crypto::Vote>(message.body);
+    if (!vote) return false;
     const auto other = other_.find({vote->view, vote->height});
-    if (other == other_.end()) return transmit(to, message_class, bytes);
+    if (other == other_.end()) return false;
     vote->digest = other->second.vote.digest;
-    say(to, message->kind, encode(*vote));
+    say(to, message.kind, encode(*vote));
+    return true;
   }
 
  protected:
@@ -41,22 +37,22 @@ class OtherBatch : public ByzantineScript {
   virtual void change(consensus::Batch& batch) = 0;
 
  private:
-  void propose_other(node::ReplicaId to, const MessageView& message,
-                     const node::SharedBytes& bytes) {
+  bool propose_other(node::ReplicaId to, const MessageView& message) {
     auto proposal = decode<pbft::PrePrepare>(message.body);
-    if (!proposal) return transmit(to, node::MessageClass::proposal, bytes);
+    if (!proposal) return false;
     const auto slot = std::pair(proposal->vote.view, proposal->vote.height);
     auto other = other_.find(slot);
     if (other == other_.end() && chance(70)) {
       auto batch = decode<consensus::Batch>(proposal->batch);
-      if (!batch) return transmit(to, node::MessageClass::proposal, bytes);
+      if (!batch) return false;
       change(*batch);
       proposal->batch = encode(*batch);
       proposal->vote.digest = consensus::batch_digest(proposal->batch);
       other = other_.emplace(slot, *std::move(proposal)).first;
     }
-    if (other == other_.end()) return transmit(to, node::MessageClass::proposal, bytes);
+    if (other == other_.end()) return false;
     say(to, MessageKind::pre_prepare, encode(other->second));
+    return true;
   }
 
   std::map<std::pair<View, Height>, pbft::PrePrepare> other_;
@@ -166,12 +162,10 @@ class WindowRunner final : public ByzantineScript {
 }  // namespace
 
 std::unique_ptr<ByzantineScript> make_proposal_script(ByzantineKind kind, ByzantineHands& hands) {
-  if (kind == ByzantineKind::equivocating_primary) {
-    return std::make_unique<EquivocatingPrimary>(std::move(hands));
-  }
-  if (kind == ByzantineKind::usurper) return std::make_unique<Usurper>(std::move(hands));
-  if (kind == ByzantineKind::time_liar) return std::make_unique<TimeLiar>(std::move(hands));
-  if (kind == ByzantineKind::window_runner) return std::make_unique<WindowRunner>(std::move(hands));
+  if (kind == ByzantineKind::equivocating_primary) return script_of<EquivocatingPrimary>(hands);
+  if (kind == ByzantineKind::usurper) return script_of<Usurper>(hands);
+  if (kind == ByzantineKind::time_liar) return script_of<TimeLiar>(hands);
+  if (kind == ByzantineKind::window_runner) return script_of<WindowRunner>(hands);
   return nullptr;
 }
 

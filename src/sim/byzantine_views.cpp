@@ -20,22 +20,18 @@ namespace pbft = consensus::pbft;
 class HiddenPrepared final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || message->kind != MessageKind::view_change) {
-      return transmit(to, message_class, bytes);
-    }
-    auto change = decode<pbft::ViewChange>(message->body);
-    if (!change) return;
-    // Send the same message for one view each time: a contradiction would expose the replica.
-    const auto [held, is_new] = said_.emplace(change->new_view, Bytes{});
-    if (is_new) held->second = encode(hide(*std::move(change)));
-    say(to, MessageKind::view_change, held->second);
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (message.kind != MessageKind::view_change) return false;
+    return say_changed<pbft::ViewChange>(to, message, [&](pbft::ViewChange& change) {
+      // Send the same message for one view each time: a contradiction would expose the replica.
+      const auto [held, is_new] = said_.try_emplace(change.new_view, change);
+      if (is_new) hide(held->second);
+      change = held->second;
+    });
   }
 
  private:
-  pbft::ViewChange hide(pbft::ViewChange change) {
+  void hide(pbft::ViewChange& change) {
     if (change.checkpoint && chance(25)) checkpoints_.push_back(*change.checkpoint);
     const std::uint64_t way = hands_.prng.below(4);
     if (way == 0 || change.prepared.empty()) {
@@ -57,10 +53,9 @@ class HiddenPrepared final : public ByzantineScript {
       const Height top{change.certified.value + 16};
       std::erase_if(change.prepared, [&](const auto& entry) { return entry.vote.height > top; });
     }
-    return change;
   }
 
-  std::map<View, Bytes> said_;
+  std::map<View, pbft::ViewChange> said_;
   std::vector<crypto::ExecCertificate> checkpoints_;
 };
 
@@ -70,22 +65,15 @@ class BadNewView final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
   bool on_receive(node::ReplicaId, node::MessageClass, BytesView bytes) override {
-    remember(bytes);
+    if (const auto message = peek(bytes)) remember(*message);
     return true;
   }
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    remember(*bytes);
-    const auto message = peek(*bytes);
-    if (!message || message->kind != MessageKind::new_view || message->sender != hands_.self) {
-      return transmit(to, message_class, bytes);
-    }
-    auto view = decode<pbft::NewView>(message->body);
-    if (!view) return;
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    remember(message);
+    if (message.kind != MessageKind::new_view || message.sender != hands_.self) return false;
     if (way_ < 0 || chance(20)) way_ = static_cast<int>(hands_.prng.below(8));
-    if (way_ == 7 && !in_second_half(to)) return transmit(to, message_class, bytes);
-    spoil(*view);
-    say(to, MessageKind::new_view, encode(*view));
+    if (way_ == 7 && !in_second_half(to)) return false;
+    return say_changed<pbft::NewView>(to, message, [&](auto& view) { spoil(view); });
   }
   void on_tick() override {
     if (!chance(1) || !chance(30)) return;
@@ -101,25 +89,20 @@ class BadNewView final : public ByzantineScript {
   }
 
  private:
-  std::size_t quorum() const {
-    const std::size_t count = hands_.world.validator_count;
-    return (count + (count - 1) / 3) / 2 + 1;
-  }
   /// H(O) for an O without proposals.
   static Hash proposals_hash(View view, Height checkpoint) {
     return crypto::sha256(encode(pbft::NewViewProposals{view, checkpoint, {}}));
   }
 
-  void remember(BytesView bytes) {
-    const auto message = peek(bytes);
-    if (!message || message->kind != MessageKind::view_change) return;
-    auto body = decode<pbft::ViewChange>(message->body);
+  void remember(const MessageView& message) {
+    if (message.kind != MessageKind::view_change) return;
+    auto body = decode<pbft::ViewChange>(message.body);
     if (!body) return;
-    const Hash hash = crypto::sha256(message->body);
-    const auto latest = latest_.find(message->sender);
+    const Hash hash = crypto::sha256(message.body);
+    const auto latest = latest_.find(message.sender);
     if (latest != latest_.end() && latest->second.message_hash == hash) return;
-    if (latest != latest_.end()) earlier_[message->sender] = latest->second;
-    latest_[message->sender] = {message->sender, *std::move(body), hash, nullptr};
+    if (latest != latest_.end()) earlier_[message.sender] = latest->second;
+    latest_[message.sender] = {message.sender, *std::move(body), hash, nullptr};
   }
 
   using Heard = std::map<ValidatorIndex, pbft::HeldViewChange>;
@@ -188,23 +171,15 @@ class BadNewView final : public ByzantineScript {
 class HugeView final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || !chance(10)) return transmit(to, message_class, bytes);
-    if (message->kind == MessageKind::status) {
-      auto status = decode<consensus::StatusBody>(message->body);
-      if (!status) return;
-      (chance(50) ? status->view : status->view_change) = huge();
-      return say(to, MessageKind::status, encode(*status));
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (!chance(10)) return false;
+    if (message.kind == MessageKind::status) {
+      return say_changed<consensus::StatusBody>(to, message, [&](consensus::StatusBody& status) {
+        (chance(50) ? status.view : status.view_change) = huge();
+      });
     }
-    if (message->kind == MessageKind::view_change) {
-      auto change = decode<pbft::ViewChange>(message->body);
-      if (!change) return;
-      change->new_view = huge();
-      return say(to, MessageKind::view_change, encode(*change));
-    }
-    transmit(to, message_class, bytes);
+    if (message.kind != MessageKind::view_change) return false;
+    return say_changed<pbft::ViewChange>(to, message, [&](auto& one) { one.new_view = huge(); });
   }
   void on_tick() override {
     if (!chance(4)) return;
@@ -230,36 +205,34 @@ class HugeView final : public ByzantineScript {
 class LyingStatus final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || message->kind != MessageKind::status) {
-      return transmit(to, message_class, bytes);
-    }
-    auto status = decode<consensus::StatusBody>(message->body);
-    if (!status) return;
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (message.kind != MessageKind::status) return false;
+    return say_changed<consensus::StatusBody>(to, message, [&](auto& status) { distort(status); });
+  }
+
+ private:
+  void distort(consensus::StatusBody& status) {
     switch (hands_.prng.below(6)) {
       case 0:
-        status->certified = status->executed = Height{status->certified.value + 1'000'000};
+        status.certified = status.executed = Height{status.certified.value + 1'000'000};
         break;
       case 1:
-        status->certified = status->executed = Height{};
+        status.certified = status.executed = Height{};
         break;
       case 2:
-        status->executed = Height{UINT64_MAX};
+        status.executed = Height{UINT64_MAX};
         break;
       case 3:
-        status->view = View{status->view.value + hands_.prng.below(5)};
-        status->active = !status->active;
+        status.view = View{status.view.value + hands_.prng.below(5)};
+        status.active = !status.active;
         break;
       case 4:
-        status->progress.assign(16, consensus::Progress::committed);
+        status.progress.assign(16, consensus::Progress::committed);
         break;
       default:
-        status->view_change = View{status->view.value + 1};
+        status.view_change = View{status.view.value + 1};
         break;
     }
-    say(to, MessageKind::status, encode(*status));
   }
 };
 
@@ -267,19 +240,16 @@ class LyingStatus final : public ByzantineScript {
 class PartialNewView final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || message->sender != hands_.self) return transmit(to, message_class, bytes);
-    if (message->kind == MessageKind::new_view) {
-      const auto view = decode<pbft::NewView>(message->body);
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (message.sender != hands_.self) return false;
+    if (message.kind == MessageKind::new_view) {
+      const auto view = decode<pbft::NewView>(message.body);
       if (view) left_out_ = others()[view->view.value / (others().size() + 1) % others().size()];
-      if (to == left_out_) return;
-    } else if (message->kind == MessageKind::reply && to == left_out_) {
-      const auto reply = decode<consensus::Reply>(message->body);
-      if (reply && std::holds_alternative<consensus::ReplyNewView>(reply->what)) return;
+      return to == left_out_;
     }
-    transmit(to, message_class, bytes);
+    if (message.kind != MessageKind::reply || to != left_out_) return false;
+    const auto reply = decode<consensus::Reply>(message.body);
+    return reply && std::holds_alternative<consensus::ReplyNewView>(reply->what);
   }
 
  private:
@@ -289,15 +259,11 @@ class PartialNewView final : public ByzantineScript {
 }  // namespace
 
 std::unique_ptr<ByzantineScript> make_view_script(ByzantineKind kind, ByzantineHands& hands) {
-  if (kind == ByzantineKind::hidden_prepared) {
-    return std::make_unique<HiddenPrepared>(std::move(hands));
-  }
-  if (kind == ByzantineKind::bad_new_view) return std::make_unique<BadNewView>(std::move(hands));
-  if (kind == ByzantineKind::huge_view) return std::make_unique<HugeView>(std::move(hands));
-  if (kind == ByzantineKind::partial_new_view) {
-    return std::make_unique<PartialNewView>(std::move(hands));
-  }
-  if (kind == ByzantineKind::lying_status) return std::make_unique<LyingStatus>(std::move(hands));
+  if (kind == ByzantineKind::hidden_prepared) return script_of<HiddenPrepared>(hands);
+  if (kind == ByzantineKind::bad_new_view) return script_of<BadNewView>(hands);
+  if (kind == ByzantineKind::huge_view) return script_of<HugeView>(hands);
+  if (kind == ByzantineKind::partial_new_view) return script_of<PartialNewView>(hands);
+  if (kind == ByzantineKind::lying_status) return script_of<LyingStatus>(hands);
   return nullptr;
 }
 

@@ -1,6 +1,4 @@
 // Scripts about votes: equivocation, wrong results, and replayed messages.
-#include <map>
-
 #include "consensus/pbft/messages.h"
 #include "core/codec.h"
 #include "sim/byzantine.h"
@@ -10,41 +8,31 @@ namespace baolian::sim {
 namespace {
 
 using consensus::MessageKind;
-namespace pbft = consensus::pbft;
 
 /// Votes for batches that no node proposed, or that were proposed elsewhere, to half of the others.
 class EquivocatingVoter final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || !in_second_half(to) || message->sender != hands_.self) {
-      return transmit(to, message_class, bytes);
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (!in_second_half(to) || message.sender != hands_.self) return false;
+    if (message.kind == MessageKind::exec) {
+      return say_changed<crypto::ExecVote>(to, message,
+                                           [](auto& vote) { vote.header_hash.bytes[0] ^= 1; });
     }
-    if (message->kind == MessageKind::exec) {
-      auto vote = decode<crypto::ExecVote>(message->body);
-      if (!vote) return;
-      vote->header_hash.bytes[0] ^= 1;
-      return say(to, message->kind, encode(*vote));
-    }
-    if (message->kind != MessageKind::prepare && message->kind != MessageKind::commit) {
-      return transmit(to, message_class, bytes);
-    }
-    auto vote = decode<crypto::Vote>(message->body);
-    if (!vote) return;
-    const Hash own = vote->digest;
-    if (chance(40)) {
-      vote->digest =
-          consensus::null_digest(hands_.forge.chain(), hands_.forge.epoch(), vote->height);
-    } else if (chance(50) && !last_digest_.is_zero()) {
-      vote->digest = last_digest_;
-    } else {
-      vote->digest.bytes[31] ^= 0x80;
-    }
-    last_digest_ = own;
-    say(to, message->kind, encode(*vote));
-    if (chance(30)) transmit(to, message_class, bytes);  // sometimes sends the true vote too
+    if (message.kind != MessageKind::prepare && message.kind != MessageKind::commit) return false;
+    say_changed<crypto::Vote>(to, message, [&](crypto::Vote& vote) {
+      const Hash own = vote.digest;
+      if (chance(40)) {
+        vote.digest =
+            consensus::null_digest(hands_.forge.chain(), hands_.forge.epoch(), vote.height);
+      } else if (chance(50) && !last_digest_.is_zero()) {
+        vote.digest = last_digest_;
+      } else {
+        vote.digest.bytes[31] ^= 0x80;
+      }
+      last_digest_ = own;
+    });
+    return !chance(30);  // sometimes sends the true vote too
   }
 
  private:
@@ -55,20 +43,15 @@ class EquivocatingVoter final : public ByzantineScript {
 class WrongExec final : public ByzantineScript {
  public:
   using ByzantineScript::ByzantineScript;
-  void on_send(node::ReplicaId to, node::MessageClass message_class,
-               const node::SharedBytes& bytes) override {
-    const auto message = peek(*bytes);
-    if (!message || message->kind != MessageKind::exec || message->sender != hands_.self) {
-      return transmit(to, message_class, bytes);
-    }
-    auto vote = decode<crypto::ExecVote>(message->body);
-    if (!vote) return;
-    if (vote->height.value % 3 == 0) {
-      vote->height = Height{vote->height.value + 1};  // the correct hash at the wrong height
-    } else {
-      vote->header_hash.bytes[vote->height.value % 32] ^= 0x10;
-    }
-    say(to, message->kind, encode(*vote));
+  bool intercepts(node::ReplicaId to, const MessageView& message) override {
+    if (message.kind != MessageKind::exec || message.sender != hands_.self) return false;
+    return say_changed<crypto::ExecVote>(to, message, [](crypto::ExecVote& vote) {
+      if (vote.height.value % 3 == 0) {
+        vote.height = vote.height.next();  // the correct hash at the wrong height
+      } else {
+        vote.header_hash.bytes[vote.height.value % 32] ^= 0x10;
+      }
+    });
   }
 };
 
@@ -97,7 +80,7 @@ class Replay final : public ByzantineScript {
   }
   void on_tick() override {
     if (kept_.empty() || !chance(20)) return;
-    const node::ReplicaId to = others()[hands_.prng.below(others().size())];
+    const node::ReplicaId to = any_other();
     const Kept& old = kept_[hands_.prng.below(kept_.size())];
     const std::uint64_t way = hands_.prng.below(1000);
     if (way < 970) {
@@ -158,11 +141,9 @@ class Replay final : public ByzantineScript {
 }  // namespace
 
 std::unique_ptr<ByzantineScript> make_voting_script(ByzantineKind kind, ByzantineHands& hands) {
-  if (kind == ByzantineKind::equivocating_voter) {
-    return std::make_unique<EquivocatingVoter>(std::move(hands));
-  }
-  if (kind == ByzantineKind::wrong_exec) return std::make_unique<WrongExec>(std::move(hands));
-  if (kind == ByzantineKind::replay) return std::make_unique<Replay>(std::move(hands));
+  if (kind == ByzantineKind::equivocating_voter) return script_of<EquivocatingVoter>(hands);
+  if (kind == ByzantineKind::wrong_exec) return script_of<WrongExec>(hands);
+  if (kind == ByzantineKind::replay) return script_of<Replay>(hands);
   return nullptr;
 }
 

@@ -104,10 +104,8 @@ void Checker::learn_block(const ledger::Chain& chain, Height height) {
   for (const ledger::OperationLeaf& leaf : leaves) {
     const auto receipt = decode<ledger::Receipt>(leaf.receipt);
     if (!receipt) return violation("I1: a receipt does not decode" + at(height));
-    const bool rejected = leaf.op_index == ledger::kWholeTransaction;
     if (receipt->status == ledger::ReceiptStatus::applied) ++applied_operations_;
-    whole[ids.at(leaf.tx_hash)] = rejected;
-    if (rejected) ++rejected_;
+    whole[ids.at(leaf.tx_hash)] = leaf.op_index == ledger::kWholeTransaction;
   }
   for (const auto& [id, rejected] : whole) {
     seen_in_.emplace(id, height);
@@ -180,7 +178,6 @@ void Checker::on_evidence(node::ReplicaId node,
   NodeView& view = nodes_[{node, evidence.front().epoch}];
   for (std::size_t i = view.evidence; i < evidence.size(); ++i) {
     const consensus::Equivocation& one = evidence[i];
-    ++evidence_;
     const auto signer = node_of(one.epoch, one.signer);
     if (!signer || is_correct(*signer)) {
       return violation("I4: " + name(node) + " has evidence against a correct validator");

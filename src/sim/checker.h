@@ -86,11 +86,9 @@ class Checker {
   std::optional<Hash> certified_header(Height height) const;
   /// True if the transaction is in a certified block, executed or rejected.
   bool is_settled(const TxId& id) const;
-  std::size_t rejected_count() const { return rejected_; }
   std::size_t applied_operations() const { return applied_operations_; }
   View highest_view() const { return highest_view_; }
   std::uint64_t bans() const { return bans_; }  ///< of Byzantine nodes by correct ones
-  std::uint64_t evidence_count() const { return evidence_; }
 
  private:
   struct Block {
@@ -199,10 +197,8 @@ class Checker {
   TimeMs earliest_clock_{UINT64_MAX};  // of all correct nodes' clocks in the whole run
   TimeMs latest_clock_;
   View highest_view_;
-  std::size_t rejected_ = 0;
   std::size_t applied_operations_ = 0;
   std::uint64_t bans_ = 0;
-  std::uint64_t evidence_ = 0;
 };
 
 }  // namespace baolian::sim

@@ -41,11 +41,11 @@ struct AuditedClaim {
 
 class Audit {
  public:
-  explicit Audit(const AuditInput& input) : in_(input), scene_(input.scene) {
+  Audit(ClaimScene& scene, const InsurerBooks& books, const ledger::Chain& chain)
+      : scene_(scene), books_(books), chain_(chain) {
     for (const Bill& bill : scene_.script.bills) {
       for (std::size_t i = 0; i < bill.tags.size(); ++i) {
-        const contracts::BalanceOpening& balance = bill.payload.openings.balances[i];
-        balances_[bill.tags[i]] = {balance.amount, balance.blinding};
+        balances_[bill.tags[i]] = bill.payload.openings.balances[i];
       }
     }
   }
@@ -63,7 +63,7 @@ class Audit {
     judge_reports();
     judge_roots();
     if (!out_.violation) {
-      if (const auto trace = find_trace_of_refusals(in_.node.chain())) violation("C5: " + *trace);
+      if (const auto trace = find_trace_of_refusals(chain_)) violation("C5: " + *trace);
     }
     return out_;
   }
@@ -74,7 +74,7 @@ class Audit {
   }
   template <typename T>
   std::optional<T> read(const Bytes& key) const {
-    return ledger::read_as<T>(in_.node.chain().state(), key);
+    return ledger::read_as<T>(chain_.state(), key);
   }
   std::uint64_t parameter(ParameterId id) const {
     return contracts::parameter(scene_.world.world.genesis.epoch, id);
@@ -204,7 +204,7 @@ class Audit {
 
   void judge_decision(const AuditedClaim& claim, const ClaimsDecide& content,
                       const contracts::Decision& expected) {
-    const auto& decisions = in_.books[claim.insurer]->decisions;
+    const auto& decisions = books_[claim.insurer]->decisions;
     const auto kept = decisions.find(content.decision);
     if (kept == decisions.end()) return violation("C2: nobody can open a decision");
     const Commitment again =
@@ -219,7 +219,7 @@ class Audit {
     AuditedPolicy& policy = policies_[claim.policy];
     const auto& tags = claim.bill->tags;
     for (const contracts::PayoutLine& line : content.lines) {
-      const auto payout = in_.books[claim.insurer]->payouts.find(line.payout);
+      const auto payout = books_[claim.insurer]->payouts.find(line.payout);
       if (!payout) return violation("C2: a payout does not open");
       const auto at = std::find(tags.begin(), tags.end(), *line.invoice);
       if (at == tags.end()) return violation("C2: a payout is of an invoice of another bill");
@@ -247,7 +247,7 @@ class Audit {
       const auto stood = policy.commitments.find(line.id);
       const Commitment before = stood == policy.commitments.end() ? Commitment{} : stood->second;
       if (line.before != before) return violation("C3: an accumulator forked");
-      const auto& book = in_.books[claim.insurer]->accumulators;
+      const auto& book = books_[claim.insurer]->accumulators;
       const auto after = book.find(line.after);
       const bool opens = after != book.end() && after->second.policy == claim.policy &&
                          after->second.id == line.id &&
@@ -320,8 +320,7 @@ class Audit {
         if (!stands || stands->amount != commitment) violation("C3: an accumulator was lost");
       }
     }
-    std::size_t standing =
-        in_.node.chain().state().scan(keys::deadlines(), keys::deadlines(), 5000).size();
+    std::size_t standing = chain_.state().scan(keys::deadlines(), keys::deadlines(), 5000).size();
     if (standing != deadlines_.size()) violation("C6: other deadlines stand than are owed");
   }
 
@@ -360,17 +359,17 @@ class Audit {
   }
 
   void judge_roots() {
-    const ledger::Chain& chain = in_.node.chain();
-    const auto own = chain.header(chain.height());
+    const auto own = chain_.header(chain_.height());
     for (const auto& node : scene_.nodes) {
       if (!node->is_up()) continue;
-      const auto other = node->chain().header(chain.height());
+      const auto other = node->chain().header(chain_.height());
       if (!other || other->state_root != own->state_root) violation("C7: state roots differ");
     }
   }
 
-  const AuditInput& in_;
   ClaimScene& scene_;
+  const InsurerBooks& books_;
+  const ledger::Chain& chain_;
   AuditReport out_;
   bool forgot_ = false;
   std::map<InvoiceTag, Opening> balances_;
@@ -382,6 +381,8 @@ class Audit {
 
 }  // namespace
 
-AuditReport audit_claims(const AuditInput& input) { return Audit(input).run(); }
+AuditReport audit_claims(ClaimScene& scene, const InsurerBooks& books, const SimNode& node) {
+  return Audit(scene, books, node.chain()).run();
+}
 
 }  // namespace baolian::sim

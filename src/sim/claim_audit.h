@@ -20,11 +20,7 @@
 
 namespace baolian::sim {
 
-struct AuditInput {
-  ClaimScene& scene;
-  const std::array<const InsurerBook*, kInsurers> books;
-  const SimNode& node;  ///< running, and at the newest certified height
-};
+using InsurerBooks = std::array<const InsurerBook*, kInsurers>;
 
 struct AuditReport {
   std::optional<std::string> violation;  ///< the first one
@@ -34,7 +30,7 @@ struct AuditReport {
   std::uint64_t refused = 0;
 };
 
-/// Requires: every operation is certified, and the node executed all of them.
-AuditReport audit_claims(const AuditInput& input);
+/// Requires: every operation is certified, and `node` runs and has executed all of them.
+AuditReport audit_claims(ClaimScene& scene, const InsurerBooks& books, const SimNode& node);
 
 }  // namespace baolian::sim

@@ -1,6 +1,7 @@
 #include "sim/claim_books.h"
 
 #include "core/assert.h"
+#include "sim/draw.h"
 
 namespace baolian::sim {
 
@@ -21,8 +22,7 @@ GroupElement committed(const Opening& opening) {
 }
 
 crypto::Scalar draw_blinding(Prng& prng) {
-  crypto::Scalar out;
-  for (std::uint8_t& byte : out.bytes) byte = static_cast<std::uint8_t>(prng.next());
+  auto out = draw_id<crypto::Scalar>(prng);
   out.bytes[31] &= 0x0F;  // below 2^252 and so below the order
   if (out.is_zero()) out.bytes[0] = 1;
   return out;

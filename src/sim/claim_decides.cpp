@@ -30,16 +30,16 @@ bool is_overtaken(Code code) {
          code == Code::invoice_frozen;
 }
 
-std::string refused(std::string_view what, Code code) {
-  return std::string(what) + ": " + std::string(contracts::code_name(code));
+/// A commitment to more than this payout.
+GroupElement raised_payout(Opening payout) {
+  payout.amount += kWrongByMinor;
+  return committed(payout);
 }
 
 }  // namespace
 
 void Insurer::open(ClaimWork& work) {
-  if (plays(work, ClaimStrategy::overdue_decision)) {
-    return park(work, ClaimStrategy::overdue_decision);
-  }
+  if (park(work, ClaimStrategy::overdue_decision)) return;
   if (acts(work, ClaimStrategy::paid_early)) return pay_too_early(work);
   if (!may_decide(work) || work.query_at > scene_.events.now()) return;
   if (!prepare(work)) {
@@ -62,16 +62,13 @@ bool Insurer::may_decide(const ClaimWork& work) const {
 
 std::optional<std::vector<Opening>> Insurer::balances(ClaimWork& work,
                                                       const ledger::StateReader& state) {
-  const bool coverage_counters = work.bill->strategy == ClaimStrategy::silent_hospital &&
-                                 !work.bill->probed && work.bill->culprit != index_;
   std::vector<Opening> out;
   bool complete = true;
   for (std::size_t i = 0; i < work.bill->tags.size(); ++i) {
-    const contracts::BalanceOpening& first = work.bill->payload.openings.balances[i];
-    const Opening reported{first.amount, first.blinding};
+    const Opening& reported = work.bill->payload.openings.balances[i];
     const auto invoice = contracts::find_invoice(state, work.bill->tags[i]);
-    if (!invoice || (invoice->frozen && !coverage_counters)) return std::nullopt;
-    if (coverage_counters || invoice->balance == committed(reported)) {
+    if (!invoice || (invoice->frozen && !probes_freeze(work))) return std::nullopt;
+    if (probes_freeze(work) || invoice->balance == committed(reported)) {
       out.push_back(reported);
     } else if (const auto told = told_.find(invoice->balance); told != told_.end()) {
       out.push_back(told->second);
@@ -179,9 +176,7 @@ void Insurer::distort(ClaimWork& work, Attempt& attempt) {
   }
   if (acts(work, ClaimStrategy::skipped_number)) ++attempt.content.number;
   if (acts(work, ClaimStrategy::false_opening)) {
-    Opening more = attempt.payouts[0];
-    more.amount += kWrongByMinor;
-    attempt.content.lines[0].payout = committed(more);
+    attempt.content.lines[0].payout = raised_payout(attempt.payouts[0]);
   }
 }
 
@@ -273,14 +268,10 @@ void Insurer::decide(ClaimWork& work) {
   }
   if (acts(work, ClaimStrategy::changed_payout)) {
     Attempt changed = *work.attempt;
-    Opening more = changed.payouts[0];
-    more.amount += kWrongByMinor;
-    changed.content.lines[0].payout = committed(more);
+    changed.content.lines[0].payout = raised_payout(changed.payouts[0]);
     return forbidden(changed, ClaimStrategy::changed_payout, Code::cosignature_invalid);
   }
-  const bool coverage_counters = work.bill->strategy == ClaimStrategy::silent_hospital &&
-                                 work.bill->culprit != index_ && !work.bill->probed;
-  if (coverage_counters) {
+  if (probes_freeze(work)) {
     return submit_decision(work, *work.attempt, [this, &work](const Certified& entry) {
       on_forbidden(work, ClaimStrategy::silent_hospital, Code::invoice_frozen, entry);
       if (entry.code() == Code::invoice_frozen) work.bill->probed = true;
@@ -307,7 +298,7 @@ void Insurer::on_twin(ClaimWork& work, const Attempt& attempt, const Certified& 
     ++work.twins_applied;
     work.attempt = attempt;
   } else if (entry.code() != Code::claim_state && !is_overtaken(entry.code())) {
-    return scene_.checker.violation(refused("one of two signed decisions", entry.code()));
+    return scene_.violation("one of two signed decisions", entry);
   }
   if (work.sent > 0) return;
   work.lost.reset();
@@ -358,14 +349,13 @@ void Insurer::on_forbidden(ClaimWork& work, ClaimStrategy strategy, Code expecte
     return;
   }
   if (is_overtaken(entry.code())) return;  // refused for another reason first: try again
-  scene_.checker.violation(
-      refused(std::string(strategy_name(strategy)) + " was answered with", entry.code()));
+  scene_.violation(std::string(strategy_name(strategy)) + " was answered with", entry);
 }
 
 void Insurer::on_decided(ClaimWork& work, const Certified& entry) {
   if (entry.applied()) return accept(work);
   if (!is_overtaken(entry.code())) {
-    return scene_.checker.violation(refused("an honest decision was refused", entry.code()));
+    return scene_.violation("an honest decision was refused", entry);
   }
   ++work.refusals;
   work.has_acted = work.has_acted || acts(work, ClaimStrategy::contended_invoice) ||
@@ -391,7 +381,7 @@ void Insurer::accept(ClaimWork& work) {
 void Insurer::replay(ClaimWork& work) {
   const auto refuse_both = [this, &work](Code expected, const Certified& entry) {
     if (entry.code() != expected) {
-      return scene_.checker.violation(refused("a replayed countersignature", entry.code()));
+      return scene_.violation("a replayed countersignature", entry);
     }
     if (work.sent > 0) return;
     work.has_acted = true;

@@ -37,16 +37,15 @@ void Hospital::report_due_bills() {
     const Bill& bill = scene_.script.bills[i];
     if (reported_[i] || bill.report_after_ms > scene_.events.now().value) continue;
     reported_[i] = true;
-    wire_.submit(
-        bill.report, [this, agreed = scene_.script.agreed_claims(bill)](const Certified& entry) {
-          const auto reported = contracts::find_event<contracts::Reported>(entry.receipt);
-          if (!reported || reported->claims != agreed) {
-            scene_.checker.violation(
-                "C5: a report made " + std::to_string(reported ? reported->claims : 0) +
-                " claims, " + std::to_string(agreed) +
-                " insurers have a consent: " + std::string(contracts::code_name(entry.code())));
-          }
-        });
+    wire_.submit(bill.report, [this,
+                               agreed = scene_.script.agreed_claims(bill)](const Certified& entry) {
+      const auto reported = contracts::find_event<contracts::Reported>(entry.receipt);
+      if (!reported || reported->claims != agreed) {
+        scene_.violation("C5: a report made " + std::to_string(reported ? reported->claims : 0) +
+                             " claims, " + std::to_string(agreed) + " insurers have a consent",
+                         entry);
+      }
+    });
   }
 }
 
@@ -79,8 +78,7 @@ void Hospital::release(const contracts::Granted& granted, const Bill& bill) {
     // The release may arrive too late; the insurer then asks again.
     if (!entry.applied() && entry.code() != Code::grant_expired &&
         entry.code() != Code::grant_unknown) {
-      scene_.checker.violation("a release was refused: " +
-                               std::string(contracts::code_name(entry.code())));
+      scene_.violation("a release was refused", entry);
     }
   });
 }
@@ -134,10 +132,7 @@ void Hospital::on_openings(const contracts::ClaimsDecide& content,
   late_.insert(content.claim);
   const contracts::ClaimsLateCountersign late{{}, content.claim, content.number};
   wire_.submit(late, [this](const Certified& entry) {
-    if (!entry.applied()) {
-      scene_.checker.violation("a late countersignature was refused: " +
-                               std::string(contracts::code_name(entry.code())));
-    }
+    if (!entry.applied()) scene_.violation("a late countersignature was refused", entry);
   });
 }
 
@@ -153,10 +148,7 @@ void Sweeper::sweep(TimeMs up_to, bool again) {
   wire_.submit(content, [this, up_to, again](const Certified& entry) {
     ++scene_.tally.sweeps;
     if (entry.code() == Code::sweep_ahead) return sweep(up_to, again);
-    if (!entry.applied()) {
-      return scene_.checker.violation("a sweep was refused: " +
-                                      std::string(contracts::code_name(entry.code())));
-    }
+    if (!entry.applied()) return scene_.violation("a sweep was refused", entry);
     const auto raised = contracts::find_event<contracts::AlarmsRaised>(entry.receipt);
     if (raised) {
       scene_.tally.alarms += raised->alarms.size();

@@ -52,25 +52,19 @@ void Insurer::enrol() {
   content.level_ceiling = contracts::Level::three;
   content.automatic = contracts::AutomaticReading::allowed;
   content.text_version = 1;
-  for (const InsuredPerson& person : scene_.script.persons) {
-    const auto& cover = person.covers[index_];
-    if (!cover) continue;
-    contracts::EnrolLine line;
-    line.subject = cover->subject;
-    line.evidence = cover->evidence;
+  const auto add = [&](const InsuredPerson::Cover& cover, std::uint32_t days) {
+    contracts::EnrolLine& line = content.lines.emplace_back();
+    line.subject = cover.subject;
+    line.evidence = cover.evidence;
     line.from_day = scene_.world.today;
-    line.to_day = scene_.world.today + 334;
+    line.to_day = scene_.world.today + days;
     line.consent_to = scene_.events.wall() + kYearMs;
-    content.lines.push_back(line);
+  };
+  for (const InsuredPerson& person : scene_.script.persons) {
+    if (const auto& cover = person.covers[index_]) add(*cover, 334);
   }
   if (content.lines.empty()) {  // no person enrolled: add one who never has a bill
-    contracts::EnrolLine line;
-    line.subject = {own_.seat.institution, draw_id<Pseudonym>(prng_)};
-    line.evidence = draw_id<Commitment>(prng_);
-    line.from_day = scene_.world.today;
-    line.to_day = scene_.world.today + 1;
-    line.consent_to = scene_.events.wall() + kYearMs;
-    content.lines.push_back(line);
+    add({{own_.seat.institution, draw_id<Pseudonym>(prng_)}, draw_id<Commitment>(prng_)}, 1);
   }
   wire_.submit(content, [this](const Certified& entry) {
     if (!entry.applied()) scene_.checker.violation("an enrolment was refused");
@@ -118,9 +112,11 @@ std::optional<TimeMs> Insurer::wakes() const {
   return out;
 }
 
-void Insurer::park(ClaimWork& work, ClaimStrategy strategy) {
+bool Insurer::park(ClaimWork& work, ClaimStrategy strategy) {
+  if (!plays(work, strategy)) return false;
   work.is_parked = true;
   scene_.fired(strategy);
+  return true;
 }
 
 void Insurer::read(const Certified& entry) {
@@ -209,9 +205,7 @@ void Insurer::advance(ClaimWork& work) {
 }
 
 void Insurer::request(ClaimWork& work) {
-  if (plays(work, ClaimStrategy::overdue_request)) {
-    return park(work, ClaimStrategy::overdue_request);
-  }
+  if (park(work, ClaimStrategy::overdue_request)) return;
   contracts::RecordsRequest content;
   content.record = {work.bill->report.payload.record, 1};
   content.purpose = contracts::Purpose::hpaymt;
@@ -225,7 +219,7 @@ void Insurer::request(ClaimWork& work) {
     if (!granted) return scene_.checker.violation("an insurer was denied the payload of its claim");
     work.grant = granted->grant;
     work.grant_expires = granted->expires_at;
-    if (plays(work, ClaimStrategy::overdue_release)) park(work, ClaimStrategy::overdue_release);
+    park(work, ClaimStrategy::overdue_release);
   });
 }
 
@@ -236,8 +230,7 @@ void Insurer::receive(ClaimWork& work) {
   content.vault = own_.seat.vault;
   submit(work, content, [this](const Certified& entry) {
     if (!contracts::find_event<contracts::ClaimOpened>(entry.receipt)) {
-      return scene_.checker.violation("a received payload did not open its claim: " +
-                                      std::string(contracts::code_name(entry.code())));
+      return scene_.violation("a received payload did not open its claim", entry);
     }
   });
 }
@@ -261,16 +254,11 @@ void Insurer::pay_too_early(ClaimWork& work) {
 }
 
 void Insurer::pay(ClaimWork& work) {
-  if (plays(work, ClaimStrategy::overdue_payment)) {
-    return park(work, ClaimStrategy::overdue_payment);
-  }
+  if (park(work, ClaimStrategy::overdue_payment)) return;
   if (acts(work, ClaimStrategy::replayed_signature)) return replay(work);
   if (acts(work, ClaimStrategy::paid_twice)) return pay_twice(work);
   submit(work, payment(work), [this](const Certified& entry) {
-    if (!entry.applied()) {
-      return scene_.checker.violation("a payment was refused: " +
-                                      std::string(contracts::code_name(entry.code())));
-    }
+    if (!entry.applied()) scene_.violation("a payment was refused", entry);
   });
 }
 
@@ -293,9 +281,7 @@ void Insurer::pay_twice(ClaimWork& work) {
 }
 
 void Insurer::explain(ClaimWork& work) {
-  if (plays(work, ClaimStrategy::overdue_explanation)) {
-    return park(work, ClaimStrategy::overdue_explanation);
-  }
+  if (park(work, ClaimStrategy::overdue_explanation)) return;
   contracts::ClaimsExplained content;
   content.claim = work.claim;
   content.number = static_cast<std::uint16_t>(work.number - 1);

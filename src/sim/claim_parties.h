@@ -42,13 +42,10 @@ class Hospital {
   /// The openings of a decision that was made without this hospital, one per line.
   void on_openings(const contracts::ClaimsDecide& content, const std::vector<Opening>& payouts);
 
-  const CommitmentOpenings& book() const { return book_; }
-
  private:
   void report_due_bills();
   void release(const contracts::Granted& granted, const Bill& bill);
   void read(const Certified& entry);
-  bool may_sign(const SignatureRequest& request);
   /// The remaining balances of these lines; nullopt if a line does not open or pays too much.
   std::optional<std::vector<Opening>> remainders(const contracts::ClaimsDecide& content,
                                                  const std::vector<Opening>& payouts) const;
@@ -120,7 +117,13 @@ class Insurer {
   bool acts(const ClaimWork& work, ClaimStrategy strategy) const {
     return plays(work, strategy) && !work.has_acted;
   }
-  void park(ClaimWork& work, ClaimStrategy strategy);
+  /// The hospital ignores the other insurer, and this one has not yet met the frozen invoice.
+  bool probes_freeze(const ClaimWork& work) const {
+    return work.bill->strategy == ClaimStrategy::silent_hospital && work.bill->culprit != index_ &&
+           !work.bill->probed;
+  }
+  /// Returns true if the claim plays this strategy, and so is parked now.
+  bool park(ClaimWork& work, ClaimStrategy strategy);
   bool waits_for_freeze(const ClaimWork& work) const;
 
   void enrol();

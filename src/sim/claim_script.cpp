@@ -103,8 +103,7 @@ class Author {
         crypto::commit(crypto::domain::kRecord, draw_id<Salt>(prng_), encode(bill.payload));
     for (const contracts::BalanceOpening& balance : bill.payload.openings.balances) {
       bill.tags.push_back(draw_id<InvoiceTag>(prng_));
-      const Opening opening{balance.amount, balance.blinding};
-      report.invoices.push_back({bill.tags.back(), hospital_.keep(opening)});
+      report.invoices.push_back({bill.tags.back(), hospital_.keep(balance)});
     }
     std::sort(report.invoices.begin(), report.invoices.end());
     report.first_month =

@@ -39,7 +39,6 @@ void CertifiedFeed::take(const ledger::Chain& chain, Height height) {
     entry.height = height;
     entry.time = header->timestamp;
     entry.tx = ids.at(leaf.tx_hash);
-    entry.sender = leaf.sender;
     entry.whole = leaf.op_index == ledger::kWholeTransaction;
     entry.receipt = *std::move(receipt);
     if (!entry.whole) {
@@ -78,13 +77,8 @@ const ledger::StateReader* ClaimScene::state(Prng& prng) const {
 }
 
 void ClaimWire::submit(ledger::Operation operation, Done done) {
-  ledger::TransactionBody body;
-  body.chain_id = scene_.world.world.chain_id;
-  body.sender = signer_->public_key();
-  body.nonce = Nonce{next_nonce_++};
-  body.expires_at = scene_.events.wall() + kExpiresMs;
-  body.operations = {operation};
-  const auto transaction = ledger::sign_transaction(std::move(body), *signer_);
+  const auto transaction = scene_.world.world.sign(*signer_, Nonce{next_nonce_++},
+                                                   scene_.events.wall() + kExpiresMs, {operation});
   const TxId id = ledger::tx_id(transaction.body);
   auto bytes = std::make_shared<const Bytes>(encode(transaction));
   scene_.trace("submit", *bytes);
@@ -116,8 +110,7 @@ void ClaimWire::finish(Open open, const Certified& entry) {
     if (entry.code() == contracts::Code::transaction_expired) {
       return submit(std::move(open.operation), std::move(open.done));
     }
-    return scene_.checker.violation("a party's transaction was rejected as a whole: " +
-                                    std::string(contracts::code_name(entry.code())));
+    return scene_.violation("a party's transaction was rejected as a whole", entry);
   }
   if (!entry.applied()) ++scene_.tally.refused[entry.code()];
   open.done(entry);
@@ -129,7 +122,7 @@ void ClaimWire::send(const node::SharedBytes& bytes) {
   SimNode& node = *scene_.nodes[prng_.below(scene_.nodes.size())];
   if (!node.is_up()) return;
   const auto result = node.submit(bytes);
-  if (!result && result.error().code != Errc::busy && result.error().code != Errc::already_exists) {
+  if (is_refusal(result)) {
     scene_.checker.violation("a node refused a party's transaction: " + result.error().context);
   }
 }

@@ -23,7 +23,6 @@ struct Certified {
   Height height;
   TimeMs time;
   TxId tx;
-  PublicKey sender;
   bool whole = false;  ///< the transaction was rejected as a whole
   ledger::Operation operation;
   ledger::Receipt receipt;
@@ -35,8 +34,7 @@ struct Certified {
 /// All certified operations so far, read from any node.
 class CertifiedFeed {
  public:
-  CertifiedFeed(const std::vector<std::unique_ptr<SimNode>>& nodes, Checker& checker)
-      : nodes_(nodes), checker_(checker) {}
+  CertifiedFeed(const SimNodes& nodes, Checker& checker) : nodes_(nodes), checker_(checker) {}
 
   /// Adds the operations that were certified since the last call.
   void poll();
@@ -46,7 +44,7 @@ class CertifiedFeed {
  private:
   void take(const ledger::Chain& chain, Height height);
 
-  const std::vector<std::unique_ptr<SimNode>>& nodes_;
+  const SimNodes& nodes_;
   Checker& checker_;
   Height next_{1};
   std::vector<Certified> entries_;
@@ -96,7 +94,7 @@ struct ClaimScene {
   ClaimScript& script;
   EventQueue& events;
   Checker& checker;
-  const std::vector<std::unique_ptr<SimNode>>& nodes;
+  const SimNodes& nodes;
   CertifiedFeed& feed;
   PartyChannel& channel;
   ClaimTally& tally;
@@ -106,6 +104,10 @@ struct ClaimScene {
   std::size_t enrolments = 0;  ///< enrolments whose known consents the bureau has confirmed
 
   void fired(ClaimStrategy strategy) { ++tally.fired[strategy]; }
+  /// Reports a violation together with the code with which an operation ended.
+  void violation(const std::string& what, const Certified& entry) {
+    checker.violation(what + ": " + std::string(contracts::code_name(entry.code())));
+  }
   /// The state of a running node, executed but perhaps not certified; nullptr if no node runs.
   const ledger::StateReader* state(Prng& prng) const;
 };

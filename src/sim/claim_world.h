@@ -45,10 +45,6 @@ struct ClaimWorld {
   }
 };
 
-/// A member with a drawn id that is valid for ten years. `responsible` is for systems.
-ledger::Member make_member(Prng& prng, ledger::MemberKind kind, std::vector<ledger::Role> roles,
-                           const MemberId& responsible, const crypto::Signer& signer);
-
 /// Makes a world that depends only on its arguments.
 ClaimWorld make_claim_world(std::uint64_t seed, TimeMs begins);
 

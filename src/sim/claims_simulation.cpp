@@ -84,15 +84,7 @@ class ClaimsSimulation {
                   Insurer(scene_, hospital_, 1, prng_.fork(6))},
         sweeper_(scene_, prng_.fork(7)),
         attestor_(scene_, prng_.fork(8)) {
-    for (std::size_t i = 0; i < world_.world.node_signers.size(); ++i) {
-      replica_of_.push_back(static_cast<node::ReplicaId>(i));
-    }
-    const SimNode::Surroundings around{world_.world, events_, network_,
-                                       checker_,     trace_,  replica_of_};
-    for (std::size_t i = 0; i < replica_of_.size(); ++i) {
-      nodes_.push_back(std::make_unique<SimNode>(static_cast<EndpointId>(i), weather_.nodes[i],
-                                                 around, prng_.fork(100 + i)));
-    }
+    nodes_ = make_nodes(weather_.nodes, {world_.world, events_, network_, checker_, trace_}, prng_);
   }
 
   ClaimsReport run() {
@@ -237,14 +229,7 @@ class ClaimsSimulation {
   void partition(std::uint64_t round) {
     if (healing_ || round != round_) return;
     network_.heal();
-    std::vector<bool> side;
-    for (std::size_t i = 0; i < nodes_.size(); ++i) side.push_back(prng_.chance_percent(50));
-    for (std::size_t a = 0; a < nodes_.size(); ++a) {
-      for (std::size_t b = 0; b < nodes_.size(); ++b) {
-        if (side[a] == side[b]) continue;
-        network_.cut(static_cast<EndpointId>(a), static_cast<EndpointId>(b));
-      }
-    }
+    network_.split(network_.draw_sides(prng_), true);
     events_.after(prng_.below(1500), [this] { network_.heal(); });
     events_.after(1 + prng_.below(2 * weather_.partition_every_ms),
                   [this, round] { partition(round); });
@@ -269,15 +254,14 @@ class ClaimsSimulation {
     out.virtual_ms = events_.now().value;
     out.leapt_ms = leapt_ms_;
     out.crashes = crashes_;
-    out.operations = checker_.applied_operations();
     out.tally = tally_;
     return out;
   }
 
   void judge(ClaimsReport& out) {
     feed_.poll();
-    const AuditInput input{scene_, {&insurers_[0].book(), &insurers_[1].book()}, *nodes_.front()};
-    const AuditReport audit = audit_claims(input);
+    const AuditReport audit =
+        audit_claims(scene_, {&insurers_[0].book(), &insurers_[1].book()}, *nodes_.front());
     out.claims = audit.claims;
     out.decisions = audit.decisions;
     out.paid_minor = audit.paid_minor;
@@ -299,8 +283,7 @@ class ClaimsSimulation {
   Weather weather_;
   CommitmentOpenings first_book_;
   ClaimScript script_;
-  std::vector<node::ReplicaId> replica_of_;
-  std::vector<std::unique_ptr<SimNode>> nodes_;
+  SimNodes nodes_;
   CertifiedFeed feed_;
   PartyChannel channel_;
   ClaimTally tally_;

@@ -27,7 +27,6 @@ struct ClaimsReport {
   std::uint64_t virtual_ms = 0;  ///< simulated
   std::uint64_t leapt_ms = 0;    ///< skipped by leaps
   std::uint64_t crashes = 0;
-  std::uint64_t operations = 0;
   std::uint64_t claims = 0;
   std::uint64_t decisions = 0;
   std::uint64_t paid_minor = 0;

@@ -5,7 +5,6 @@
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
-#include "sim/draw.h"
 
 namespace baolian::sim {
 namespace {
@@ -94,15 +93,10 @@ Result<node::EmergencyBlock> EmergencyDrill::make_block(const node::PlanFile& pl
     const auto window = ledger::read_as<contracts::NonceWindow>(
         chain->state(), contracts::keys::nonce(courier.public_key()));
     const TimeMs now = std::max(stage_.events.wall(), chain->header(chain->height())->timestamp);
-    ledger::TransactionBody body;
-    body.chain_id = chain->chain_id();
-    body.sender = courier.public_key();
-    body.nonce = Nonce{(window ? window->highest.value : 0) + kNonceGap};
-    body.expires_at = now + 60'000;
-    body.operations = {contracts::make_operation(plan.content, RequestId{})};
-    return node::make_emergency_block(*chain, plan,
-                                      ledger::sign_transaction(std::move(body), courier), now,
-                                      crypto::toy_verifier());
+    const Nonce nonce{(window ? window->highest.value : 0) + kNonceGap};
+    const auto transaction = stage_.world.sign(
+        courier, nonce, now + 60'000, {contracts::make_operation(plan.content, RequestId{})});
+    return node::make_emergency_block(*chain, plan, transaction, now, crypto::toy_verifier());
   }
   return fail(Errc::not_found, "no survivor has the base");
 }
@@ -146,7 +140,7 @@ std::set<EndpointId> EmergencyDrill::run() {
   if (!plan) {
     // A survivor is behind in an earlier epoch. It would first have to catch up.
     for (const auto& node : stage_.nodes) {
-      if (!node->is_up() && !stage_.is_away(node->endpoint())) node->start();
+      if (!node->is_up() && !stage_.is_away(node->id())) node->start();
     }
     return {};
   }

@@ -24,7 +24,7 @@ class EmergencyDrill {
     EventQueue& events;
     Network& network;
     Checker& checker;
-    std::vector<std::unique_ptr<SimNode>>& nodes;
+    SimNodes& nodes;
     std::function<void(std::uint64_t ms)> run_for;
     std::function<bool(EndpointId)> is_away;
   };

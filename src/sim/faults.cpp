@@ -108,32 +108,16 @@ void Faults::lose_store() {
 
 // ------------------------------------------------------------------ partitions
 
-void Faults::split(const std::vector<bool>& side, bool both_ways) {
-  for (std::size_t a = 0; a < side.size(); ++a) {
-    for (std::size_t b = 0; b < side.size(); ++b) {
-      if (side[a] == side[b] || (!both_ways && !side[a])) continue;
-      stage_.network.cut(static_cast<EndpointId>(a), static_cast<EndpointId>(b));
-    }
-  }
-}
-
 void Faults::isolate(EndpointId endpoint, bool both_ways) {
   std::vector<bool> side(stage_.nodes.size(), false);
   side[endpoint] = true;
-  split(side, both_ways);
+  stage_.network.split(side, both_ways);
 }
 
 /// Splits the network into two halves that only one node can reach both of.
 void Faults::bridge() {
   const EndpointId middle = any();
-  std::vector<bool> side;
-  for (std::size_t i = 0; i < stage_.nodes.size(); ++i) side.push_back(prng_.chance_percent(50));
-  for (std::size_t a = 0; a < side.size(); ++a) {
-    for (std::size_t b = 0; b < side.size(); ++b) {
-      if (a == middle || b == middle || side[a] == side[b]) continue;
-      stage_.network.cut(static_cast<EndpointId>(a), static_cast<EndpointId>(b));
-    }
-  }
+  stage_.network.split(stage_.network.draw_sides(prng_), true, middle);
 }
 
 /// Splits and heals the network faster than any timer expires.
@@ -141,21 +125,20 @@ void Faults::flap(const std::vector<bool>& side, int times) {
   if (healing_) return;
   stage_.network.heal();
   if (times == 0) return;
-  if (times % 2 == 0) split(side, true);
+  if (times % 2 == 0) stage_.network.split(side, true);
   stage_.events.after(20 + prng_.below(300), [this, side, times] { flap(side, times - 1); });
 }
 
 void Faults::partition() {
   stage_.network.heal();
   const std::uint64_t number = ++partition_;
-  std::vector<bool> side;
-  for (std::size_t i = 0; i < stage_.nodes.size(); ++i) side.push_back(prng_.chance_percent(50));
+  const std::vector<bool> side = stage_.network.draw_sides(prng_);
   switch (prng_.below(6)) {
     case 0:
-      split(side, true);
+      stage_.network.split(side, true);
       break;
     case 1:
-      split(side, false);
+      stage_.network.split(side, false);
       break;
     case 2:
       isolate(primary(), true);

@@ -23,7 +23,7 @@ class Faults {
     Network& network;
     Checker& checker;
     Trace& trace;
-    std::vector<std::unique_ptr<SimNode>>& nodes;
+    SimNodes& nodes;
   };
   Faults(const Swarm& swarm, const Stage& stage, Prng prng)
       : swarm_(swarm), stage_(stage), prng_(prng) {}
@@ -46,7 +46,6 @@ class Faults {
   bool is_store_missing() const;
   void partition();
   void flap(const std::vector<bool>& side, int times);
-  void split(const std::vector<bool>& side, bool both_ways);
   void isolate(EndpointId endpoint, bool both_ways);
   void bridge();
   void freeze_one();

@@ -53,8 +53,7 @@ std::vector<std::pair<Bytes, Row>> rows_of(const ledger::Chain& chain, const Byt
 }  // namespace
 
 GovernanceWork::GovernanceWork(const World& world, const std::vector<PlannedChange>& plan,
-                               EventQueue& events, Checker& checker,
-                               std::vector<std::unique_ptr<SimNode>>& nodes, Prng prng)
+                               EventQueue& events, Checker& checker, SimNodes& nodes, Prng prng)
     : world_(world),
       events_(events),
       checker_(checker),
@@ -112,9 +111,7 @@ void GovernanceWork::resend(Client& client) {
   SimNode& node = *nodes_[prng_.below(nodes_.size())];
   if (!node.is_up() || node.is_frozen()) return;
   const auto result = node.submit(client.open->bytes);
-  const bool is_wrong =
-      !result && result.error().code != Errc::busy && result.error().code != Errc::already_exists;
-  if (is_wrong && checker_.is_correct(node.id())) {
+  if (is_refusal(result) && checker_.is_correct(node.id())) {
     checker_.violation("a node refused a valid vote: " + result.error().context);
   }
 }
@@ -132,14 +129,9 @@ template <typename Content>
 std::optional<TxId> GovernanceWork::send(std::size_t client, const Content& content) {
   Client& sender = clients_[client];
   if (sender.open) return std::nullopt;
-  const crypto::Signer& signer = *world_.administrators[client].signer;
-  ledger::TransactionBody body;
-  body.chain_id = world_.chain_id;
-  body.sender = signer.public_key();
-  body.nonce = Nonce{sender.next_nonce++};
-  body.expires_at = events_.wall() + 590'000;
-  body.operations = {contracts::make_operation(content, draw_id<RequestId>(prng_))};
-  const auto transaction = ledger::sign_transaction(std::move(body), signer);
+  const auto transaction = world_.sign(
+      *world_.administrators[client].signer, Nonce{sender.next_nonce++}, events_.wall() + 590'000,
+      {contracts::make_operation(content, draw_id<RequestId>(prng_))});
   const TxId id = ledger::tx_id(transaction.body);
   checker_.on_submitted(id);
   sender.open = Open{id, std::make_shared<const Bytes>(encode(transaction)), events_.now()};
@@ -214,17 +206,13 @@ void GovernanceWork::apply_approved(const ledger::Chain& chain) {
 void GovernanceWork::send_nonsense(const ledger::Chain& chain) {
   const std::size_t any = prng_.below(clients_.size());
   const auto proposals = rows_of<ProposalState>(chain, keys::proposals());
-  switch (prng_.below(5)) {
-    case 0: {
-      if (proposals.empty()) return;
-      const Bytes& key = proposals[prng_.below(proposals.size())].first;
-      send(any, contracts::MembershipApprove{{}, keys::last_id<ProposalId>(key)});
-      return;
-    }
+  switch (const std::uint64_t way = prng_.below(5)) {
+    case 0:
     case 1: {
       if (proposals.empty()) return;
-      const Bytes& key = proposals[prng_.below(proposals.size())].first;
-      send(any, contracts::MembershipApply{{}, keys::last_id<ProposalId>(key)});
+      const auto id = keys::last_id<ProposalId>(proposals[prng_.below(proposals.size())].first);
+      way == 0 ? send(any, contracts::MembershipApprove{{}, id})
+               : send(any, contracts::MembershipApply{{}, id});
       return;
     }
     case 2: {

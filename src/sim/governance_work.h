@@ -21,7 +21,7 @@ namespace baolian::sim {
 class GovernanceWork {
  public:
   GovernanceWork(const World& world, const std::vector<PlannedChange>& plan, EventQueue& events,
-                 Checker& checker, std::vector<std::unique_ptr<SimNode>>& nodes, Prng prng);
+                 Checker& checker, SimNodes& nodes, Prng prng);
 
   void start();
   /// Begins nothing new. Open transactions are sent until they end.
@@ -60,7 +60,7 @@ class GovernanceWork {
   const World& world_;
   EventQueue& events_;
   Checker& checker_;
-  std::vector<std::unique_ptr<SimNode>>& nodes_;
+  SimNodes& nodes_;
   Prng prng_;
   std::vector<Client> clients_;  ///< by ReplicaId of the institution's node
   std::vector<Step> steps_;

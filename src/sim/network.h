@@ -1,12 +1,10 @@
 /// The simulator's network: delays, reorders, duplicates, drops, partitions, and bans.
-///
-/// The network connects endpoints, not replicas. An endpoint is one running instance; two endpoints
-/// may act as one replica (twins).
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -17,8 +15,8 @@
 
 namespace baolian::sim {
 
-/// One running instance, numbered from 0 in the order of creation.
-using EndpointId = std::uint16_t;
+/// One end of a link: the node of this replica.
+using EndpointId = node::ReplicaId;
 
 struct NetworkFaults {
   std::uint64_t delay_ms_max = 5;
@@ -41,12 +39,24 @@ class Network {
 
   std::size_t endpoints() const { return endpoints_; }
   void set_faults(const NetworkFaults& faults) { faults_ = faults; }
-  /// Cuts one direction of a link.
-  void cut(EndpointId from, EndpointId to) { link(from, to).cut = true; }
+  /// Cuts the links from the nodes of `side` to all others, or both ways; not those of `bridge`.
+  void split(const std::vector<bool>& side, bool both_ways, std::optional<EndpointId> bridge = {}) {
+    for (EndpointId a = 0; a < endpoints_; ++a) {
+      for (EndpointId b = 0; b < endpoints_; ++b) {
+        if (a == bridge || b == bridge || side[a] == side[b]) continue;
+        if (both_ways || side[a]) link(a, b).cut = true;
+      }
+    }
+  }
+  /// Two sides for split().
+  std::vector<bool> draw_sides(Prng& prng) const {
+    std::vector<bool> side;
+    for (std::size_t i = 0; i < endpoints_; ++i) side.push_back(prng.chance_percent(50));
+    return side;
+  }
   void heal() {
     for (Link& one : links_) one.cut = false;
   }
-  bool is_cut(EndpointId from, EndpointId to) const { return links_[from * endpoints_ + to].cut; }
   /// Delays all messages in this direction of a link by `delay_ms`.
   void set_link_delay(EndpointId from, EndpointId to, std::uint64_t delay_ms) {
     link(from, to).delay_ms = delay_ms;
@@ -78,9 +88,6 @@ class Network {
   /// Counts all messages sent from now on, by kind.
   void count_into(Costs* costs) { costs_ = costs; }
 
-  std::uint64_t sent_messages() const { return sent_messages_; }
-  std::uint64_t sent_bytes() const { return sent_bytes_; }
-
  private:
   struct Link {
     bool cut = false;
@@ -91,8 +98,6 @@ class Network {
 
   void deliver_later(std::uint64_t delay_ms, EndpointId from, EndpointId to,
                      node::MessageClass message_class, const node::SharedBytes& bytes) {
-    ++sent_messages_;
-    sent_bytes_ += bytes->size();
     if (costs_ != nullptr) costs_->count(*bytes);
     events_.after(delay_ms, [this, from, to, message_class, bytes] {
       deliver_(from, to, message_class, bytes);
@@ -105,8 +110,6 @@ class Network {
   std::size_t endpoints_;
   std::vector<Link> links_;
   NetworkFaults faults_;
-  std::uint64_t sent_messages_ = 0;
-  std::uint64_t sent_bytes_ = 0;
   Costs* costs_ = nullptr;
 };
 

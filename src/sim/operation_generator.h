@@ -2,6 +2,7 @@
 /// twice, together with others, and sent by members who break the rules.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -86,6 +87,12 @@ class OperationGenerator {
   template <typename T>
   const T& one_of(const std::vector<T>& list) {
     return list[prng_.below(list.size())];
+  }
+  /// Puts a list into the order in which operations have it, each value once.
+  template <typename T>
+  static void make_set(std::vector<T>& list) {
+    std::sort(list.begin(), list.end());
+    list.erase(std::unique(list.begin(), list.end()), list.end());
   }
   /// A drawn row; `key` makes its key from an id.
   template <typename State, typename Id>

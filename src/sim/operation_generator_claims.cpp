@@ -106,9 +106,7 @@ void OperationGenerator::report() {
     content.filings.push_back(
         {policy->second.subject, contracts::enrolment_consent(policy->first)});
   }
-  std::sort(content.filings.begin(), content.filings.end());
-  content.filings.erase(std::unique(content.filings.begin(), content.filings.end()),
-                        content.filings.end());
+  make_set(content.filings);
   disclosures_[contracts::encounter_id(world_.hospital, content.encounter)] = disclosure;
   if (!content.filings.empty()) content.disclosure = std::move(disclosure);
   content.vault = vault_of(world_.hospital);

@@ -1,6 +1,4 @@
 /// Votes on institutions, nodes and parameters; the members of an institution.
-#include <algorithm>
-
 #include "contracts/membership/governance.h"
 #include "contracts/membership/network.h"
 #include "contracts/parameters.h"
@@ -13,17 +11,6 @@ using contracts::NodeState;
 using contracts::ParameterId;
 using ledger::Role;
 namespace keys = contracts::keys;
-
-namespace {
-
-/// Puts a list into the order in which operations have it, each value once.
-template <typename T>
-void make_set(std::vector<T>& list) {
-  std::sort(list.begin(), list.end());
-  list.erase(std::unique(list.begin(), list.end()), list.end());
-}
-
-}  // namespace
 
 std::shared_ptr<const crypto::Signer> OperationGenerator::new_signer() {
   std::shared_ptr<const crypto::Signer> signer = crypto::make_toy_signer(prng_.next());

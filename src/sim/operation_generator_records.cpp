@@ -90,9 +90,7 @@ void OperationGenerator::confirm_consents() {
     const auto terms = contracts::consent_of(id, state).terms;
     content.consents.push_back({terms.id, contracts::consent_hash(terms)});
   }
-  std::sort(content.consents.begin(), content.consents.end());
-  content.consents.erase(std::unique(content.consents.begin(), content.consents.end()),
-                         content.consents.end());
+  make_set(content.consents);
   if (!content.consents.empty()) add(actor(world_.bureau, Role::attestor), content);
 }
 

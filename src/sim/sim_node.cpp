@@ -20,10 +20,18 @@ constexpr std::uint64_t kPowerBackMs = 40;  ///< after a power cut at a chosen s
 
 }  // namespace
 
-SimNode::SimNode(EndpointId endpoint, const NodeOptions& options, const Surroundings& around,
+SimNodes make_nodes(const std::vector<NodeOptions>& options, const SimNode::Surroundings& around,
+                    Prng& prng) {
+  SimNodes out;
+  for (node::ReplicaId id = 0; id < options.size(); ++id) {
+    out.push_back(std::make_unique<SimNode>(id, options[id], around, prng.fork(100U + id)));
+  }
+  return out;
+}
+
+SimNode::SimNode(node::ReplicaId id, const NodeOptions& options, const Surroundings& around,
                  Prng prng)
-    : endpoint_(endpoint),
-      id_(around.replica_of[endpoint]),
+    : id_(id),
       options_(options),
       around_(around),
       prng_(prng),
@@ -81,10 +89,7 @@ void SimNode::misbehave(ByzantineKind kind) {
           transmit(to, message_class, bytes);
         });
       },
-      [this] { return is_up() ? driver_->status() : consensus::Status{}; },
-      [this](const TxHash& hash) {
-        return is_up() ? driver_->pool().find(hash) : node::SharedBytes();
-      }};
+      [this] { return is_up() ? driver_->status() : consensus::Status{}; }};
   script_ = make_byzantine(kind, std::move(hands));
 }
 
@@ -180,17 +185,18 @@ void SimNode::open_snapshots() {
     driver_->on_chunk_stored(number, result);
     after_step();
   };
-  answers.installed = [this] { begin_anew(); };
+  answers.installed = [this] {
+    around_.trace.event(id_, "begins on a snapshot");
+    restart_after(prng_.between(1, 50));
+  };
   snapshots_ = std::make_unique<SimSnapshots>(
       snapshot_disk_, *chain_, options_.snapshot_heights, std::move(answers),
       [this](std::function<void()> event) { on_executor(prng_.between(0, 2), std::move(event)); });
   snapshots_->start();
 }
 
-/// Restarts the process with the store from the snapshot.
-void SimNode::begin_anew() {
-  around_.trace.event(endpoint_, "begins on a snapshot");
-  around_.events.after(prng_.between(1, 50), [this, run = run_] {
+void SimNode::restart_after(std::uint64_t delay_ms) {
+  around_.events.after(delay_ms, [this, run = run_] {
     if (run != run_ || !is_up()) return;
     crash();
     start();
@@ -199,7 +205,7 @@ void SimNode::begin_anew() {
 
 bool SimNode::power_goes() {
   if (++write_steps_ != cut_at_) return false;
-  around_.trace.event(endpoint_, "power goes in a write");
+  around_.trace.event(id_, "power goes in a write");
   around_.events.after(0, [this, run = run_] {
     if (run == run_ && is_up()) crash();
   });
@@ -295,11 +301,10 @@ void SimNode::deliver(EndpointId from, node::MessageClass message_class, node::S
 }
 
 void SimNode::take(EndpointId from, node::MessageClass message_class, node::SharedBytes bytes) {
-  around_.trace.delivered(from, endpoint_, *bytes);
-  const node::ReplicaId peer = around_.replica_of[from];
-  if (script_ && !script_->on_receive(peer, message_class, *bytes)) return;
-  if (!script_) around_.checker.on_received(id_, peer, *bytes);
-  driver_->on_message(peer, message_class, std::move(bytes));
+  around_.trace.delivered(from, id_, *bytes);
+  if (script_ && !script_->on_receive(from, message_class, *bytes)) return;
+  if (!script_) around_.checker.on_received(id_, from, *bytes);
+  driver_->on_message(from, message_class, std::move(bytes));
   after_step();
 }
 
@@ -340,11 +345,9 @@ Result<void> SimNode::rebuild_and_compare() {
 
 void SimNode::transmit(node::ReplicaId to, node::MessageClass message_class,
                        const node::SharedBytes& bytes) {
-  around_.trace.sent(endpoint_, to, *bytes);
-  for (std::size_t one = 0; one < around_.replica_of.size(); ++one) {
-    const auto endpoint = static_cast<EndpointId>(one);
-    if (around_.replica_of[one] != to || endpoint == endpoint_) continue;
-    around_.network.send(endpoint_, endpoint, message_class, bytes);
+  around_.trace.sent(id_, to, *bytes);
+  if (to != id_ && to < around_.network.endpoints()) {
+    around_.network.send(id_, to, message_class, bytes);
   }
 }
 
@@ -356,24 +359,19 @@ void SimNode::send(node::ReplicaId to, node::MessageClass message_class, node::S
 
 void SimNode::send_to_validators(node::MessageClass message_class, node::SharedBytes bytes) {
   if (script_) return script_->on_broadcast(message_class, bytes);
-  around_.trace.sent(endpoint_, std::nullopt, *bytes);
+  around_.trace.sent(id_, std::nullopt, *bytes);
   around_.checker.on_sent(id_, *bytes, driver_->status().certified);
-  for (std::size_t one = 0; one < around_.replica_of.size(); ++one) {
-    const auto endpoint = static_cast<EndpointId>(one);
-    if (!around_.world.is_validator(around_.replica_of[one]) || endpoint == endpoint_) continue;
-    around_.network.send(endpoint_, endpoint, message_class, bytes);
+  for (node::ReplicaId to = 0; around_.world.is_validator(to); ++to) {
+    if (to != id_) around_.network.send(id_, to, message_class, bytes);
   }
 }
 
 void SimNode::ban(node::ReplicaId peer, std::string reason) {
   around_.checker.on_banned(id_, peer, reason);
-  around_.trace.note(endpoint_, "bans n" + std::to_string(peer) + ": " + reason);
+  around_.trace.note(id_, "bans n" + std::to_string(peer) + ": " + reason);
   std::uint64_t& ban_ms = ban_ms_[peer];
   if (ban_ms == 0 || is_byzantine()) return;
-  for (std::size_t one = 0; one < around_.replica_of.size(); ++one) {
-    if (around_.replica_of[one] != peer) continue;
-    around_.network.disconnect(endpoint_, static_cast<EndpointId>(one), ban_ms);
-  }
+  around_.network.disconnect(id_, peer, ban_ms);
   ban_ms = std::min(2 * ban_ms, kBanMsMax);
 }
 
@@ -384,7 +382,7 @@ void SimNode::execute(node::ExecuteRequest request) {
     if (!applied) {
       driver_->on_execution_failed(applied.error());
     } else {
-      around_.trace.event(endpoint_, "executes " + std::to_string(applied->height.value),
+      around_.trace.event(id_, "executes " + std::to_string(applied->height.value),
                           applied->header_hash.view());
       if (applied->next_epoch) around_.checker.on_epoch(id_, *applied->next_epoch);
       around_.checker.on_executed(id_, *chain_, applied->height);
@@ -436,19 +434,11 @@ void SimNode::verify(TxHash hash, node::SharedBytes bytes) {
 }
 
 void SimNode::on_stop(consensus::Stop::Kind, const std::string& reason) {
-  around_.trace.note(endpoint_, "stops: " + reason);
+  around_.trace.note(id_, "stops: " + reason);
   around_.checker.on_stopped(id_, reason);
-  if (is_byzantine()) restart_after_stop();
-}
-
-/// An engine stops when it detects the script's messages under its own key. The Byzantine node then
-/// restarts and continues.
-void SimNode::restart_after_stop() {
-  around_.events.after(kRestartMs, [this, run = run_] {
-    if (run != run_ || !is_up()) return;
-    crash();
-    start();
-  });
+  // An engine stops when it detects the script's messages under its own key. The Byzantine node
+  // then restarts and continues.
+  if (is_byzantine()) restart_after(kRestartMs);
 }
 
 }  // namespace baolian::sim

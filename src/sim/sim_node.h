@@ -55,11 +55,9 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
     Network& network;
     Checker& checker;
     Trace& trace;
-    /// The replica of each endpoint. Two endpoints may act as one replica (twins).
-    const std::vector<node::ReplicaId>& replica_of;
     const crypto::Verifier& verifier = crypto::toy_verifier();  ///< of consensus messages
   };
-  SimNode(EndpointId endpoint, const NodeOptions& options, const Surroundings& around, Prng prng);
+  SimNode(node::ReplicaId id, const NodeOptions& options, const Surroundings& around, Prng prng);
   ~SimNode();
   SimNode(const SimNode&) = delete;
   SimNode& operator=(const SimNode&) = delete;
@@ -96,7 +94,6 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
   std::uint64_t write_steps() const { return write_steps_; }
 
   node::ReplicaId id() const { return id_; }
-  EndpointId endpoint() const { return endpoint_; }
 
   void deliver(EndpointId from, node::MessageClass message_class, node::SharedBytes bytes);
   /// Returns: the errors of the check and of ReplicaDriver::submit.
@@ -137,19 +134,17 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
   void tick();
   void after_step();
   void take(EndpointId from, node::MessageClass message_class, node::SharedBytes bytes);
-  /// Sends a message to every endpoint of a replica.
   void transmit(node::ReplicaId to, node::MessageClass message_class,
                 const node::SharedBytes& bytes);
-  void restart_after_stop();
+  /// Crashes and starts again after this time, unless the run ends earlier.
+  void restart_after(std::uint64_t delay_ms);
   /// Counts one step of writing. Returns true if the power is cut at this step.
   bool power_goes();
-  void begin_anew();
   void open_snapshots();
   std::unique_ptr<ledger::KeyValueStore> make_store() const;
   TimeMs wall() const;
   bool is_byzantine() const { return script_ != nullptr; }
 
-  EndpointId endpoint_;
   node::ReplicaId id_;
   NodeOptions options_;
   Surroundings around_;
@@ -179,5 +174,17 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
   std::unique_ptr<node::ReplicaDriver> driver_;
   Tick executor_free_at_;
 };
+
+using SimNodes = std::vector<std::unique_ptr<SimNode>>;
+
+/// One node for each of `options`, not started yet.
+SimNodes make_nodes(const std::vector<NodeOptions>& options, const SimNode::Surroundings& around,
+                    Prng& prng);
+
+/// Whether SimNode::submit() failed for another reason than a full pool or a repetition.
+inline bool is_refusal(const Result<void>& result) {
+  return !result && result.error().code != Errc::busy &&
+         result.error().code != Errc::already_exists;
+}
 
 }  // namespace baolian::sim

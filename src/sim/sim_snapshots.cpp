@@ -81,17 +81,16 @@ void SimSnapshots::read_chunk(node::ReplicaId peer, const node::FetchChunk& want
 void SimSnapshots::begin_install(const ledger::SnapshotHead& head) {
   later_([this, head] {
     installer_.reset();
-    if (disk_.joining != nullptr) {
+    const auto open = [&] {
       auto opened = ledger::SnapshotInstaller::open(ledger::make_memory_store(disk_.joining),
                                                     chain_.genesis(), head);
       if (opened) installer_.emplace(*std::move(opened));
-    }
+    };
+    if (disk_.joining != nullptr) open();
     if (!installer_) {
       disk_.joining = std::make_shared<ledger::MemoryDisk>();
-      auto opened = ledger::SnapshotInstaller::open(ledger::make_memory_store(disk_.joining),
-                                                    chain_.genesis(), head);
-      ASSERT(opened.has_value());
-      installer_.emplace(*std::move(opened));
+      open();
+      ASSERT(installer_.has_value());
     }
     answers_.install_begun(installer_->stored());
   });

@@ -45,18 +45,11 @@ class Simulation {
         swarm_(draw_swarm(prng_, limits_of(config))),
         faults_(swarm_, {events_, network_, checker_, trace_, nodes_}, prng_.fork(3)) {
     if (!config.is_governed) plan_changes(world_, swarm_.changes);
-    for (std::size_t i = 0; i < world_.node_signers.size(); ++i) {
-      replica_of_.push_back(static_cast<node::ReplicaId>(i));
-    }
     if (config_.counts_costs) network_.count_into(&costs_);
-    const SimNode::Surroundings around{world_, events_,     network_, checker_,
-                                       trace_, replica_of_, verifier_};
-    for (std::size_t i = 0; i < replica_of_.size(); ++i) {
-      nodes_.push_back(std::make_unique<SimNode>(static_cast<EndpointId>(i), swarm_.nodes[i],
-                                                 around, prng_.fork(100 + i)));
-    }
+    nodes_ =
+        make_nodes(swarm_.nodes, {world_, events_, network_, checker_, trace_, verifier_}, prng_);
     for (const ByzantineRole& role : swarm_.byzantine) {
-      checker_.set_byzantine(replica_of_[role.endpoint]);
+      checker_.set_byzantine(role.endpoint);
       nodes_[role.endpoint]->misbehave(role.kind);
     }
     nodes_[config_.cut.node]->cut_power_at(config_.cut.step);
@@ -100,7 +93,7 @@ class Simulation {
   }
 
   bool is_lost(const SimNode& node) const {
-    return faults_.is_away(node.endpoint()) || lost_.contains(node.endpoint());
+    return faults_.is_away(node.id()) || lost_.contains(node.id());
   }
 
   void finish_costs() {
@@ -228,11 +221,7 @@ class Simulation {
     out.submitted = work_->submitted();
     out.settled = work_->settled();
     out.applied_operations = checker_.applied_operations();
-    out.rejected_transactions = checker_.rejected_count();
     out.bans = checker_.bans();
-    out.evidence = checker_.evidence_count();
-    out.messages = network_.sent_messages();
-    out.message_bytes = network_.sent_bytes();
     out.healed_after_ms = events_.now().value - healed.value;
     for (const auto& node : nodes_) {
       if (checker_.is_correct(node->id())) out.coverage_counters.add(node->coverage_counters());
@@ -253,9 +242,8 @@ class Simulation {
   Swarm swarm_;
   Costs costs_;
   CountingVerifier verifier_;
-  std::vector<std::unique_ptr<SimNode>> nodes_;
+  SimNodes nodes_;
   Faults faults_;
-  std::vector<node::ReplicaId> replica_of_;
   std::unique_ptr<Workload> work_;
   std::unique_ptr<GovernanceWork> governance_;
   std::set<EndpointId> lost_;  // in an emergency

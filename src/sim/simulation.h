@@ -55,11 +55,7 @@ struct SimulationReport {
   std::uint64_t submitted = 0;
   std::uint64_t settled = 0;
   std::uint64_t applied_operations = 0;
-  std::uint64_t rejected_transactions = 0;
-  std::uint64_t bans = 0;      ///< of Byzantine nodes by correct ones
-  std::uint64_t evidence = 0;  ///< against Byzantine nodes
-  std::uint64_t messages = 0;
-  std::uint64_t message_bytes = 0;
+  std::uint64_t bans = 0;                    ///< of Byzantine nodes by correct ones
   std::uint64_t healed_after_ms = 0;         ///< liveness phase until all transactions had ended
   consensus::ProbeCounts coverage_counters;  ///< of correct nodes
   Costs costs;                               ///< if they were counted

@@ -253,10 +253,6 @@ class Play {
   TwinsReport report_;
 };
 
-}  // namespace
-
-namespace {
-
 /// Draws each kind of loss with at most 40 % per instance and round, so that many rounds keep a
 /// quorum.
 void draw_losses(const TwinsConfig& config, TwinsScenario& scenario) {

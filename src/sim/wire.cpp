@@ -49,17 +49,7 @@ std::optional<VoteHead> peek_vote(const MessageView& message) {
     case MessageKind::exec:
       if (message.body.size() < consensus::kExecVoteBytes) return std::nullopt;
       break;
-    case MessageKind::suspect:
-    case MessageKind::view_change:
-    case MessageKind::new_view:
-    case MessageKind::status:
-    case MessageKind::fetch:
-    case MessageKind::reply:
-    case MessageKind::request_vote:
-    case MessageKind::vote_reply:
-    case MessageKind::append_entries:
-    case MessageKind::append_reply:
-    case MessageKind::timeout_now:
+    default:
       return std::nullopt;
   }
   out.height = Height{read_integer(message.body, at, 8)};
@@ -80,17 +70,9 @@ node::MessageClass class_of(MessageKind kind) {
     case MessageKind::fetch:
     case MessageKind::reply:
       return node::MessageClass::sync;
-    case MessageKind::prepare:
-    case MessageKind::commit:
-    case MessageKind::exec:
-    case MessageKind::status:
-    case MessageKind::request_vote:
-    case MessageKind::vote_reply:
-    case MessageKind::append_reply:
-    case MessageKind::timeout_now:
-      break;
+    default:
+      return node::MessageClass::vote;
   }
-  return node::MessageClass::vote;
 }
 
 Signature Forge::sign(crypto::ObjectType type, BytesView body) const {

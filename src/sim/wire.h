@@ -43,7 +43,6 @@ class Forge {
   Forge(const ChainId& chain, Epoch epoch, ValidatorIndex self, const crypto::Signer& signer)
       : chain_(chain), epoch_(epoch), self_(self), signer_(&signer) {}
 
-  ValidatorIndex self() const { return self_; }
   Epoch epoch() const { return epoch_; }
   const ChainId& chain() const { return chain_; }
 

@@ -14,18 +14,14 @@ constexpr std::uint64_t kDrainResendMs = 500;
 }  // namespace
 
 Workload::Workload(const World& world, const Options& options, EventQueue& events, Checker& checker,
-                   std::vector<std::unique_ptr<SimNode>>& nodes, Prng prng)
+                   SimNodes& nodes, Prng prng)
     : world_(world),
       options_(options),
       events_(events),
       checker_(checker),
       nodes_(nodes),
       prng_(prng) {
-  for (const Sender& sender : world.senders) {
-    Client client;
-    client.sender = sender;
-    clients_.push_back(std::move(client));
-  }
+  for (const Sender& sender : world.senders) clients_.emplace_back().sender = sender;
 }
 
 void Workload::start() {
@@ -44,13 +40,6 @@ void Workload::drain(std::function<bool(const SimNode&)> stays) {
       ++old_left_;
     }
   }
-}
-
-bool Workload::all_settled() const {
-  for (const Client& client : clients_) {
-    if (!client.open.empty()) return false;
-  }
-  return true;
 }
 
 void Workload::step(std::size_t index) {
@@ -96,14 +85,10 @@ ledger::Operation Workload::make_operation(Client& client) {
 }
 
 void Workload::submit_new(Client& client) {
-  ledger::TransactionBody body;
-  body.chain_id = world_.chain_id;
-  body.sender = client.sender.signer->public_key();
-  body.nonce = Nonce{client.next_nonce++};
-  body.expires_at = TimeMs{1'750'000'100'000 + events_.now().value + 590'000};
-  const std::uint64_t count = prng_.between(1, options_.operations_max);
-  for (std::uint64_t i = 0; i < count; ++i) body.operations.push_back(make_operation(client));
-  const auto transaction = ledger::sign_transaction(std::move(body), *client.sender.signer);
+  std::vector<ledger::Operation> operations(prng_.between(1, options_.operations_max));
+  for (ledger::Operation& operation : operations) operation = make_operation(client);
+  const auto transaction = world_.sign(*client.sender.signer, Nonce{client.next_nonce++},
+                                       events_.wall() + 590'000, std::move(operations));
   const TxId id = ledger::tx_id(transaction.body);
   auto bytes = std::make_shared<const Bytes>(encode(transaction));
   checker_.on_submitted(id);
@@ -119,7 +104,7 @@ void Workload::send(Open& open) {
   if (!node.is_up() || node.is_frozen()) return;
   const auto result = node.submit(open.bytes);
   const bool correct = checker_.is_correct(node.id());
-  if (!result && result.error().code != Errc::busy && result.error().code != Errc::already_exists) {
+  if (is_refusal(result)) {
     if (correct) {
       checker_.violation("a node refused a valid transaction: " + result.error().context);
     }

@@ -27,14 +27,14 @@ class Workload {
     bool goes_on = false;
   };
   Workload(const World& world, const Options& options, EventQueue& events, Checker& checker,
-           std::vector<std::unique_ptr<SimNode>>& nodes, Prng prng);
+           SimNodes& nodes, Prng prng);
 
   void start();
   /// Stops sending new transactions, or with goes_on stops when the open ones have ended. Resends
   /// each open transaction until a correct node for which `stays` is true has admitted it. From
   /// then on the network must complete it.
   void drain(std::function<bool(const SimNode&)> stays);
-  bool all_settled() const;
+  bool all_settled() const { return settled_ == submitted_; }
   std::size_t submitted() const { return submitted_; }
   std::size_t settled() const { return settled_; }
 
@@ -65,7 +65,7 @@ class Workload {
   Options options_;
   EventQueue& events_;
   Checker& checker_;
-  std::vector<std::unique_ptr<SimNode>>& nodes_;
+  SimNodes& nodes_;
   Prng prng_;
   std::vector<Client> clients_;
   std::function<bool(const SimNode&)> stays_;  ///< set in the liveness phase

@@ -14,54 +14,33 @@ namespace {
 
 constexpr std::uint64_t kWorldCreatedMs = 1'750'000'000'000;
 
-ledger::Member make_member(Prng& prng, ledger::MemberKind kind, ledger::Role role,
-                           const MemberId& responsible,
+using ledger::MemberKind;
+using ledger::Role;
+
+/// Draws the member's key too.
+ledger::Member draw_member(Prng& prng, MemberKind kind, Role role, const MemberId& responsible,
                            std::shared_ptr<const crypto::Signer>& signer) {
-  ledger::Member member;
-  member.id = draw_id<MemberId>(prng);
-  member.kind = kind;
+  const auto id = draw_id<MemberId>(prng);
   signer = crypto::make_toy_signer(prng.next());
-  member.signing_key = signer->public_key();
-  member.encryption_key = draw_id<EncryptionKey>(prng);
-  member.encryption_key.bytes[0] = static_cast<std::uint8_t>(crypto::Algorithm::x25519);
-  member.roles = {role};
-  member.valid_from = TimeMs{kWorldCreatedMs};
-  member.valid_to = TimeMs{kWorldCreatedMs + 10ULL * 365 * 86'400'000};
-  if (kind == ledger::MemberKind::system) {
-    member.software = "sim 1";
-    member.responsible = responsible;
-  }
-  return member;
+  return make_member(prng, kind, {role}, responsible, *signer, id);
 }
 
-ledger::Institution make_institution(Prng& prng, std::size_t index, bool votes, World& world,
-                                     std::shared_ptr<const crypto::Signer>& node_signer) {
+void add_hospital(Prng& prng, std::size_t index, bool votes, World& world) {
   ledger::Institution out;
   out.id = draw_id<InstitutionId>(prng);
   out.name = "institution " + std::to_string(index);
   out.kinds = {ledger::InstitutionKind::hospital};
-  out.region = "330200";
   std::shared_ptr<const crypto::Signer> person_signer;
   std::shared_ptr<const crypto::Signer> vault_signer;
   std::shared_ptr<const crypto::Signer> gateway_signer;
-  using ledger::MemberKind;
-  using ledger::Role;
-  const auto person = make_member(prng, MemberKind::person, Role::clinician, {}, person_signer);
-  const auto vault = make_member(prng, MemberKind::system, Role::vault, person.id, vault_signer);
+  const auto person = draw_member(prng, MemberKind::person, Role::clinician, {}, person_signer);
+  const auto vault = draw_member(prng, MemberKind::system, Role::vault, person.id, vault_signer);
   const auto gateway =
-      make_member(prng, MemberKind::system, Role::gateway, person.id, gateway_signer);
+      draw_member(prng, MemberKind::system, Role::gateway, person.id, gateway_signer);
   out.members = {person, vault, gateway};
   world.senders.push_back({person_signer, out.id, person.id, vault.id});
   world.senders.push_back({gateway_signer, out.id, person.id, vault.id});
-
-  node_signer = crypto::make_toy_signer(prng.next());
-  ledger::Node node;
-  node.consensus_key = node_signer->public_key();
-  node.tls_pin = draw_id<Hash>(prng);
-  node.address = "127.0.0.1:" + std::to_string(7000 + index);
-  node.votes = votes;
-  out.nodes = {node};
-  return out;
+  add_institution(prng, world, std::move(out), votes);
 }
 
 /// Adds a security administrator to each institution.
@@ -73,8 +52,8 @@ void add_administrators(Prng& prng, World& world) {
     for (ledger::Institution& one : genesis.institutions) {
       if (one.nodes[0].consensus_key != node->public_key()) continue;
       Administrator out{{}, one.nodes[0].consensus_key, one.nodes[0].address};
-      one.members.push_back(make_member(prng, ledger::MemberKind::person,
-                                        ledger::Role::security_admin, {}, out.signer));
+      one.members.push_back(
+          draw_member(prng, MemberKind::person, Role::security_admin, {}, out.signer));
       world.administrators.push_back(std::move(out));
     }
   }
@@ -82,41 +61,91 @@ void add_administrators(Prng& prng, World& world) {
 
 }  // namespace
 
+ledger::Member make_member(Prng& prng, MemberKind kind, std::vector<Role> roles,
+                           const MemberId& responsible, const crypto::Signer& signer,
+                           std::optional<MemberId> id) {
+  ledger::Member member;
+  member.id = id ? *id : draw_id<MemberId>(prng);
+  member.kind = kind;
+  member.signing_key = signer.public_key();
+  member.encryption_key = draw_id<EncryptionKey>(prng);
+  member.encryption_key.bytes[0] = static_cast<std::uint8_t>(crypto::Algorithm::x25519);
+  member.roles = std::move(roles);
+  member.valid_from = TimeMs{kWorldCreatedMs};
+  member.valid_to = TimeMs{kWorldCreatedMs + 10ULL * 365 * 86'400'000};
+  if (kind == MemberKind::system) {
+    member.software = "sim 1";
+    member.responsible = responsible;
+  }
+  return member;
+}
+
+World begin_world(std::string name, ledger::InstitutionKind attestor) {
+  World world;
+  ledger::Genesis& genesis = world.genesis;
+  genesis.name = std::move(name);
+  genesis.created = TimeMs{kWorldCreatedMs};
+  genesis.signature_algorithm = static_cast<std::uint8_t>(crypto::Algorithm::toy);
+  genesis.epoch.first_height = Height{1};
+  genesis.second_generator = std::string(crypto::domain::kPedersenH);
+  genesis.person_id_systems = {"urn:sim:person"};
+  genesis.attestor_kinds = {attestor};
+  return world;
+}
+
+void add_institution(Prng& prng, World& world, ledger::Institution institution, bool votes) {
+  world.node_signers.push_back(crypto::make_toy_signer(prng.next()));
+  if (votes) ++world.validator_count;
+  institution.region = "330200";
+  ledger::Node& node = institution.nodes.emplace_back();
+  node.consensus_key = world.node_signers.back()->public_key();
+  node.tls_pin = draw_id<Hash>(prng);
+  node.address = "127.0.0.1:" + std::to_string(7000 + world.genesis.institutions.size());
+  node.votes = votes;
+  world.genesis.institutions.push_back(std::move(institution));
+}
+
+void finish_world(Prng& prng, World& world, bool has_administrators) {
+  const auto by_key = [](const auto& a, const auto& b) {
+    return a->public_key() < b->public_key();
+  };
+  const auto middle =
+      world.node_signers.begin() + static_cast<std::ptrdiff_t>(world.validator_count);
+  std::sort(world.node_signers.begin(), middle, by_key);
+  std::sort(middle, world.node_signers.end(), by_key);
+  for (auto at = world.node_signers.begin(); at != middle; ++at) {
+    world.genesis.epoch.validators.push_back((*at)->public_key());
+  }
+  if (has_administrators) add_administrators(prng, world);
+  const auto checked = ledger::check_genesis(world.genesis);
+  ASSERT(checked.has_value());
+  world.chain_id = ledger::chain_id_of(world.genesis);
+}
+
 World make_world(std::size_t validators, std::size_t observers, std::uint64_t seed,
                  crypto::ConsensusKind consensus, std::uint16_t protocol_version) {
   ASSERT(validators >= 1);
   Prng prng(seed);
-  World world;
-  world.validator_count = validators;
-  ledger::Genesis& genesis = world.genesis;
-  genesis.name = "simulation " + std::to_string(seed);
-  genesis.created = TimeMs{kWorldCreatedMs};
-  genesis.signature_algorithm = static_cast<std::uint8_t>(crypto::Algorithm::toy);
-  genesis.epoch.first_height = Height{1};
-  genesis.epoch.consensus_kind = consensus;
-  genesis.second_generator = std::string(crypto::domain::kPedersenH);
-  genesis.person_id_systems = {"urn:sim:person"};
-  genesis.attestor_kinds = {ledger::InstitutionKind::hospital};
-  genesis.subject_key_checks = {{InstitutionId{}, draw_id<Hash>(prng)}};
+  World world =
+      begin_world("simulation " + std::to_string(seed), ledger::InstitutionKind::hospital);
+  world.genesis.epoch.consensus_kind = consensus;
+  world.genesis.subject_key_checks = {{InstitutionId{}, draw_id<Hash>(prng)}};
   for (std::size_t i = 0; i < validators + observers; ++i) {
-    std::shared_ptr<const crypto::Signer> signer;
-    genesis.institutions.push_back(make_institution(prng, i, i < validators, world, signer));
-    world.node_signers.push_back(signer);
+    add_hospital(prng, i, i < validators, world);
   }
-  const auto by_key = [](const auto& a, const auto& b) {
-    return a->public_key() < b->public_key();
-  };
-  const auto middle = world.node_signers.begin() + static_cast<std::ptrdiff_t>(validators);
-  std::sort(world.node_signers.begin(), middle, by_key);
-  std::sort(middle, world.node_signers.end(), by_key);
-  for (auto at = world.node_signers.begin(); at != middle; ++at) {
-    genesis.epoch.validators.push_back((*at)->public_key());
-  }
-  if (protocol_version >= 2) add_administrators(prng, world);
-  const auto checked = ledger::check_genesis(genesis);
-  ASSERT(checked.has_value());
-  world.chain_id = ledger::chain_id_of(genesis);
+  finish_world(prng, world, protocol_version >= 2);
   return world;
+}
+
+ledger::Transaction World::sign(const crypto::Signer& sender, Nonce nonce, TimeMs expires_at,
+                                std::vector<ledger::Operation> operations) const {
+  ledger::TransactionBody body;
+  body.chain_id = chain_id;
+  body.sender = sender.public_key();
+  body.nonce = nonce;
+  body.expires_at = expires_at;
+  body.operations = std::move(operations);
+  return ledger::sign_transaction(std::move(body), sender);
 }
 
 std::vector<PublicKey> World::node_keys() const {

@@ -2,11 +2,15 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "consensus/engine.h"
+#include "core/prng.h"
 #include "crypto/signing.h"
 #include "ledger/genesis.h"
+#include "ledger/transaction.h"
 #include "replica/executor.h"
 
 namespace baolian::sim {
@@ -39,7 +43,20 @@ struct World {
 
   std::vector<PublicKey> node_keys() const;  ///< by ReplicaId
   bool is_validator(consensus::ReplicaId id) const { return id < validator_count; }
+  ledger::Transaction sign(const crypto::Signer& sender, Nonce nonce, TimeMs expires_at,
+                           std::vector<ledger::Operation> operations) const;
 };
+
+/// A member that is valid for ten years; without `id` it is drawn. `responsible` is for systems.
+ledger::Member make_member(Prng& prng, ledger::MemberKind kind, std::vector<ledger::Role> roles,
+                           const MemberId& responsible, const crypto::Signer& signer,
+                           std::optional<MemberId> id = {});
+/// A world without institutions.
+World begin_world(std::string name, ledger::InstitutionKind attestor);
+/// Adds an institution with a node of its own. Requires: those that vote are added first.
+void add_institution(Prng& prng, World& world, ledger::Institution institution, bool votes);
+/// Numbers the nodes and fixes the genesis.
+void finish_world(Prng& prng, World& world, bool has_administrators);
 
 /// A change of validators, fixed by the first block at or above `height` in the previous epoch.
 struct PlannedChange {
