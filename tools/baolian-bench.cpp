@@ -21,6 +21,12 @@ std::string program_beside(const char* name) {
   return (self.parent_path() / name).string();
 }
 
+/// An option whose default the help shows.
+template <typename Value>
+void add_setting(CLI::App& app, const char* name, Value& value, const char* help) {
+  app.add_option(name, value, help)->capture_default_str();
+}
+
 /// Which network, and what is sent.
 void add_workload_options(CLI::App& app, bench::Settings& settings, std::string& consensus) {
   app.add_option(
@@ -36,26 +42,21 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
       "directory of `baolian network init --departments 4` whose nodes run; without it a "
       "network of the bench's own, started and ended by it. Its records stay on that chain for "
       "ever: never name one in use");
-  app.add_option("--validators", settings.validators, "nodes that vote")->capture_default_str();
-  app.add_option("--observers", settings.observers, "nodes that follow")->capture_default_str();
+  add_setting(app, "--validators", settings.validators, "nodes that vote");
+  add_setting(app, "--observers", settings.observers, "nodes that follow");
   app.add_option("--consensus", consensus, "pbft or raft")
       ->check(CLI::IsMember({"pbft", "raft"}))
       ->capture_default_str();
-  app.add_option("--ops-per-tx", settings.ops_per_tx, "operations a signature")
-      ->capture_default_str();
-  app.add_option("--tx-per-call", settings.tx_per_call, "transactions an HTTPS request")
-      ->capture_default_str();
-  app.add_option("--persons-per-call", settings.persons_per_call, "enrolment: persons a request")
-      ->capture_default_str();
+  add_setting(app, "--ops-per-tx", settings.ops_per_tx, "operations a signature");
+  add_setting(app, "--tx-per-call", settings.tx_per_call, "transactions an HTTPS request");
+  add_setting(app, "--persons-per-call", settings.persons_per_call, "enrolment: persons a request");
 }
 
 /// How much of it, and what happens meanwhile.
 void add_load_options(CLI::App& app, bench::Settings& settings) {
-  app.add_option("--clients", settings.clients, "requests under way at most")
-      ->capture_default_str();
-  app.add_option("--rate", settings.rate_per_s,
-                 "operations a second; 0: each client sends again when it has its answer")
-      ->capture_default_str();
+  add_setting(app, "--clients", settings.clients, "requests under way at most");
+  add_setting(app, "--rate", settings.rate_per_s,
+              "operations a second; 0: each client sends again when it has its answer");
   app.add_option("--background-rate", settings.background_rate,
                  "readings a second beside paid, enrolment or gateway; --ops-per-tx is theirs");
   app.add_option("--curve", settings.curve, "such rates one after the other, for example 2000,4000")
@@ -72,23 +73,20 @@ void add_load_options(CLI::App& app, bench::Settings& settings) {
          },
          "two loads: all well; then a backup killed, or a backup or the primary slow")
       ->check(CLI::IsMember({"backup-dead", "backup-slow", "primary-slow"}));
-  app.add_option("--delay", settings.delay_ms,
-                 "milliseconds that a slow validator's messages take, each way")
-      ->capture_default_str();
+  add_setting(app, "--delay", settings.delay_ms,
+              "milliseconds that a slow validator's messages take, each way");
   app.add_option("--age", settings.age_s,
                  "seconds of the ordinary load before all others; a network has files to merge "
                  "after 75 at full speed");
-  app.add_option("--warm-up", settings.warm_up_s, "seconds of each load before the measured ones")
-      ->capture_default_str();
-  app.add_option("--duration", settings.duration_s, "measured seconds")->capture_default_str();
-  app.add_option("--records", settings.records, "records that are read")->capture_default_str();
-  app.add_option("--subjects", settings.subjects, "persons whose they are; paid: who are insured")
-      ->capture_default_str();
-  app.add_option("--other-records", settings.other_records, "further records that are not read")
-      ->capture_default_str();
-  app.add_option("--seed", settings.seed, "of what is drawn")->capture_default_str();
-  app.add_option("--sample", settings.sample, "operations whose evidence is verified offline")
-      ->capture_default_str();
+  add_setting(app, "--warm-up", settings.warm_up_s,
+              "seconds of each load before the measured ones");
+  add_setting(app, "--duration", settings.duration_s, "measured seconds");
+  add_setting(app, "--records", settings.records, "records that are read");
+  add_setting(app, "--subjects", settings.subjects,
+              "persons whose they are; paid: who are insured");
+  add_setting(app, "--other-records", settings.other_records, "further records that are not read");
+  add_setting(app, "--seed", settings.seed, "of what is drawn");
+  add_setting(app, "--sample", settings.sample, "operations whose evidence is verified offline");
 }
 
 void add_output_options(CLI::App& app, bench::Settings& settings) {
@@ -103,7 +101,7 @@ void add_output_options(CLI::App& app, bench::Settings& settings) {
   app.add_flag("--profile", settings.profile,
                "print where each microsecond of the nodes goes: by step of the pipeline, by thread "
                "and by the executor's stage; the JSON always has it");
-  app.add_option("--node", settings.node_program, "the node's program")->capture_default_str();
+  add_setting(app, "--node", settings.node_program, "the node's program");
   app.add_flag("--json", settings.json, "print JSON");
 }
 

@@ -1,5 +1,7 @@
 // baolian-sim: whole networks in one thread, drawn from seeds
 // (docs/testing.md).
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
@@ -14,19 +16,25 @@
 
 namespace {
 
-using baolian::sim_program::RunOptions;
-using baolian::sim_program::Seeds;
+using namespace baolian;
+using sim::ClaimsConfig;
+using sim_program::RunOptions;
+using sim_program::Seeds;
 
-using baolian::sim::ClaimsConfig;
+// Prints what is wrong with the command line. Returns the exit code.
+int refuse(std::string_view why) {
+  fmt::print(stderr, "baolian-sim: {}\n", why);
+  return 2;
+}
 
 // Chooses the seeded bug of this process. Returns: why it cannot be had; empty if it is set.
 std::string choose_bug(RunOptions& options) {
   if (options.bug.empty()) return {};
   if (options.bug == "lying_disk") {
-    options.config.disk = baolian::sim::DiskHonesty::lying;
+    options.config.disk = sim::DiskHonesty::lying;
     return {};
   }
-  const auto& names = baolian::kBugNames;
+  const auto& names = kBugNames;
   const auto* const at = std::find(names.begin(), names.end(), options.bug);
   if (at == names.end()) {
     std::string out = "there is no seeded bug '" + options.bug + "'; there are:";
@@ -34,74 +42,62 @@ std::string choose_bug(RunOptions& options) {
     return out;
   }
 #if defined(BAOLIAN_SEEDED_BUGS)
-  baolian::active_bug() = static_cast<baolian::Bug>(at - names.begin());
+  active_bug() = static_cast<Bug>(at - names.begin());
   return {};
 #else
   return "this program was built without seeded bugs; configure with -DBAOLIAN_SEEDED_BUGS=ON";
 #endif
 }
 
-void print_claims(const ClaimsConfig& config, const baolian::sim::ClaimsReport& report) {
-  std::printf(
-      "seed %llu %s: height %llu, %llu claims, %llu decisions, %llu refused operations, "
-      "%llu crashes, %llu ms played, %llu h leapt over, trace %s\n  %s\n",
-      static_cast<unsigned long long>(config.seed), report.violation ? "VIOLATION" : "ok",
-      static_cast<unsigned long long>(report.height),
-      static_cast<unsigned long long>(report.claims),
-      static_cast<unsigned long long>(report.decisions),
-      static_cast<unsigned long long>(report.refused),
-      static_cast<unsigned long long>(report.crashes),
-      static_cast<unsigned long long>(report.virtual_ms),
-      static_cast<unsigned long long>(report.leapt_ms / 3'600'000),
-      report.trace_hash.hex().substr(0, 16).c_str(),
-      baolian::sim::tally_text(report.tally).c_str());
+void print_claims(const ClaimsConfig& config, const sim::ClaimsReport& report) {
+  fmt::print(
+      "seed {} {}: height {}, {} claims, {} decisions, {} refused operations, "
+      "{} crashes, {} ms played, {} h leapt over, trace {}\n  {}\n",
+      config.seed, report.violation ? "VIOLATION" : "ok", report.height, report.claims,
+      report.decisions, report.refused, report.crashes, report.virtual_ms,
+      report.leapt_ms / 3'600'000, report.trace_hash.hex().substr(0, 16),
+      sim::tally_text(report.tally));
   if (!report.violation) return;
-  std::printf("  %s\n  repeat: %s\n", report.violation->c_str(),
-              baolian::sim::repeating_command(config).c_str());
+  fmt::print("  {}\n  repeat: {}\n", *report.violation, sim::repeating_command(config));
 }
 
 int run_claims(ClaimsConfig config, const Seeds& seeds, bool quiet) {
   std::uint64_t violations = 0;
   std::uint64_t claims = 0;
-  baolian::sim::ClaimTally seen;
+  sim::ClaimTally seen;
   for (std::uint64_t seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
     config.seed = seed;
-    const auto report = baolian::sim::simulate_claims(config);
+    const auto report = sim::simulate_claims(config);
     if (report.violation) ++violations;
     claims += report.claims;
     seen.add(report.tally);
     if (!quiet || report.violation) print_claims(config, report);
     std::fflush(stdout);
   }
-  std::printf("%llu runs, %llu violations, %llu claims; seen: %s\n",
-              static_cast<unsigned long long>(seeds.count),
-              static_cast<unsigned long long>(violations), static_cast<unsigned long long>(claims),
-              baolian::sim::tally_text(seen).c_str());
+  fmt::print("{} runs, {} violations, {} claims; seen: {}\n", seeds.count, violations, claims,
+             sim::tally_text(seen));
   return violations == 0 ? 0 : 1;
 }
 
-int run_operations(baolian::sim::OperationsConfig config, const RunOptions& run) {
+int run_operations(sim::OperationsConfig config, const RunOptions& run) {
   std::uint64_t violations = 0;
   std::uint64_t operations = 0;
   for (std::uint64_t seed = run.seeds.first; seed < run.seeds.first + run.seeds.count; ++seed) {
     config.seed = seed;
-    const auto report = baolian::sim::simulate_operations(config);
+    const auto report = sim::simulate_operations(config);
     operations += report.operations;
     if (!run.quiet || report.violation) {
-      std::printf("seed %llu %s: %llu operations, trace %s\n",
-                  static_cast<unsigned long long>(seed), report.violation ? "VIOLATION" : "ok",
-                  static_cast<unsigned long long>(report.operations),
-                  report.trace_hash.hex().substr(0, 16).c_str());
+      fmt::print("seed {} {}: {} operations, trace {}\n", seed,
+                 report.violation ? "VIOLATION" : "ok", report.operations,
+                 report.trace_hash.hex().substr(0, 16));
     }
     std::fflush(stdout);
     if (!report.violation) continue;
     ++violations;
-    std::printf("  %s\n  repeat: %s\n", report.violation->c_str(),
-                baolian::sim::repeating_command(config).c_str());
+    fmt::print("  {}\n  repeat: {}\n", *report.violation, sim::repeating_command(config));
     if (run.stop_at_first) break;
   }
-  std::printf("%llu violations, %llu operations\n", static_cast<unsigned long long>(violations),
-              static_cast<unsigned long long>(operations));
+  fmt::print("{} violations, {} operations\n", violations, operations);
   return violations == 0 ? 0 : 1;
 }
 
@@ -123,7 +119,7 @@ constexpr const char* kExamples =
 
 std::string byzantine_names() {
   std::string out = "none, drawn";
-  for (const std::string_view name : baolian::sim::kByzantineNames) {
+  for (const std::string_view name : sim::kByzantineNames) {
     out += ", " + std::string(name);
   }
   return out;
@@ -140,8 +136,6 @@ struct Words {
   bool plays_claims = false;
   bool plays_twins = false;
   bool plays_operations = false;
-  std::uint64_t rounds = 5;
-  bool draws_losses = false;
   bool one_seed = false;
   bool sets_safety = false;
   bool sweeps_cuts = false;
@@ -166,7 +160,7 @@ void add_range_options(CLI::App& app, RunOptions& run, Words& words) {
   app.add_option("--byzantine", words.byzantine, "strategy of F nodes: " + byzantine_names())
       ->check([](const std::string& name) {
         const bool known =
-            name == "none" || name == "drawn" || baolian::sim::find_byzantine(name).has_value();
+            name == "none" || name == "drawn" || sim::find_byzantine(name).has_value();
         return known ? std::string() : "no such strategy: " + name;
       });
   app.add_flag("--governance", config.is_governed,
@@ -211,26 +205,25 @@ void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
   app.add_option("--strategy", words.strategy, "with --claims: how they misbehave; default: drawn")
       ->needs(flag)
       ->check([](const std::string& name) {
-        return baolian::sim::find_strategy(name) ? std::string() : "no such strategy: " + name;
+        return sim::find_strategy(name) ? std::string() : "no such strategy: " + name;
       });
   app.add_option("--persons", claims.persons, "with --claims: insured persons")
       ->needs(flag)
       ->check(CLI::Range(1, 100));
 }
 
-void add_twins_options(CLI::App& app, Words& words) {
+void add_twins_options(CLI::App& app, sim::TwinsConfig& twins, Words& words) {
   auto* flag = app.add_flag("--twins", words.plays_twins,
                             "engines only, F validators there twice; --first-seed and --seeds "
                             "number the scenarios");
-  app.add_option("--rounds", words.rounds, "with --twins: partitions in a row")
+  app.add_option("--rounds", twins.rounds, "with --twins: partitions in a row")
       ->needs(flag)
       ->check(CLI::Range(1, 7));
-  app.add_flag("--losses", words.draws_losses, "with --twins: votes are lost, drawn by round")
+  app.add_flag("--losses", twins.draws_losses, "with --twins: votes are lost, drawn by round")
       ->needs(flag);
 }
 
-void add_operations_options(CLI::App& app, baolian::sim::OperationsConfig& operations,
-                            Words& words) {
+void add_operations_options(CLI::App& app, sim::OperationsConfig& operations, Words& words) {
   auto* flag = app.add_flag("--operations", words.plays_operations,
                             "drawn operations in drawn states, executed without consensus");
   app.add_option("--blocks", operations.blocks, "with --operations: blocks of each seed")
@@ -238,58 +231,28 @@ void add_operations_options(CLI::App& app, baolian::sim::OperationsConfig& opera
       ->check(CLI::Range(1, 10'000'000));
 }
 
-int run_chosen_operations(RunOptions& run, const baolian::sim::OperationsConfig& operations) {
-  if (const std::string why = choose_bug(run); !why.empty()) {
-    std::fprintf(stderr, "baolian-sim: %s\n", why.c_str());
-    return 2;
-  }
-  return run_operations(operations, run);
-}
-
-int run_chosen_twins(RunOptions& run, const Words& words) {
-  if (const std::string why = choose_bug(run); !why.empty()) {
-    std::fprintf(stderr, "baolian-sim: %s\n", why.c_str());
-    return 2;
-  }
-  baolian::sim_program::TwinsOptions twins;
-  twins.config.validators = run.config.validators;
-  twins.config.rounds = words.rounds;
-  twins.config.draws_losses = words.draws_losses;
-  twins.first = words.one_seed ? run.config.seed : run.seeds.first;
-  twins.count = words.one_seed ? 1 : run.seeds.count;
-  twins.jobs = run.jobs;
-  twins.stop_at_first = run.stop_at_first;
-  return baolian::sim_program::run_twins(twins);
-}
-
 int run_chosen_networks(RunOptions& run, const Words& words) {
   if (words.consensus == "raft") {
     if (words.byzantine != "drawn" && words.byzantine != "none") {
-      std::fputs("baolian-sim: Raft has no dishonest validators; leave --byzantine out\n", stderr);
-      return 2;
+      return refuse("Raft has no dishonest validators; leave --byzantine out");
     }
-    run.config.consensus = baolian::crypto::ConsensusKind::raft;
+    run.config.consensus = crypto::ConsensusKind::raft;
   }
   if ((words.trace || words.mermaid) && !words.one_seed) {
-    std::fputs("baolian-sim: a trace is of one run: name it with --seed\n", stderr);
-    return 2;
+    return refuse("a trace is of one run: name it with --seed");
   }
-  if (const std::string why = choose_bug(run); !why.empty()) {
-    std::fprintf(stderr, "baolian-sim: %s\n", why.c_str());
-    return 2;
-  }
+  if (const std::string why = choose_bug(run); !why.empty()) return refuse(why);
   run.config.draws_byzantine = words.byzantine == "drawn";
-  run.config.byzantine = baolian::sim::find_byzantine(words.byzantine);
-  run.config.conditions = baolian::sim::find_conditions(words.conditions);
-  if (words.trace) run.config.trace.form = baolian::sim::TraceForm::text;
-  if (words.mermaid) run.config.trace.form = baolian::sim::TraceForm::mermaid;
+  run.config.byzantine = sim::find_byzantine(words.byzantine);
+  run.config.conditions = sim::find_conditions(words.conditions);
+  if (words.trace) run.config.trace.form = sim::TraceForm::text;
+  if (words.mermaid) run.config.trace.form = sim::TraceForm::mermaid;
   run.config.trace.write = [](const std::string& line) { std::puts(line.c_str()); };
   if (run.config.cut.node >= run.config.validators + run.config.observers) {
-    std::fputs("baolian-sim: --cut-node is the number of a node, from 0\n", stderr);
-    return 2;
+    return refuse("--cut-node is the number of a node, from 0");
   }
-  if (words.sweeps_cuts) return baolian::sim_program::sweep_cuts(run);
-  return baolian::sim_program::run_networks(run);
+  if (words.sweeps_cuts) return sim_program::sweep_cuts(run);
+  return sim_program::run_networks(run);
 }
 
 }  // namespace
@@ -299,12 +262,13 @@ int main(int argc, char** argv) {
   app.footer(kExamples);
   RunOptions run;
   ClaimsConfig claims;
-  baolian::sim::OperationsConfig operations;
+  sim::OperationsConfig operations;
+  sim::TwinsConfig twins;
   Words words;
   add_range_options(app, run, words);
   add_trace_options(app, run, words);
   add_cut_options(app, run, words);
-  add_twins_options(app, words);
+  add_twins_options(app, twins, words);
   add_claims_options(app, claims, words);
   add_operations_options(app, operations, words);
   CLI11_PARSE(app, argc, argv);
@@ -312,10 +276,13 @@ int main(int argc, char** argv) {
     run.seeds.first = run.config.seed;
     run.seeds.count = 1;
   }
-  if (words.plays_twins) return run_chosen_twins(run, words);
-  if (words.plays_operations) return run_chosen_operations(run, operations);
+  if (words.plays_twins || words.plays_operations) {
+    if (const std::string why = choose_bug(run); !why.empty()) return refuse(why);
+    twins.validators = run.config.validators;
+    return words.plays_twins ? sim_program::run_twins(twins, run) : run_operations(operations, run);
+  }
   if (!words.plays_claims) return run_chosen_networks(run, words);
-  claims.only = baolian::sim::find_strategy(words.strategy);
+  claims.only = sim::find_strategy(words.strategy);
   claims.liveness_ms_max = run.config.liveness_ms_max;
   if (words.sets_safety) claims.safety_ms = run.config.safety_ms;
   return run_claims(claims, run.seeds, run.quiet);

@@ -18,21 +18,8 @@ constexpr std::string_view kPaid = "paid";
 constexpr std::string_view kEnrolment = "enrolment";
 constexpr std::string_view kGateway = "gateway";
 
-Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role) {
-  std::vector<Holder> out;
-  for (const std::string& hospital : cluster.hospitals()) {
-    TRY(Holder holder, load_holder(cluster, hospital, role));
-    out.push_back(std::move(holder));
-  }
-  if (out.empty()) return fail(Errc::bad_argument, "the network has no hospital");
-  return out;
-}
-
 std::uint64_t any_person() {
-  const auto bytes = crypto::random_id<RequestId>().bytes;
-  std::uint64_t out = 0;
-  for (std::size_t i = 0; i < 8; ++i) out = out << 8 | bytes[i];
-  return out % kPersonNumbers;
+  return first_bytes(crypto::random_id<RequestId>().view()) % kPersonNumbers;
 }
 
 }  // namespace

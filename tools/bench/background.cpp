@@ -30,9 +30,7 @@ Result<Tally> Background::finish() {
 }
 
 Background::~Background() {
-  if (!thread_.joinable()) return;
-  crew_.end();
-  thread_.join();
+  if (thread_.joinable()) static_cast<void>(finish());
 }
 
 }  // namespace baolian::bench

@@ -12,6 +12,8 @@
 namespace baolian::bench {
 namespace {
 
+/// How long a caller waits for the answer to one request.
+constexpr std::uint32_t kRequestTimeoutMs = 60'000;
 constexpr auto kGiveUp = std::chrono::seconds(120);
 constexpr auto kCallAgainAfter = std::chrono::milliseconds(50);
 
@@ -22,11 +24,32 @@ Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
   Holder out;
   out.node = node;
   TRY(out.profile, cli::load_profile(cluster.profile(node + "-" + role)));
-  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(out.profile.passphrase_file));
-  TRY(const crypto::Keystore keys, crypto::Keystore::load(out.profile.keystore_file, passphrase));
-  TRY(const crypto::Secret* seed, keys.require("member"));
-  out.signer = crypto::make_ed25519_signer(*seed);
+  TRY(out.signer, load_signer(out.profile));
   return out;
+}
+
+Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role) {
+  std::vector<Holder> out;
+  for (const std::string& hospital : cluster.hospitals()) {
+    TRY(Holder holder, load_holder(cluster, hospital, role));
+    out.push_back(std::move(holder));
+  }
+  if (out.empty()) return fail(Errc::bad_argument, "the network has no hospital");
+  return out;
+}
+
+Result<std::unique_ptr<const crypto::Signer>> load_signer(const cli::Profile& profile) {
+  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
+  TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
+  TRY(const crypto::Secret* seed, keys.require("member"));
+  return std::unique_ptr<const crypto::Signer>(crypto::make_ed25519_signer(*seed));
+}
+
+net::HttpsClientConfig connection_of(const cli::Profile& profile) {
+  return {.host = profile.host,
+          .port = profile.port,
+          .certificate_fingerprint = profile.fingerprint,
+          .request_timeout_ms = kRequestTimeoutMs};
 }
 
 std::string Answer::problem() const {
@@ -34,12 +57,7 @@ std::string Answer::problem() const {
   return fmt::format("HTTP {}: {}", status, has_message ? body["message"].dump() : body.dump());
 }
 
-Caller::Caller(const Holder& holder)
-    : holder_(&holder),
-      http_({.host = holder.profile.host,
-             .port = holder.profile.port,
-             .certificate_fingerprint = holder.profile.fingerprint,
-             .request_timeout_ms = kRequestTimeoutMs}) {}
+Caller::Caller(const Holder& holder) : holder_(&holder), http_(connection_of(holder.profile)) {}
 
 Result<Answer> Caller::request(const std::string& method, const std::string& target,
                                std::string body, const std::string& type) {
@@ -68,6 +86,24 @@ Result<nlohmann::json> Caller::require(const std::string& method, const std::str
       return fail(Errc::timed_out, answer ? answer->problem() : answer.error().context);
     }
     std::this_thread::sleep_for(kCallAgainAfter);
+  }
+}
+
+Result<std::optional<Answer>> Caller::post(const std::string& target, const std::string& body,
+                                           const Crew& crew, std::uint64_t give_up_us,
+                                           std::chrono::milliseconds pause, Tally& tally,
+                                           const std::string& type) {
+  while (true) {
+    auto answer = request("POST", target, body, type);
+    if (answer && answer->is_ok()) return std::optional<Answer>(*std::move(answer));
+    tally.problem = answer ? answer->problem() : answer.error().context;
+    if (answer && !answer->is_busy()) {
+      ++tally.dropped;
+      return std::optional<Answer>();
+    }
+    ++(answer ? tally.busy : tally.sent_again);
+    if (crew.elapsed_us() > give_up_us) return fail(Errc::timed_out, tally.problem);
+    std::this_thread::sleep_for(pause);
   }
 }
 

@@ -1,11 +1,15 @@
 /// Members of the network who ask their nodes through the JSON API: one key, many connections.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "bench/cluster.h"
+#include "bench/crew.h"
 #include "crypto/signing.h"
 #include "net/https_client.h"
 
@@ -22,6 +26,12 @@ struct Holder {
 /// Returns: Errc::io_failed, bad_passphrase, config_invalid.
 Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
                            const std::string& role);
+/// The holder of this role at each hospital. Returns: as above; Errc::bad_argument without one.
+Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role);
+/// Returns: the errors of load_holder.
+Result<std::unique_ptr<const crypto::Signer>> load_signer(const cli::Profile& profile);
+/// A connection to the profile's node.
+net::HttpsClientConfig connection_of(const cli::Profile& profile);
 
 /// What a node answered, whatever its HTTP status.
 struct Answer {
@@ -47,6 +57,13 @@ class Caller {
   /// Returns: Errc::rejected with the API's words for another status; Errc::timed_out.
   Result<nlohmann::json> require(const std::string& method, const std::string& target,
                                  const nlohmann::json& body);
+  /// A POST of a workload, sent again after `pause` while the node is busy or does not answer; the
+  /// tally counts that. Returns: the answer with status 200; none if it was refused, which counts
+  /// as dropped; Errc::timed_out once the crew's time is beyond `give_up_us`.
+  Result<std::optional<Answer>> post(const std::string& target, const std::string& body,
+                                     const Crew& crew, std::uint64_t give_up_us,
+                                     std::chrono::milliseconds pause, Tally& tally,
+                                     const std::string& type = "application/json");
 
  private:
   const Holder* holder_;

@@ -83,35 +83,19 @@ std::optional<Claims::Followed> Claims::report(Crew& crew, Caller& caller, std::
            contracts::civil_date_text(insurers_.front().today))
           .dump();
   const double late_ms = static_cast<double>(crew.elapsed_us() - due_us) / 1000;
-  Followed out{.due_us = due_us,
-               .due_ms = static_cast<double>(cli::now_ms().value) - late_ms,
-               .target = {},
-               .height = 0};
-  while (true) {
-    const auto answer = caller.request("POST", "/v1/discharges", body, "application/fhir+json");
-    if (answer && answer->is_ok()) {
-      const json& discharge = answer->body["discharges"].at(0);
-      if (discharge.value("outcome", "") == "filed") {
-        out.target = discharge["claims"].at(0)["claim"].get<std::string>();
-        out.height = discharge["height"].get<std::uint64_t>();
-        return out;
-      }
-      ++tally.rejected;
-      tally.problem = discharge.dump();
-      return std::nullopt;
-    }
-    tally.problem = answer ? answer->problem() : answer.error().context;
-    if (answer && !answer->is_busy()) {
-      ++tally.dropped;
-      return std::nullopt;
-    }
-    ++(answer ? tally.busy : tally.sent_again);
-    if (crew.elapsed_us() > due_us + kClaimGiveUpUs) {
-      ++tally.dropped;
-      return std::nullopt;
-    }
-    std::this_thread::sleep_for(kClaimAgainAfter);
+  const double due_ms = static_cast<double>(cli::now_ms().value) - late_ms;
+  const auto answer = caller.post("/v1/discharges", body, crew, due_us + kClaimGiveUpUs,
+                                  kClaimAgainAfter, tally, "application/fhir+json");
+  if (!answer) ++tally.dropped;
+  if (!answer || !answer->has_value()) return std::nullopt;
+  const json& discharge = answer->value().body["discharges"].at(0);
+  if (discharge.value("outcome", "") != "filed") {
+    ++tally.rejected;
+    tally.problem = discharge.dump();
+    return std::nullopt;
   }
+  return Followed{due_us, due_ms, discharge["claims"].at(0)["claim"].get<std::string>(),
+                  discharge["height"].get<std::uint64_t>()};
 }
 
 void Claims::note(const Followed& claim, const json& entries) {
@@ -142,8 +126,7 @@ bool Claims::follow(Crew& crew, Caller& caller, const Followed& claim, const std
     const json* end = entry_with(entries, "claim_paid");
     const std::uint64_t paid_at = end == nullptr ? 0 : (*end)["height"].get<std::uint64_t>();
     if (end != nullptr && paid_at <= certified) {
-      ++tally.applied;
-      tally.samples.push_back({claim.due_us, crew.elapsed_us(), 1});
+      crew.count(tally, claim.due_us, 1, 1);
       tally.places.push_back({node, Height{paid_at}, (*end)["leaf"].get<std::uint32_t>()});
       note(claim, entries);
       return true;
@@ -158,13 +141,9 @@ Result<void> Claims::run_client(Crew& crew, std::size_t number, Tally& tally) {
   Caller caller(registrar);
   while (const auto due_us = crew.next_due_us()) {
     const auto claim = report(crew, caller, *due_us, tally);
-    if (!claim) continue;
-    if (follow(crew, caller, *claim, registrar.node, tally)) {
-      crew.count(1);
-    } else {
-      ++tally.dropped;
-      tally.problem = "a claim was not paid within 60 s: " + claim->target;
-    }
+    if (!claim || follow(crew, caller, *claim, registrar.node, tally)) continue;
+    ++tally.dropped;
+    tally.problem = "a claim was not paid within 60 s: " + claim->target;
   }
   return ok();
 }

@@ -31,7 +31,7 @@ class Claims final : public ApiWork {
   void describe(nlohmann::json& report, std::uint64_t from_us, std::uint64_t to_us) const override;
 
  private:
-  enum Stage : std::size_t { filed, opened, decided, paid, kStages };
+  static constexpr std::size_t kStages = 4;  ///< filed, opened, decided, paid
   struct Story {
     std::uint64_t due_us = 0;
     std::array<double, kStages> stage_ms{};

@@ -187,7 +187,7 @@ Result<std::unique_ptr<Cluster>> Cluster::attach(const Settings& settings) {
   TRY(out->find_names());
   TRY(out->read_network(settings.network + "/genesis.json"));
   for (const std::string& name : out->names_) {
-    const pid_t pid = process_of(out->directory_ + "/nodes/" + name + "/node.toml");
+    const pid_t pid = process_of(out->node_directory(name) + "/node.toml");
     TRY(out->wait_ready(name));
     out->processes_.push_back({.name = name, .pid = pid});
     TRY(out->connect(out->processes_.back()));
@@ -213,23 +213,22 @@ Result<void> Cluster::find_names() {
 Result<void> Cluster::read_network(const std::string& genesis_file) {
   TRY(genesis_, node::load_genesis(genesis_file));
   TRY(read_parties());
-  return count_departments();
+  count_departments();
+  return ok();
 }
 
-Result<void> Cluster::count_departments() {
+void Cluster::count_departments() {
   std::error_code error;
   const auto has = [&](const std::string& hospital, std::size_t number) {
     return std::filesystem::exists(profile(fmt::format("{}-department-{}", hospital, number)),
                                    error);
   };
-  departments_ = 0;
   while (!hospitals_.empty() &&
          std::all_of(hospitals_.begin(), hospitals_.end(), [&](const std::string& hospital) {
            return has(hospital, departments_ + 1);
          })) {
     ++departments_;
   }
-  return ok();
 }
 
 std::string Cluster::attestor() const {
@@ -354,13 +353,13 @@ Result<void> Cluster::route_through_delay_line() {
   TRY(const std::string to_victim, address(victim->nodes.front()));
   std::string from_victim;
   for (const ledger::Institution& institution : institutions) {
-    const std::string config = directory_ + "/nodes/" + institution.name + "/node.toml";
+    const std::string config = node_directory(institution.name) + "/node.toml";
     if (is_victim(institution)) continue;
     TRY(const std::string line, address(institution.nodes.front()));
     from_victim += line;
     TRY(append_peer_addresses(config, to_victim));
   }
-  return append_peer_addresses(directory_ + "/nodes/" + victim_ + "/node.toml", from_victim);
+  return append_peer_addresses(node_directory(victim_) + "/node.toml", from_victim);
 }
 
 void Cluster::inflict() {
@@ -374,9 +373,9 @@ void Cluster::inflict() {
 }
 
 Result<void> Cluster::spawn(const std::string& name) {
-  const std::string config = directory_ + "/nodes/" + name + "/node.toml";
-  TRY(const pid_t pid, spawn_process({node_program_, "--config", config},
-                                     directory_ + "/nodes/" + name + "/output"));
+  const std::string config = node_directory(name) + "/node.toml";
+  TRY(const pid_t pid,
+      spawn_process({node_program_, "--config", config}, node_directory(name) + "/output"));
   processes_.push_back({.name = name, .pid = pid});
   return ok();
 }
@@ -390,7 +389,7 @@ Result<void> Cluster::wait_ready(const std::string& name) const {
     const auto answer = client.request("GET", "/readyz");
     if (answer && answer->status == 200) return ok();
     if (std::chrono::steady_clock::now() > deadline) {
-      const std::string node = directory_ + "/nodes/" + name;
+      const std::string node = node_directory(name);
       return fail(Errc::io_failed,
                   name + " does not answer; " +
                       (is_own_ ? "see " + node + "/output"
@@ -406,8 +405,8 @@ std::string Cluster::profile(const std::string& holder) const {
   return directory_ + "/profiles/" + holder + ".json";
 }
 
-std::string Cluster::data_directory(const std::string& name) const {
-  return directory_ + "/nodes/" + name + "/data";
+std::string Cluster::node_directory(const std::string& name) const {
+  return directory_ + "/nodes/" + name;
 }
 
 Result<std::vector<NodeFigures>> Cluster::figures() {
@@ -425,7 +424,7 @@ Result<std::vector<NodeFigures>> Cluster::figures() {
       }
       figures.cpu_s = cpu_seconds(fmt::format("/proc/{}/stat", process.pid));
       figures.thread_cpu_s = thread_cpu_seconds(process.pid);
-      figures.disk_bytes = bytes_under(data_directory(process.name));
+      figures.disk_bytes = bytes_under(node_directory(process.name) + "/data");
     }
     TRY(const nlohmann::json answer, process.client->request_json("GET", "/v1/status"));
     figures.log_syncs = answer.value("log_syncs", std::uint64_t{0});
@@ -455,14 +454,14 @@ Result<std::uint64_t> Cluster::compact() const {
   ASSERT(processes_.empty());
   std::uint64_t out = 0;
   for (const std::string& name : names_) {
-    const std::string node = directory_ + "/nodes/" + name;
+    const std::string node = node_directory(name);
     TRY(const pid_t pid,
         spawn_process({node_program_, "--compact", "--config", node + "/node.toml"},
                       node + "/output"));
     int status = 0;
     ::waitpid(pid, &status, 0);
     if (status != 0) return fail(Errc::io_failed, "--compact failed; see " + node + "/output");
-    out += bytes_under(data_directory(name));
+    out += bytes_under(node_directory(name) + "/data");
   }
   return out;
 }

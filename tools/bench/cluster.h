@@ -16,9 +16,6 @@
 
 namespace baolian::bench {
 
-/// How long a caller waits for the answer to one request.
-inline constexpr std::uint32_t kRequestTimeoutMs = 60'000;
-
 /// What the operating system says of a node's process, as far as it runs on this machine, and what
 /// the node says itself.
 struct NodeFigures {
@@ -104,11 +101,11 @@ class Cluster {
   Result<void> init(const Settings& settings);
   Result<void> read_network(const std::string& genesis_file);
   Result<void> find_names();
-  Result<void> count_departments();
+  void count_departments();
   Result<void> spawn(const std::string& name);
   Result<void> connect(Process& process) const;
   Result<void> wait_ready(const std::string& name) const;
-  std::string data_directory(const std::string& name) const;
+  std::string node_directory(const std::string& name) const;
   Result<void> read_parties();
   Result<void> choose_victim();
   Result<void> route_through_delay_line();

@@ -60,9 +60,7 @@ Result<Tally> Crew::run(Work& work, const std::function<void()>& watch) {
   }
   for (std::thread& thread : threads) thread.join();
   if (is_interrupted()) return fail(Errc::closed, "interrupted");
-  for (const Result<void>& result : results) {
-    if (!result) return result.error();
-  }
+  for (const Result<void>& result : results) TRY(result);
   return std::move(tally_);
 }
 

@@ -73,13 +73,16 @@ class Crew {
   /// No call is begun from now on. What was begun is brought to its end.
   void end() { is_ended_ = true; }
 
-  std::size_t clients() const { return pace_.clients; }
   /// When the next call is to go out, in an open loop after having waited for it; none at the end.
   std::optional<std::uint64_t> next_due_us();
   /// Since run() began.
   std::uint64_t elapsed_us() const;
-  /// So many operations more are certified.
-  void count(std::uint64_t operations) { certified_ += operations; }
+  /// What was due then is certified now: `operations`, of which so many were `applied`.
+  void count(Tally& tally, std::uint64_t due_us, std::uint32_t operations, std::uint64_t applied) {
+    tally.applied += applied;
+    tally.samples.push_back({due_us, elapsed_us(), operations});
+    certified_ += applied;
+  }
   /// Certified operations so far.
   std::uint64_t certified() const { return certified_; }
 

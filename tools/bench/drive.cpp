@@ -7,8 +7,8 @@
 #include <map>
 #include <thread>
 
+#include "bench/caller.h"
 #include "bench/interruption.h"
-#include "crypto/keystore.h"
 
 namespace baolian::bench {
 namespace {
@@ -20,13 +20,6 @@ constexpr std::uint64_t kAgainUs = 20'000;
 constexpr std::uint64_t kAgainMaxUs = 1'000'000;
 /// A call whose outcome is not known after this is given up, and the drive has failed.
 constexpr std::uint64_t kGiveUpUs = 120'000'000;
-
-Result<std::unique_ptr<const crypto::Signer>> load_signer(const cli::Profile& profile) {
-  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
-  TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
-  TRY(const crypto::Secret* seed, keys.require("member"));
-  return std::unique_ptr<const crypto::Signer>(crypto::make_ed25519_signer(*seed));
-}
 
 /// Above those of any run before on the same network, whose nonces count transactions from the
 /// microsecond at which it began.
@@ -144,11 +137,9 @@ void Drive::note(const node::TransactionOutcome& outcome, Client& client,
   }
   sent.script->certified(sent.tx_id);
   if (!sent.is_last) return;
-  tally.applied += applied;
-  tally.samples.push_back({client.due_us, client.crew.elapsed_us(), sent.operations});
+  client.crew.count(tally, client.due_us, sent.operations, applied);
   tally.places.push_back(
       {department(client.number, client.hospital).node, outcome.height, outcome.leaf});
-  client.crew.count(applied);
 }
 
 /// Sends a call until the fate of each transaction is known. False if it was given up.
@@ -156,13 +147,7 @@ bool Drive::send_until_known(Client& client, std::vector<Outgoing> call) const {
   static const net::HttpHeaders kHeaders = {{"Content-Type", "application/octet-stream"}};
   const cli::Profile& profile = department(client.number, client.hospital).profile;
   net::HttpsClient& connection =
-      client.connections
-          .try_emplace(client.hospital,
-                       net::HttpsClientConfig{.host = profile.host,
-                                              .port = profile.port,
-                                              .certificate_fingerprint = profile.fingerprint,
-                                              .request_timeout_ms = kRequestTimeoutMs})
-          .first->second;
+      client.connections.try_emplace(client.hospital, connection_of(profile)).first->second;
   Tally& tally = client.tally;
   const std::uint64_t give_up_us = client.crew.elapsed_us() + kGiveUpUs;
   for (std::uint64_t again_us = kAgainUs;; again_us = std::min(again_us * 2, kAgainMaxUs)) {

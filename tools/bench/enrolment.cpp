@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "cli/client.h"
 #include "contracts/calendar.h"
@@ -35,22 +34,7 @@ constexpr std::string_view kProduct = R"({
   "liabilities": [{"id": 1, "name": {"zh": "住院医疗费用", "en": "inpatient expenses"},
                    "decider": "engine", "base": "whole_bill", "group": 1, "limit": "10000.00",
                    "covered": [], "not_covered": []}],
-  "excluded_diagnoses": [],
-  "provenance": [
-    {"path": "currency", "kind": "assumed", "source": "of the load generator"},
-    {"path": "cover_basis", "kind": "assumed", "source": "of the load generator"},
-    {"path": "authorization", "kind": "assumed", "source": "of the load generator"},
-    {"path": "payer_rank", "kind": "assumed", "source": "of the load generator"},
-    {"path": "premium_sources", "kind": "assumed", "source": "of the load generator"},
-    {"path": "from", "kind": "assumed", "source": "of the load generator"},
-    {"path": "to", "kind": "assumed", "source": "of the load generator"},
-    {"path": "waiting_days", "kind": "assumed", "source": "of the load generator"},
-    {"path": "rounding", "kind": "assumed", "source": "of the load generator"},
-    {"path": "total_limit", "kind": "assumed", "source": "of the load generator"},
-    {"path": "groups", "kind": "assumed", "source": "of the load generator"},
-    {"path": "liabilities", "kind": "assumed", "source": "of the load generator"},
-    {"path": "excluded_diagnoses", "kind": "assumed", "source": "of the load generator"}
-  ]
+  "excluded_diagnoses": []
 })";
 
 }  // namespace
@@ -81,6 +65,12 @@ Result<void> publish_product(Insurer& insurer) {
   json terms = json::parse(kProduct);
   terms["from"] = contracts::civil_date_text(insurer.today);
   terms["to"] = contracts::civil_date_text(insurer.today + kCoverDays);
+  for (const char* path :
+       {"currency", "cover_basis", "authorization", "payer_rank", "premium_sources", "from", "to",
+        "waiting_days", "rounding", "total_limit", "groups", "liabilities", "excluded_diagnoses"}) {
+    terms["provenance"].push_back(
+        {{"path", path}, {"kind", "assumed"}, {"source", "of the load generator"}});
+  }
   TRY(const contracts::Product product, input::read_product_json(terms.dump()));
   const json body = {{"content_base64", crypto::base64_encode(contracts::encode_product(product))},
                      {"version", 1},
@@ -176,28 +166,15 @@ Result<void> Enrolment::run_client(Crew& crew, std::size_t number, Tally& tally)
     if (!due_us) break;
     const std::string body = persons_.enrolment(insurer, next, count).dump();
     next += count;
-    while (true) {
-      const auto answer = caller.request("POST", "/v1/policies", body);
-      if (answer && answer->is_ok()) {
-        const bool is_whole = answer->body.value("attested", false) &&
-                              answer->body.value("policies", json::array()).size() == count;
-        if (!is_whole) return fail(Errc::rejected, "not attested: " + answer->body.dump());
-        tally.applied += count;
-        tally.samples.push_back({*due_us, crew.elapsed_us(), static_cast<std::uint32_t>(count)});
-        tally.places.push_back({insurer.adjuster.node, Height{answer->body["height"]},
-                                answer->body["leaf"].get<std::uint32_t>()});
-        crew.count(count);
-        break;
-      }
-      tally.problem = answer ? answer->problem() : answer.error().context;
-      if (answer && !answer->is_busy()) {
-        ++tally.dropped;
-        break;
-      }
-      ++(answer ? tally.busy : tally.sent_again);
-      if (crew.elapsed_us() > *due_us + kEnrolGiveUpUs) return fail(Errc::timed_out, tally.problem);
-      std::this_thread::sleep_for(kEnrolAgainAfter);
-    }
+    TRY(const auto answer,
+        caller.post("/v1/policies", body, crew, *due_us + kEnrolGiveUpUs, kEnrolAgainAfter, tally));
+    if (!answer) continue;
+    const bool is_whole = answer->body.value("attested", false) &&
+                          answer->body.value("policies", json::array()).size() == count;
+    if (!is_whole) return fail(Errc::rejected, "not attested: " + answer->body.dump());
+    crew.count(tally, *due_us, static_cast<std::uint32_t>(count), count);
+    tally.places.push_back({insurer.adjuster.node, Height{answer->body["height"]},
+                            answer->body["leaf"].get<std::uint32_t>()});
   }
   return ok();
 }

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "bench/rounded.h"
 #include "crypto/base64.h"
@@ -73,27 +72,15 @@ Result<void> Gateway::read_one(Crew& crew, Caller& caller, std::size_t hospital,
   const auto& records = records_[hospital];
   const std::string target = "/v1/records/" + records[number % records.size()] + "/read";
   const std::string body = json{{"purpose", "TREAT"}, {"request_id", new_request_id()}}.dump();
-  while (true) {
-    const auto answer = caller.request("POST", target, body);
-    if (answer && answer->is_ok()) {
-      const json& receipt = answer->body;
-      ++tally.applied;
-      tally.samples.push_back({due_us, crew.elapsed_us(), 1});
-      tally.places.push_back({doctors_[hospital].node, Height{receipt.at("height")},
-                              receipt.at("leaf").get<std::uint32_t>()});
-      crew.count(1);
-      note(receipt);
-      return number % kRepeatEvery == 0 ? repeat(caller, target, body, receipt) : ok();
-    }
-    tally.problem = answer ? answer->problem() : answer.error().context;
-    if (answer && !answer->is_busy()) {
-      ++tally.dropped;
-      return ok();
-    }
-    ++(answer ? tally.busy : tally.sent_again);
-    if (crew.elapsed_us() > due_us + kPostGiveUpUs) return fail(Errc::timed_out, tally.problem);
-    std::this_thread::sleep_for(kPostAgainAfter);
-  }
+  TRY(const auto answer,
+      caller.post(target, body, crew, due_us + kPostGiveUpUs, kPostAgainAfter, tally));
+  if (!answer) return ok();
+  const json& receipt = answer->body;
+  crew.count(tally, due_us, 1, 1);
+  tally.places.push_back({doctors_[hospital].node, Height{receipt.at("height")},
+                          receipt.at("leaf").get<std::uint32_t>()});
+  note(receipt);
+  return number % kRepeatEvery == 0 ? repeat(caller, target, body, receipt) : ok();
 }
 
 Result<void> Gateway::run_client(Crew& crew, std::size_t number, Tally& tally) {

@@ -52,9 +52,7 @@ class Queries final : public Work {
       if (!answer.is_ok() || !answer.body.contains("entries")) {
         return fail(Errc::rejected, "a question was not answered: " + answer.problem());
       }
-      ++tally.applied;
-      tally.samples.push_back({*due_us, crew.elapsed_us(), 1});
-      crew.count(1);
+      crew.count(tally, *due_us, 1, 1);
     }
     return ok();
   }
@@ -66,11 +64,7 @@ class Queries final : public Work {
 };
 
 Result<json> query_rate(const Settings& settings, const Cluster& cluster, const Records& records) {
-  std::vector<Holder> auditors;
-  for (const std::string& hospital : cluster.hospitals()) {
-    TRY(Holder auditor, load_holder(cluster, hospital, "compliance"));
-    auditors.push_back(std::move(auditor));
-  }
+  TRY(const std::vector<Holder> auditors, load_hospitals(cluster, "compliance"));
   Queries queries(auditors, records, settings.seed);
   Crew crew({.clients = settings.clients});
   const std::uint64_t seconds = std::min(settings.duration_s, kQueryS);

@@ -8,8 +8,7 @@ namespace baolian::bench {
 
 /// One load and what it showed.
 struct CurvePoint {
-  double wanted_per_s = 0;  ///< the load offered
-  double ops_per_s = 0;     ///< certified
+  double ops_per_s = 0;  ///< certified
   double p50_ms = 0;
   double p99_ms = 0;
 };

@@ -53,25 +53,20 @@ Result<std::uint64_t> prepare(const Settings& settings, const Cluster& cluster,
   std::vector<std::atomic<std::uint64_t>> next_record(records.hospital_count());
   for (std::size_t i = 0; i < next_record.size(); ++i) next_record[i] = i;
   const std::uint64_t step = kOperationsPerTx * records.hospital_count();
-  TRY(std::uint64_t operations, send_all(
-                                    departments,
-                                    [&](std::size_t hospital) {
-                                      return records.registrations(
-                                          hospital, next_record[hospital].fetch_add(step),
-                                          kOperationsPerTx);
-                                    },
-                                    records.record_count(), "registering records", settings.seed));
+  const auto registrations = [&](std::size_t hospital) {
+    return records.registrations(hospital, next_record[hospital].fetch_add(step), kOperationsPerTx);
+  };
+  TRY(std::uint64_t operations, send_all(departments, registrations, records.record_count(),
+                                         "registering records", settings.seed));
   if (!needs_consents(settings.workload)) return operations;
 
   TRY(auto attestor, load_attestor(cluster));
   std::atomic<std::uint64_t> next_consent = 0;
+  const auto next = [&](std::size_t) {
+    return records.consents(next_consent.fetch_add(kOperationsPerTx), kOperationsPerTx);
+  };
   TRY(const std::uint64_t consents,
-      send_all(
-          attestor,
-          [&](std::size_t) {
-            return records.consents(next_consent.fetch_add(kOperationsPerTx), kOperationsPerTx);
-          },
-          records.consent_count(), "giving consents", settings.seed));
+      send_all(attestor, next, records.consent_count(), "giving consents", settings.seed));
   return operations + consents;
 }
 

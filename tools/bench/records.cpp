@@ -19,13 +19,9 @@ Id random_id(Prng& prng) {
   return out;
 }
 
-bool has_role(const ledger::Member& member, ledger::Role role) {
-  return std::find(member.roles.begin(), member.roles.end(), role) != member.roles.end();
-}
-
 MemberId member_with(const ledger::Institution& institution, ledger::Role role) {
   for (const ledger::Member& member : institution.members) {
-    if (has_role(member, role)) return member.id;
+    if (std::ranges::count(member.roles, role) > 0) return member.id;
   }
   ASSERT(false);
   return {};

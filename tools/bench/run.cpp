@@ -221,15 +221,6 @@ double calls_per_s(const Settings& settings, const Site& site) {
   return settings.rate_per_s / static_cast<double>(settings.ops_per_tx * settings.tx_per_call);
 }
 
-std::unique_ptr<Drive> make_drive(const Settings& settings, Site& site) {
-  return std::make_unique<Drive>(
-      site.departments, settings.tx_per_call,
-      [&](std::size_t hospital) {
-        return make_script(settings.workload, *site.records, hospital, settings.ops_per_tx);
-      },
-      settings.seed);
-}
-
 Result<Measured> measure(const Settings& settings, Site& site) {
   Measured out;
   Crew crew({.clients = settings.clients, .calls_per_s = calls_per_s(settings, site)});
@@ -239,11 +230,12 @@ Result<Measured> measure(const Settings& settings, Site& site) {
     background.emplace(settings, *site.records, site.departments);
     background->start();
   }
-  if (site.api_work != nullptr) {
-    TRY(out.tally, crew.run(*site.api_work, [&] { watch.look(); }));
-  } else {
-    TRY(out.tally, crew.run(*make_drive(settings, site), [&] { watch.look(); }));
-  }
+  const auto script = [&](std::size_t hospital) {
+    return make_script(settings.workload, *site.records, hospital, settings.ops_per_tx);
+  };
+  Drive drive(site.departments, settings.tx_per_call, script, settings.seed);
+  Work& work = site.api_work != nullptr ? static_cast<Work&>(*site.api_work) : drive;
+  TRY(out.tally, crew.run(work, [&] { watch.look(); }));
   if (background) {
     TRY(out.background, background->finish());
   }
@@ -339,7 +331,7 @@ Result<nlohmann::json> measure_all(Settings settings, Site& site, const Measured
       site.api_work->describe(figures, measured.from_us, measured.to_us);
     }
     if (first.is_null()) first = figures;
-    points.push_back({load.rate_per_s, figures["ops_per_s"], figures["p50_ms"], figures["p99_ms"]});
+    points.push_back({figures["ops_per_s"], figures["p50_ms"], figures["p99_ms"]});
     lines.push_back(line_of(load, figures, first));
     if (top.is_null() || (is_curve && figures["ops_per_s"] > top["ops_per_s"])) top = figures;
   }

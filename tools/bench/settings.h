@@ -15,17 +15,8 @@ namespace baolian::bench {
 enum class Fault : std::uint8_t { none, backup_dead, backup_slow, primary_slow };
 inline constexpr std::array kFaults = {Fault::backup_dead, Fault::backup_slow, Fault::primary_slow};
 constexpr std::string_view fault_name(Fault fault) {
-  switch (fault) {
-    case Fault::none:
-      return "none";
-    case Fault::backup_dead:
-      return "backup-dead";
-    case Fault::backup_slow:
-      return "backup-slow";
-    case Fault::primary_slow:
-      return "primary-slow";
-  }
-  return "";
+  constexpr std::array kNames = {"none", "backup-dead", "backup-slow", "primary-slow"};
+  return kNames[static_cast<std::size_t>(fault)];
 }
 inline bool is_slow(Fault fault) {
   return fault == Fault::backup_slow || fault == Fault::primary_slow;

@@ -8,11 +8,11 @@
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
-#include <map>
 #include <string>
 #include <vector>
 
 #include "core/codec.h"
+#include "core/file.h"
 #include "sim/coverage_counter_list.h"
 
 namespace baolian::sim_program {
@@ -31,7 +31,6 @@ struct Outcome {
   std::uint64_t operations = 0;
   std::uint64_t submitted_ms = 0;
   std::uint64_t real_us = 0;
-  std::uint64_t messages = 0;
   std::string text;
   std::vector<std::uint64_t> coverage_counters;
   std::vector<std::uint64_t> costs;
@@ -43,7 +42,6 @@ struct Outcome {
       FIELD(operations, "applied operations"),
       FIELD(submitted_ms, "time with load"),
       FIELD(real_us, "processor time"),
-      FIELD(messages, "on the network"),
       FIELD(text, at_most(1U << 20), "for people"),
       FIELD(coverage_counters, at_most(1024), "counts of probes"),
       FIELD(costs, at_most(1024), "see flat()"),
@@ -145,7 +143,6 @@ Outcome run_one(const RunOptions& options, std::uint64_t number) {
   out.virtual_ms = report.virtual_ms;
   out.submitted_ms = std::min(report.virtual_ms, config.safety_ms);
   out.steps = report.steps;
-  out.messages = report.messages;
   out.operations = report.applied_operations;
   out.text = text_of(options, number, report);
   if (config.counts_costs) out.costs = flat(report.costs);
@@ -155,16 +152,7 @@ Outcome run_one(const RunOptions& options, std::uint64_t number) {
   return out;
 }
 
-void write_all(int file, const Bytes& bytes) {
-  for (std::size_t at = 0; at < bytes.size();) {
-    const ssize_t wrote = ::write(file, bytes.data() + at, bytes.size() - at);
-    if (wrote < 0 && errno == EINTR) continue;
-    if (wrote <= 0) return;
-    at += static_cast<std::size_t>(wrote);
-  }
-}
-
-Bytes read_all(int file) {
+Bytes read_pipe(int file) {
   Bytes out;
   std::uint8_t buffer[4096];
   while (true) {
@@ -175,31 +163,19 @@ Bytes read_all(int file) {
   }
 }
 
-struct Totals {
-  std::uint64_t runs = 0;
-  std::uint64_t violations = 0;
-  std::uint64_t virtual_ms = 0;
-  std::uint64_t submitted_ms = 0;
-  std::uint64_t operations = 0;
-  std::uint64_t steps = 0;
-  std::uint64_t messages = 0;
-  std::uint64_t real_us = 0;
-  std::vector<std::uint64_t> coverage_counters =
-      std::vector<std::uint64_t>(static_cast<std::size_t>(CoverageCounter::kCount));
-  std::vector<std::uint64_t> costs;
-};
-
 // One child a seed: an ASSERT ends that seed alone, and memory is given back whole.
 class Runs {
  public:
-  explicit Runs(const RunOptions& options) : options_(options) {}
+  explicit Runs(const RunOptions& options) : options_(options) {
+    totals_.coverage_counters.resize(static_cast<std::size_t>(CoverageCounter::kCount));
+  }
 
   int run() {
     const auto begin = std::chrono::steady_clock::now();
     const std::uint64_t end = options_.seeds.first + options_.seeds.count;
     std::uint64_t next = options_.seeds.first;
     while (next < end || !children_.empty()) {
-      const bool stops = options_.stop_at_first && totals_.violations > 0;
+      const bool stops = options_.stop_at_first && violations_ > 0;
       if (stops && children_.empty()) break;
       if (!stops && next < end && children_.size() < options_.jobs) {
         start(next++);
@@ -229,7 +205,7 @@ class Runs {
     const pid_t process = ::fork();
     if (process == 0) {
       ::close(ends[0]);
-      write_all(ends[1], encode(run_one(options_, number)));
+      files::write_all(ends[1], encode(run_one(options_, number)));
       ::_exit(0);
     }
     ::close(ends[1]);
@@ -245,7 +221,7 @@ class Runs {
     if (children_.empty()) return;
     const Child child = children_.front();
     children_.erase(children_.begin());
-    const auto outcome = decode<Outcome>(read_all(child.pipe));
+    const auto outcome = decode<Outcome>(read_pipe(child.pipe));
     ::close(child.pipe);
     int status = 0;
     while (::waitpid(child.process, &status, 0) < 0 && errno == EINTR) {
@@ -262,18 +238,14 @@ class Runs {
   }
 
   void take(const Outcome& outcome) {
-    ++totals_.runs;
-    totals_.violations += outcome.violated ? 1U : 0U;
+    ++runs_;
+    violations_ += outcome.violated ? 1U : 0U;
     totals_.virtual_ms += outcome.virtual_ms;
     totals_.submitted_ms += outcome.submitted_ms;
     totals_.operations += outcome.operations;
     totals_.steps += outcome.steps;
-    totals_.messages += outcome.messages;
     totals_.real_us += outcome.real_us;
-    for (std::size_t i = 0;
-         i < outcome.coverage_counters.size() && i < totals_.coverage_counters.size(); ++i) {
-      totals_.coverage_counters[i] += outcome.coverage_counters[i];
-    }
+    add_up(totals_.coverage_counters, outcome.coverage_counters);
     add_up(totals_.costs, outcome.costs);
     if (options_.quiet && !outcome.violated) return;
     clear_progress();
@@ -284,12 +256,9 @@ class Runs {
   void show_progress() {
     if (options_.seeds.count < 20 || ::isatty(STDERR_FILENO) == 0) return;
     constexpr std::uint64_t kWidth = 40;
-    const std::uint64_t filled = totals_.runs * kWidth / options_.seeds.count;
-    std::fputs(
-        fmt::format("\r[{:#<{}}{:.<{}}] {}/{} {}s, {} violations ", "", filled, "", kWidth - filled,
-                    totals_.runs, options_.seeds.count, numbered(options_), totals_.violations)
-            .c_str(),
-        stderr);
+    const std::uint64_t filled = runs_ * kWidth / options_.seeds.count;
+    fmt::print(stderr, "\r[{:#<{}}{:.<{}}] {}/{} {}s, {} violations ", "", filled, "",
+               kWidth - filled, runs_, options_.seeds.count, numbered(options_), violations_);
     std::fflush(stderr);
     progress_shown_ = true;
   }
@@ -314,24 +283,24 @@ class Runs {
     const double processor_seconds = static_cast<double>(totals_.real_us) / 1e6;
     const double virtual_seconds = static_cast<double>(totals_.virtual_ms) / 1e3;
     const double load_seconds = static_cast<double>(totals_.submitted_ms) / 1e3;
-    std::fputs(
-        fmt::format("{} {}s, {:.2f} simulated hours, {} violations, probes hit {}/{}, {} steps, "
-                    "{:.1f} operations/s, {:.1f} s, simulated:real {:.0f}:1 per core\n",
-                    totals_.runs, numbered(options_), virtual_seconds / 3600, totals_.violations,
-                    hit, wanted.size(), totals_.steps,
-                    load_seconds > 0 ? static_cast<double>(totals_.operations) / load_seconds : 0,
-                    real_seconds, processor_seconds > 0 ? virtual_seconds / processor_seconds : 0)
-            .c_str(),
-        stdout);
+    fmt::print(
+        "{} {}s, {:.2f} simulated hours, {} violations, probes hit {}/{}, {} steps, "
+        "{:.1f} operations/s, {:.1f} s, simulated:real {:.0f}:1 per core\n",
+        runs_, numbered(options_), virtual_seconds / 3600, violations_, hit, wanted.size(),
+        totals_.steps,
+        load_seconds > 0 ? static_cast<double>(totals_.operations) / load_seconds : 0, real_seconds,
+        processor_seconds > 0 ? virtual_seconds / processor_seconds : 0);
     if (options_.config.counts_costs) {
       std::fputs(costs_text(totals_.costs, options_.config.validators).c_str(), stdout);
     }
-    if (totals_.violations > 0) return 1;
+    if (violations_ > 0) return 1;
     return options_.require_probes && !missed.empty() ? 1 : 0;
   }
 
   const RunOptions& options_;
-  Totals totals_;
+  std::uint64_t runs_ = 0;
+  std::uint64_t violations_ = 0;
+  Outcome totals_;  // figures of all runs
   std::vector<Child> children_;
   bool progress_shown_ = false;
 };

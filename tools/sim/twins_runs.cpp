@@ -34,21 +34,22 @@ void on_abort(int) {
   std::signal(SIGABRT, SIG_DFL);
 }
 
-std::string command_of(const TwinsOptions& options, std::uint64_t number) {
+std::string command_of(const sim::TwinsConfig& config, std::uint64_t number) {
   return fmt::format("baolian-sim --twins --first-seed {} --seeds 1 --nodes {} --rounds {}{}",
-                     number, options.config.validators, options.config.rounds,
-                     options.config.draws_losses ? " --losses" : "");
+                     number, config.validators, config.rounds,
+                     config.draws_losses ? " --losses" : "");
 }
 
-TwinsTotals play_range(const TwinsOptions& options, std::uint64_t first, std::uint64_t step) {
+TwinsTotals play_range(const sim::TwinsConfig& config, const RunOptions& options,
+                       std::uint64_t first, std::uint64_t step) {
   std::signal(SIGABRT, on_abort);
   TwinsTotals out;
-  const std::uint64_t all = sim::twins_scenarios(options.config);
-  const std::uint64_t end = options.first + options.count;
+  const std::uint64_t all = sim::twins_scenarios(config);
+  const std::uint64_t end = options.seeds.first + options.seeds.count;
   for (std::uint64_t number = first; number < end && number < all; number += step) {
     playing = number;
-    const sim::TwinsScenario scenario = sim::twins_scenario(options.config, number);
-    const sim::TwinsReport report = sim::play_twins(options.config, scenario);
+    const sim::TwinsScenario scenario = sim::twins_scenario(config, number);
+    const sim::TwinsReport report = sim::play_twins(config, scenario);
     ++out.scenarios;
     out.messages += report.messages;
     if (report.view > 0) ++out.changed_view;
@@ -58,7 +59,7 @@ TwinsTotals play_range(const TwinsOptions& options, std::uint64_t first, std::ui
     if (!report.violation) continue;
     ++out.violations;
     fmt::print("scenario {} VIOLATION\n  {}\n  {}\n  repeat: {}\n", number, *report.violation,
-               sim::describe(scenario), command_of(options, number));
+               sim::describe(scenario), command_of(config, number));
     std::fflush(stdout);
     if (options.stop_at_first) break;
   }
@@ -76,7 +77,7 @@ void add(TwinsTotals& sum, const TwinsTotals& one) {
 }
 
 // One child a job; each plays every jobs-th scenario and tells its totals through a pipe.
-TwinsTotals play_in_children(const TwinsOptions& options) {
+TwinsTotals play_in_children(const sim::TwinsConfig& config, const RunOptions& options) {
   struct Child {
     pid_t process = 0;
     int pipe = -1;
@@ -87,7 +88,8 @@ TwinsTotals play_in_children(const TwinsOptions& options) {
     if (::pipe(ends) != 0) break;
     const pid_t process = ::fork();
     if (process == 0) {
-      const TwinsTotals totals = play_range(options, options.first + job, options.jobs);
+      const TwinsTotals totals =
+          play_range(config, options, options.seeds.first + job, options.jobs);
       const bool told = ::write(ends[1], &totals, sizeof totals) == sizeof totals;
       std::_Exit(told ? 0 : 1);
     }
@@ -108,20 +110,19 @@ TwinsTotals play_in_children(const TwinsOptions& options) {
 
 }  // namespace
 
-int run_twins(const TwinsOptions& options) {
+int run_twins(const sim::TwinsConfig& config, const RunOptions& options) {
   const auto begin = std::chrono::steady_clock::now();
   std::fflush(stdout);
-  const TwinsTotals totals = play_in_children(options);
+  const TwinsTotals totals = play_in_children(config, options);
   const double seconds =
       std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   fmt::print(
       "{} twins scenarios of {} (n = {}, {} rounds), {} violations; {} changed the view, {} "
       "executed, {} found the twins out; highest view {}, {} messages, {:.1f} s, {:.0f} "
       "scenarios/s\n",
-      totals.scenarios, sim::twins_scenarios(options.config), options.config.validators,
-      options.config.rounds, totals.violations, totals.changed_view, totals.decided,
-      totals.found_out, totals.highest_view, totals.messages, seconds,
-      static_cast<double>(totals.scenarios) / std::max(seconds, 0.001));
+      totals.scenarios, sim::twins_scenarios(config), config.validators, config.rounds,
+      totals.violations, totals.changed_view, totals.decided, totals.found_out, totals.highest_view,
+      totals.messages, seconds, static_cast<double>(totals.scenarios) / std::max(seconds, 0.001));
   return totals.violations == 0 ? 0 : 1;
 }
 
