@@ -32,7 +32,8 @@ def paid_fen(net, claim):
 
 
 def review(net, who, claim, verdict, *options):
-    return net.cli(who, "claim", "review", claim, "--verdict", verdict, "--reason", f"to {verdict}", *options)
+    return net.cli(who, "claim", "review", claim, "--verdict", verdict, "--reason", f"to {verdict}", *options,
+                   *(["--pay-nothing"] if verdict == "decline" and not options else []))
 
 
 def sign(net, who, claim, proposal):

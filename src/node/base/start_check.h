@@ -20,11 +20,10 @@ std::optional<int> running_process(const Config& config);
 Result<void> check_machine(const Config& config);
 
 /// Checks what Node::start() requires, for `baoliand --check-config`. If this node is already
-/// running, disk, consensus log and ports are not checked, because the running process uses them.
-/// Addresses always are.
+/// running, disk and ports are not checked, because the running process uses them. Addresses always
+/// are.
 /// Returns: the errors of load_genesis(), of the keystore and of the keys; Errc::config_invalid for
-/// an address on which this machine cannot listen; Errc::log_corrupt for a validator that lost its
-/// consensus log; Errc::io_failed as check_machine().
+/// an address on which this machine cannot listen; Errc::io_failed as check_machine().
 Result<void> check_start(const Config& config, const crypto::Secret& passphrase);
 
 }  // namespace baolian::node
