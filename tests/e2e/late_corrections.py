@@ -11,7 +11,7 @@ import join
 import network
 from network import bundles
 
-PERSON, OTHER = "999999198504040046", "999999198806150011"
+PERSON, OTHER, MISTAKEN = "999999198504040046", "999999198806150011", "999999199005050058"
 INSURER, ADJUSTER, REGISTRAR = "insurer-a", "insurer-a-adjuster", "hospital-a-registrar"
 SNAPSHOT_HEIGHTS = 8
 
@@ -143,13 +143,11 @@ def correction_taken_back(net):
     network.wait_for("the case is open again", 30, lambda: claim in cases(net))
 
 
-def correction_that_the_hospital_lost(net, product):
+def correction_that_the_hospital_lost(net, policy):
     """The chain still shows that there was one. So the hospital's list names the gap, and it withholds the bill. Of a
     correction before the decision the chain also shows the person."""
-    mistaken = "999999199005050058"
-    policy = net.enrol([mistaken], product=product)[0]
     net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason", "抽查")
-    early = report(net, 901, "L-901", amount=700.0, person=mistaken)
+    early = report(net, 901, "L-901", amount=700.0, person=MISTAKEN)
     network.wait_for("an adjuster has it", 30, lambda: early["claims"][0]["claim"] in cases(net))
     first = report(net, 900, "L-900")
     network.wait_for("it is paid", 30, lambda: net.cli(ADJUSTER, "claim", "show", first["claims"][0]["claim"])["state"] in ("paid", "closed"))
@@ -178,7 +176,7 @@ def test(make, _):
     terms = bundles.product("full-indemnity")
     terms["groups"][0]["tiers"][0]["ratio"] = "0.8"  # a letter is owed for what is not paid
     product = net.publish(terms)
-    net.enrol([PERSON, OTHER], product=product)
+    policy = net.enrol([MISTAKEN, PERSON, OTHER], product=product)[0]
     late_version_under_another_number(net)
     late_version_with_another_invoice(net)
     copy_before_its_original_in_a_file(net)
@@ -186,7 +184,7 @@ def test(make, _):
     copies_at_the_same_moment(net)
     correction_taken_back(net)
     correction_inside_a_snapshot(net)
-    correction_that_the_hospital_lost(net, product)
+    correction_that_the_hospital_lost(net, policy)
     net.equal_roots()
     print("late versions of a bill are not paid, and their letters stay held after a snapshot")
 

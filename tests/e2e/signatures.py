@@ -12,7 +12,7 @@ from network import bundles
 
 PERSON = "999999198504040046"
 INSURER, HOSPITAL, ADJUSTER, REVIEWER = "insurer-a", "hospital-a", "insurer-a-adjuster", "insurer-a-reviewer"
-LARGE, SMALL = 6000.0, 600.0  # two adjusters sign for the first, one for the second
+LARGE, SMALL = 600.0, 60.0  # two adjusters sign for the first, one for the second
 
 
 def state(net, claim):
@@ -32,8 +32,7 @@ def paid_fen(net, claim):
 
 
 def review(net, who, claim, verdict, *options):
-    return net.cli(who, "claim", "review", claim, "--verdict", verdict, "--reason", f"to {verdict}", *options,
-                   *(["--pay-nothing"] if verdict == "decline" and not options else []))
+    return net.cli(who, "claim", "review", claim, "--verdict", verdict, "--reason", f"to {verdict}", *options)
 
 
 def sign(net, who, claim, proposal):
@@ -75,7 +74,7 @@ def invalid_signature(net):
     status, answer = sign_with_zeros(net, other, second, key)
     network.check(status == 404 and "for this claim" in answer["message"], f"the path of another claim: {status} {answer}")
     network.check(sign(net, REVIEWER, claim, first).get("outcome") == "decided", "the first signature still counts")
-    network.check(paid_fen(net, claim) == [600100], "the accepted bill is paid")
+    network.check(paid_fen(net, claim) == [60100], "the accepted bill is paid")
 
 
 def signatures_while_the_hospital_is_away(net):
@@ -112,7 +111,7 @@ def signature_replaced_during_the_question(net, pool):
         time.sleep(1)
     second.result()
     is_replaced = replacement.result().get("outcome") in ("signed", "decided")
-    network.check(paid_fen(net, claim) == [0 if is_replaced else 600600], f"the payment fits the answer: {replacement.result()}")
+    network.check(paid_fen(net, claim) == [0 if is_replaced else 60600], f"the payment fits the answer: {replacement.result()}")
 
 
 def decision_on_its_way(net, pool):
@@ -130,14 +129,14 @@ def decision_on_its_way(net, pool):
         network.wait_for("another signature is refused", 60,
                          lambda: "cannot be taken back" in sign_with_zeros(net, claim, proposal, key)[1]["message"], every=0.5)
     call.result()
-    network.check(paid_fen(net, claim) == [60700], "the decision that was sent is paid, once")
+    network.check(paid_fen(net, claim) == [6700], "the decision that was sent is paid, once")
 
 
 def test(make, _):
     net = make()
     net.start()
     terms = bundles.product("full-indemnity")
-    terms["person_above"] = "5000.00"
+    terms["person_above"] = "500.00"
     terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
     policy = net.enrol([PERSON], product=net.publish(terms))[0]
     net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason", "抽查")
