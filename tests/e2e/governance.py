@@ -264,9 +264,20 @@ def shorten_transactions(net):
         network.wait_for("the new value holds", 30, lambda: present()["transaction_expiry_max_ms"] == value)  # noqa: B023
 
 
+def warn_of_names_in_use(net, institution):
+    nodes = [one for one in net.cli("hospital-a-security", "gov", "nodes")["nodes"] if one["institution"] != institution]
+    moved, other = nodes[0], nodes[-1]
+    done = net.run(net.programs.cli, "--json", "--profile", net.profile("hospital-a-security"), "gov", "propose", "--rename",
+                   f"{institution[:12]}={other['institution_name']}", "--move-node", f"{moved['node']}={other['address']}")
+    network.check(f"is called {other['institution_name']} already" in done.stderr
+                  and f"is reached at {other['address']} already" in done.stderr, f"two warnings: {done.stderr}")
+    net.cli("hospital-a-security", "gov", "withdraw", json.loads(done.stdout)["proposal"])
+
+
 def rename(net):
     """Lists are found under the new name."""
     institution = net.institution("insurer-b")
+    warn_of_names_in_use(net, institution)
     propose(net, "hospital-a", ("hospital-b", "insurer-a"), "--rename", f"{institution[:12]}=New Name")
     network.wait_for("the chain has the new name", 30, lambda: net.cli(
         "bureau-auditor", "audit", "payouts", "--insurer", "New Name", fine=(0, 1, 2)).get("code") != "not_found")

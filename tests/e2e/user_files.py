@@ -2,6 +2,7 @@
 Invoice resources. Each gives the same result as the plain form, or says why not."""
 
 import json
+import os
 from xml.sax.saxutils import quoteattr
 
 import insured_stays
@@ -60,6 +61,9 @@ def take_codes(net):
                      "--codes", file)
     network.check(answer["attested"], f"a code below two headings: {answer}")
     refuse_names(net, product)
+    reason = os.fsdecode("投诉".encode("gb18030"))
+    refused = net.cli("bureau-auditor", "audit", "person", "--number", number, "--reason", reason, fine=(2,))
+    network.check("is not UTF-8" in refused["message"], f"an argument in another encoding: {refused}")
 
 
 def refuse_names(net, product):

@@ -233,11 +233,42 @@ bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView&
   });
 }
 
+/// The chain accepts them, because it tells institutions and nodes apart by their keys.
+std::vector<std::string> names_and_addresses_in_use(const GovernanceChanges& changes,
+                                                    const GovernanceView& view) {
+  std::vector<std::string> out;
+  const auto check_name = [&](const InstitutionId& id, const std::string& name) {
+    for (const json& row : view.answer.value("institutions", json::array())) {
+      if (exact_text_at(row, "name") != name || exact_text_at(row, "institution") == id.hex()) {
+        continue;
+      }
+      out.push_back(fmt::format("institution {} is called {} already; lists would show both alike",
+                                short_id(row["institution"]), text_at(row, "name")));
+    }
+  };
+  const auto check_address = [&](const std::string& address, const std::optional<PublicKey>& own) {
+    for (const json& row : view.answer.value("nodes", json::array())) {
+      const bool is_own = own && exact_text_at(row, "node") == own->hex();
+      if (is_own || address.empty() || exact_text_at(row, "address") != address) continue;
+      out.push_back(fmt::format("a node of {} is reached at {} already",
+                                text_at(row, "institution_name"), text_at(row, "address")));
+    }
+  };
+  for (const auto& one : changes.added) {
+    check_name(one.id, one.name);
+    for (const ledger::Node& node : one.nodes) check_address(node.address, std::nullopt);
+  }
+  for (const auto& one : changes.changed) check_name(one.id, one.name);
+  for (const auto& one : changes.nodes_added) check_address(one.node.address, one.replaces);
+  for (const auto& one : changes.nodes_changed) check_address(one.address, one.node);
+  return out;
+}
+
 }  // namespace
 
 std::vector<std::string> side_effects(const contracts::GovernanceChanges& changes,
                                       const GovernanceView& view) {
-  std::vector<std::string> out;
+  std::vector<std::string> out = names_and_addresses_in_use(changes, view);
   for (const auto& one : changes.nodes_added) {
     const std::string present = one.replaces ? address_of(*one.replaces, view) : "";
     if (present.empty() || present == one.node.address) continue;

@@ -40,7 +40,7 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
                                   const GovernanceView& view);
 
 /// Effects that are easily overlooked: what an institution that would be removed still has to do,
-/// and addresses that a new key of the same node would take back.
+/// addresses that a new key of the same node would take back, and names and addresses of others.
 std::vector<std::string> side_effects(const contracts::GovernanceChanges& changes,
                                       const GovernanceView& view);
 

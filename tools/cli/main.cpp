@@ -64,6 +64,15 @@ int run(int argc, char** argv) {
     return app.exit(error) == 0 ? 0 : static_cast<int>(baolian::cli::Exit::usage);
   } catch (const std::exception& error) {
     if (std::ferror(stdout) != 0) return static_cast<int>(baolian::cli::Exit::failed);
+    // The JSON library throws at such a text. A file's name may have any encoding, so the
+    // arguments are not checked before.
+    for (int i = 1; i < argc; ++i) {
+      if (baolian::is_utf8(argv[i])) continue;
+      context.failed(baolian::fail(
+          baolian::Errc::bad_argument,
+          "argument " + std::to_string(i) + " is not UTF-8; set the terminal to UTF-8"));
+      return static_cast<int>(context.exit);
+    }
     std::fprintf(stderr, "baolian: unexpected: %s\n", error.what());
     return static_cast<int>(baolian::cli::Exit::failed);
   }

@@ -405,11 +405,11 @@ void add_program_renewal(CLI::App& member_group, Context& context) {
   auto config = std::make_shared<std::string>();
   command->add_option("--config", *config, "the node's configuration")->required();
   command->footer(
-      "Restart the node within ten minutes: then the old keys end.\n"
+      "Restart the node at once: claims wait until then. The old keys end after ten minutes.\n"
       "Example:\n  baolian --profile security.json member renew-programs --config node.toml");
   command->callback([&context, config] {
     show(context, renew_programs(context, *config), [](const json& answer) {
-      fmt::print("{} keys are new. Restart the node within ten minutes.\n",
+      fmt::print("{} keys are new. Restart the node now: claims wait until then.\n",
                  number_at(answer, "renewed"));
     });
   });
