@@ -358,7 +358,7 @@ void Node::State::check_programs() {
 /// node's keys, so nothing else could work. The program starts the node again as soon as the chain
 /// has it.
 void Node::State::follow() {
-  spdlog::info("receiving blocks first: {}", waits_because);
+  spdlog::info("receiving blocks first, up to the one that registers this node's keys");
   said_waiting_ms = steady_ms();
   replica->on_certified([this](Height height) {
     directory->refresh();

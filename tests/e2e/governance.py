@@ -216,6 +216,18 @@ def refuse_harm_of_two(net):
     net.cli("hospital-a-security", "gov", "withdraw", open_proposal(net, "hospital-a"))
 
 
+def suspend_and_reinstate(net):
+    """The node of a suspended institution follows the chain, but no claim can be filed there."""
+    propose(net, "hospital-a", ("hospital-b", "insurer-a"), "--suspend", net.institution("bureau"))
+    network.wait_for("it is not ready", 30, lambda: view.ask(net, "bureau", "/readyz")[0] == 503)
+    told = view.ask(net, "bureau", "/readyz")[1]
+    network.check("is suspended" in told["message"], f"it names the cause: {told}")
+    doctor = net.run(net.programs.cli, "--profile", net.profile("bureau-system"), "node", "doctor", fine=None)
+    network.check(doctor.returncode != 0 and "is suspended" in doctor.stdout, f"and so does the doctor: {doctor}")
+    propose(net, "hospital-a", ("hospital-b", "insurer-a"), "--reinstate", net.institution("bureau"))
+    network.wait_for("it is ready again", 30, lambda: view.ask(net, "bureau", "/readyz")[0] == 200)
+
+
 def flood_of_proposals(net):
     """The others' answer stays small, and has their own proposals."""
     before = net.cli("hospital-a-security", "gov", "list")["proposals"]
@@ -356,6 +368,7 @@ def test(make, options):
     replace_validator_once(net)
     shorten_transactions(net)
     rename(net)
+    suspend_and_reinstate(net)
     renew_programs(net, "hospital-b")
     restart_late(net, insured_there)
     net.cli("hospital-a-security", "gov", "propose", "--parameter", "insurer_pay_ms=86400000", "--reason", WAITING)

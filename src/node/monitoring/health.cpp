@@ -218,6 +218,11 @@ Health judge(const NodeFacts& facts) {
     return {false, "clock", wrong_clock("this machine", clock) + ", so requests are refused",
             "set the clock (NTP)"};
   }
+  if (facts.is_suspended) {
+    return {
+        false, "suspended", "this institution is suspended, so the chain refuses what it signs",
+        "`baolian gov list` has the proposal; the others end it with `gov propose --reinstate`"};
+  }
   if (facts.have_programs_ended) {
     return {false, "replaced_keys", "the keys of this node's programs were replaced",
             "restart the node; if that does not help, run `baolian member renew-programs`"};

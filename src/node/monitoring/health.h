@@ -61,6 +61,7 @@ struct NodeFacts {
   std::uint64_t leaderless_ms = 0;  ///< for how long no leader has been known
   std::string removed_by{};         ///< "proposal ID"; empty if this node was not removed
   bool is_stopped = false;
+  bool is_suspended = false;         ///< the institutions have voted that this one may not sign
   bool have_programs_ended = false;  ///< the chain refuses what this node's programs sign
   bool lacks_keys = false;           ///< a hospital without the keys for pseudonyms
   bool is_joining = false;           ///< fetches a snapshot
@@ -109,7 +110,7 @@ Health judge(const NodeFacts& facts);
 /// Whether the node has all blocks that the network makes, as far as it can tell.
 inline bool follows_chain(const Health& health) {
   return health.is_ready || health.reason == "disk_full" || health.reason == "replaced_keys" ||
-         health.reason == "clock" || health.reason == "no_keys";
+         health.reason == "clock" || health.reason == "no_keys" || health.reason == "suspended";
 }
 
 /// Notices when a node has caught up. On a busy chain a node is nearly always a block behind, so

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "contracts/membership/governance_state.h"
+#include "contracts/membership/membership.h"
 #include "contracts/state_keys.h"
 #include "core/clock.h"
 #include "node/base/services.h"
@@ -161,6 +162,8 @@ NodeFacts Monitor::facts() const {
     out.removed_by = removed_by(chain.state(), parts_.own_key, parts_.config.institution);
   }
   out.is_stopped = status.consensus.stopped || is_stopped_;
+  out.is_suspended = contracts::standing_of(chain.state(), parts_.config.institution) ==
+                     contracts::Standing::suspended;
   out.have_programs_ended = have_programs_ended_;
   out.lacks_keys = lacks_keys_;
   out.is_joining = status.transfer.height.value > 0;
