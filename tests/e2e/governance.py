@@ -279,11 +279,11 @@ def shorten_transactions(net):
 def warn_of_names_in_use(net, institution):
     nodes = [one for one in net.cli("hospital-a-security", "gov", "nodes")["nodes"] if one["institution"] != institution]
     moved, other = nodes[0], nodes[-1]
-    done = net.run(net.programs.cli, "--json", "--profile", net.profile("hospital-a-security"), "gov", "propose", "--rename",
+    done = net.run(net.programs.cli, "--profile", net.profile("hospital-a-security"), "gov", "propose", "--rename",
                    f"{institution[:12]}={other['institution_name']}", "--move-node", f"{moved['node']}={other['address']}")
     network.check(f"is called {other['institution_name']} already" in done.stderr
                   and f"is reached at {other['address']} already" in done.stderr, f"two warnings: {done.stderr}")
-    net.cli("hospital-a-security", "gov", "withdraw", json.loads(done.stdout)["proposal"])
+    net.cli("hospital-a-security", "gov", "withdraw", open_proposal(net, "hospital-a"))
 
 
 def rename(net):

@@ -293,6 +293,13 @@ void add_warnings(const json& status, std::vector<Finding>& out) {
   }
 }
 
+/// The node's own verdict, so that the doctor never passes a node that /readyz refuses.
+Finding examine_readiness(const json& status) {
+  const bool is_ready = status.value("ready", true);
+  return {"claims", is_ready ? "a claim can be filed here now" : text_at(status, "message"),
+          is_ready ? "" : text_at(status, "what_to_do")};
+}
+
 std::vector<Finding> examine(const Context& context) {
   const auto profile = context.profile();
   if (!profile) return {{"profile", profile.error().context, "name a readable profile"}};
@@ -311,7 +318,7 @@ std::vector<Finding> examine(const Context& context) {
   }
   for (auto* const examine_one :
        {examine_voting, examine_quorum, examine_peers, examine_lag, examine_clocks, examine_disk,
-        examine_certificate, examine_versions}) {
+        examine_certificate, examine_versions, examine_readiness}) {
     out.push_back(examine_one(*status));
   }
   add_warnings(*status, out);
