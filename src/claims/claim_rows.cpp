@@ -46,19 +46,15 @@ void add_stay(const StateReader& state, ClaimRows& rows) {
   const ClaimState& claim = rows.claim;
   const auto own = claim.phase == ClaimPhase::opened ? place_of(state, claim) : std::nullopt;
   rows.has_product = own.has_value();
-  ledger::find_row(state, keys::encounter_claims(claim.encounter), [&](const auto& row) {
-    const auto pointer = decode<contracts::ClaimPointer>(row.value);
-    const auto one = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
-    if (!one) return false;
-    rows.is_corrected_too_late |= one->has_flag(contracts::FlagRule::corrected_too_late);
-    if (pointer->claim == rows.id) return false;
-    rows.other_claims.push_back(pointer->claim);
-    if (contracts::is_decidable(one->phase)) rows.deciding_insurers.insert(one->insurer());
-    if (own && pays_before(state, *one, claim, *own)) {
+  for (const auto& [id, one] : claims_of_stay(state, claim.encounter)) {
+    rows.is_corrected_too_late |= one.has_flag(contracts::FlagRule::corrected_too_late);
+    if (id == rows.id) continue;
+    rows.other_claims.push_back(id);
+    if (contracts::is_decidable(one.phase)) rows.deciding_insurers.insert(one.insurer());
+    if (own && pays_before(state, one, claim, *own)) {
       rows.earlier_payer_until = claim.opened_at + kEarlierPayerMs;
     }
-    return false;
-  });
+  }
 }
 
 void add_records(const StateReader& state, ClaimRows& rows) {
@@ -103,6 +99,35 @@ std::vector<ClaimId> claims_named(const ledger::Event& event) {
 
 }  // namespace
 
+std::vector<ClaimOfStay> claims_of_stay(const StateReader& state, const EncounterId& stay) {
+  std::vector<ClaimOfStay> out;
+  ledger::for_each_row(state, keys::encounter_claims(stay), [&](const ledger::KeyValue& row) {
+    const auto pointer = decode<contracts::ClaimPointer>(row.value);
+    auto claim = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
+    if (claim) out.push_back({pointer->claim, *std::move(claim)});
+  });
+  return out;
+}
+
+std::optional<TimeMs> question_time(const StateReader& state, const ClaimId& claim,
+                                    std::uint16_t number) {
+  const auto question = read_as<contracts::QuestionState>(state, keys::question(claim));
+  if (!question || question->number != number) return std::nullopt;
+  return question->asked_at;
+}
+
+GroupElement total_of(const StateReader& state, const PolicyId& policy) {
+  const auto total = read_as<contracts::PolicyTotal>(state, keys::policy_total(policy));
+  return total ? total->total : GroupElement{};
+}
+
+bool is_unchanged(const StateReader& state, const PolicyId& policy,
+                  const contracts::AccumulatorLine& line) {
+  const auto stands =
+      read_as<contracts::AccumulatorState>(state, keys::accumulator(policy, line.id));
+  return (stands ? stands->amount : Commitment{}) == line.before;
+}
+
 std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::EpochRecord& epoch,
                                     const ClaimId& id) {
   auto claim = contracts::find_claim(state, id);
@@ -119,8 +144,7 @@ std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::Epoc
     out.is_reported_missing = state.read(keys::missing_delivery(id)).has_value();
   }
   if (contracts::is_decidable(out.claim.phase)) {
-    const auto question = read_as<contracts::QuestionState>(state, keys::question(id));
-    out.is_asked = question && question->number == out.claim.next_decision;
+    out.is_asked = question_time(state, id, out.claim.next_decision).has_value();
   }
   if (out.claim.phase == ClaimPhase::opened) {
     const auto consent = contracts::find_consent(state, out.claim.consent);

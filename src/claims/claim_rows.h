@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "contracts/claims/decision_operations.h"
 #include "contracts/claims/state.h"
 #include "contracts/rules.h"
 #include "crypto/validator_set.h"
@@ -49,6 +50,21 @@ struct ClaimRows {
   std::set<InstitutionId> deciding_insurers;  ///< that could decide one of the others now
   bool is_corrected_too_late = false;         ///< after a payable decision
 };
+
+struct ClaimOfStay {
+  ClaimId id;
+  contracts::ClaimState claim;
+};
+/// One for each policy under which the stay has a claim.
+std::vector<ClaimOfStay> claims_of_stay(const ledger::StateReader& state, const EncounterId& stay);
+/// When the hospital was asked on the chain to sign this decision; nullopt if it was not.
+std::optional<TimeMs> question_time(const ledger::StateReader& state, const ClaimId& claim,
+                                    std::uint16_t number);
+/// What the policy paid so far; the identity before its first decision.
+GroupElement total_of(const ledger::StateReader& state, const PolicyId& policy);
+/// Whether the accumulator has the value on which the line builds.
+bool is_unchanged(const ledger::StateReader& state, const PolicyId& policy,
+                  const contracts::AccumulatorLine& line);
 
 /// `epoch`: that of the next block. nullopt if the state has no such claim.
 std::optional<ClaimRows> read_claim(const ledger::StateReader& state,

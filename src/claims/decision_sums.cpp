@@ -5,6 +5,16 @@
 
 namespace baolian::claims {
 
+bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening) {
+  const auto computed = crypto::pedersen_commit(opening.amount, opening.blinding);
+  return computed && *computed == commitment;
+}
+
+bool leaves(const contracts::PayoutLine& line, const GroupElement& balance) {
+  const auto after = crypto::subtract(line.balance_before, line.payout);
+  return after && *after == balance;
+}
+
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
                               const Randomness& random, contracts::ClaimsDecide& content) {
   if (decision.after.values.size() > contracts::kAccumulatorsMax) {

@@ -18,6 +18,10 @@ struct OpenedSum {
   contracts::BalanceOpening opening;
 };
 
+bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening);
+/// Whether the line's payout leaves this balance.
+bool leaves(const contracts::PayoutLine& line, const GroupElement& balance);
+
 /// What a decision builds on. If one of these commitments changes, the chain refuses the decision.
 struct SumsBefore {
   PolicyId policy;

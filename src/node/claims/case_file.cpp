@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "contracts/adjudication/explain.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
 #include "node/records/claim_records.h"
@@ -15,27 +16,23 @@ namespace {
 
 using contracts::ClaimPayload;
 using contracts::RecordRef;
-namespace keys = contracts::keys;
 
 template <typename T>
-Result<T> require(const Services& services, const Bytes& key, const char* what) {
-  auto value = ledger::read_as<T>(services.state(), key);
+Result<T> require(std::optional<T> value, const char* what) {
   if (!value) return fail(Errc::not_found, std::string(what) + " is not on the chain");
   return std::move(*value);
 }
 
 /// Published code maps: the bureau's before those of others, then the newest first.
 std::vector<contracts::CatalogState> published_maps(const Services& services) {
-  const Bytes prefix = to_bytes("catalog/");
   std::vector<contracts::CatalogState> out;
-  ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
     if (auto state = decode<contracts::CatalogState>(row.value)) out.push_back(*state);
   });
   std::set<InstitutionId> bureaus;
   for (const ledger::Institution& one : services.members().institutions()) {
-    const auto& kinds = one.kinds;
-    const bool is_bureau = std::find(kinds.begin(), kinds.end(),
-                                     ledger::InstitutionKind::medical_insurance) != kinds.end();
+    const bool is_bureau =
+        std::ranges::count(one.kinds, ledger::InstitutionKind::medical_insurance) > 0;
     if (is_bureau) bureaus.insert(one.id);
   }
   std::stable_sort(out.begin(), out.end(), [&](const auto& a, const auto& b) {
@@ -50,26 +47,6 @@ std::vector<contracts::CatalogState> published_maps(const Services& services) {
 contracts::BillSupplement read_supplement(const crypto::Secret& plain) {
   auto supplement = decode<contracts::BillSupplement>(plain.view());
   return supplement ? std::move(*supplement) : contracts::BillSupplement{};
-}
-
-Result<void> add_public(const Services& services, const PublicContents& contents, CaseFile& file) {
-  TRY(const contracts::ProductState product,
-      require<contracts::ProductState>(
-          services, keys::product(file.claim.product, file.claim.product_version), "the product"));
-  if (product.content.is_zero()) {
-    return fail(Errc::not_authorized, "the product has no content: its claims are not decided");
-  }
-  TRY(file.product, contents.product(product.content));
-  return ok();
-}
-
-Result<void> add_invoices(const Services& services, CaseFile& file) {
-  for (const InvoiceTag& tag : file.encounter.invoices) {
-    TRY(const contracts::InvoiceState invoice,
-        require<contracts::InvoiceState>(services, keys::invoice(tag), "an invoice"));
-    file.reported.push_back({tag, invoice.reported});
-  }
-  return ok();
 }
 
 Result<void> check_against_chain(const Services& services, CaseFile& file) {
@@ -89,10 +66,8 @@ Result<void> check_against_chain(const Services& services, CaseFile& file) {
 /// Checks that every item refers to an existing invoice, so that the engine can index them. All
 /// other defects of a bill are found by rule 0 and the engine.
 Result<void> check_items(const ClaimPayload& payload) {
-  const bool is_whole = std::all_of(
-      payload.items.begin(), payload.items.end(),
-      [&](const contracts::Item& item) { return item.invoice < payload.invoices.size(); });
-  if (is_whole) return ok();
+  const auto has_invoice = [&](const auto& item) { return item.invoice < payload.invoices.size(); };
+  if (std::ranges::all_of(payload.items, has_invoice)) return ok();
   return fail(Errc::bad_argument,
               "an item of the bill names an invoice that it does not have; speak to the reporter");
 }
@@ -120,8 +95,7 @@ Result<void> add_bill(const Services& services, const contracts::MemberState* pe
   }
   auto facts = services.access.open_claim(file.id, records, /*person=*/nullptr);
   // The chain may refuse the program. Then only the person may look.
-  if (!facts && person == nullptr) return facts.error();
-  if (!facts) facts = services.access.open_claim(file.id, records, person);
+  if (!facts && person != nullptr) facts = services.access.open_claim(file.id, records, person);
   if (!facts) return facts.error();
   std::vector<RecordRef> shown = {file.claim.payload};
   file.supplements.resize(brought.size());
@@ -173,13 +147,20 @@ void CaseFile::add_supplement(const Services& services, std::size_t place,
   facts_of_all[place] = std::move(facts);
 }
 
-std::uint64_t paid_before(const Services& services, const ClaimId& id, std::uint16_t number) {
-  std::uint64_t out = 0;
+std::pair<std::string, std::string> explanations(const Services& services, const CaseFile& file,
+                                                 std::uint16_t number,
+                                                 const contracts::Decision& decision,
+                                                 const std::optional<contracts::Ruling>& ruling) {
+  std::uint64_t paid_before = 0;  // as far as this node has the openings
   for (std::uint16_t earlier = 1; earlier < number; ++earlier) {
-    const auto state = contracts::find_decision(services.state(), id, earlier);
-    if (state) out += services.openings.payout(state->decision).value_or(0);
+    const auto state = contracts::find_decision(services.state(), file.id, earlier);
+    if (state) paid_before += services.openings.payout(state->decision).value_or(0);
   }
-  return out;
+  const std::string reason = contracts::said_by_person(ruling, file.payload);
+  const auto explain = [&](contracts::Language language) {
+    return contracts::explain(file.product, file.payload, decision, language, reason, paid_before);
+  };
+  return {explain(contracts::Language::zh), explain(contracts::Language::en)};
 }
 
 Result<void> check_maps(const Services& services, const PublicContents& contents, TimeMs opened) {
@@ -225,18 +206,26 @@ void choose_map(const Services& services, const PublicContents& contents, CaseFi
 
 Result<CaseFile> open_case(const Services& services, const PublicContents& contents,
                            const ClaimId& id, const contracts::MemberState* person) {
+  const ledger::StateReader& state = services.state();
   CaseFile file;
   file.id = id;
   file.height = services.chain.height();
-  TRY(file.claim, require<contracts::ClaimState>(services, keys::claim(id), "the claim"));
-  TRY(file.encounter, require<contracts::EncounterState>(
-                          services, keys::encounter(file.claim.encounter), "the encounter"));
-  TRY(const contracts::PolicyState policy,
-      require<contracts::PolicyState>(services, keys::policy(file.claim.policy), "the policy"));
+  TRY(file.claim, require(contracts::find_claim(state, id), "the claim"));
+  const contracts::ClaimState& claim = file.claim;
+  TRY(file.encounter, require(contracts::find_encounter(state, claim.encounter), "the encounter"));
+  TRY(const auto policy, require(contracts::find_policy(state, claim.policy), "the policy"));
   file.policy = {policy.from_day, policy.to_day,
                  contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes)};
-  TRY(add_public(services, contents, file));
-  TRY(add_invoices(services, file));
+  TRY(const auto product,
+      require(contracts::find_product(state, claim.product, claim.product_version), "the product"));
+  if (product.content.is_zero()) {
+    return fail(Errc::not_authorized, "the product has no content: its claims are not decided");
+  }
+  TRY(file.product, contents.product(product.content));
+  for (const InvoiceTag& tag : file.encounter.invoices) {
+    TRY(const auto invoice, require(contracts::find_invoice(state, tag), "an invoice"));
+    file.reported.push_back({tag, invoice.reported});
+  }
   TRY(add_bill(services, person, file));
   TRY(check_against_chain(services, file));
   return file;

@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "contracts/adjudication/decision.h"
@@ -67,7 +68,10 @@ Result<void> check_maps(const Services& services, const PublicContents& contents
 /// Selects the newest code map for a code system in which the bill states diagnoses.
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file);
 
-/// Total payout of the decisions before this number, as far as this node has their openings.
-std::uint64_t paid_before(const Services& services, const ClaimId& id, std::uint16_t number);
+/// The texts for the insured person about the claim's decision of this number: Chinese, English.
+std::pair<std::string, std::string> explanations(const Services& services, const CaseFile& file,
+                                                 std::uint16_t number,
+                                                 const contracts::Decision& decision,
+                                                 const std::optional<contracts::Ruling>& ruling);
 
 }  // namespace baolian::node

@@ -1,11 +1,12 @@
 #include "node/claims/claim_adjudicator.h"
 
 #include <algorithm>
+#include <tuple>
 
-#include "contracts/adjudication/explain.h"
-#include "contracts/claims/claims.h"
+#include "claims/claim_rows.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
+#include "contracts/events.h"
 #include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/pedersen.h"
@@ -73,16 +74,11 @@ bool may_have_lost_mark(const Services& services, const PolicyId& id) {
 }
 
 /// Whether the state changed since the decision was computed. It is then computed again.
-bool is_stale(contracts::Code code) {
-  switch (code) {
-    case contracts::Code::stale_payload:
-    case contracts::Code::stale_balance:
-    case contracts::Code::stale_total:
-    case contracts::Code::stale_accumulator:
-      return true;
-    default:
-      return false;
-  }
+bool is_stale(const Error& error) {
+  using contracts::Code;
+  const auto code = refusal_code(error);
+  return code == Code::stale_payload || code == Code::stale_balance || code == Code::stale_total ||
+         code == Code::stale_accumulator;
 }
 
 /// Replaces a decision by one that passes the claim to a person and pays nothing.
@@ -102,6 +98,72 @@ Result<void> check_reported(const CaseFile& file) {
   return fail(Errc::request_conflict, "dispute: the bill is not what was reported (" +
                                           std::string(enum_name(file.differences[0])) +
                                           "); speak to the reporter");
+}
+
+/// Erases the openings of a draft that the chain will never have. The one that claims.ask names
+/// stays: it shows what the hospital was asked.
+void forget_unposted(const Services& services, const ClaimsDecide& content) {
+  const auto asked = services.store.get(kUnanswered, decision_id(content.claim, content.number));
+  if (asked && *asked != content.decision)
+    services.openings.forget(content.decision, content.claim);
+}
+
+/// A decision of this policy was voided after a later one. The chain's rules then leave its amounts
+/// in the accumulators that the later one changed, so the program would compute wrong payouts.
+void leave_to_staff(const Services& services, const PolicyId& policy) {
+  if (services.store.has(kHeldPolicies, policy)) return;
+  const StaffNote note{
+      {},
+      "一项决定在后续决定作出后被宣告无效，保单年度累计可能仍含其金额，"
+      "请人工核算。A decision was voided after a later one: sums of the policy year "
+      "may still contain its amounts.",
+      services.vault_member,
+      services.clock()};
+  services.store.put(kHeldPolicies, policy, note);
+}
+
+/// Whether an adjuster signed the last question for a paper. The local store forgets it after the
+/// restore of an older backup.
+bool has_person_asked(const Services& services, const ClaimId& claim) {
+  const auto posted = decisions_of(services.chain, claim);
+  return posted && !posted->empty() && posted->back().content.outcome == Outcome::needs_paper &&
+         !posted->back().adjusters.empty();
+}
+
+/// An open claim of the same stay is under another policy, so its mark does not count. Marks that
+/// cannot be read count.
+bool is_stay_held(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
+  const auto held = services.store.scan_of(kHeldStays, claim.encounter, SIZE_MAX);
+  return !held || std::ranges::any_of(*held, [&](const auto& row) {
+    const auto other = contracts::find_claim(services.state(), row.key.second);
+    return row.key.second == id || (other && contracts::is_over(other->phase));
+  });
+}
+
+/// Passes claims to persons that the program may not decide, whatever the engine's result is.
+void keep_from_program(const Services& services, const CaseFile& file,
+                       contracts::Decision& decision) {
+  using contracts::ReasonCode;
+  const contracts::ClaimState& claim = file.claim;
+  if (services.store.has(kHeldPolicies, claim.policy) ||
+      may_have_lost_mark(services, claim.policy)) {
+    return leave_to_person(decision, ReasonCode::policy_under_review);
+  }
+  if (is_corrected_too_late(services.state(), claim.encounter)) {
+    return leave_to_person(decision, ReasonCode::corrected_too_late);
+  }
+  if (was_reported_before_enrolment(services.chain, file)) {
+    return leave_to_person(decision, ReasonCode::stay_before_enrolment);
+  }
+  // The adjuster who asked for a paper reviews it, even if it could be read automatically.
+  if (services.store.has(kHeldClaims, file.id) || has_person_asked(services, file.id)) {
+    return leave_to_person(decision, ReasonCode::supplement_to_read);
+  }
+  if (is_stay_held(services, file.id, claim)) return leave_to_person(decision);
+  // The program asks for papers only once. A person reviews the answer.
+  const bool asks_again = services.rules().adjusters_handle_papers &&
+                          decision.outcome == Outcome::needs_paper && !claim.supplements.empty();
+  if (asks_again) leave_to_person(decision);
 }
 
 }  // namespace
@@ -128,11 +190,7 @@ ClaimAdjudicator::PolicyTurn::~PolicyTurn() {
   {
     const std::lock_guard lock(adjudicator_.mutex_);
     adjudicator_.busy_.erase(policy_);
-    const auto found = adjudicator_.held_up_.find(policy_);
-    if (found != adjudicator_.held_up_.end()) {
-      held_up = std::move(found->second);
-      adjudicator_.held_up_.erase(found);
-    }
+    if (auto found = adjudicator_.held_up_.extract(policy_)) held_up = std::move(found.mapped());
   }
   adjudicator_.turn_.notify_all();
   for (const ClaimId& claim : held_up) adjudicator_.consider(claim);
@@ -205,9 +263,7 @@ void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Pro
   const StepId step{id, claims::StepKind::decide};
   if (progress && *progress == Progress::waits) return;
   if (progress) return end_attempt(step, ok());
-  if (!is_stale(refusal_code(progress.error()).value_or(contracts::Code::applied))) {
-    return end_attempt(step, progress.error());
-  }
+  if (!is_stale(progress.error())) return end_attempt(step, progress.error());
   if (attempt + 1 < kStaleAttemptsMax)
     return conclude(id, attempt + 1, adjudicate(id, attempt + 1));
   end_attempt(step, fail(Errc::busy, "others decided on the same balance or policy each time"));
@@ -245,13 +301,10 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
 /// Sends the decision to the hospital. on_answer() continues.
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(
     Draft drafted, std::shared_ptr<PolicyTurn> turn, int attempt) {
-  auto decision = std::make_shared<Unsigned>();
-  decision->turn = std::move(turn);
-  decision->attempt = attempt;
-  decision->reporter = drafted.file.claim.reporter;
-  decision->asked_at = services_.clock();
   drafted.file.payload = {};  // a bill can have megabytes
-  decision->draft = std::move(drafted);
+  const InstitutionId reporter = drafted.file.claim.reporter;
+  const auto decision = std::make_shared<Unsigned>(
+      Unsigned{std::move(drafted), std::move(turn), attempt, reporter, services_.clock()});
   const auto request = crypto::random_id<RequestId>();
   {
     const std::lock_guard lock(mutex_);
@@ -259,7 +312,7 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(
     unsigned_.emplace(request, decision);
   }
   const Draft& draft = decision->draft;
-  const auto sent = signatures_.request(request, decision->reporter, draft.kept, draft.file.height);
+  const auto sent = signatures_.request(request, reporter, draft.kept, draft.file.height);
   if (sent) return Progress::waits;
   {
     const std::lock_guard lock(mutex_);
@@ -281,7 +334,7 @@ void ClaimAdjudicator::on_countersign_reply(const InstitutionId& from, BytesView
       unsigned_.erase(found);
     }
   }
-  if (!decision) return signatures_.on_countersign_reply(from, message);
+  if (!decision) return signatures_.on_countersign_reply(from, *std::move(reply));
   workers_.post([this, decision, reply = *std::move(reply)] { on_answer(decision, reply); });
 }
 
@@ -323,21 +376,13 @@ void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
   conclude(id, decision->attempt, progress);
 }
 
-/// Erases the openings of a draft that the chain will never have. The one that claims.ask names
-/// stays: it shows what the hospital was asked.
-void ClaimAdjudicator::forget_unposted(const ClaimsDecide& content) const {
-  const auto asked = services_.store.get(kUnanswered, decision_id(content.claim, content.number));
-  if (asked && *asked != content.decision)
-    services_.openings.forget(content.decision, content.claim);
-}
-
 /// Posts a decision with the hospital's signature, or alone if the hospital was silent too long.
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
     Unsigned& decision, std::optional<CountersignReply> reply) {
   Draft& drafted = decision.draft;
   const auto signature = signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
                                               Countersignatures::answer_of(std::move(reply)));
-  if (!signature || !*signature) forget_unposted(drafted.content);
+  if (!signature || !*signature) forget_unposted(services_, drafted.content);
   if (!signature) return signature.error();
   std::vector<ledger::Cosignature> cosignatures;
   if (*signature) {
@@ -347,7 +392,9 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
   }
   TRY(const OperationOutcome outcome, post(drafted.content, std::move(cosignatures)));
   if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
-    if (outcome.receipt.status == ledger::ReceiptStatus::rejected) forget_unposted(drafted.content);
+    if (outcome.receipt.status == ledger::ReceiptStatus::rejected) {
+      forget_unposted(services_, drafted.content);
+    }
     return receipt_error(outcome.receipt);
   }
   pending_.forget_question(drafted.file.id, drafted.content.number);
@@ -376,33 +423,18 @@ Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
   return ok();
 }
 
-/// A decision of this policy was voided after a later one. The chain's rules then leave its amounts
-/// in the accumulators that the later one changed, so the program would compute wrong payouts.
-void ClaimAdjudicator::leave_to_staff(const PolicyId& policy) const {
-  if (services_.store.has(kHeldPolicies, policy)) return;
-  const StaffNote note{
-      {},
-      "一项决定在后续决定作出后被宣告无效，保单年度累计可能仍含其金额，"
-      "请人工核算。A decision was voided after a later one: sums of the policy year "
-      "may still contain its amounts.",
-      services_.vault_member,
-      services_.clock()};
-  services_.store.put(kHeldPolicies, policy, note);
-}
-
 void ClaimAdjudicator::on_voided(const contracts::DecisionVoided& event) {
   const auto claim = contracts::find_claim(services_.state(), event.claim);
   const auto decisions = decisions_of(services_.chain, event.claim);
   if (event.insurer != services_.self || !claim || !decisions) return;
   const auto is_left = [&](const contracts::AccumulatorLine& line) {
-    const auto stands = ledger::read_as<contracts::AccumulatorState>(
-        services_.state(), keys::accumulator(claim->policy, line.id));
-    return (stands ? stands->amount : Commitment{}) != line.before;
+    return !claims::is_unchanged(services_.state(), claim->policy, line);
   };
   for (const PostedDecision& one : *decisions) {
-    const auto& sums = one.content.accumulators;
     const bool is_voided = one.content.number == event.number;
-    if (is_voided && std::any_of(sums.begin(), sums.end(), is_left)) leave_to_staff(claim->policy);
+    if (is_voided && std::ranges::any_of(one.content.accumulators, is_left)) {
+      leave_to_staff(services_, claim->policy);
+    }
   }
 }
 
@@ -411,14 +443,12 @@ Result<contracts::Accumulators> ClaimAdjudicator::open_accumulators(Draft& draft
   claims::SumsBefore& before = draft.before;
   contracts::Accumulators out;
   const PolicyId& policy = before.policy = file.claim.policy;
-  const auto total =
-      ledger::read_as<contracts::PolicyTotal>(services_.state(), keys::policy_total(policy));
-  before.total.sum = total ? total->total : GroupElement{};
+  before.total.sum = claims::total_of(services_.state(), policy);
   auto paid = services_.openings.sum(before.total.sum);
   if (!paid) {
     paid = open_policy_total(services_, policy, before.total.sum);
     if (!paid) return fail(Errc::vault_corrupt, kNotOpened);
-    leave_to_staff(policy);
+    leave_to_staff(services_, policy);
   }
   before.total.opening = *paid;
   out.total_paid = paid->amount;
@@ -458,19 +488,11 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
       out.file.input(out.kept.file.standings, std::move(accumulators), ruling);
   TRY(contracts::check_ruling(input));
   out.decision = contracts::decide(input);
-  if (!ruling) keep_from_program(out);
-  fill_content(out, contracts::said_by_person(ruling, out.file.payload));
+  if (!ruling) keep_from_program(services_, out.file, out.decision);
+  fill_content(out);
   if (out.content.outcome == Outcome::payable) TRY(add_sums(out));
   TRY(seal_escrow(out));
   return out;
-}
-
-/// Whether an adjuster signed the last question for a paper. The local store forgets it after the
-/// restore of an older backup.
-bool ClaimAdjudicator::has_person_asked(const ClaimId& claim) const {
-  const auto posted = decisions_of(services_.chain, claim);
-  return posted && !posted->empty() && posted->back().content.outcome == Outcome::needs_paper &&
-         !posted->back().adjusters.empty();
 }
 
 void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState& claim) const {
@@ -478,44 +500,8 @@ void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState&
   if (!services_.store.has(kHeldStays, key)) services_.store.put(kHeldStays, key, Mark());
 }
 
-/// An open claim of the same stay is under another policy, so its mark does not count. Marks that
-/// cannot be read count.
-bool ClaimAdjudicator::is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const {
-  const auto held = services_.store.scan_of(kHeldStays, claim.encounter, SIZE_MAX);
-  return !held || std::any_of(held->begin(), held->end(), [&](const auto& row) {
-    const auto other = contracts::find_claim(services_.state(), row.key.second);
-    return row.key.second == id || (other && contracts::is_over(other->phase));
-  });
-}
-
-/// Passes claims to persons that the program may not decide, whatever the engine's result is.
-void ClaimAdjudicator::keep_from_program(Draft& draft) const {
-  using contracts::ReasonCode;
-  const contracts::ClaimState& claim = draft.file.claim;
-  if (services_.store.has(kHeldPolicies, claim.policy) ||
-      may_have_lost_mark(services_, claim.policy)) {
-    return leave_to_person(draft.decision, ReasonCode::policy_under_review);
-  }
-  if (is_corrected_too_late(services_.state(), claim.encounter)) {
-    return leave_to_person(draft.decision, ReasonCode::corrected_too_late);
-  }
-  if (was_reported_before_enrolment(services_.chain, draft.file)) {
-    return leave_to_person(draft.decision, ReasonCode::stay_before_enrolment);
-  }
-  // The adjuster who asked for a paper reviews it, even if it could be read automatically.
-  if (services_.store.has(kHeldClaims, draft.file.id) || has_person_asked(draft.file.id)) {
-    return leave_to_person(draft.decision, ReasonCode::supplement_to_read);
-  }
-  if (is_stay_held(draft.file.id, claim)) return leave_to_person(draft.decision);
-  // The program asks for papers only once. A person reviews the answer.
-  const bool asks_again = services_.rules().adjusters_handle_papers &&
-                          draft.decision.outcome == Outcome::needs_paper &&
-                          !claim.supplements.empty();
-  if (asks_again) leave_to_person(draft.decision);
-}
-
 /// Fills the fields that every decision has, and its explanations.
-void ClaimAdjudicator::fill_content(Draft& draft, const std::string& reason) const {
+void ClaimAdjudicator::fill_content(Draft& draft) const {
   const CaseFile& file = draft.file;
   ClaimsDecide& content = draft.content;
   content.claim = file.id;
@@ -528,12 +514,8 @@ void ClaimAdjudicator::fill_content(Draft& draft, const std::string& reason) con
   content.engine = draft.decision.engine;
   draft.kept.file.decision = encode(draft.decision);
   commit_decision(draft);
-  const std::uint64_t before = paid_before(services_, file.id, content.number);
-  const auto explain = [&](contracts::Language language) {
-    return contracts::explain(file.product, file.payload, draft.decision, language, reason, before);
-  };
-  draft.kept.explanation_zh = explain(contracts::Language::zh);
-  draft.kept.explanation_en = explain(contracts::Language::en);
+  std::tie(draft.kept.explanation_zh, draft.kept.explanation_en) =
+      explanations(services_, file, content.number, draft.decision, draft.kept.file.ruling);
 }
 
 void ClaimAdjudicator::commit_decision(Draft& draft) {
@@ -636,7 +618,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
       contracts::decide(drafted.file.input(drafted.kept.file.standings, {}, std::nullopt));
   leave_to_person(drafted.decision);
   hold_stay(id, *claim);
-  fill_content(drafted, {});
+  fill_content(drafted);
   TRY(seal_escrow(drafted));
   return post_applied(drafted.content, {});
 }

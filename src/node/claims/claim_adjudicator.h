@@ -162,13 +162,10 @@ class ClaimAdjudicator {
   Result<Progress> adjudicate(const ClaimId& id, int attempt);
   Result<Progress> request_signature(Draft drafted, std::shared_ptr<PolicyTurn> turn, int attempt);
   void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
-  void forget_unposted(const contracts::ClaimsDecide& content) const;
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
                       const contracts::MemberState* person = nullptr);
   Result<void> open_balances(Draft& draft);
-  bool has_person_asked(const ClaimId& claim) const;
-  void leave_to_staff(const PolicyId& policy) const;
   Result<contracts::Accumulators> open_accumulators(Draft& draft) const;
   static Result<void> add_sums(Draft& draft);
   static void commit_decision(Draft& draft);
@@ -177,9 +174,7 @@ class ClaimAdjudicator {
   /// An adjuster has acted on this claim, so staff also decides one that replaces it after a
   /// correction or a withdrawal.
   void hold_stay(const ClaimId& id, const contracts::ClaimState& claim) const;
-  bool is_stay_held(const ClaimId& id, const contracts::ClaimState& claim) const;
-  void keep_from_program(Draft& draft) const;
-  void fill_content(Draft& draft, const std::string& reason) const;
+  void fill_content(Draft& draft) const;
   /// An unused request id for a decision. Returns: Errc::busy while the outcome of another one with
   /// this number is open, also after a restart.
   Result<RequestId> next_request(const contracts::ClaimsDecide& content) const;
@@ -188,16 +183,8 @@ class ClaimAdjudicator {
   void end_attempt(const StepId& step, const Result<void>& result);
 
   // review_decisions.cpp
-  Result<void> check_decider(const contracts::ClaimState& claim, const PublicKey& adjuster) const;
-  Result<void> check_undecided(const ClaimId& id, const contracts::ClaimState& claim) const;
-  Result<Proposal> propose_draft(Draft drafted);
-  Result<void> check_current(const contracts::ClaimState& claim,
-                             const contracts::ClaimsDecide& content) const;
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
   Result<OperationOutcome> try_to_post(const Hash& name);
-  static bool will_pass(const Error& error);
-  Result<OperationOutcome> post_proposal(
-      const SignedProposal& proposal, const std::optional<ledger::Cosignature>& countersignature);
   Result<OperationOutcome> post_applied(const contracts::ClaimsDecide& content,
                                         std::vector<ledger::Cosignature> cosignatures);
 

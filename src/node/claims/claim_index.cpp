@@ -27,8 +27,7 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
   for (const contracts::ClaimPhase phase : {claim.phase, kAnyPhase}) {
     out.insert(row_key(kClaimsByTime, {phase, {newest_first(claim.filed_at), id}}));
   }
-  if (claim.insurer() != services.self) return out;
-  out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
+  if (claim.insurer() == services.self) out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;
 }
 

@@ -2,7 +2,6 @@
 
 #include <spdlog/spdlog.h>
 
-#include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "node/attestation/attestation_client.h"
 #include "node/correspondence/service_counters.h"
@@ -123,13 +122,9 @@ void ClaimNotices::post(NoticeKind kind, const Hash& about, std::uint32_t number
                         const std::string& person, const contracts::ClaimState* claim) {
   const auto counters = claim ? service_counters(services_, claim->reporter, claim->insurer())
                               : service_counters(services_, services_.self, InstitutionId{});
-  Notice notice;
-  notice.id = notice_id(kind, about, number);
-  notice.kind = kind;
-  notice.recipient = person;
-  notice.text = notice_text(kind, institution_name(services_.state(), services_.self),
-                            notice_places(counters));
-  const auto posted = notices_.post(notice);
+  const std::string text = notice_text(kind, institution_name(services_.state(), services_.self),
+                                       notice_places(counters));
+  const auto posted = notices_.post({{}, notice_id(kind, about, number), kind, person, text});
   if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }
 

@@ -9,25 +9,13 @@
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
-namespace {
-
-Bytes request_of(const Hash& content) {
-  Bytes out;
-  out.reserve(64);  // also avoids a false warning of GCC 12 about growing from one byte
-  Encoder(out).value(ContentRequest{{}, content});
-  return out;
-}
-
-}  // namespace
 
 void ContentExchange::start() {
-  const Bytes products = to_bytes("product/");
-  ledger::for_each_row(services_.state(), products, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
     const auto product = decode<contracts::ProductState>(row.value);
     if (product) want(product->content, product->insurer);
   });
-  const Bytes catalogs = to_bytes("catalog/");
-  ledger::for_each_row(services_.state(), catalogs, [&](const ledger::KeyValue& row) {
+  ledger::for_each_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
     const auto catalog = decode<contracts::CatalogState>(row.value);
     if (catalog) want(catalog->content, catalog->publisher);
   });
@@ -41,9 +29,7 @@ void ContentExchange::want(const Hash& content, const InstitutionId& publisher) 
   }
   if (publisher == services_.self) return want_again(content);
   std::vector<InstitutionId>& publishers = wanted_[content].publishers;
-  if (std::find(publishers.begin(), publishers.end(), publisher) == publishers.end()) {
-    publishers.push_back(publisher);
-  }
+  if (std::ranges::count(publishers, publisher) == 0) publishers.push_back(publisher);
 }
 
 void ContentExchange::want_again(const Hash& content) {
@@ -81,10 +67,7 @@ void ContentExchange::on_request(const InstitutionId& from, BytesView message) {
     last->second = now;
   }
   auto bytes = contents_.bytes(request->content);
-  if (!bytes) return;
-  ContentReply reply;
-  reply.bytes = *std::move(bytes);
-  services_.send(from, encode(reply));
+  if (bytes) services_.send(from, encode(ContentReply{{}, *std::move(bytes)}));
 }
 
 void ContentExchange::on_reply(BytesView message) {
@@ -94,10 +77,9 @@ void ContentExchange::on_reply(BytesView message) {
   // Store only requested contents, so that other nodes cannot fill the disk.
   const auto wanted = wanted_.find(hash);
   if (wanted == wanted_.end()) return;
-  const std::vector<InstitutionId>& publishers = wanted->second.publishers;
-  const InstitutionId publisher = *std::min_element(
-      publishers.begin(), publishers.end(),
-      [&](const auto& a, const auto& b) { return stored_bytes_[a] < stored_bytes_[b]; });
+  const auto stored_bytes = [&](const InstitutionId& one) { return stored_bytes_[one]; };
+  const InstitutionId publisher =
+      *std::ranges::min_element(wanted->second.publishers, {}, stored_bytes);
   const auto stored = store(reply->bytes, publisher);
   if (stored || stored.error().code != Errc::io_failed) wanted_.erase(wanted);
   if (!stored) {
@@ -127,32 +109,28 @@ void ContentExchange::work(TimeMs now) {
         is_there ? std::clamp(2 * wanted.pause_ms, kAskAgainMinMs, kAskAgainMaxMs) : kAskAgainMinMs;
     wanted.asked_at = now;
     if (wanted.since == TimeMs{}) wanted.since = now;
-    services_.send(publisher, request_of(content));
+    services_.send(publisher, encode(ContentRequest{{}, content}));
   }
-  report_missing(now);
+  const std::optional<std::string> text = missing_text(now);
+  if (text != std::exchange(reported_, text)) report_(text);
 }
 
 /// Claims do not wait for ever: one institution could stop them. So the operator must know.
-void ContentExchange::report_missing(TimeMs now) {
-  std::optional<std::string> text;
+std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
   for (const auto& [content, wanted] : wanted_) {
     const std::uint64_t patience_ms = wanted.was_here ? kLostMs : kMapOnItsWayMs;
     if (wanted.since == TimeMs{} || now < wanted.since + patience_ms) continue;
     if (wanted.was_here) {
-      text = "contents/" + content.hex() +
+      return "contents/" + content.hex() +
              ".content was lost or damaged, and no other node has sent it; claims that need it "
              "wait. Restore it: `baolian restore BACKUP --missing`";
-      break;
     }
-    text = "a product or code map that " +
+    return "a product or code map that " +
            institution_name(services_.state(), wanted.publishers.front()) +
            " published has not arrived (" + content.hex().substr(0, 12) +
            "); claims are decided by the older code map. Ask that institution to start its node";
-    break;
   }
-  if (text == reported_) return;
-  reported_ = text;
-  report_(std::move(text));
+  return std::nullopt;
 }
 
 }  // namespace baolian::node

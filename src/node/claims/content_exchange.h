@@ -37,7 +37,7 @@ class ContentExchange {
   void work(TimeMs now);
 
  private:
-  void report_missing(TimeMs now);
+  std::optional<std::string> missing_text(TimeMs now) const;
   void want(const Hash& content, const InstitutionId& publisher);
   /// For a content that was here before: each node may have it.
   void want_again(const Hash& content);

@@ -2,11 +2,9 @@
 
 #include <algorithm>
 
-#include "contracts/events.h"
+#include "claims/claim_rows.h"
 #include "contracts/membership/membership.h"
-#include "contracts/operations.h"
 #include "contracts/parameters.h"
-#include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
@@ -22,15 +20,10 @@ using contracts::ClaimsDecide;
 using contracts::ClaimState;
 using contracts::Countersigning;
 using contracts::ParameterId;
-namespace keys = contracts::keys;
 
 constexpr std::uint64_t kReplyMs = 3'000;
 /// Block time may be slightly behind this node's clock.
 constexpr std::uint64_t kBlockTimeMarginMs = 1'000;
-
-std::optional<ClaimState> claim_of(const Services& services, const ClaimId& id) {
-  return contracts::find_claim(services.state(), id);
-}
 
 }  // namespace
 
@@ -44,10 +37,7 @@ TimeMs Countersignatures::now() const {
 std::optional<TimeMs> Countersignatures::asked_at(const ClaimId& id,
                                                   const ClaimState& claim) const {
   if (!services_.rules().asks_on_chain) return pending_.asked(id, claim.next_decision);
-  const auto question =
-      ledger::read_as<contracts::QuestionState>(services_.state(), keys::question(id));
-  if (!question || question->number != claim.next_decision) return std::nullopt;
-  return question->asked_at;
+  return claims::question_time(services_.state(), id, claim.next_decision);
 }
 
 Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
@@ -76,7 +66,7 @@ std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const C
 }
 
 std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
-  const auto claim = claim_of(services_, id);
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return std::nullopt;
   // A question that was just sent is not in the state yet; count from now.
   const Silence silence = silence_from(asked_at(id, *claim).value_or(now()), *claim);
@@ -120,7 +110,7 @@ Result<ledger::Cosignature> Countersignatures::ask_one(const InstitutionId& whom
 Result<std::optional<ledger::Cosignature>> Countersignatures::ask(const ClaimId& id,
                                                                   const KeptDecision& decision,
                                                                   Height height) {
-  const auto claim = claim_of(services_, id);
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   return conclude(id, decision, height, ask_one(claim->reporter, decision, height));
 }
@@ -131,7 +121,7 @@ bool Countersignatures::is_current(const ClaimState& claim, const ClaimsDecide& 
       content.payload_version != claim.payload.version) {
     return false;
   }
-  return std::all_of(content.lines.begin(), content.lines.end(), [&](const auto& line) {
+  return std::ranges::all_of(content.lines, [&](const auto& line) {
     const auto invoice =
         line.invoice ? contracts::find_invoice(services_.state(), *line.invoice) : std::nullopt;
     return invoice && invoice->balance == line.balance_before &&
@@ -166,7 +156,7 @@ Result<ledger::Cosignature> Countersignatures::usable(
 Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
     const ClaimId& id, const KeptDecision& decision, Height height,
     const Result<ledger::Cosignature>& answer) {
-  const auto claim = claim_of(services_, id);
+  const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   const Result<ledger::Cosignature> signature = usable(claim->reporter, decision, answer);
   if (signature) return std::optional(*signature);
@@ -185,11 +175,10 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
   if (!asked) return waits;
   const Silence silence = silence_from(*asked, *claim);
   if (silence.regulator_from && *silence.regulator_from <= now()) {
-    const auto regulator = escrow_institution_of(services_.members());
-    const auto replaced = regulator
-                              ? usable(*regulator, decision, ask_one(*regulator, decision, height))
-                              : Result<ledger::Cosignature>(fail(Errc::not_found, ""));
-    if (replaced) return std::optional(*replaced);
+    if (const auto regulator = escrow_institution_of(services_.members())) {
+      const auto replaced = usable(*regulator, decision, ask_one(*regulator, decision, height));
+      if (replaced) return std::optional(*replaced);
+    }
   }
   if (silence.alone_from <= now()) return std::optional<ledger::Cosignature>{};
   return waits;
@@ -217,13 +206,11 @@ Result<void> Countersignatures::ask_balances_of(const InstitutionId& whom, const
 
 bool Countersignatures::has_balances(const ClaimState& claim) const {
   const auto encounter = contracts::find_encounter(services_.state(), claim.encounter);
-  return encounter && std::all_of(encounter->invoices.begin(), encounter->invoices.end(),
-                                  [&](const InvoiceTag& tag) {
-                                    const auto invoice =
-                                        contracts::find_invoice(services_.state(), tag);
-                                    return invoice && (invoice->balance == invoice->reported ||
-                                                       services_.openings.sum(invoice->balance));
-                                  });
+  return encounter && std::ranges::all_of(encounter->invoices, [&](const InvoiceTag& tag) {
+           const auto invoice = contracts::find_invoice(services_.state(), tag);
+           return invoice && (invoice->balance == invoice->reported ||
+                              services_.openings.sum(invoice->balance));
+         });
 }
 
 Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState& claim,
@@ -241,7 +228,7 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
 }
 
 Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
-  const auto claim = claim_of(services_, id);
+  const auto claim = contracts::find_claim(services_.state(), id);
   const auto decision = contracts::find_decision(services_.state(), id, number);
   if (!claim || !decision) return ok();
   TRY(const KeptDecision kept, services_.openings.find(decision->decision));
@@ -260,11 +247,6 @@ Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t n
   }
   services_.store.put(kConfirmedDecisions, decision_id(id, number), Mark());
   return ok();
-}
-
-void Countersignatures::on_countersign_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<CountersignReply>(message);
-  if (reply) countersignatures_.answer(from, std::move(*reply));
 }
 
 void Countersignatures::on_balance_reply(const InstitutionId& from, BytesView message) {

@@ -53,7 +53,9 @@ class Countersignatures {
   /// Errc::timed_out if the hospital has not confirmed them.
   Result<void> send_openings(const ClaimId& id, std::uint16_t number);
 
-  void on_countersign_reply(const InstitutionId& from, BytesView message);
+  void on_countersign_reply(const InstitutionId& from, CountersignReply reply) {
+    countersignatures_.answer(from, std::move(reply));
+  }
   void on_balance_reply(const InstitutionId& from, BytesView message);
 
  private:

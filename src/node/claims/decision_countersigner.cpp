@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "claims/claim_rows.h"
+#include "claims/decision_sums.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "crypto/hash.h"
@@ -21,17 +23,19 @@ namespace {
 
 using contracts::ClaimsDecide;
 using contracts::Countersigning;
-namespace keys = contracts::keys;
 
 constexpr std::uint64_t kCosignatureLifeMs = 5 * 60 * 1000;
 /// Decisions of one insurer that were countersigned within that time.
 constexpr std::size_t kSignedBytesMax = 256U << 20U;
 
-ledger::Operation operation_of(Bytes content) {
-  ledger::Operation out;
-  out.kind = static_cast<std::uint16_t>(ClaimsDecide::kKind);
-  out.content = std::move(content);
-  return out;
+/// Whether this is the regulator's node to which escrows are sealed.
+bool reads_escrows(const Services& services) {
+  return escrow_institution_of(services.members()) == services.self;
+}
+
+Result<DecisionFile> read_escrow(const Services& services, BytesView escrow) {
+  TRY(const crypto::Secret opened, crypto::open_sealed(services.keys.vault_encryption(), escrow));
+  return decode_decision_file(opened.view());
 }
 
 /// Whether a decision of the claim below this number stands without a countersignature, on an
@@ -48,6 +52,214 @@ bool has_unsigned(const ledger::StateReader& state, const ClaimId& claim, std::u
   return false;
 }
 
+/// Whether the hospital was asked about this decision and its time to answer has passed.
+bool is_silent(const Services& services, const ClaimId& claim, std::uint16_t number) {
+  const auto asked = claims::question_time(services.state(), claim, number);
+  const std::uint64_t silence = contracts::parameter(
+      services.members().epoch(), contracts::ParameterId::countersign_silence_ms);
+  return asked && services.clock() >= *asked + silence;
+}
+
+Result<contracts::ClaimState> claim_to_sign(const Services& services, const InstitutionId& from,
+                                            const ClaimsDecide& content) {
+  const auto claim = contracts::find_claim(services.state(), content.claim);
+  const bool is_ours = claim && (claim->reporter == services.self || reads_escrows(services));
+  if (!is_ours || claim->insurer() != from) {
+    return fail(Errc::not_authorized, "the claim is not one of ours for that insurer");
+  }
+  if (content.outcome != contracts::Outcome::payable) {
+    return fail(Errc::bad_argument, "only payable decisions are countersigned");
+  }
+  if (content.payload_version != claim->payload.version) {
+    return refuse(Errc::bad_argument, contracts::Code::stale_payload,
+                  "there is a newer version of the bill");
+  }
+  return *claim;
+}
+
+/// Checks a payout, and opens the balance that it leaves.
+Result<BalanceOpening> check_line(const Services& services, const contracts::PayoutLine& line,
+                                  const BalanceOpening& payout) {
+  if (!line.invoice) return fail(Errc::bad_argument, "a line names no invoice");
+  auto before = services.openings.sum(line.balance_before);
+  if (!before) before = open_balance(services, *line.invoice, line.balance_before);
+  if (!before) {
+    return refuse(Errc::bad_argument, contracts::Code::stale_balance,
+                  "that balance is not known here");
+  }
+  TRY(const GroupElement committed, crypto::pedersen_commit(payout.amount, payout.blinding));
+  if (committed != line.payout) {
+    return fail(Errc::bad_commitment, "a payout does not match its opening");
+  }
+  if (payout.amount > before->amount) {
+    return fail(Errc::bad_amount, "a payout is above what remains of its invoice");
+  }
+  const crypto::Scalar blinding = crypto::subtract(before->blinding, payout.blinding);
+  // No other insurer would accept the opening of such a balance, so none could decide its claim.
+  if (blinding.is_zero())
+    return fail(Errc::bad_commitment, "a payout has the blinding factor of its balance");
+  return BalanceOpening{before->amount - payout.amount, blinding};
+}
+
+/// Used by the hospital, which knows the balances of its invoices before the decision.
+Result<DecisionFile> open_by_balances(const Services& services, const ClaimsDecide& content,
+                                      const CountersignBody& body) {
+  DecisionFile out;
+  out.content = body.content;
+  out.payouts = body.payouts;
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    TRY(const BalanceOpening after, check_line(services, content.lines[i], body.payouts[i]));
+    out.balances.push_back(after);
+  }
+  return out;
+}
+
+/// Used by a regulator, which reads everything from the escrow. Checks each balance after the
+/// decision against the one on the chain minus the payout. Openings cannot be negative, so no
+/// invoice is overpaid.
+Result<DecisionFile> open_from_escrow(const Services& services, const ClaimsDecide& content,
+                                      const CountersignBody& body) {
+  TRY(DecisionFile file, read_escrow(services, body.escrow));
+  ClaimsDecide before = content;
+  before.escrow = Hash{};  // the escrow was sealed before its hash was known
+  const bool is_whole = file.content == encode(before) && file.payouts == body.payouts &&
+                        file.balances.size() == content.lines.size();
+  if (!is_whole) return fail(Errc::bad_argument, "the escrow holds another decision");
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    const auto& line = content.lines[i];
+    TRY(const GroupElement payout,
+        crypto::pedersen_commit(file.payouts[i].amount, file.payouts[i].blinding));
+    TRY(const GroupElement after,
+        crypto::pedersen_commit(file.balances[i].amount, file.balances[i].blinding));
+    if (payout != line.payout || !claims::leaves(line, after)) {
+      return fail(Errc::bad_commitment, "the escrow does not open the payouts and balances");
+    }
+  }
+  file.content = body.content;
+  // Not checked here, and only the insurer needs them.
+  file.total.reset();
+  file.accumulators.clear();
+  return file;
+}
+
+/// Whether the chain would take this decision now.
+Result<void> check_awaited(const Services& services, const contracts::ClaimState& claim,
+                           const ClaimsDecide& content) {
+  if (content.countersigning == Countersigning::uncountersigned) {
+    return fail(Errc::bad_argument, "the decision is not on the chain yet");
+  }
+  for (const auto& line : content.lines) {
+    const auto invoice = contracts::find_invoice(services.state(), *line.invoice);
+    if (invoice && invoice->encounter != claim.encounter) {
+      return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
+                    "an invoice belongs to another stay");
+    }
+    if (!invoice || invoice->balance != line.balance_before ||
+        (invoice->frozen && invoice->frozen->claim != content.claim)) {
+      return refuse(Errc::bad_argument, contracts::Code::stale_balance,
+                    "the invoice's balance has changed");
+    }
+  }
+  if (claim.reporter != services.self && !is_silent(services, content.claim, content.number)) {
+    return fail(Errc::not_authorized, "the reporter still has time to countersign");
+  }
+  if (!contracts::is_decidable(claim.phase) || content.number != claim.next_decision) {
+    return refuse(Errc::bad_argument, contracts::Code::claim_state,
+                  "the claim does not wait for this decision");
+  }
+  // Each draft has a new commitment. Its openings are found by it.
+  const auto known = services.openings.find(content.decision);
+  if (known && known->file.content != encode(content)) {
+    return fail(Errc::bad_argument, "another decision has this commitment");
+  }
+  return ok();
+}
+
+/// Whether this is the decision that the chain has. A node that lacks its block can tell only for
+/// the last decision on each invoice.
+bool is_as_posted(const Services& services, const contracts::DecisionState& decided,
+                  const ClaimsDecide& content) {
+  if (const auto posted = decisions_of(services.chain, content.claim)) {
+    return std::ranges::any_of(
+        *posted, [&](const auto& one) { return encode(one.content) == encode(content); });
+  }
+  const auto led_to_balance = [&](const contracts::PayoutLine& line, const InvoiceTag& tag) {
+    const auto invoice = contracts::find_invoice(services.state(), tag);
+    return line.invoice == tag && invoice && claims::leaves(line, invoice->balance);
+  };
+  return content.escrow == decided.escrow &&
+         std::ranges::equal(content.lines, decided.invoices, led_to_balance);
+}
+
+/// The current balance from the escrow of the decision that led to it. Only a regulator's node can
+/// open that. The next insurer would wait for ever for a hospital that left or lost its openings.
+std::optional<BalanceOpening> balance_from_escrow(const Services& services,
+                                                  const contracts::InvoiceState& invoice,
+                                                  const InvoiceTag& tag, const FetchEscrow& fetch) {
+  std::optional<BalanceOpening> out;
+  const auto look = [&](const contracts::ClaimState& claim, const ClaimsDecide& content) {
+    const auto decided = contracts::find_decision(services.state(), content.claim, content.number);
+    // The payouts of such a decision are unchecked, and a negative one raises the balance.
+    if (decided && decided->countersigning == Countersigning::uncountersigned) return;
+    for (std::size_t i = 0; i < content.lines.size(); ++i) {
+      const contracts::PayoutLine& line = content.lines[i];
+      if (line.invoice != tag || !claims::leaves(line, invoice.balance)) continue;
+      const auto escrow = fetch(claim, content.decision, content.escrow);
+      if (!escrow) continue;
+      const auto file = read_escrow(services, *escrow);
+      if (!file || i >= file->balances.size()) continue;
+      if (claims::opens(invoice.balance, file->balances[i])) out = file->balances[i];
+    }
+  };
+  for (const auto& [id, claim] : claims::claims_of_stay(services.state(), invoice.encounter)) {
+    const auto posted = decisions_of(services.chain, id);
+    if (!posted) continue;
+    for (const PostedDecision& one : *posted) look(claim, one.content);
+    if (out) break;
+  }
+  return out;
+}
+
+/// The openings of an encounter's balances. The hospital has all, unless a decision without
+/// countersignature changed one. A regulator has those for which it countersigned, and reads the
+/// others from escrows.
+Result<SumOpenings> known_balances(const Services& services,
+                                   const contracts::EncounterState& encounter,
+                                   const FetchEscrow& fetch) {
+  SumOpenings out;
+  for (const InvoiceTag& tag : encounter.invoices) {
+    const auto invoice = contracts::find_invoice(services.state(), tag);
+    auto opening = invoice ? services.openings.sum(invoice->balance) : std::nullopt;
+    if (invoice && !opening) opening = open_balance(services, tag, invoice->balance);
+    if (invoice && !opening && reads_escrows(services)) {
+      opening = balance_from_escrow(services, *invoice, tag, fetch);
+      // The insurer asks again after some seconds, and the answer is then here.
+      if (opening) services.openings.keep(SumOpenings{{}, {{invoice->balance, *opening}}});
+    }
+    if (opening) {
+      out.sums.push_back({invoice->balance, *opening});
+    } else if (encounter.reporter == services.self) {
+      return fail(Errc::not_found, "the openings of a balance are not here");
+    }
+  }
+  if (out.sums.empty()) return fail(Errc::not_found, "no balance of the claim is known here");
+  return out;
+}
+
+Result<Bytes> seal_balances(const Services& services, const InstitutionId& from,
+                            const ClaimId& claim, const FetchEscrow& fetch) {
+  const auto state = contracts::find_claim(services.state(), claim);
+  const bool may_ask = state && (state->reporter == services.self || reads_escrows(services)) &&
+                       state->insurer() == from && contracts::is_decidable(state->phase);
+  if (!may_ask) return fail(Errc::not_authorized, "the claim is not open for that insurer");
+  const auto encounter = contracts::find_encounter(services.state(), state->encounter);
+  if (!encounter) return fail(Errc::not_found, "the encounter is not on the chain");
+  TRY(const SumOpenings out, known_balances(services, *encounter, fetch));
+  const auto vault = vault_key_of(services.members(), from);
+  if (!vault) return fail(Errc::not_found, "that insurer has no vault");
+  return crypto::seal(*vault, encode(out));
+}
+
 }  // namespace
 
 Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& stay,
@@ -59,14 +271,12 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
   if (own && own->countersigning == Countersigning::countersigned) return ok();
   // The freeze of an invoice ends with the last such decision, even if an earlier one stands. So a
   // new decision looks at all claims of the stay.
-  const auto has_unsigned_other = [&](const ledger::KeyValue& row) {
-    const auto pointer = decode<contracts::ClaimPointer>(row.value);
-    const auto other =
-        pointer ? contracts::find_claim(chain.state(), pointer->claim) : std::nullopt;
-    return other && has_unsigned(chain.state(), pointer->claim, other->next_decision, content);
+  const auto has_unsigned_other = [&](const claims::ClaimOfStay& other) {
+    return has_unsigned(chain.state(), other.id, other.claim.next_decision, content);
   };
   if (has_unsigned(chain.state(), content.claim, content.number, content) ||
-      (!own && ledger::find_row(chain.state(), keys::encounter_claims(stay), has_unsigned_other))) {
+      (!own &&
+       std::ranges::any_of(claims::claims_of_stay(chain.state(), stay), has_unsigned_other))) {
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                   "an earlier decision on this invoice is not countersigned yet");
   }
@@ -125,162 +335,16 @@ std::optional<Height> DecisionCountersigner::on_countersign_request(const Instit
   return std::nullopt;
 }
 
-/// Whether the hospital was asked about this decision and its time to answer has passed.
-bool DecisionCountersigner::is_silent(const ClaimId& claim, std::uint16_t number) const {
-  const auto question =
-      ledger::read_as<contracts::QuestionState>(services_.state(), keys::question(claim));
-  const std::uint64_t silence = contracts::parameter(
-      services_.members().epoch(), contracts::ParameterId::countersign_silence_ms);
-  return question && question->number == number &&
-         services_.clock() >= question->asked_at + silence;
-}
-
-Result<contracts::ClaimState> DecisionCountersigner::claim_of(const InstitutionId& from,
-                                                              const ClaimsDecide& content) const {
-  const auto claim = contracts::find_claim(services_.state(), content.claim);
-  const bool is_ours = claim && (claim->reporter == services_.self || is_regulator());
-  if (!is_ours || claim->insurer() != from) {
-    return fail(Errc::not_authorized, "the claim is not one of ours for that insurer");
-  }
-  if (content.outcome != contracts::Outcome::payable) {
-    return fail(Errc::bad_argument, "only payable decisions are countersigned");
-  }
-  if (content.payload_version != claim->payload.version) {
-    return refuse(Errc::bad_argument, contracts::Code::stale_payload,
-                  "there is a newer version of the bill");
-  }
-  return *claim;
-}
-
-Result<void> DecisionCountersigner::check_line(const contracts::PayoutLine& line,
-                                               const BalanceOpening& payout,
-                                               std::vector<BalanceOpening>& after) const {
-  if (!line.invoice) return fail(Errc::bad_argument, "a line names no invoice");
-  auto before = services_.openings.sum(line.balance_before);
-  if (!before) before = open_balance(services_, *line.invoice, line.balance_before);
-  if (!before) {
-    return refuse(Errc::bad_argument, contracts::Code::stale_balance,
-                  "that balance is not known here");
-  }
-  TRY(const GroupElement committed, crypto::pedersen_commit(payout.amount, payout.blinding));
-  if (committed != line.payout) {
-    return fail(Errc::bad_commitment, "a payout does not match its opening");
-  }
-  if (payout.amount > before->amount) {
-    return fail(Errc::bad_amount, "a payout is above what remains of its invoice");
-  }
-  const crypto::Scalar blinding = crypto::subtract(before->blinding, payout.blinding);
-  // No other insurer would accept the opening of such a balance, so none could decide its claim.
-  if (blinding.is_zero())
-    return fail(Errc::bad_commitment, "a payout has the blinding factor of its balance");
-  after.push_back({before->amount - payout.amount, blinding});
-  return ok();
-}
-
-/// Used by the hospital, which knows the balances of its invoices before the decision.
-Result<DecisionFile> DecisionCountersigner::open_by_balances(const ClaimsDecide& content,
-                                                             const CountersignBody& body) const {
-  DecisionFile out;
-  out.content = body.content;
-  out.payouts = body.payouts;
-  for (std::size_t i = 0; i < content.lines.size(); ++i) {
-    TRY(check_line(content.lines[i], body.payouts[i], out.balances));
-  }
-  return out;
-}
-
-/// Used by a regulator, which reads everything from the escrow. Checks each balance after the
-/// decision against the one on the chain minus the payout. Openings cannot be negative, so no
-/// invoice is overpaid.
-Result<DecisionFile> DecisionCountersigner::open_escrow(const ClaimsDecide& content,
-                                                        const CountersignBody& body) const {
-  TRY(const crypto::Secret opened,
-      crypto::open_sealed(services_.keys.vault_encryption(), body.escrow));
-  TRY(DecisionFile file, decode_decision_file(opened.view()));
-  ClaimsDecide before = content;
-  before.escrow = Hash{};  // the escrow was sealed before its hash was known
-  const bool is_whole = file.content == encode(before) && file.payouts == body.payouts &&
-                        file.balances.size() == content.lines.size();
-  if (!is_whole) return fail(Errc::bad_argument, "the escrow holds another decision");
-  for (std::size_t i = 0; i < content.lines.size(); ++i) {
-    const auto& line = content.lines[i];
-    TRY(const GroupElement payout,
-        crypto::pedersen_commit(file.payouts[i].amount, file.payouts[i].blinding));
-    TRY(const GroupElement after,
-        crypto::pedersen_commit(file.balances[i].amount, file.balances[i].blinding));
-    const auto remains = crypto::subtract(line.balance_before, line.payout);
-    if (payout != line.payout || !remains || *remains != after) {
-      return fail(Errc::bad_commitment, "the escrow does not open the payouts and balances");
-    }
-  }
-  file.content = body.content;
-  // Not checked here, and only the insurer needs them.
-  file.total.reset();
-  file.accumulators.clear();
-  return file;
-}
-
-/// Whether the chain would take this decision now.
-Result<void> DecisionCountersigner::check_awaited(const contracts::ClaimState& claim,
-                                                  const ClaimsDecide& content) const {
-  if (content.countersigning == Countersigning::uncountersigned) {
-    return fail(Errc::bad_argument, "the decision is not on the chain yet");
-  }
-  for (const auto& line : content.lines) {
-    const auto invoice = contracts::find_invoice(services_.state(), *line.invoice);
-    if (invoice && invoice->encounter != claim.encounter) {
-      return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
-                    "an invoice belongs to another stay");
-    }
-    if (!invoice || invoice->balance != line.balance_before ||
-        (invoice->frozen && invoice->frozen->claim != content.claim)) {
-      return refuse(Errc::bad_argument, contracts::Code::stale_balance,
-                    "the invoice's balance has changed");
-    }
-  }
-  if (claim.reporter != services_.self && !is_silent(content.claim, content.number)) {
-    return fail(Errc::not_authorized, "the reporter still has time to countersign");
-  }
-  if (!contracts::is_decidable(claim.phase) || content.number != claim.next_decision) {
-    return refuse(Errc::bad_argument, contracts::Code::claim_state,
-                  "the claim does not wait for this decision");
-  }
-  // Each draft has a new commitment. Its openings are found by it.
-  const auto known = services_.openings.find(content.decision);
-  if (known && known->file.content != encode(content)) {
-    return fail(Errc::bad_argument, "another decision has this commitment");
-  }
-  return ok();
-}
-
-/// Whether this is the decision that the chain has. A node that lacks its block can tell only for
-/// the last decision on each invoice.
-bool DecisionCountersigner::is_posted(const contracts::DecisionState& decided,
-                                      const ClaimsDecide& content) const {
-  if (const auto posted = decisions_of(services_.chain, content.claim)) {
-    return std::any_of(posted->begin(), posted->end(),
-                       [&](const auto& one) { return encode(one.content) == encode(content); });
-  }
-  const auto led_to_balance = [&](const contracts::PayoutLine& line, const InvoiceTag& tag) {
-    const auto invoice = contracts::find_invoice(services_.state(), tag);
-    const auto after = crypto::subtract(line.balance_before, line.payout);
-    return line.invoice == tag && invoice && after && *after == invoice->balance;
-  };
-  return content.escrow == decided.escrow &&
-         std::equal(content.lines.begin(), content.lines.end(), decided.invoices.begin(),
-                    decided.invoices.end(), led_to_balance);
-}
-
 Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& from,
                                                          const CountersignRequest& request) {
   TRY(const crypto::Secret opened,
       crypto::open_sealed(services_.keys.vault_encryption(), request.sealed));
   TRY(const CountersignBody body, decode<CountersignBody>(opened.view()));
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(body.content));
-  TRY(const contracts::ClaimState claim, claim_of(from, content));
-  const bool has_lines = !content.lines.empty() && body.payouts.size() == content.lines.size() &&
-                         std::all_of(content.lines.begin(), content.lines.end(),
-                                     [](const auto& line) { return line.invoice.has_value(); });
+  TRY(const contracts::ClaimState claim, claim_to_sign(services_, from, content));
+  const bool has_lines =
+      !content.lines.empty() && body.payouts.size() == content.lines.size() &&
+      std::ranges::all_of(content.lines, [](const auto& line) { return line.invoice.has_value(); });
   if (!has_lines) return fail(Errc::bad_argument, "the payouts opened are not those of the lines");
   if (escrow_hash(body.escrow) != content.escrow) {
     return fail(Errc::bad_argument, "the escrow is not the one that the decision names");
@@ -288,8 +352,8 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   const auto decided = contracts::find_decision(services_.state(), content.claim, content.number);
   const bool is_on_chain = decided && decided->decision == content.decision;
   if (!is_on_chain) {
-    TRY(check_awaited(claim, content));
-  } else if (!is_posted(*decided, content)) {
+    TRY(check_awaited(services_, claim, content));
+  } else if (!is_as_posted(services_, *decided, content)) {
     return fail(Errc::bad_argument, "the decision on the chain is another one");
   }
 
@@ -299,8 +363,8 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   // shown that the insurer may know these balances.
   KeptDecision kept;
   kept.escrow = body.escrow;
-  TRY(kept.file, claim.reporter == services_.self ? open_by_balances(content, body)
-                                                  : open_escrow(content, body));
+  TRY(kept.file, claim.reporter == services_.self ? open_by_balances(services_, content, body)
+                                                  : open_from_escrow(services_, content, body));
   if (is_on_chain) {
     Changes changes;
     put_openings(changes, kept);  // later decisions on these invoices need them
@@ -313,8 +377,9 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   const std::size_t bytes = body.escrow.size() + body.content.size();
   TRY(keep({not_after, crypto::sha256(body.content)},
            {{}, from, content.claim, content.number, content.decision, bytes}, kept));
-  return ledger::cosign(operation_of(body.content), ledger::Capacity::countersigner, from, Nonce{},
-                        not_after, services_.chain.chain_id(), services_.agent_key());
+  return ledger::cosign(contracts::make_operation(content, RequestId{}),
+                        ledger::Capacity::countersigner, from, Nonce{}, not_after,
+                        services_.chain.chain_id(), services_.agent_key());
 }
 
 Result<void> DecisionCountersigner::keep(const SignedKey& key,
@@ -364,7 +429,7 @@ std::optional<Height> DecisionCountersigner::on_balance_request(const Institutio
   if (request->height > services_.chain.certified_height()) return request->height;
   BalanceReply reply;
   reply.request = request->request;
-  auto sealed = open_balances(from, request->claim, fetch);
+  auto sealed = seal_balances(services_, from, request->claim, fetch);
   if (sealed) {
     reply.sealed = std::move(*sealed);
   } else {
@@ -372,84 +437,6 @@ std::optional<Height> DecisionCountersigner::on_balance_request(const Institutio
   }
   services_.send(from, encode(reply));
   return std::nullopt;
-}
-
-/// The current balance from the escrow of the decision that led to it. Only a regulator's node can
-/// open that. The next insurer would wait for ever for a hospital that left or lost its openings.
-std::optional<BalanceOpening> DecisionCountersigner::open_by_escrow(
-    const contracts::InvoiceState& invoice, const InvoiceTag& tag, const FetchEscrow& fetch) const {
-  std::optional<BalanceOpening> out;
-  const auto look = [&](const contracts::ClaimState& claim, const ClaimsDecide& content) {
-    const auto decided = contracts::find_decision(services_.state(), content.claim, content.number);
-    // The payouts of such a decision are unchecked, and a negative one raises the balance.
-    if (decided && decided->countersigning == Countersigning::uncountersigned) return;
-    for (std::size_t i = 0; i < content.lines.size(); ++i) {
-      const contracts::PayoutLine& line = content.lines[i];
-      const auto after = crypto::subtract(line.balance_before, line.payout);
-      if (line.invoice != tag || !after || *after != invoice.balance) continue;
-      const auto escrow = fetch(claim, content.decision, content.escrow);
-      const auto plain = escrow ? crypto::open_sealed(services_.keys.vault_encryption(), *escrow)
-                                : Result<crypto::Secret>(escrow.error());
-      const auto file = plain ? decode_decision_file(plain->view())
-                              : Result<DecisionFile>(fail(Errc::not_found, ""));
-      if (!file || i >= file->balances.size()) continue;
-      const BalanceOpening& opening = file->balances[i];
-      const auto sum = crypto::pedersen_commit(opening.amount, opening.blinding);
-      if (sum && *sum == invoice.balance) out = opening;
-    }
-  };
-  ledger::find_row(
-      services_.state(), keys::encounter_claims(invoice.encounter),
-      [&](const ledger::KeyValue& row) {
-        const auto pointer = decode<contracts::ClaimPointer>(row.value);
-        const auto claim =
-            pointer ? contracts::find_claim(services_.state(), pointer->claim) : std::nullopt;
-        const auto posted = claim ? decisions_of(services_.chain, pointer->claim)
-                                  : Result<std::vector<PostedDecision>>(fail(Errc::not_found, ""));
-        if (!posted) return false;
-        for (const PostedDecision& one : *posted) look(*claim, one.content);
-        return out.has_value();
-      });
-  return out;
-}
-
-/// The openings of an encounter's balances. The hospital has all, unless a decision without
-/// countersignature changed one. A regulator has those for which it countersigned, and reads the
-/// others from escrows.
-Result<SumOpenings> DecisionCountersigner::known_balances(
-    const contracts::EncounterState& encounter, const FetchEscrow& fetch) const {
-  SumOpenings out;
-  for (const InvoiceTag& tag : encounter.invoices) {
-    const auto invoice = contracts::find_invoice(services_.state(), tag);
-    auto opening = invoice ? services_.openings.sum(invoice->balance) : std::nullopt;
-    if (invoice && !opening) opening = open_balance(services_, tag, invoice->balance);
-    if (invoice && !opening && is_regulator()) {
-      opening = open_by_escrow(*invoice, tag, fetch);
-      // The insurer asks again after some seconds, and the answer is then here.
-      if (opening) services_.openings.keep(SumOpenings{{}, {{invoice->balance, *opening}}});
-    }
-    if (opening) {
-      out.sums.push_back({invoice->balance, *opening});
-    } else if (encounter.reporter == services_.self) {
-      return fail(Errc::not_found, "the openings of a balance are not here");
-    }
-  }
-  if (out.sums.empty()) return fail(Errc::not_found, "no balance of the claim is known here");
-  return out;
-}
-
-Result<Bytes> DecisionCountersigner::open_balances(const InstitutionId& from, const ClaimId& claim,
-                                                   const FetchEscrow& fetch) const {
-  const auto state = contracts::find_claim(services_.state(), claim);
-  const bool may_ask = state && (state->reporter == services_.self || is_regulator()) &&
-                       state->insurer() == from && contracts::is_decidable(state->phase);
-  if (!may_ask) return fail(Errc::not_authorized, "the claim is not open for that insurer");
-  const auto encounter = contracts::find_encounter(services_.state(), state->encounter);
-  if (!encounter) return fail(Errc::not_found, "the encounter is not on the chain");
-  TRY(const SumOpenings out, known_balances(*encounter, fetch));
-  const auto vault = vault_key_of(services_.members(), from);
-  if (!vault) return fail(Errc::not_found, "that insurer has no vault");
-  return crypto::seal(*vault, encode(out));
 }
 
 }  // namespace baolian::node

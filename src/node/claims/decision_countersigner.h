@@ -54,27 +54,6 @@ class DecisionCountersigner {
 
  private:
   Result<ledger::Cosignature> judge(const InstitutionId& from, const CountersignRequest& request);
-  Result<contracts::ClaimState> claim_of(const InstitutionId& from,
-                                         const contracts::ClaimsDecide& content) const;
-  Result<void> check_line(const contracts::PayoutLine& line, const BalanceOpening& payout,
-                          std::vector<BalanceOpening>& after) const;
-  Result<void> check_awaited(const contracts::ClaimState& claim,
-                             const contracts::ClaimsDecide& content) const;
-  bool is_posted(const contracts::DecisionState& decided,
-                 const contracts::ClaimsDecide& content) const;
-  Result<DecisionFile> open_by_balances(const contracts::ClaimsDecide& content,
-                                        const CountersignBody& body) const;
-  Result<DecisionFile> open_escrow(const contracts::ClaimsDecide& content,
-                                   const CountersignBody& body) const;
-  bool is_silent(const ClaimId& claim, std::uint16_t number) const;
-  bool is_regulator() const { return escrow_institution_of(services_.members()) == services_.self; }
-  std::optional<BalanceOpening> open_by_escrow(const contracts::InvoiceState& invoice,
-                                               const InvoiceTag& tag,
-                                               const FetchEscrow& fetch) const;
-  Result<SumOpenings> known_balances(const contracts::EncounterState& encounter,
-                                     const FetchEscrow& fetch) const;
-  Result<Bytes> open_balances(const InstitutionId& from, const ClaimId& claim,
-                              const FetchEscrow& fetch) const;
 
   /// By the end of the countersignature, and the hash of the decision's content.
   using SignedKey = std::pair<TimeMs, Hash>;

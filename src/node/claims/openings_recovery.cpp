@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
-
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"
 #include "crypto/random.h"
@@ -24,11 +22,18 @@ constexpr std::uint64_t kRegulatorMs = 30'000;
 Result<contracts::ClaimsDecide> posted_decision(const Services& services, const ClaimId& claim,
                                                 std::uint16_t number) {
   TRY(const std::vector<PostedDecision> posted, decisions_of(services.chain, claim));
-  const auto found = std::find_if(posted.begin(), posted.end(), [&](const PostedDecision& one) {
-    return one.content.number == number;
-  });
-  if (found == posted.end()) return fail(Errc::not_found, "the chain has no such decision");
-  return found->content;
+  for (const PostedDecision& one : posted) {
+    if (one.content.number == number) return one.content;
+  }
+  return fail(Errc::not_found, "the chain has no such decision");
+}
+
+/// An insurer could name another one's escrow in a decision of its own.
+bool is_about(BytesView escrow, const OpeningsRequest& request) {
+  const auto file = decode_decision_file(escrow);
+  if (!file) return false;
+  const auto content = decode<contracts::ClaimsDecide>(file->content);
+  return content && content->claim == request.claim && content->number == request.number;
 }
 
 }  // namespace
@@ -50,21 +55,17 @@ void OpeningsRecovery::report_missing(std::size_t count) const {
 }
 
 Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
-  const Decision decision{id, number};
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
-  if (!services_.openings.payout(content.decision)) {
-    TRY(fetch_openings(decision, *claim, content));
-  }
+  if (!services_.openings.payout(content.decision)) TRY(fetch_openings(id, *claim, content));
   const auto state = contracts::find_decision(services_.state(), id, number);
   // Nothing else is left to do for a decision that is paid and explained.
   const bool is_over = state && state->paid_at != TimeMs{} && state->explained_at != TimeMs{};
-  return is_over ? ok() : find_person(decision, *claim, content);
+  return is_over ? ok() : find_person(id, *claim, content);
 }
 
-Result<void> OpeningsRecovery::fetch_openings(const Decision& decision,
-                                              const contracts::ClaimState& claim,
+Result<void> OpeningsRecovery::fetch_openings(const ClaimId& id, const contracts::ClaimState& claim,
                                               const contracts::ClaimsDecide& content) {
   const auto regulator = escrow_institution_of(services_.members());
   if (!regulator || !services_.readiness.since(*regulator)) {
@@ -72,7 +73,7 @@ Result<void> OpeningsRecovery::fetch_openings(const Decision& decision,
   }
   const auto request = crypto::random_id<RequestId>();
   asking_.expect(request, *regulator);
-  services_.send(*regulator, encode(OpeningsRequest{{}, request, decision.first, decision.second}));
+  services_.send(*regulator, encode(OpeningsRequest{{}, request, id, content.number}));
   const auto reply = asking_.wait(request, kRegulatorMs);
   if (!reply || reply->sealed.empty()) return fail(Errc::timed_out, "it did not send them");
   TRY(const crypto::Secret plain,
@@ -98,10 +99,8 @@ Result<void> OpeningsRecovery::fetch_openings(const Decision& decision,
 /// The bill names the person, and the explanation follows from it. If the bill was lost too, the
 /// insurer cannot request it: the chain refuses that for a decided claim. The form of the policy's
 /// enrolment names the person as well.
-Result<void> OpeningsRecovery::find_person(const Decision& decision,
-                                           const contracts::ClaimState& claim,
+Result<void> OpeningsRecovery::find_person(const ClaimId& id, const contracts::ClaimState& claim,
                                            const contracts::ClaimsDecide& content) {
-  const ClaimId& id = decision.first;
   if (services_.records.contains(claim.payload)) {
     if (const auto file = open_case(services_, contents_, id)) {
       claimants_.keep(id, file->payload.person.value);
@@ -134,18 +133,6 @@ void OpeningsRecovery::on_reply(const InstitutionId& from, BytesView message) {
   if (reply) asking_.answer(from, *std::move(reply));
 }
 
-namespace {
-
-/// An insurer could name another one's escrow in a decision of its own.
-bool is_about(BytesView escrow, const OpeningsRequest& request) {
-  const auto file = decode_decision_file(escrow);
-  const auto content = file ? decode<contracts::ClaimsDecide>(file->content)
-                            : Result<contracts::ClaimsDecide>(file.error());
-  return content && content->claim == request.claim && content->number == request.number;
-}
-
-}  // namespace
-
 OpeningsReply answer_openings(const Services& services, const InstitutionId& from,
                               const OpeningsRequest& request, const FetchEscrow& fetch) {
   OpeningsReply reply;
@@ -155,8 +142,8 @@ OpeningsReply answer_openings(const Services& services, const InstitutionId& fro
   const auto vault = vault_key_of(services.members(), from);
   if (!claim || !decision || !vault || claim->insurer() != from) return reply;
   auto escrow = fetch(*claim, decision->decision, decision->escrow);
-  const auto plain = escrow ? crypto::open_sealed(services.keys.vault_encryption(), *escrow)
-                            : Result<crypto::Secret>(escrow.error());
+  if (!escrow) return reply;
+  const auto plain = crypto::open_sealed(services.keys.vault_encryption(), *escrow);
   if (!plain || !is_about(plain->view(), request)) return reply;
   auto sealed = crypto::seal(*vault, plain->view());
   if (!sealed) return reply;

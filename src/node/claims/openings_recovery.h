@@ -40,10 +40,9 @@ class OpeningsRecovery {
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
-  using Decision = std::pair<ClaimId, std::uint16_t>;
-  Result<void> fetch_openings(const Decision& decision, const contracts::ClaimState& claim,
+  Result<void> fetch_openings(const ClaimId& id, const contracts::ClaimState& claim,
                               const contracts::ClaimsDecide& content);
-  Result<void> find_person(const Decision& decision, const contracts::ClaimState& claim,
+  Result<void> find_person(const ClaimId& id, const contracts::ClaimState& claim,
                            const contracts::ClaimsDecide& content);
   Result<void> write_explanation(const CaseFile& file, const contracts::ClaimsDecide& content);
 

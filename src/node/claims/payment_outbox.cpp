@@ -15,15 +15,6 @@ namespace {
 /// After this time an order that was not owed is looked at again.
 constexpr std::uint64_t kNotOwedMs = 200;
 
-// Answers come from an external service, so they are checked before they are stored.
-bool is_keepable_reference(std::string_view reference) {
-  return !reference.empty() && reference.size() <= PaymentAnswer::kReferenceBytesMax &&
-         is_utf8(reference);
-}
-bool is_keepable_reason(std::string_view reason) {
-  return reason.size() <= PaymentAnswer::kReasonBytesMax && is_utf8(reason);
-}
-
 bool is_paid(const PaymentOrder& order) {
   return order.state == PaymentState::paid || order.state == PaymentState::posted;
 }
@@ -118,7 +109,8 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
   const std::string decision = answered.decision.hex();
   const PaymentAnswer& answer = answered.answer;
   const bool is_payment = answer.outcome == PaymentOutcome::paid;
-  if (is_payment && !is_keepable_reference(answer.reference)) {
+  // Answers come from an external service, so they are checked before they are stored.
+  if (is_payment && !is_text_within(answer.reference, PaymentAnswer::kReferenceBytesMax)) {
     spdlog::error("payment of decision {}: the service gave no usable reference; asked again",
                   decision);
     return nullptr;
@@ -135,15 +127,17 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
     next.state = PaymentState::paid;
     next.answer = PaymentAnswer{PaymentOutcome::paid, answer.reference, "", answer.at};
     next.reference_salt = crypto::new_salt();
+    unannounced_.push_back(answered.decision);
   } else {
     next.state = PaymentState::refused;
-    next.last_reason = is_keepable_reason(answer.reason) ? answer.reason : "refused";
+    const bool is_usable =
+        answer.reason.size() <= PaymentAnswer::kReasonBytesMax && is_utf8(answer.reason);
+    next.last_reason = is_usable ? answer.reason : "refused";
     next.next_attempt = now + config_.backoff.pause_ms(next.attempts);
     sends_.add(answered.decision, next.next_attempt);
     spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
                  next.attempts);
   }
-  if (is_payment) unannounced_.push_back(answered.decision);
   return &next;
 }
 

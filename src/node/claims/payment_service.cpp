@@ -121,7 +121,7 @@ std::optional<PaymentAnswer> EmbeddedPaymentService::carry_out(
 }
 
 Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& instruction) const {
-  const std::string path = path_of(instruction.decision);
+  const std::string path = directory_ + "/" + instruction.decision.hex() + ".json";
   if (const auto known = files::read_file(path)) return answer_known(instruction, *known);
 
   const std::string refuse = directory_ + std::string(kRefuseFile);
@@ -129,10 +129,8 @@ Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& inst
     TRY(files::remove_file(refuse));
     return refusal(std::string(trimmed(as_text(*reason))));
   }
-  PaymentFile file;
-  file.instruction = instruction;
-  file.reference = "EP-" + crypto::random_id<ReferenceBytes>().hex();
-  file.paid_at = clock_();
+  const PaymentFile file{
+      {}, instruction, "EP-" + crypto::random_id<ReferenceBytes>().hex(), clock_()};
   const std::string text = ledger::json_text(ledger::to_json_form(file)) + "\n";
   const auto created = files::create_file(path, as_bytes(text));
   if (created) return answer_of(file);
@@ -168,10 +166,6 @@ std::chrono::milliseconds EmbeddedPaymentService::delay() const {
 PaymentAnswer EmbeddedPaymentService::refusal(std::string reason) const {
   if (!is_text_within(reason, PaymentAnswer::kReasonBytesMax)) reason = "refused";
   return {PaymentOutcome::refused, "", std::move(reason), clock_()};
-}
-
-std::string EmbeddedPaymentService::path_of(const Hash& decision) const {
-  return directory_ + "/" + decision.hex() + ".json";
 }
 
 }  // namespace baolian::node

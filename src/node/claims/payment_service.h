@@ -15,7 +15,6 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <thread>
 
 #include "core/codec.h"
@@ -105,7 +104,6 @@ class EmbeddedPaymentService final : public PaymentService {
   Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
   std::chrono::milliseconds delay() const;
   PaymentAnswer refusal(std::string reason) const;
-  std::string path_of(const Hash& decision) const;
 
   const std::string directory_;
   const std::function<TimeMs()> clock_;

@@ -1,7 +1,5 @@
 #include "node/claims/pending_decisions.h"
 
-#include <algorithm>
-
 #include "crypto/hash.h"
 #include "node/base/decision_id.h"
 #include "node/store/tables.h"

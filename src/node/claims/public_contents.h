@@ -4,11 +4,9 @@
 /// Persistence: one unencrypted file per content under `<data>/contents`.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <set>
 #include <string>
 

@@ -1,8 +1,9 @@
 #include "node/claims/recompute.h"
 
 #include <algorithm>
+#include <tuple>
 
-#include "contracts/adjudication/explain.h"
+#include "claims/decision_sums.h"
 #include "crypto/pedersen.h"
 #include "node/store/commitment_openings.h"
 
@@ -11,26 +12,13 @@ namespace {
 
 using contracts::ClaimsDecide;
 
-bool opens(const GroupElement& commitment, const BalanceOpening& opening) {
-  const auto computed = crypto::pedersen_commit(opening.amount, opening.blinding);
-  return computed && *computed == commitment;
+bool opens_payout(const contracts::PayoutLine& line, const BalanceOpening& opening) {
+  return claims::opens(line.payout, opening);
 }
 
-bool payouts_open(const ClaimsDecide& content, const DecisionFile& file) {
-  if (file.payouts.size() != content.lines.size()) return false;
-  for (std::size_t i = 0; i < file.payouts.size(); ++i) {
-    if (!opens(content.lines[i].payout, file.payouts[i])) return false;
-  }
-  return true;
-}
-
-bool balances_open(const ClaimsDecide& content, const DecisionFile& file) {
-  if (file.balances.size() != content.lines.size()) return false;
-  for (std::size_t i = 0; i < file.balances.size(); ++i) {
-    const auto after = crypto::subtract(content.lines[i].balance_before, content.lines[i].payout);
-    if (!after || !opens(*after, file.balances[i])) return false;
-  }
-  return true;
+bool opens_balance(const contracts::PayoutLine& line, const BalanceOpening& opening) {
+  const auto after = crypto::subtract(line.balance_before, line.payout);
+  return after && claims::opens(*after, opening);
 }
 
 bool total_opens(const ClaimsDecide& content, const DecisionFile& file) {
@@ -40,19 +28,7 @@ bool total_opens(const ClaimsDecide& content, const DecisionFile& file) {
     if (!more) return false;
     total = *more;
   }
-  return file.total && opens(total, *file.total);
-}
-
-bool accumulators_open(const PolicyId& policy, const ClaimsDecide& content,
-                       const DecisionFile& file) {
-  if (file.accumulators.size() != content.accumulators.size()) return false;
-  for (std::size_t i = 0; i < file.accumulators.size(); ++i) {
-    const bool same =
-        content.accumulators[i].id == file.accumulators[i].id &&
-        content.accumulators[i].after == accumulator_commitment(policy, file.accumulators[i]);
-    if (!same) return false;
-  }
-  return true;
+  return file.total && claims::opens(total, *file.total);
 }
 
 std::uint64_t sum(const std::vector<BalanceOpening>& openings) {
@@ -66,14 +42,20 @@ std::uint64_t sum(const std::vector<BalanceOpening>& openings) {
 std::vector<Recomputation::Check> check_openings(const PolicyId& policy,
                                                  const ClaimsDecide& content,
                                                  const KeptDecision& kept) {
-  const auto decided = decode<contracts::Decision>(kept.file.decision);
+  const DecisionFile& file = kept.file;
+  const auto decided = decode<contracts::Decision>(file.decision);
+  const auto opens_accumulator = [&](const auto& line, const AccumulatorOpening& opening) {
+    return line.id == opening.id && line.after == accumulator_commitment(policy, opening);
+  };
   return {{"the decision opens its commitment",
-           decision_commitment(kept.file.decision_salt, kept.file.decision) == content.decision},
-          {"the payouts open", payouts_open(content, kept.file)},
-          {"their sum is what was decided", decided && sum(kept.file.payouts) == decided->payable},
-          {"the balances afterwards open", balances_open(content, kept.file)},
-          {"the policy's total afterwards opens", total_opens(content, kept.file)},
-          {"the accumulators afterwards open", accumulators_open(policy, content, kept.file)},
+           decision_commitment(file.decision_salt, file.decision) == content.decision},
+          {"the payouts open", std::ranges::equal(content.lines, file.payouts, opens_payout)},
+          {"their sum is what was decided", decided && sum(file.payouts) == decided->payable},
+          {"the balances afterwards open",
+           std::ranges::equal(content.lines, file.balances, opens_balance)},
+          {"the policy's total afterwards opens", total_opens(content, file)},
+          {"the accumulators afterwards open",
+           std::ranges::equal(content.accumulators, file.accumulators, opens_accumulator)},
           {"the escrow is the one named", escrow_hash(kept.escrow) == content.escrow}};
 }
 
@@ -96,8 +78,7 @@ Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecisio
 }
 
 bool Recomputation::holds() const {
-  return payable == recomputed &&
-         std::all_of(checks.begin(), checks.end(), [](const Check& check) { return check.holds; });
+  return payable == recomputed && std::ranges::all_of(checks, &Check::holds);
 }
 
 Result<Recomputation> recompute(const Services& services, const PublicContents& contents,
@@ -117,13 +98,8 @@ Result<Recomputation> recompute(const Services& services, const PublicContents& 
       out.checks.begin(),
       {{"the bill is what was reported", file.differences.empty()},
        {"the engine decides the same to the last byte", encode(again) == kept.file.decision}});
-  const std::string reason = said_by_person(kept.file.ruling, file.payload);
-  const std::uint64_t before = paid_before(services, file.id, content.number);
-  const auto explain = [&](contracts::Language language) {
-    return contracts::explain(file.product, file.payload, again, language, reason, before);
-  };
-  out.explanation_zh = explain(contracts::Language::zh);
-  out.explanation_en = explain(contracts::Language::en);
+  std::tie(out.explanation_zh, out.explanation_en) =
+      explanations(services, file, content.number, again, kept.file.ruling);
   return out;
 }
 

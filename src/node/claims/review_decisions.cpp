@@ -1,8 +1,8 @@
 /// ClaimAdjudicator: decisions by persons. Signed ones are stored and posted once countersigned.
 #include <algorithm>
 
+#include "claims/claim_rows.h"
 #include "contracts/adjudication/rules.h"
-#include "contracts/claims/claims.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "node/base/refusal.h"
@@ -17,7 +17,6 @@ namespace {
 using contracts::ClaimPhase;
 using contracts::ClaimsDecide;
 using contracts::Outcome;
-namespace keys = contracts::keys;
 
 constexpr std::string_view kChanged =
     " has changed since the decision was signed; review the claim again";
@@ -55,12 +54,22 @@ contracts::ClaimPayload shown_bill(const CaseFile& file) {
   return out;
 }
 
-std::vector<contracts::RecordRef> papers_of(const CaseFile& file) {
-  std::vector<contracts::RecordRef> out;
+/// A proposal as its adjusters see it.
+Proposal shown_proposal(const Hash& name, const SignedProposal& proposal, const CaseFile& file,
+                        const KeptDecision& kept, const contracts::Decision& decision) {
+  Proposal out;
+  out.content_hash = name;
+  out.content = proposal.content;
+  out.content_alone = proposal.content_alone;
+  out.due = file.claim.due;
+  out.decision = decision;
+  out.bill = shown_bill(file);
   for (std::size_t i = 0; i < file.supplements.size(); ++i) {
-    const contracts::BillSupplement& one = file.supplements[i];
-    if (is_paper(one)) out.push_back(file.claim.supplements[i]);
+    if (is_paper(file.supplements[i])) out.papers.push_back(file.claim.supplements[i]);
   }
+  out.explanation_zh = kept.explanation_zh;
+  out.explanation_en = kept.explanation_en;
+  out.persons_needed = proposal.persons_needed;
   return out;
 }
 
@@ -84,16 +93,23 @@ Result<void> check_approval(const Services& services, BytesView content,
               "as docs/api.md describes, or use 'baolian claim review'");
 }
 
-}  // namespace
+/// Whether an error is temporary, so that the decision can be posted later. After any other refusal
+/// the claim returns to the adjusters.
+bool will_pass(const Error& error) {
+  if (error.code != Errc::rejected) return error.code != Errc::request_conflict;
+  const auto code = refusal_code(error);
+  return code == contracts::Code::invoice_frozen || code == contracts::Code::not_asked ||
+         code == contracts::Code::uncountersigned_too_early;
+}
 
 /// Refuses a ruling that would count a bill a second time in the sums of its policy year. Adding to
 /// a decision that has counted it is not supported.
-Result<void> ClaimAdjudicator::check_undecided(const ClaimId& id,
-                                               const contracts::ClaimState& claim) const {
+Result<void> check_undecided(const Services& services, const ClaimId& id,
+                             const contracts::ClaimState& claim) {
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
-    const auto state = contracts::find_decision(services_.state(), id, number);
+    const auto state = contracts::find_decision(services.state(), id, number);
     if (!state) continue;
-    TRY(const KeptDecision kept, services_.openings.find(state->decision));
+    TRY(const KeptDecision kept, services.openings.find(state->decision));
     TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
     if (decision.payable != 0 || decision.before != decision.after) {
       return fail(
@@ -106,13 +122,13 @@ Result<void> ClaimAdjudicator::check_undecided(const ClaimId& id,
 }
 
 /// Checks that claim, balances, total and accumulators are as when the decision was computed.
-Result<void> ClaimAdjudicator::check_current(const contracts::ClaimState& claim,
-                                             const ClaimsDecide& content) const {
+Result<void> check_current(const Services& services, const contracts::ClaimState& claim,
+                           const ClaimsDecide& content) {
   if (claim.phase != ClaimPhase::in_review || claim.next_decision != content.number) {
     return fail(Errc::request_conflict, "the claim was decided meanwhile");
   }
   if (content.outcome == Outcome::needs_paper) return ok();
-  const auto& state = services_.state();
+  const auto& state = services.state();
   const auto changed = [](std::string what) {
     return fail(Errc::request_conflict, std::move(what) + std::string(kChanged));
   };
@@ -123,15 +139,11 @@ Result<void> ClaimAdjudicator::check_current(const contracts::ClaimState& claim,
       return changed("what remains of an invoice");
     }
   }
-  const auto total =
-      ledger::read_as<contracts::PolicyTotal>(state, keys::policy_total(claim.policy));
-  if ((total ? total->total : GroupElement{}) != content.total_before) {
+  if (claims::total_of(state, claim.policy) != content.total_before) {
     return changed("the total of the policy");
   }
   for (const auto& line : content.accumulators) {
-    const auto stands = ledger::read_as<contracts::AccumulatorState>(
-        state, keys::accumulator(claim.policy, line.id));
-    if ((stands ? stands->amount : Commitment{}) != line.before) {
+    if (!claims::is_unchanged(state, claim.policy, line)) {
       return changed("a sum of the policy year");
     }
   }
@@ -139,15 +151,17 @@ Result<void> ClaimAdjudicator::check_current(const contracts::ClaimState& claim,
 }
 
 /// An adjuster who enrolled a person may know that person, or may have been paid for it.
-Result<void> ClaimAdjudicator::check_decider(const contracts::ClaimState& claim,
-                                             const PublicKey& adjuster) const {
-  const auto policy = contracts::find_policy(services_.state(), claim.policy);
+Result<void> check_decider(const Services& services, const contracts::ClaimState& claim,
+                           const PublicKey& adjuster) {
+  const auto policy = contracts::find_policy(services.state(), claim.policy);
   if (!policy) return ok();
-  const auto enrolment = services_.forms.find_operation(policy->consent.evidence);
-  if (!enrolment || !is_same_member(services_.state(), enrolment->taken_by, adjuster)) return ok();
+  const auto enrolment = services.forms.find_operation(policy->consent.evidence);
+  if (!enrolment || !is_same_member(services.state(), enrolment->taken_by, adjuster)) return ok();
   return fail(Errc::not_authorized,
               "you enrolled this person, so another adjuster decides on the claim");
 }
+
+}  // namespace
 
 Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::Ruling& ruling,
                                            const contracts::MemberState& adjuster) {
@@ -158,10 +172,10 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   if (claim->phase != ClaimPhase::in_review) {
     return fail(Errc::bad_argument, "the claim is not in review");
   }
-  TRY(check_decider(*claim, adjuster.member.signing_key));
+  TRY(check_decider(services_, *claim, adjuster.member.signing_key));
   TRY(check_expressible(services_, *claim, ruling));
   if (ruling.verdict == contracts::ReviewDecision::accept) {
-    TRY(check_undecided(id, *claim));
+    TRY(check_undecided(services_, id, *claim));
   }
   const PolicyTurn turn(*this, claim->policy);
   TRY(Draft drafted, draft(id, ruling, &adjuster));
@@ -174,7 +188,18 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   if (drafted.content.outcome == Outcome::needs_person) {
     return fail(Errc::rejected, "outcome_not_allowed: no ruling makes this bill computable");
   }
-  return propose_draft(std::move(drafted));
+  const bool pays = drafted.content.outcome == Outcome::payable;
+  const auto& person_above = drafted.file.product.additions.person_above;
+  const bool is_large = person_above && drafted.decision.payable > *person_above;
+  SignedProposal proposal;
+  proposal.height = drafted.file.height;
+  proposal.persons_needed = pays && (drafted.file.claim.reviews > 0 || is_large) ? 2 : 1;
+  proposal.content = drafted.kept.file.content;
+  // Adjusters sign both forms now. Without a countersignature they would have to sign again.
+  if (pays) TRY(leave_uncountersigned(drafted));
+  proposal.content_alone = drafted.kept.file.content;
+  return shown_proposal(pending_.propose(proposal), proposal, drafted.file, drafted.kept,
+                        drafted.decision);
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,
@@ -189,48 +214,9 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
   }
   TRY(const KeptDecision kept, services_.openings.find(content->decision));
   TRY(CaseFile file, open_case(services_, contents_, id, &adjuster));
-  TRY(check_decider(file.claim, adjuster.member.signing_key));
-  Proposal out;
-  out.content_hash = content_hash;
-  out.content = found->content;
-  out.content_alone = found->content_alone;
-  TRY(out.decision, decode<contracts::Decision>(kept.file.decision));
-  out.bill = shown_bill(file);
-  out.papers = papers_of(file);
-  out.explanation_zh = kept.explanation_zh;
-  out.explanation_en = kept.explanation_en;
-  out.persons_needed = found->persons_needed;
-  out.due = file.claim.due;
-  return out;
-}
-
-Result<Proposal> ClaimAdjudicator::propose_draft(Draft drafted) {
-  const contracts::ClaimState& claim = drafted.file.claim;
-  const bool pays = drafted.content.outcome == Outcome::payable;
-  Proposal out;
-  out.content = drafted.kept.file.content;
-  out.decision = drafted.decision;
-  out.bill = shown_bill(drafted.file);
-  out.papers = papers_of(drafted.file);
-  out.explanation_zh = drafted.kept.explanation_zh;
-  out.explanation_en = drafted.kept.explanation_en;
-  const auto& person_above = drafted.file.product.additions.person_above;
-  const bool is_large = person_above && drafted.decision.payable > *person_above;
-  out.persons_needed = pays && (claim.reviews > 0 || is_large) ? 2 : 1;
-  out.due = claim.due;
-  out.content_alone = out.content;
-  if (pays) {
-    // Adjusters sign both forms now. Without a countersignature they would have to sign again.
-    TRY(leave_uncountersigned(drafted));
-    out.content_alone = drafted.kept.file.content;
-  }
-  SignedProposal proposal;
-  proposal.content = out.content;
-  proposal.content_alone = out.content_alone;
-  proposal.height = drafted.file.height;
-  proposal.persons_needed = out.persons_needed;
-  out.content_hash = pending_.propose(std::move(proposal));
-  return out;
+  TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
+  TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
+  return shown_proposal(content_hash, *found, file, kept, decision);
 }
 
 Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& content_hash,
@@ -249,11 +235,11 @@ Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& conten
   if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
   TRY(next_request(*decided));
   claim = contracts::find_claim(services_.state(), id);
-  TRY(check_decider(*claim, cosignature.key));
+  TRY(check_decider(services_, *claim, cosignature.key));
   TRY(check_approval(services_, proposed->content, cosignature));
   if (alone) TRY(check_approval(services_, proposed->content_alone, *alone));
   // Before anything is changed: a refused signature must not displace another verdict.
-  if (const auto current = check_current(*claim, *decided); !current) {
+  if (const auto current = check_current(services_, *claim, *decided); !current) {
     pending_.forget(content_hash);
     return current.error();
   }
@@ -300,15 +286,6 @@ void ClaimAdjudicator::post_signed(const ClaimId& id) {
   (void)finish(id, names.front());
 }
 
-/// Whether an error is temporary, so that the decision can be posted later. After any other refusal
-/// the claim returns to the adjusters.
-bool ClaimAdjudicator::will_pass(const Error& error) {
-  if (error.code != Errc::rejected) return error.code != Errc::request_conflict;
-  const auto code = refusal_code(error);
-  return code == contracts::Code::invoice_frozen || code == contracts::Code::not_asked ||
-         code == contracts::Code::uncountersigned_too_early;
-}
-
 /// Ends an attempt of the step. After an error that will not pass the proposal is dropped, and the
 /// claim returns to the adjusters.
 Result<OperationOutcome> ClaimAdjudicator::finish(const ClaimId& id, const Hash& name) {
@@ -326,9 +303,9 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   auto claim = contracts::find_claim(services_.state(), content.claim);
   if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
   const PolicyTurn turn(*this, claim->policy);
-  claim =
-      contracts::find_claim(services_.state(), content.claim);  // another one may be decided now
-  TRY(check_current(*claim, content));
+  // Another one may be decided now.
+  claim = contracts::find_claim(services_.state(), content.claim);
+  TRY(check_current(services_, *claim, content));
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
   TRY(const std::optional<ledger::Cosignature> signature,
@@ -336,28 +313,18 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   if (!pending_.find(name)) {
     return fail(Errc::request_conflict, "another verdict was signed since");
   }
-  TRY(OperationOutcome outcome, post_proposal(proposal, signature));
+  if (!signature && !proposal.is_approved_alone()) {
+    return fail(Errc::request_conflict,
+                "neither the reporter nor a regulator countersigned, and the decision was signed "
+                "by a program that does not sign for this case; review the claim again");
+  }
+  auto cosignatures = signature ? proposal.approvals : proposal.approvals_alone;
+  if (signature) cosignatures.push_back(*signature);
+  TRY(const ClaimsDecide form,
+      decode<ClaimsDecide>(signature ? proposal.content : proposal.content_alone));
+  TRY(OperationOutcome outcome, post_applied(form, std::move(cosignatures)));
   pending_.forget_question(content.claim, content.number);
   return outcome;
-}
-
-Result<OperationOutcome> ClaimAdjudicator::post_proposal(
-    const SignedProposal& proposal, const std::optional<ledger::Cosignature>& countersignature) {
-  std::vector<ledger::Cosignature> cosignatures = proposal.approvals;
-  Bytes content = proposal.content;
-  if (countersignature) {
-    cosignatures.push_back(*countersignature);
-  } else {
-    if (!proposal.is_approved_alone()) {
-      return fail(Errc::request_conflict,
-                  "neither the reporter nor a regulator countersigned, and the decision was signed "
-                  "by a program that does not sign for this case; review the claim again");
-    }
-    cosignatures = proposal.approvals_alone;
-    content = proposal.content_alone;
-  }
-  TRY(const ClaimsDecide decided, decode<ClaimsDecide>(content));
-  return post_applied(decided, std::move(cosignatures));
 }
 
 Result<OperationOutcome> ClaimAdjudicator::post_applied(

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "claims/claim_rows.h"
+#include "claims/decision_sums.h"
 #include "crypto/pedersen.h"
 #include "node/store/commitment_openings.h"
 
@@ -31,8 +33,7 @@ bool for_each_payout(const Services& services, const ClaimId& id,
 /// The opening, if it is that of `sum`.
 std::optional<BalanceOpening> keep(const Services& services, const GroupElement& sum,
                                    const BalanceOpening& opening) {
-  const auto committed = crypto::pedersen_commit(opening.amount, opening.blinding);
-  if (!committed || *committed != sum) return std::nullopt;
+  if (!claims::opens(sum, opening)) return std::nullopt;
   services.openings.keep(SumOpenings{{}, {{sum, opening}}});
   return opening;
 }
@@ -42,19 +43,18 @@ std::optional<BalanceOpening> keep(const Services& services, const GroupElement&
 std::optional<BalanceOpening> open_policy_total(const Services& services, const PolicyId& policy,
                                                 const GroupElement& total) {
   BalanceOpening out;
-  bool is_whole = true;
-  // Not by the index: this is rare, and a decision cannot wait for the index to be complete.
-  ledger::find_row(services.state(), keys::insurer_claims(services.self), [&](const auto& row) {
+  const auto add = [&](const InvoiceTag&, const BalanceOpening& payout) {
+    out.amount += payout.amount;
+    out.blinding = crypto::add(out.blinding, payout.blinding);
+  };
+  const auto is_unknown = [&](const ledger::KeyValue& row) {
     const auto id = keys::last_id<ClaimId>(row.key);
     const auto claim = contracts::find_claim(services.state(), id);
-    if (!claim || claim->policy != policy) return false;
-    is_whole =
-        for_each_payout(services, id, *claim, [&](const auto&, const BalanceOpening& payout) {
-          out.amount += payout.amount;
-          out.blinding = crypto::add(out.blinding, payout.blinding);
-        });
-    return !is_whole;
-  });
+    return claim && claim->policy == policy && !for_each_payout(services, id, *claim, add);
+  };
+  // Not by the index: this is rare, and a decision cannot wait for the index to be complete.
+  const bool is_whole =
+      !ledger::find_row(services.state(), keys::insurer_claims(services.self), is_unknown);
   return is_whole ? keep(services, total, out) : std::nullopt;
 }
 
@@ -64,22 +64,16 @@ std::optional<BalanceOpening> open_balance(const Services& services, const Invoi
   const auto stands = contracts::find_invoice(state, invoice);
   if (!stands || stands->balance != balance) return std::nullopt;
   auto out = services.openings.sum(stands->reported);
-  bool is_whole = out.has_value();
-  ledger::find_row(
-      state, keys::encounter_claims(stands->encounter), [&](const ledger::KeyValue& row) {
-        const auto pointer = decode<contracts::ClaimPointer>(row.value);
-        const auto claim = pointer ? contracts::find_claim(state, pointer->claim) : std::nullopt;
-        if (!claim || !is_whole) return !is_whole;
-        is_whole = for_each_payout(services, pointer->claim, *claim,
-                                   [&](const InvoiceTag& of, const BalanceOpening& payout) {
-                                     if (of != invoice) return;
-                                     out->amount -= std::min(out->amount, payout.amount);
-                                     out->blinding =
-                                         crypto::subtract(out->blinding, payout.blinding);
-                                   });
-        return false;
-      });
-  return is_whole ? keep(services, balance, *out) : std::nullopt;
+  if (!out) return std::nullopt;
+  const auto subtract = [&](const InvoiceTag& of, const BalanceOpening& payout) {
+    if (of != invoice) return;
+    out->amount -= std::min(out->amount, payout.amount);
+    out->blinding = crypto::subtract(out->blinding, payout.blinding);
+  };
+  for (const auto& [id, claim] : claims::claims_of_stay(state, stands->encounter)) {
+    if (!for_each_payout(services, id, claim, subtract)) return std::nullopt;
+  }
+  return keep(services, balance, *out);
 }
 
 }  // namespace baolian::node

@@ -63,10 +63,7 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
     return refuse(Errc::rejected, contracts::Code::sender_institution_suspended,
                   "this institution is suspended, so no insurer answers it");
   }
-  LetterQuestion question;
-  question.claim = visit.claim;
-  question.number = visit.number;
-  question.language = visit.language;
+  LetterQuestion question{{}, visit.claim, visit.number, visit.language, std::nullopt};
   TRY(LetterAnswer letter, ask(claim->insurer(), question));
   TRY(visit.log());
   TRY(visit.record());

@@ -24,7 +24,7 @@ namespace {
 
 using contracts::ClaimPhase;
 using contracts::ClaimState;
-using contracts::DecisionState;
+using contracts::find_decision;
 using contracts::Language;
 
 constexpr std::size_t kCounterThreads = 4;
@@ -39,18 +39,12 @@ Result<ClaimState> claim_here(const Services& services, const ClaimId& id) {
   return *std::move(claim);
 }
 
-std::optional<DecisionState> payable_decision(const Services& services, const ClaimId& claim,
-                                              std::uint16_t number) {
-  return contracts::find_decision(services.state(), claim, number);
-}
-
 /// Whether this decision asked for the papers that the claim is waiting for.
 bool waits_for_papers(const ClaimState& claim, std::uint16_t number) {
   return claim.phase == ClaimPhase::waiting_paper && number + 1 == claim.next_decision;
 }
 
 Result<void> check_person_stands(const Services& services, const ClaimId& id) {
-  TRY(claim_here(services, id));
   if (!are_letters_held(services, id)) return ok();
   return fail(Errc::request_conflict,
               "the hospital corrected this stay, perhaps to another person. The letter waits until "
@@ -109,7 +103,7 @@ void LetterOutbox::stop() {
 
 Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) const {
   TRY(const ClaimState claim, claim_here(services_, id));
-  const auto decision = payable_decision(services_, id, number);
+  const auto decision = find_decision(services_.state(), id, number);
   const bool asks_for_papers = !decision && waits_for_papers(claim, number);
   if (!decision && !asks_for_papers) {
     return fail(Errc::not_found, "the claim has no such decision with a letter");
@@ -148,20 +142,12 @@ Result<Letter> LetterOutbox::letter_of(const ClaimId& claim, std::uint16_t numbe
   return write(claim, number);
 }
 
-std::uint16_t LetterOutbox::count_waiting(const ClaimId& id, const ClaimState& claim) const {
-  std::uint16_t out = 0;
-  for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
-    if (letters_.is_waiting(decision_id(id, n))) ++out;
-  }
-  return out;
-}
-
 Result<std::uint16_t> LetterOutbox::choose(const ClaimId& id, const ClaimState& claim) const {
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
     if (letters_.is_waiting(decision_id(id, n))) return n;
   }
   for (std::uint16_t n = claim.next_decision; n-- > 1;) {
-    if (payable_decision(services_, id, n) || waits_for_papers(claim, n)) return n;
+    if (find_decision(services_.state(), id, n) || waits_for_papers(claim, n)) return n;
   }
   return fail(Errc::not_found, "the claim has no letter: nothing is decided yet");
 }
@@ -175,7 +161,7 @@ Result<void> LetterOutbox::keep(const ClaimId& claim, std::uint16_t number) {
 Result<void> LetterOutbox::close(const ClaimId& claim, std::uint16_t number) {
   const Hash decision = decision_id(claim, number);
   TRY(const Letter letter, letters_.find(decision));
-  const bool was_given = letter.is_sent() || payable_decision(services_, claim, number);
+  const bool was_given = letter.is_sent() || find_decision(services_.state(), claim, number);
   was_given ? letters_.give(decision, letter) : letters_.drop(decision, letter);
   return ok();
 }
@@ -222,9 +208,9 @@ Result<LetterAnswer> LetterOutbox::open(const ClaimId& id, std::uint16_t number,
   LetterAnswer out;
   TRY(out.height, reader.record ? reader.record() : record_access(claim, id, reader));
   out.number = number;
-  const std::uint16_t waiting = count_waiting(id, claim);
-  const bool is_one_of_them = letters_.is_waiting(decision_id(id, number));
-  out.more = static_cast<std::uint16_t>(waiting - (is_one_of_them ? 1 : 0));
+  for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
+    if (n != number && letters_.is_waiting(decision_id(id, n))) ++out.more;
+  }
   out.text = letter.text(language);
   return out;
 }
@@ -264,7 +250,7 @@ bool LetterOutbox::has_open_receipt(const Letter& letter) const {
 Result<Height> LetterOutbox::post_receipt(Letter letter, Handover handover) {
   const Hash decision = decision_id(letter.claim, letter.number);
   const auto owes = [&] {
-    const auto state = payable_decision(services_, letter.claim, letter.number);
+    const auto state = find_decision(services_.state(), letter.claim, letter.number);
     return state && state->owes_explanation();
   };
   if (!owes()) {  // a copy, a request for papers, or a decision that withholds nothing
@@ -301,7 +287,9 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
   if (!letters_.is_waiting(decision)) return ok();
   TRY(Letter letter, letters_.find(decision));
   TRY(const ClaimState claim, claim_here(services_, id));
-  if (!payable_decision(services_, id, number) && !waits_for_papers(claim, number)) return ok();
+  if (!find_decision(services_.state(), id, number) && !waits_for_papers(claim, number)) {
+    return ok();
+  }
   TRY(check_person_stands(services_, letter.claim));
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");
@@ -310,8 +298,8 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
       "Letter-Id: " + decision.hex() + "\nRecipient: " + letter.person + "\nLanguage: zh\n\n";
   Bytes input;
   input.reserve(head.size() + letter.text_zh.size());
-  input.insert(input.end(), head.begin(), head.end());
-  input.insert(input.end(), letter.text_zh.begin(), letter.text_zh.end());
+  append(input, as_bytes(head));
+  append(input, as_bytes(letter.text_zh));
   auto done = run_program(config_.program, input, config_.program_limit_ms, stopping_);
   crypto::wipe(input);
   TRY(std::move(done));

@@ -6,7 +6,6 @@
 #include <atomic>
 #include <functional>
 #include <map>
-#include <memory>
 #include <mutex>
 #include <string>
 
@@ -79,7 +78,6 @@ class LetterOutbox {
   Result<Letter> letter_of(const ClaimId& claim, std::uint16_t number) const;
   Result<Letter> write(const ClaimId& claim, std::uint16_t number) const;
   Result<std::uint16_t> choose(const ClaimId& id, const contracts::ClaimState& claim) const;
-  std::uint16_t count_waiting(const ClaimId& id, const contracts::ClaimState& claim) const;
   Result<Height> record_access(const contracts::ClaimState& claim, const ClaimId& id,
                                const LetterReader& reader);
   bool has_open_receipt(const Letter& letter) const;

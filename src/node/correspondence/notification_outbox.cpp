@@ -18,12 +18,7 @@ constexpr std::size_t kDeliveriesAtOnce = 16;
 }  // namespace
 
 Hash notice_id(NoticeKind kind, const Hash& about, std::uint32_t number) {
-  Bytes what;
-  Encoder encoder(what);
-  encoder.value(kind);
-  encoder.value(about);
-  encoder.value(number);
-  return crypto::hash_in_domain(kNoticeDomain, {what});
+  return crypto::hash_in_domain(kNoticeDomain, {encode(kind), about.view(), encode(number)});
 }
 
 Result<std::unique_ptr<NotificationOutbox>> NotificationOutbox::open(const LocalStore& store,
@@ -93,15 +88,10 @@ Result<void> NotificationOutbox::deliver_to_group(const GroupNotice& notice, Tim
 
 void NotificationOutbox::keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt,
                                       TimeMs now) {
-  NoticeReceipt kept;
   // An invalid receipt is replaced. Otherwise the notice would be delivered again.
-  const bool is_fine = is_text_within(receipt, NoticeChannel::kReceiptBytesMax);
-  kept.receipt = is_fine ? std::move(receipt) : "delivered";
-  kept.notice = notice;
-  kept.kind = kind;
-  kept.delivered_at = now;
+  if (!is_text_within(receipt, NoticeChannel::kReceiptBytesMax)) receipt = "delivered";
   Changes changes;
-  changes.put(kNoticeReceipts, notice, kept);
+  changes.put(kNoticeReceipts, notice, {{}, notice, kind, std::move(receipt), now});
   changes.erase(kWaitingNotices, notice);
   store_.commit(std::move(changes));
 }
