@@ -5,8 +5,6 @@
 namespace baolian::vault {
 namespace {
 
-Error not_proved(std::string why) { return fail(Errc::no_certified_release, std::move(why)); }
-
 /// The header must be of this chain and name the validators of its epoch, which `epoch` receives.
 Result<void> check_header(const ledger::Header& header, const TrustRoot& trust,
                           crypto::EpochRecord& epoch) {

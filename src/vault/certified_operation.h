@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/codec.h"
@@ -49,6 +50,10 @@ struct TrustRoot {
   std::function<std::optional<crypto::EpochRecord>(Epoch)> epoch;
   const crypto::Verifier& verifier;
 };
+
+inline Error not_proved(std::string why) {
+  return fail(Errc::no_certified_release, std::move(why));
+}
 
 /// Checks the certificate over the header or a later one, the chain of headers between them, and
 /// the leaf under the header's operations_root. The headers may lead into the next epoch.

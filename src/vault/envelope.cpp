@@ -59,11 +59,9 @@ Result<crypto::Secret> decrypt_record(const contracts::RecordRef& record,
 
 Commitment record_commitment(const contracts::RecordRef& record, const Salt& salt,
                              const Hash& plaintext_hash, const Hash& ciphertext_hash) {
-  Bytes version;
-  Encoder(version).integer(record.version);
   const Hash hash = crypto::hash_in_domain(
       crypto::domain::kRecord,
-      {record.record.view(), version, salt.view(), plaintext_hash.view(), ciphertext_hash.view()});
+      {associated_data(record), salt.view(), plaintext_hash.view(), ciphertext_hash.view()});
   return Commitment::from(hash.view());
 }
 

@@ -18,8 +18,6 @@ namespace {
 /// associated data.
 constexpr std::size_t kEpochBytes = 2;
 
-Error refuse_access(std::string why) { return fail(Errc::no_certified_release, std::move(why)); }
-
 /// The chain emits these events only for an access that it allows. A denial has a different event.
 bool allows(const ledger::Receipt& receipt, const contracts::RecordRef& record,
             const InstitutionId& reader) {
@@ -34,13 +32,12 @@ bool allows(const ledger::Receipt& receipt, const contracts::RecordRef& record,
 Result<void> check_access(const contracts::RecordRef& record, const RecordedAccess& access) {
   TRY(check_certified(access.operation, access.trust));
   const auto receipt = decode<ledger::Receipt>(access.operation.leaf.receipt);
-  if (!receipt) return refuse_access("the certified operation has no receipt");
+  if (!receipt) return not_proved("the certified operation has no receipt");
   if (receipt->status != ledger::ReceiptStatus::applied) {
-    return refuse_access("the chain rejected the access");
+    return not_proved("the chain rejected the access");
   }
   if (!allows(*receipt, record, access.reader)) {
-    return refuse_access(
-        "the certified operation allows this institution no access to this record");
+    return not_proved("the certified operation allows this institution no access to this record");
   }
   return ok();
 }

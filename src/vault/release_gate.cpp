@@ -3,21 +3,19 @@
 namespace baolian::vault {
 namespace {
 
-Error refuse(std::string why) { return fail(Errc::no_certified_release, std::move(why)); }
-
 /// The release content of a certified and applied operation that releases this grant.
 Result<contracts::RecordsRelease> applied_release(const CertifiedOperation& certified,
                                                   const GrantId& grant, const TrustRoot& trust) {
   TRY(check_certified(certified, trust));
   auto operation = decode<ledger::Operation>(certified.leaf.operation);
   auto receipt = decode<ledger::Receipt>(certified.leaf.receipt);
-  if (!operation || !receipt) return refuse("the leaf holds no operation with a receipt");
+  if (!operation || !receipt) return not_proved("the leaf holds no operation with a receipt");
   auto release = contracts::content_of<contracts::RecordsRelease>(*operation);
-  if (!release) return refuse("the certified operation is not a release");
+  if (!release) return not_proved("the certified operation is not a release");
   if (receipt->status != ledger::ReceiptStatus::applied) {
-    return refuse("the chain rejected the release");
+    return not_proved("the chain rejected the release");
   }
-  if (release->grant != grant) return refuse("the release is of another grant");
+  if (release->grant != grant) return not_proved("the release is of another grant");
   return release;
 }
 
@@ -39,16 +37,14 @@ Result<Delivery> ReleaseGate::deliver(const CertifiedOperation& release, const G
   }
   if (!wrap) return std::move(wrap).error();
   TRY(Bytes ciphertext, store_.ciphertext(grant.record));
-  if (content.wrap_hash != delivery_hash(*wrap)) return refuse("the release names another wrap");
+  if (content.wrap_hash != delivery_hash(*wrap)) {
+    return not_proved("the release names another wrap");
+  }
   if (content.ciphertext_hash != crypto::sha256(ciphertext) ||
       content.commitment != grant.commitment) {
-    return refuse("the release names another record");
+    return not_proved("the release names another record");
   }
-  Delivery out;
-  out.release = release;
-  out.sealed_wrap = *std::move(wrap);
-  out.ciphertext = std::move(ciphertext);
-  return out;
+  return Delivery{{}, release, *std::move(wrap), std::move(ciphertext)};
 }
 
 Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& grant,
@@ -57,9 +53,9 @@ Result<void> ReleaseGate::accept(const Delivery& delivery, const GrantFacts& gra
       applied_release(delivery.release, grant.grant, trust));
   if (content.wrap_hash != delivery_hash(delivery.sealed_wrap) ||
       content.ciphertext_hash != crypto::sha256(delivery.ciphertext)) {
-    return refuse("the release names other bytes");
+    return not_proved("the release names other bytes");
   }
-  if (content.commitment != grant.commitment) return refuse("the release names another record");
+  if (content.commitment != grant.commitment) return not_proved("the release names another record");
   TRY(const crypto::Secret wrap, crypto::open_sealed(own_key_, delivery.sealed_wrap));
   TRY(check_record(grant.record, grant.commitment, delivery.ciphertext, wrap.view()));
   return store_.put_received(grant.record, delivery.ciphertext, wrap.view());

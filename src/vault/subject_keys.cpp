@@ -140,6 +140,14 @@ Result<contracts::SubjectId> SubjectKeys::subject(const InstitutionId& audience,
       audience, tag<Pseudonym>(key->second, {as_bytes("subject"), as_bytes(normalized)})};
 }
 
+std::vector<contracts::SubjectId> SubjectKeys::subjects_of(std::string_view person_id) const {
+  std::vector<contracts::SubjectId> out;
+  for (const InstitutionId& audience : audiences()) {
+    if (const auto one = subject(audience, person_id)) out.push_back(*one);
+  }
+  return out;
+}
+
 EncounterTag SubjectKeys::encounter_tag(const InstitutionId& institution,
                                         std::string_view number) const {
   ASSERT(can_tag());

@@ -52,6 +52,8 @@ class SubjectKeys {
   /// for an empty id.
   Result<contracts::SubjectId> subject(const InstitutionId& audience,
                                        std::string_view person_id) const;
+  /// The person's pseudonym for each of audiences(); none for an empty id.
+  std::vector<contracts::SubjectId> subjects_of(std::string_view person_id) const;
   /// Requires: can_tag().
   EncounterTag encounter_tag(const InstitutionId& institution, std::string_view number) const;
   InvoiceTag invoice_tag(std::string_view code, std::string_view number) const;

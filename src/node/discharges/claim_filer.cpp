@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "contracts/calendar.h"
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
 #include "contracts/events.h"
@@ -33,13 +32,11 @@ constexpr std::uint64_t kClearEveryMs = 86'400'000;
 /// its grantee signed has no effect, and anybody can give thousands of them.
 std::vector<SubjectId> subjects_of(const ledger::StateReader& state, const ledger::Event& event,
                                    const ledger::OperationLeaf& leaf) {
-  std::vector<SubjectId> out;
   if (const auto given = contracts::event_as<contracts::ConsentGiven>(event)) {
-    if (given->attestation != contracts::Attestation::grantee_attested) {
-      out.push_back(given->subject);
-    }
-    return out;
+    if (given->attestation == contracts::Attestation::grantee_attested) return {};
+    return {given->subject};
   }
+  std::vector<SubjectId> out;
   const bool names_them =
       event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled) ||
       event.kind == static_cast<std::uint16_t>(contracts::EventKind::consents_confirmed);
@@ -65,6 +62,104 @@ TimeMs refused_until(const ledger::Receipt& refusal, TimeMs now) {
   return may_pass ? now + 60 * kMinuteMs : TimeMs{UINT64_MAX};
 }
 
+/// Policies of one insurer that cover a day of the stay and have no claim for it.
+struct UnfiledPolicies {
+  std::size_t policies = 0;
+  bool is_per_claim = false;           ///< one of them needs a consent for this very stay
+  std::optional<TimeMs> withdrawn_at;  ///< the last withdrawal of a claim for this stay
+};
+
+struct CoveringConsent {
+  ConsentId id;
+  bool is_of_stay = false;  ///< given for this very stay
+};
+
+/// Time of the claim's withdrawal, which is the last entry of its log.
+TimeMs withdrawal_time(const Services& services, const ClaimId& claim) {
+  const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(claim)};
+  const std::uint64_t count = services.chain.log_frontier(log).count;
+  const auto last = count > 0
+                        ? services.chain.log_entries(log, {}, TimeMs{UINT64_MAX}, count - 1, 1)
+                        : std::vector<ledger::PositionedEntry>{};
+  if (!last.empty()) return last.front().entry.time;
+  // The entry is older than the snapshot with which this chain began.
+  const auto base = services.chain.header(services.chain.base());
+  return base ? base->timestamp : TimeMs{};
+}
+
+/// Compares days, because the chain knows only the months of a stay. Otherwise an insurer would
+/// learn of a stay although its cover includes no day of it.
+UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& stay,
+                             const SubjectId& subject, bool is_correction) {
+  const ledger::StateReader& state = services.state();
+  UnfiledPolicies out;
+  const auto rows = state.scan(keys::subject_policies(subject),
+                               keys::subject_policies_from(subject, stay.admitted_day),
+                               contracts::kPoliciesScannedMax);
+  for (const ledger::KeyValue& row : rows) {
+    const auto id = keys::last_id<PolicyId>(row.key);
+    const auto policy = contracts::find_policy(state, id);
+    const bool is_covered = policy && policy->phase == contracts::PolicyPhase::active &&
+                            policy->from_day <= stay.discharged_day;
+    if (!is_covered) continue;
+    const auto filed =
+        ledger::read_as<contracts::ClaimPointer>(state, keys::encounter_claim(stay.encounter, id));
+    if (filed) {
+      const auto claim = contracts::find_claim(state, filed->claim);
+      const bool can_be_again = services.rules().has_corrections && claim &&
+                                (is_correction || contracts::is_over(claim->phase));
+      if (!can_be_again) continue;
+      if (claim->phase == contracts::ClaimPhase::withdrawn) {
+        out.withdrawn_at =
+            std::max(out.withdrawn_at.value_or(TimeMs{}), withdrawal_time(services, filed->claim));
+      }
+    }
+    ++out.policies;
+    const auto product = contracts::find_product(state, policy->product, policy->product_version);
+    out.is_per_claim |=
+        product && product->authorization == contracts::ClaimAuthorization::per_claim;
+  }
+  return out;
+}
+
+/// Finds a consent that covers the stay. Prefers a consent for this stay to a general one, because
+/// some products require it. Then prefers one that this hospital or a medical-insurance bureau
+/// attested, because any other hospital could revoke its own, and one that lets programs read. If
+/// the person withdrew the claim, the consent must be for this stay and later than that: a general
+/// one does not say that the person wants this claim again.
+std::optional<CoveringConsent> consent_for(const Services& services, const UnfiledEncounter& stay,
+                                           const SubjectId& subject,
+                                           std::optional<TimeMs> withdrawn_at) {
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp;
+  contracts::ConsentUse use;
+  use.custodian = services.self;
+  use.record_class = contracts::RecordClass::bill;
+  use.purpose = contracts::Purpose::hpaymt;
+  std::optional<CoveringConsent> best;
+  int rank_of_best = -1;
+  services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
+    const auto& terms = consent.terms;
+    const bool is_of_stay = terms.encounter == stay.encounter;
+    const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
+    const bool covers = is_effective(consent, now) && is_wanted &&
+                        terms.grantee == subject.audience &&
+                        std::ranges::binary_search(terms.purposes, use.purpose) &&
+                        std::ranges::binary_search(terms.classes, use.record_class) &&
+                        terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
+    if (!covers || (terms.encounter && !is_of_stay)) return;
+    const auto attestor = contracts::find_institution(services.state(), consent.attested_by);
+    const bool is_known_here =
+        consent.attested_by == services.self ||
+        (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
+    const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) +
+                     (terms.automatic != contracts::AutomaticReading::refused ? 1 : 0);
+    if (rank <= rank_of_best) return;
+    best = CoveringConsent{terms.id, is_of_stay};
+    rank_of_best = rank;
+  });
+  return best;
+}
+
 }  // namespace
 
 ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
@@ -81,92 +176,6 @@ ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
   }
 }
 
-/// Compares days, because the chain knows only the months of a stay. Otherwise an insurer would
-/// learn of a stay although its cover includes no day of it.
-ClaimFiler::Unfiled ClaimFiler::find_unfiled(const UnfiledEncounter& stay, const SubjectId& subject,
-                                             bool is_correction) const {
-  const ledger::StateReader& state = services_.state();
-  Unfiled out;
-  const auto rows = state.scan(keys::subject_policies(subject),
-                               keys::subject_policies_from(subject, stay.admitted_day),
-                               contracts::kPoliciesScannedMax);
-  for (const ledger::KeyValue& row : rows) {
-    const auto id = keys::last_id<PolicyId>(row.key);
-    const auto policy = contracts::find_policy(state, id);
-    const bool is_covered = policy && policy->phase == contracts::PolicyPhase::active &&
-                            policy->from_day <= stay.discharged_day;
-    if (!is_covered) continue;
-    const auto filed =
-        ledger::read_as<contracts::ClaimPointer>(state, keys::encounter_claim(stay.encounter, id));
-    if (filed) {
-      const auto claim = contracts::find_claim(state, filed->claim);
-      const bool can_be_again = services_.rules().has_corrections && claim &&
-                                (is_correction || contracts::is_over(claim->phase));
-      if (!can_be_again) continue;
-      if (claim->phase == contracts::ClaimPhase::withdrawn) {
-        out.withdrawn_at =
-            std::max(out.withdrawn_at.value_or(TimeMs{}), withdrawn_at(filed->claim));
-      }
-    }
-    ++out.policies;
-    const auto product = contracts::find_product(state, policy->product, policy->product_version);
-    out.is_per_claim |=
-        product && product->authorization == contracts::ClaimAuthorization::per_claim;
-  }
-  return out;
-}
-
-/// Time of the claim's withdrawal, which is the last entry of its log.
-TimeMs ClaimFiler::withdrawn_at(const ClaimId& claim) const {
-  const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(claim)};
-  const std::uint64_t count = services_.chain.log_frontier(log).count;
-  const auto last = count > 0
-                        ? services_.chain.log_entries(log, {}, TimeMs{UINT64_MAX}, count - 1, 1)
-                        : std::vector<ledger::PositionedEntry>{};
-  if (!last.empty()) return last.front().entry.time;
-  // The entry is older than the snapshot with which this chain began.
-  const auto base = services_.chain.header(services_.chain.base());
-  return base ? base->timestamp : TimeMs{};
-}
-
-/// Finds a consent that covers the stay. Prefers a consent for this stay to a general one, because
-/// some products require it. Then prefers one that this hospital or a medical-insurance bureau
-/// attested, because any other hospital could revoke its own, and one that lets programs read. If
-/// the person withdrew the claim, the consent must be for this stay and later than that: a general
-/// one does not say that the person wants this claim again.
-std::optional<ClaimFiler::Consent> ClaimFiler::consent_for(
-    const UnfiledEncounter& stay, const SubjectId& subject,
-    std::optional<TimeMs> withdrawn_at) const {
-  const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
-  contracts::ConsentUse use;
-  use.custodian = services_.self;
-  use.record_class = contracts::RecordClass::bill;
-  use.purpose = contracts::Purpose::hpaymt;
-  std::optional<Consent> best;
-  int rank_of_best = -1;
-  services_.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
-    const auto& terms = consent.terms;
-    const bool is_of_stay = terms.encounter == stay.encounter;
-    const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
-    const bool covers = is_effective(consent, now) && is_wanted &&
-                        terms.grantee == subject.audience &&
-                        std::ranges::binary_search(terms.purposes, use.purpose) &&
-                        std::ranges::binary_search(terms.classes, use.record_class) &&
-                        terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
-    if (!covers || (terms.encounter && !is_of_stay)) return;
-    const auto attestor = contracts::find_institution(services_.state(), consent.attested_by);
-    const bool is_known_here =
-        consent.attested_by == services_.self ||
-        (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
-    const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) +
-                     (terms.automatic != contracts::AutomaticReading::refused ? 1 : 0);
-    if (rank <= rank_of_best) return;
-    best = Consent{terms.id, is_of_stay};
-    rank_of_best = rank;
-  });
-  return best;
-}
-
 /// Whether this hospital corrected the stay to another person. The chain refuses that after a
 /// decision, but no further insurer may get the bill under this person's name.
 bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
@@ -181,11 +190,10 @@ bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
 ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_correction) const {
   Fileable out;
   if (!is_correction && is_of_other_person(stay)) return out;
-  for (const auto& audience : services_.subjects.audiences()) {
+  for (const SubjectId& subject : services_.subjects.subjects_of(stay.person)) {
+    const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
-    const auto subject = services_.subjects.subject(audience, stay.person);
-    if (!subject) continue;
-    const Unfiled unfiled = find_unfiled(stay, *subject, is_correction);
+    const UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
     if (unfiled.policies == 0) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
     if (!contracts::may_act(standing)) {
@@ -195,8 +203,8 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_corr
       continue;
     }
     out.policies += unfiled.policies;
-    if (const auto consent = consent_for(stay, *subject, unfiled.withdrawn_at)) {
-      out.filings.push_back({*subject, consent->id});
+    if (const auto consent = consent_for(services_, stay, subject, unfiled.withdrawn_at)) {
+      out.filings.push_back({subject, consent->id});
       out.lacks_consent |= unfiled.is_per_claim && !consent->is_of_stay;
     } else if (!unfiled.withdrawn_at) {
       out.lacks_consent = true;

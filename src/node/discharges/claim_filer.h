@@ -71,23 +71,7 @@ class ClaimFiler {
     Fileable of;
     TimeMs until;
   };
-  /// Policies of one insurer that cover a day of the stay and have no claim for it.
-  struct Unfiled {
-    std::size_t policies = 0;
-    bool is_per_claim = false;           ///< one of them needs a consent for this very stay
-    std::optional<TimeMs> withdrawn_at;  ///< the last withdrawal of a claim for this stay
-  };
   bool is_of_other_person(const UnfiledEncounter& stay) const;
-  Unfiled find_unfiled(const UnfiledEncounter& stay, const contracts::SubjectId& subject,
-                       bool is_correction) const;
-  TimeMs withdrawn_at(const ClaimId& claim) const;
-  struct Consent {
-    ConsentId id;
-    bool is_of_stay = false;  ///< given for this very stay
-  };
-  std::optional<Consent> consent_for(const UnfiledEncounter& stay,
-                                     const contracts::SubjectId& subject,
-                                     std::optional<TimeMs> withdrawn_at) const;
   void forget(const UnfiledEncounter& stay);
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
   void bring_back(const ledger::Event& event);

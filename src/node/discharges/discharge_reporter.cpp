@@ -17,7 +17,6 @@
 #include "crypto/random.h"
 #include "fhir/dates.h"
 #include "fhir/person_number.h"
-#include "node/correspondence/claimant_index.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/store/commitment_openings.h"
@@ -145,6 +144,33 @@ UnfiledEncounter stay_without_records(const EncounterId& id, const contracts::Cl
   return out;
 }
 
+/// Whether an insurer has a policy or consent under this number.
+bool is_known_person(const Services& services, const std::string& number) {
+  const ledger::StateReader& state = services.state();
+  for (const contracts::SubjectId& subject : services.subjects.subjects_of(number)) {
+    for (const Bytes& rows :
+         {contracts::keys::subject_policies(subject), contracts::keys::subject_consents(subject)}) {
+      if (!state.scan(rows, rows, 1).empty()) return true;
+    }
+  }
+  return false;
+}
+
+/// Refuses a wrong number, and replaces a resident number of 15 digits by the present one. Both
+/// only if no insurer knows the person under the number as it is written.
+Result<void> settle_person(const Services& services, contracts::PersonId& person) {
+  const std::string written = vault::normalize_person_id(person.value);
+  const auto read = fhir::read_person_number(person.value, {person.system});
+  const std::string defect = read ? read->defect : read.error().context;
+  if (defect.empty() && read->number == written) return ok();
+  if (is_known_person(services, written)) return ok();
+  if (!defect.empty()) {
+    return fail(Errc::fhir_no_person, "the person's number: " + defect + "; correct the number");
+  }
+  person.value = read->number;
+  return ok();
+}
+
 }  // namespace
 
 /// The tags of the bill's invoices, in their order.
@@ -174,40 +200,11 @@ Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payloa
   if (payload.discharged_day < payload.admitted_day) {
     return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
   }
-  TRY(settle_person(payload.person));
+  TRY(settle_person(services_, payload.person));
   if (services_.rules().has_second_formats) return ok();
   // A copy: the hashes by which a report is recognised are those of the bill as it came.
   contracts::ClaimPayload fitted = payload;
   return fhir::fit_version1(fitted, named, version1_.products_of(payload));
-}
-
-/// Refuses a wrong number, and replaces a resident number of 15 digits by the present one. Both
-/// only if no insurer knows the person under the number as it is written.
-Result<void> DischargeReporter::settle_person(contracts::PersonId& person) const {
-  const std::string written = vault::normalize_person_id(person.value);
-  const auto read = fhir::read_person_number(person.value, {person.system});
-  const std::string defect = read ? read->defect : read.error().context;
-  if (defect.empty() && read->number == written) return ok();
-  if (is_known_person(written)) return ok();
-  if (!defect.empty()) {
-    return fail(Errc::fhir_no_person, "the person's number: " + defect + "; correct the number");
-  }
-  person.value = read->number;
-  return ok();
-}
-
-/// Whether an insurer has a policy or consent under this number.
-bool DischargeReporter::is_known_person(const std::string& number) const {
-  const ledger::StateReader& state = services_.state();
-  for (const InstitutionId& audience : services_.subjects.audiences()) {
-    const auto subject = services_.subjects.subject(audience, number);
-    if (!subject) continue;
-    for (const Bytes& rows : {contracts::keys::subject_policies(*subject),
-                              contracts::keys::subject_consents(*subject)}) {
-      if (!state.scan(rows, rows, 1).empty()) return true;
-    }
-  }
-  return false;
 }
 
 /// A discharge that is sealed and ready to be sent.
@@ -216,17 +213,13 @@ struct DischargeReporter::Prepared {
   contracts::ClaimsReport report;
   std::vector<ledger::Operation> operations;  // registrations first, the report last
   std::vector<std::string> problems;
-  std::optional<EncounterId> corrects;  ///< encounter whose earlier report this one replaces
-  Commitment corrected_list;            ///< the record list of that report
-  RecordId corrected_bill;              ///< and its bill
+  std::optional<EarlierReport> corrects;  ///< the report that this one replaces
   BillHashes hashes;
   bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
 
   /// Puts the operation that takes back the earlier report before all others.
   void amend(const EarlierReport& earlier) {
-    corrects = earlier.encounter;
-    corrected_list = earlier.state.record_list;
-    corrected_bill = earlier.state.payload.record;
+    corrects = earlier;
     const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
     operations.insert(operations.begin(),
                       contracts::make_operation(amendment, crypto::random_id<RequestId>()));
@@ -714,10 +707,10 @@ void DischargeReporter::settle(const Prepared& prepared,
   if (amended && !amended->taken_back) {
     refuse_late(result);
     // prepare() has given the stay to the person of the correction.
-    if (const auto person = stores_.claimants.find(prepared.corrected_bill)) {
-      stores_.claimants.keep(*prepared.corrects, *person);
+    if (const auto person = stores_.claimants.find(prepared.corrects->state.payload.record)) {
+      stores_.claimants.keep(prepared.corrects->encounter, *person);
     }
-    stores_.reported.keep_late_bill(prepared.corrected_list, prepared.hashes.bill);
+    stores_.reported.keep_late_bill(prepared.corrects->state.record_list, prepared.hashes.bill);
     stores_.stays.forget(prepared.stay);
     return;
   }

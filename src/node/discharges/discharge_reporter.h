@@ -101,7 +101,6 @@ class DischargeReporter {
   struct Prepared;
   Result<void> check_reportable(contracts::ClaimPayload& payload,
                                 const fhir::NamedCodes& named) const;
-  Result<void> settle_person(contracts::PersonId& person) const;
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
@@ -120,7 +119,6 @@ class DischargeReporter {
   Result<DischargeReport> report_once(const Source& source);
   void send_unsent();
   void send_unsent_later();
-  bool is_known_person(const std::string& number) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                const fhir::NamedCodes& named,
                                                DischargeReport& out) const;

@@ -30,22 +30,17 @@ std::set<EncounterId> stays_since(const Services& services, const UnfiledEncount
     const auto claim = contracts::find_claim(services.state(), id);
     if (claim) out.insert(claim->encounter);
   };
-  const auto add_filed = [&](const ledger::KeyValue& row) {
-    add_claim(keys::last_id<ClaimId>(row.key));
-    return false;
-  };
   const auto add_request = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
     const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
     if (!request || request->basis.kind != contracts::BasisKind::claim) return false;
     add_claim(contracts::id_cast<ClaimId>(request->basis.id));
     return false;
   };
-  for (const InstitutionId& audience : services.subjects.audiences()) {
-    const auto subject = services.subjects.subject(audience, bill.person.value);
-    if (!subject) continue;
-    for (const UnfiledEncounter& stay : stays.of_subject(*subject)) out.insert(stay.encounter);
-    services.consents.for_each(*subject, [&](const contracts::ConsentState& consent) {
-      ledger::find_row(services.state(), keys::consent_claims(consent.terms.id), add_filed);
+  for (const auto& subject : services.subjects.subjects_of(bill.person.value)) {
+    for (const UnfiledEncounter& stay : stays.of_subject(subject)) out.insert(stay.encounter);
+    services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
+      ledger::for_each_row(services.state(), keys::consent_claims(consent.terms.id),
+                           [&](const auto& row) { add_claim(keys::last_id<ClaimId>(row.key)); });
     });
   }
   if (const auto care = services.subjects.subject(InstitutionId{}, bill.person.value)) {
@@ -86,8 +81,8 @@ bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
   return std::any_of(found.begin(), found.end(), [&](const EncounterId& id) {
     const auto report = contracts::find_encounter(services.state(), id);
     if (!report || report->reporter != services.self) return false;
-    const auto hashes = services.store.get(kBills, report->record_list);
-    if (hashes && *hashes && !(*hashes)->stripped.is_zero()) return false;
+    const auto hashes = services.store.find(kBills, report->record_list);
+    if (hashes && !hashes->stripped.is_zero()) return false;
     const auto stay = stays.find(report->record_list, id, report->lapses_at);
     const bool has_days = !stay || (stay->admitted_day == bill.admitted_day &&
                                     stay->discharged_day == bill.discharged_day);

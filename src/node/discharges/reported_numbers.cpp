@@ -66,11 +66,6 @@ bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
   return services.state().read(keys::invoice(tag)).has_value();
 }
 
-InvoiceTag local_invoice_tag(const Services& services, const InstitutionId& hospital,
-                             std::string_view number, const EncounterId& stay) {
-  return services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex());
-}
-
 }  // namespace
 
 EncounterTag stay_tag(const Services& services, std::string_view number) {
@@ -102,9 +97,9 @@ EncounterTag further_stay_tag(const Services& services, std::string_view number,
   return services.subjects.encounter_tag(services.self, text);
 }
 
-InvoiceTag further_invoice_tag(const Services& services, std::string_view number,
-                               const EncounterId& stay) {
-  return local_invoice_tag(services, services.self, number, stay);
+InvoiceTag further_invoice_tag(const Services& services, const InstitutionId& hospital,
+                               std::string_view number, const EncounterId& stay) {
+  return services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex());
 }
 
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,
@@ -119,7 +114,7 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
     for (const InvoiceTag& tag : stay->invoices) {
       const bool is_it = tag == first ||
                          tag == invoice_tag(services, stay->reporter.hex(), number) ||
-                         tag == local_invoice_tag(services, stay->reporter, number, id);
+                         tag == further_invoice_tag(services, stay->reporter, number, id);
       if (is_it) out.insert(tag);
     }
   });

@@ -33,8 +33,8 @@ EncounterTag further_stay_tag(const Services& services, std::string_view number,
                               const std::string& person, std::uint32_t admitted_day,
                               std::size_t attempt = 0);
 /// Tag of an invoice without code whose number an invoice of another stay has already.
-InvoiceTag further_invoice_tag(const Services& services, std::string_view number,
-                               const EncounterId& stay);
+InvoiceTag further_invoice_tag(const Services& services, const InstitutionId& hospital,
+                               std::string_view number, const EncounterId& stay);
 
 bool is_stay_reported(const Services& services, const EncounterTag& tag);
 /// The tag under which the chain has a stay of this institution; nullopt if it was not reported.

@@ -20,18 +20,9 @@ namespace keys = contracts::keys;
 
 constexpr std::size_t kReportsOfBlockMax = 100'000;
 
-/// A row that cannot be read counts as missing.
-template <typename Key, typename Value>
-std::optional<Value> kept_row(const Services& services, const Table<Key, Value>& table,
-                              const Key& key) {
-  auto row = services.store.get(table, key);
-  return row ? *std::move(row) : std::nullopt;
-}
-
 /// The name does not show the number or the sign: it depends on a key of this node.
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
-  const std::string text = normalized(number) + "\n" + sign;
-  const Hash hash = crypto::sha256(as_bytes(text));
+  const Hash hash = crypto::sha256(as_bytes(normalized(number) + "\n" + sign));
   return services.keys.salt_of("further-stay",
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
@@ -79,7 +70,7 @@ void put_names(const Services& services, const contracts::ClaimPayload& bill, co
 /// Also stays that had this name before a correction, or that the chain refused.
 std::vector<EncounterTag> stays_named(const Services& services, const Salt& name) {
   std::vector<EncounterTag> out;
-  if (const auto rows = services.store.scan_of(kStaysOfSigns, name, LocalStore::kAllRows)) {
+  if (const auto rows = services.store.scan_of(kStaysOfSigns, name)) {
     for (const auto& row : *rows) out.push_back(row.key.second);
   }
   return out;
@@ -109,7 +100,7 @@ StayFacts facts_of_row(const Services& services, const OtherVersion& row) {
 
 /// The report of a stay that its last correction was to replace. Of a void stay, its last report.
 std::optional<StayFacts> last_corrected(const Services& services, const EncounterId& stay) {
-  const auto row = kept_row(services, kCorrectedReports, stay);
+  const auto row = services.store.find(kCorrectedReports, stay);
   return row ? std::optional(facts_of_row(services, *row)) : std::nullopt;
 }
 
@@ -137,8 +128,7 @@ Likeness likeness_to_void(const Services& services, const EncounterTag& tag,
 /// Whether the bill was to correct this report, and could not.
 bool was_refused(const Services& services, const contracts::EncounterState& report,
                  const Hash& stripped) {
-  const auto rows =
-      services.store.scan_of(kOtherVersions, report.record_list, LocalStore::kAllRows);
+  const auto rows = services.store.scan_of(kOtherVersions, report.record_list);
   return rows && std::any_of(rows->begin(), rows->end(), [&](const auto& row) {
            return row.value.stripped == stripped && row.value.until == ReportedStays::kForEver;
          });
@@ -158,6 +148,18 @@ std::vector<EarlierReport::Claim> claims_of(const Services& services,
   return out;
 }
 
+/// The name does not show the bill: it depends on a key of this node.
+Salt copy_name(const Services& services, const Hash& stripped_bill) {
+  return services.keys.salt_of("reported-bill",
+                               RequestId::from(stripped_bill.view().first(RequestId::kSize)));
+}
+
+bool is_version(const Services& services, const Hash& stripped, const EncounterId& stay) {
+  return std::ranges::any_of(
+      stays_named(services, copy_name(services, stripped)),
+      [&](const EncounterTag& tag) { return contracts::encounter_id(services.self, tag) == stay; });
+}
+
 }  // namespace
 
 EncounterTag newest_stay(const Services& services, std::string_view number,
@@ -172,7 +174,7 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
     const auto reported = contracts::find_encounter(services.state(), stay);
     const auto whose = ClaimantIndex(services.store).find(stay);
     const auto times =
-        reported ? kept_row(services, kStayTimes, reported->record_list) : std::nullopt;
+        reported ? services.store.find(kStayTimes, reported->record_list) : std::nullopt;
     if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
   }
   return newest.second;
@@ -180,12 +182,6 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
 
 bool takes_corrections(const Services& services, const EarlierReport& report) {
   return report.bill && services.rules().has_corrections;
-}
-
-/// The name does not show the bill: it depends on a key of this node.
-Salt ReportedStays::copy_name(const Hash& stripped_bill) const {
-  return services_.keys.salt_of("reported-bill",
-                                RequestId::from(stripped_bill.view().first(RequestId::kSize)));
 }
 
 void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
@@ -207,24 +203,17 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
 }
 
 void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay) const {
-  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
+  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
   if (!kept || kept->encounter != stay) return;
-  if (report_of(stay) || is_version(stripped, stay)) return;
-  services_.store.put(kStaysOfBills, copy_name(stripped), KeptStay());
-}
-
-bool ReportedStays::is_version(const Hash& stripped, const EncounterId& stay) const {
-  return std::ranges::any_of(stays_named(services_, copy_name(stripped)),
-                             [&](const EncounterTag& tag) {
-                               return contracts::encounter_id(services_.self, tag) == stay;
-                             });
+  if (report_of(stay) || is_version(services_, stripped, stay)) return;
+  services_.store.put(kStaysOfBills, copy_name(services_, stripped), KeptStay());
 }
 
 void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                                   const EncounterTag& stay, Changes& changes) const {
   // The chain may refuse this report because of the valid one, which must stay known.
   if (find_copy(bill, stripped, {}, {})) return;
-  changes.put(kStaysOfBills, copy_name(stripped),
+  changes.put(kStaysOfBills, copy_name(services_, stripped),
               KeptStay{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number});
 }
 
@@ -242,7 +231,7 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
   // Either of the two may remain valid, or neither.
   for (const StayFacts& one : {facts, present}) {
     if (!one.bill) continue;
-    changes.put(kStaysOfSigns, {copy_name(one.stripped), place.tag}, Mark());
+    changes.put(kStaysOfSigns, {copy_name(services_, one.stripped), place.tag}, Mark());
     const Salt replaced = name_of(services_, bill.encounter_number, one.bill->hex());
     changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   }
@@ -255,7 +244,7 @@ void ReportedStays::keep_corrected(const EarlierReport& report) const {
 }
 
 bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) const {
-  return kept_row(services_, kLateBills, report.state.record_list) == bill;
+  return services_.store.find(kLateBills, report.state.record_list) == bill;
 }
 
 void ReportedStays::keep_late_bill(const Commitment& record_list, const Hash& bill) const {
@@ -271,14 +260,13 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
                                                     const StaysOfFile& file) const {
   const auto in_file = file.bills.find(stripped);
   if (in_file != file.bills.end()) return in_file->second;
-  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
-  if (!kept) return std::nullopt;
+  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
+  if (!kept || kept->encounter.is_zero() || kept->encounter == own) return std::nullopt;
   const KeptStay& stay = *kept;
-  if (stay.encounter.is_zero() || stay.encounter == own) return std::nullopt;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   const auto present = reported ? facts_of_report(stay.encounter, *reported)
                                 : last_corrected(services_, stay.encounter);
-  const bool was_version = is_version(stripped, stay.encounter);
+  const bool was_version = is_version(services_, stripped, stay.encounter);
   if (!reported && !(present && was_version)) {
     // The report may still execute. The bill comes again under its number.
     const bool is_own = normalized(stay.number) == normalized(bill.encounter_number);
@@ -327,13 +315,12 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   out.claims = claims_of(services_, out.encounter);
   std::erase_if(out.claims,
                 [](const auto& claim) { return contracts::is_over(claim.state.phase); });
-  for (const EarlierReport::Claim& claim : out.claims) {
-    const bool can_end = contracts::is_readable(claim.state) && claim.state.reviews == 0;
-    out.has_decision = out.has_decision || !can_end;
-  }
-  if (const auto kept = kept_row(services_, kBills, out.state.record_list)) out.bill = kept->bill;
+  out.has_decision = std::ranges::any_of(out.claims, [](const auto& claim) {
+    return !contracts::is_readable(claim.state) || claim.state.reviews > 0;
+  });
+  if (const auto kept = services_.store.find(kBills, out.state.record_list)) out.bill = kept->bill;
   out.arrived =
-      kept_row(services_, kArrivals, out.state.record_list).value_or(out.state.reported_at);
+      services_.store.find(kArrivals, out.state.record_list).value_or(out.state.reported_at);
   // Lost after the last backup. No insurer can get the bill, or no claim can be filed. So a new
   // report replaces it, whatever it says.
   const bool has_bill =
@@ -349,11 +336,11 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
 StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
                                          const contracts::EncounterState& reported) const {
   StayFacts out;
-  if (const auto times = kept_row(services_, kStayTimes, reported.record_list)) {
+  if (const auto times = services_.store.find(kStayTimes, reported.record_list)) {
     set_times(services_, *times, out);
   }
   out.invoices = {reported.invoices.begin(), reported.invoices.end()};
-  if (const auto kept = kept_row(services_, kBills, reported.record_list)) {
+  if (const auto kept = services_.store.find(kBills, reported.record_list)) {
     out.bill = kept->bill;
     out.stripped = kept->stripped;
   }
@@ -381,8 +368,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
     out = std::max(out, Likeness::one_sign);
   }
   out = std::max(out, likeness_by_name(services_, tag, bill, facts, present));
-  const auto versions =
-      services_.store.scan_of(kOtherVersions, report.state.record_list, LocalStore::kAllRows);
+  const auto versions = services_.store.scan_of(kOtherVersions, report.state.record_list);
   if (!versions) return out;
   for (const auto& [key, one] : *versions) {
     if (arrived >= one.until) continue;
@@ -486,7 +472,7 @@ Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const
   const auto earlier = find_by_identifier(discharge);
   if (!earlier || place_of(bill, {}, now).earlier) return ok();
   const Hash stripped = facts_of_report(earlier->encounter, earlier->state).stripped;
-  const auto kept = kept_row(services_, kStaysOfBills, copy_name(stripped));
+  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
   const bool is_named = kept && kept->encounter == earlier->encounter;
   return fail(Errc::fhir_invalid,
               "this stay may have been reported " +
@@ -508,9 +494,9 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
     const auto spellings = invoice_spellings(services_, code, invoice.number);
     if (reported || spellings.empty()) return tag;
     // A report with another spelling may be on its way: of this file, or from before a restart.
-    return kept_row(services_, kSentInvoices, spellings.back()).value_or(tag);
+    return services_.store.find(kSentInvoices, spellings.back()).value_or(tag);
   }
-  const InvoiceTag further = further_invoice_tag(services_, invoice.number, stay);
+  const InvoiceTag further = further_invoice_tag(services_, services_.self, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;
   const auto owner = contracts::find_invoice(services_.state(), tag);
   const auto other =

@@ -115,13 +115,11 @@ class ReportedStays {
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                      const EncounterTag& stay, Changes& changes) const;
   bool may_be_replaced(const EncounterId& stay) const;
-  bool is_version(const Hash& stripped, const EncounterId& stay) const;
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
                        const contracts::ClaimPayload& bill, const StayFacts& facts,
                        TimeMs arrived) const;
   StayFacts facts_of_report(const EncounterId& encounter,
                             const contracts::EncounterState& reported) const;
-  Salt copy_name(const Hash& stripped_bill) const;
 
   const Services& services_;
   const UnfiledEncounters& stays_;

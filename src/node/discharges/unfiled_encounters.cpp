@@ -31,9 +31,8 @@ Hash UnfiledEncounters::hash_of(const contracts::SubjectId& subject) const {
 
 std::vector<Hash> UnfiledEncounters::hashes_of_person(const UnfiledEncounter& stay) const {
   std::vector<Hash> out;
-  for (const InstitutionId& audience : subjects_.audiences()) {
-    if (audience.is_zero()) continue;
-    if (auto subject = subjects_.subject(audience, stay.person)) out.push_back(hash_of(*subject));
+  for (const contracts::SubjectId& subject : subjects_.subjects_of(stay.person)) {
+    if (!subject.audience.is_zero()) out.push_back(hash_of(subject));
   }
   return out;
 }
@@ -70,11 +69,11 @@ void UnfiledEncounters::put_aside(const UnfiledEncounter& stay, TimeMs lapses_at
 
 void UnfiledEncounters::bring_back(const EncounterId& encounter, TimeMs lapses_at) {
   const std::pair key{day_of_lapse(lapses_at), encounter};
-  const auto stay = store_.get(kFiledStays, key);
-  if (!stay || !*stay) return;
+  const auto stay = store_.find(kFiledStays, key);
+  if (!stay) return;
   Changes changes;
   changes.erase(kFiledStays, key);
-  add(**stay, std::move(changes));
+  add(*stay, std::move(changes));
 }
 
 void UnfiledEncounters::forget_lapsed(TimeMs now) const {
@@ -99,14 +98,13 @@ std::optional<UnfiledEncounter> UnfiledEncounters::find(const Commitment& list,
 }
 
 std::optional<UnfiledEncounter> UnfiledEncounters::waiting(const Commitment& list) const {
-  auto stay = store_.get(kStays, list);
-  return stay ? *std::move(stay) : std::nullopt;
+  return store_.find(kStays, list);
 }
 
 std::vector<UnfiledEncounter> UnfiledEncounters::of_subject(
     const contracts::SubjectId& subject) const {
   std::vector<UnfiledEncounter> out;
-  const auto rows = store_.scan_of(kStaysOfPersons, hash_of(subject), LocalStore::kAllRows);
+  const auto rows = store_.scan_of(kStaysOfPersons, hash_of(subject));
   if (!rows) return out;
   for (const auto& row : *rows) {
     if (auto stay = waiting(row.key.second)) out.push_back(*std::move(stay));

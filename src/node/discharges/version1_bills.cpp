@@ -45,14 +45,12 @@ std::vector<fhir::InsuredProduct> Version1Bills::products_of(
   namespace keys = contracts::keys;
   const ledger::StateReader& state = services_.state();
   std::map<Hash, bool> has_consent;  // by product
-  for (const InstitutionId& audience : services_.subjects.audiences()) {
-    const auto subject = services_.subjects.subject(audience, bill.person.value);
-    if (!subject) continue;
+  for (const auto& subject : services_.subjects.subjects_of(bill.person.value)) {
     bool has_agreed = false;  // with the policy, or later at a counter
-    services_.consents.for_each(*subject, [&](const auto&) { has_agreed = true; });
-    const Bytes from = keys::subject_policies_from(*subject, bill.admitted_day);
+    services_.consents.for_each(subject, [&](const auto&) { has_agreed = true; });
+    const Bytes from = keys::subject_policies_from(subject, bill.admitted_day);
     for (const auto& row :
-         state.scan(keys::subject_policies(*subject), from, contracts::kPoliciesScannedMax)) {
+         state.scan(keys::subject_policies(subject), from, contracts::kPoliciesScannedMax)) {
       const auto policy = contracts::find_policy(state, keys::last_id<PolicyId>(row.key));
       if (!policy) continue;
       if (policy->phase != contracts::PolicyPhase::active || policy->from_day > bill.discharged_day)

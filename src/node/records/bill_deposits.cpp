@@ -63,7 +63,8 @@ Result<std::unique_ptr<BillDeposits>> BillDeposits::open(const Services& service
 }
 
 /// Reads all missing deliveries. They are few: each is removed once the insurer has the bill.
-void BillDeposits::look_at_chain() {
+void BillDeposits::look_at_chain(TimeMs now) {
+  looked_at_ = now;
   missing_.clear();
   const Bytes prefix = to_bytes("missing_delivery/");
   ledger::for_each_row(services_.state(), prefix, [&](const ledger::KeyValue& row) {
@@ -139,10 +140,7 @@ void BillDeposits::begin(const GrantId& id, const Missing& missing) {
 }
 
 void BillDeposits::work(TimeMs now) {
-  if (now < looked_at_ || now >= looked_at_ + kLookForMissingMs) {
-    looked_at_ = now;
-    look_at_chain();
-  }
+  if (now < looked_at_ || now >= looked_at_ + kLookForMissingMs) look_at_chain(now);
   sending_.work(steady_ms());
   incoming_.work(steady_ms());
 }
@@ -198,10 +196,7 @@ void BillDeposits::on_part(const InstitutionId& from, BytesView message) {
   auto part = decode<DepositPart>(message);
   if (!part) return;
   const TimeMs now = services_.clock();
-  if (!missing_.contains(part->grant) && now >= looked_at_ + kLookAgainMs) {
-    looked_at_ = now;
-    look_at_chain();
-  }
+  if (!missing_.contains(part->grant) && now >= looked_at_ + kLookAgainMs) look_at_chain(now);
   const auto missing = missing_.find(part->grant);
   const bool is_owed = missing != missing_.end() && missing->second.keeper == InstitutionId{} &&
                        missing->second.grant.custodian == from &&

@@ -12,7 +12,6 @@
 
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 
 #include "core/clock.h"
@@ -84,7 +83,7 @@ class BillDeposits {
   BillDeposits(const Services& services, const RecordSender& release, std::string directory,
                vault::SealedDirectory files);
   std::uintmax_t kept_bytes(const InstitutionId& custodian) const;
-  void look_at_chain();
+  void look_at_chain(TimeMs now);
   void begin(const GrantId& id, const Missing& missing);
   std::optional<InstitutionId> choose_keeper(const contracts::GrantState& grant) const;
   Result<ledger::Cosignature> accept(const GrantId& id, const Missing& missing, BytesView delivery);

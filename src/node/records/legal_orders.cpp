@@ -13,7 +13,7 @@ namespace baolian::node {
 Result<contracts::Basis> order_of(const Services& services, const ClaimId& id,
                                   const contracts::ClaimState& claim,
                                   const contracts::RecordRef& record) {
-  TRY(const auto orders, services.store.scan_of(kBillOrders, id, LocalStore::kAllRows));
+  TRY(const auto orders, services.store.scan_of(kBillOrders, id));
   if (orders.empty()) {
     return fail(Errc::not_found,
                 "no order for the bill of this claim is kept here; request the bill first");

@@ -17,7 +17,7 @@ namespace {
 using contracts::RecordRef;
 using ledger::Role;
 
-constexpr std::size_t kEntriesAtOnce = 1'000;  // limit of a transaction
+constexpr std::ptrdiff_t kEntriesAtOnce = 1'000;  // limit of a transaction
 constexpr std::size_t kLogPage = 1'000;
 /// An adjuster who previews a decision several times within this time looks at the bill once.
 constexpr std::uint64_t kOneLookMs = 10'000;
@@ -43,21 +43,15 @@ bool may_ask_on_chain(const contracts::MemberState& member) {
 }
 
 /// Errc::rejected with the text of the code, for callers that cannot return a denial.
-Error denial_error(std::uint16_t code) {
+Result<void> check_not_denied(const OperationOutcome& outcome) {
+  const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt);
+  if (!denied) return ok();
   ledger::Receipt receipt;
-  receipt.code = code;
+  receipt.code = denied->code;
   return receipt_error(receipt);
 }
 
 }  // namespace
-
-/// Operations that record accesses, and the key that signs them. `readings_begin` is the index of
-/// the first RecordsRead.
-struct RecordAccess::Entries {
-  const crypto::Signer* sender = nullptr;
-  std::vector<ledger::Operation> operations;
-  std::size_t readings_begin = 0;
-};
 
 Result<MemberId> RecordAccess::program() const {
   const auto agent =
@@ -96,12 +90,9 @@ Result<Height> RecordAccess::record_question(const contracts::MemberState& membe
         {wall_clock(), member.member.id, std::move(question), std::move(about), {}, {}}));
     return Height{0};
   }
-  Entries entries;
-  entries.sender = &parts_.keys.member(key_name::kGateway);
   TRY(ledger::Operation operation,
       question_operation(member, std::move(question), std::move(about)));
-  entries.operations.push_back(std::move(operation));
-  TRY(const std::vector<OperationOutcome> outcomes, record(std::move(entries)));
+  TRY(const Outcomes outcomes, record(key_name::kGateway, {std::move(operation)}));
   return outcomes.front().height;
 }
 
@@ -109,10 +100,10 @@ Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
                                            const ClaimId& id) const {
   const auto claim = contracts::find_claim(parts_.chain.state(), id);
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
-  Entries entries;
+  Outcomes outcomes;
   if (claim->insurer() == parts_.self) {
-    TRY(entries, entries_of(&member, /*by_program=*/true, {{id, claim->payload}},
-                            "letter about claim " + id.hex()));
+    TRY(outcomes, record_readings(&member, /*by_program=*/true, {{id, claim->payload}},
+                                  "letter about claim " + id.hex()));
   } else if (claim->reporter == parts_.self) {
     contracts::RecordsRead reading;
     reading.record = claim->payload;
@@ -122,34 +113,26 @@ Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
     reading.vault = parts_.vault_member;
     reading.originator = {parts_.self, member.member.id, contracts::SignedBy::institution};
     reading.mode = mode_of(member);
-    entries.sender = &parts_.keys.member(key_name::kGateway);
-    entries.operations.push_back(
-        contracts::make_operation(reading, crypto::random_id<RequestId>()));
+    TRY(outcomes, record(key_name::kGateway,
+                         {contracts::make_operation(reading, crypto::random_id<RequestId>())}));
   } else {
     if (!records_denials() || !may_ask_on_chain(member)) return Height{0};
     return record_question(member, "letter deliver", id.hex());
   }
-  TRY(const std::vector<OperationOutcome> outcomes, record(std::move(entries)));
-  for (const OperationOutcome& outcome : outcomes) {
-    if (const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt)) {
-      return denial_error(denied->code);
-    }
-  }
+  for (const OperationOutcome& outcome : outcomes) TRY(check_not_denied(outcome));
   return outcomes.back().height;
 }
 
-Result<RecordAccess::Entries> RecordAccess::entries_of(const contracts::MemberState* person,
-                                                       bool by_program,
-                                                       const std::vector<ClaimRecord>& records,
-                                                       std::string_view question) const {
-  Entries out;
-  out.sender = &parts_.keys.member(by_program ? key_name::kAgent : key_name::kGateway);
+/// The last outcomes are those of `records`. That of the question may come before them.
+Result<RecordAccess::Outcomes> RecordAccess::record_readings(
+    const contracts::MemberState* person, bool by_program, const std::vector<ClaimRecord>& records,
+    std::string_view question) const {
+  std::vector<ledger::Operation> operations;
   const bool is_named = person != nullptr && may_ask_on_chain(*person);
   if (is_named && by_program && records_denials()) {
     TRY(ledger::Operation asked, question_operation(*person, "claims", std::string(question)));
-    out.operations.push_back(std::move(asked));
+    operations.push_back(std::move(asked));
   }
-  out.readings_begin = out.operations.size();
   contracts::RecordsRead reading;
   reading.purpose = contracts::Purpose::hpaymt;
   reading.vault = parts_.vault_member;
@@ -167,22 +150,21 @@ Result<RecordAccess::Entries> RecordAccess::entries_of(const contracts::MemberSt
   for (const ClaimRecord& one : records) {
     reading.record = one.record;
     reading.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(one.claim)};
-    out.operations.push_back(contracts::make_operation(reading, crypto::random_id<RequestId>()));
+    operations.push_back(contracts::make_operation(reading, crypto::random_id<RequestId>()));
   }
-  return out;
+  return record(by_program ? key_name::kAgent : key_name::kGateway, std::move(operations));
 }
 
 /// Submits all entries and returns their certified outcomes in order. Returns: Errc::rejected if
 /// the chain rejected one.
-Result<std::vector<OperationOutcome>> RecordAccess::record(Entries entries) const {
-  std::vector<OperationOutcome> out;
-  auto next = entries.operations.begin();
-  while (next != entries.operations.end()) {
-    const auto left = static_cast<std::size_t>(entries.operations.end() - next);
-    const auto end = next + static_cast<std::ptrdiff_t>(std::min(left, kEntriesAtOnce));
-    TRY(std::vector<OperationOutcome> outcomes,
-        parts_.submitter.submit_and_wait(
-            *entries.sender, {std::make_move_iterator(next), std::make_move_iterator(end)}));
+Result<RecordAccess::Outcomes> RecordAccess::record(std::string_view sender,
+                                                    std::vector<ledger::Operation> entries) const {
+  Outcomes out;
+  for (auto next = entries.begin(); next != entries.end();) {
+    const auto end = next + std::min(entries.end() - next, kEntriesAtOnce);
+    TRY(Outcomes outcomes, parts_.submitter.submit_and_wait(
+                               parts_.keys.member(sender),
+                               {std::make_move_iterator(next), std::make_move_iterator(end)}));
     std::move(outcomes.begin(), outcomes.end(), std::back_inserter(out));
     next = end;
   }
@@ -210,7 +192,7 @@ Result<RecordReading> RecordAccess::read(const contracts::RecordsRead& content,
   if (!sent && sent.error().code == Errc::already_exists) {
     return fail(Errc::not_certified, "this request is being carried out; ask again shortly");
   }
-  TRY(std::vector<OperationOutcome> outcomes, std::move(sent));
+  TRY(Outcomes outcomes, std::move(sent));
   RecordReading out;
   out.outcome = std::move(outcomes.front());
   out.outcome.request_id = id;
@@ -295,14 +277,12 @@ Result<void> RecordAccess::record_claim(const ClaimId& claim, const std::vector<
   std::vector<ClaimRecord> named;
   for (const RecordRef& record : records) named.push_back({claim, record});
   const bool by_program = person == nullptr || is_overseer(*person);
-  TRY(Entries entries, entries_of(person, by_program, named, "bill of claim " + claim.hex()));
-  const std::size_t begin = entries.readings_begin;
-  TRY(const std::vector<OperationOutcome> outcomes, record(std::move(entries)));
+  TRY(const Outcomes outcomes,
+      record_readings(person, by_program, named, "bill of claim " + claim.hex()));
+  const std::size_t begin = outcomes.size() - records.size();
   for (std::size_t i = 0; i < records.size(); ++i) {
     const OperationOutcome& outcome = outcomes[begin + i];
-    if (const auto denied = contracts::find_event<contracts::Denied>(outcome.receipt)) {
-      return denial_error(denied->code);
-    }
+    TRY(check_not_denied(outcome));
     TRY(vault::CertifiedOperation access,
         certified_operation(parts_.chain, outcome.height, outcome.leaf));
     accesses.insert_or_assign(records[i], std::move(access));
@@ -361,21 +341,6 @@ Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& clai
   return out;
 }
 
-Result<ClaimView> RecordAccess::view(const contracts::MemberState& person,
-                                     const std::vector<ClaimRecord>& records,
-                                     std::string_view question) const {
-  TRY(Entries entries, entries_of(&person, is_overseer(person), records, question));
-  const std::size_t begin = entries.readings_begin;
-  TRY(const std::vector<OperationOutcome> outcomes, record(std::move(entries)));
-  ClaimView out;
-  if (!outcomes.empty()) out.height = outcomes.back().height;
-  for (std::size_t i = 0; i < records.size(); ++i) {
-    const auto denied = contracts::find_event<contracts::Denied>(outcomes[begin + i].receipt);
-    if (denied) out.denied.emplace(records[i].claim, denied->code);
-  }
-  return out;
-}
-
 Result<ClaimView> RecordAccess::view_claims(const contracts::MemberState& person,
                                             const std::vector<ClaimId>& claims,
                                             std::string_view question) const {
@@ -385,7 +350,15 @@ Result<ClaimView> RecordAccess::view_claims(const contracts::MemberState& person
     if (!claim) return fail(Errc::not_found, "a claim is not on the chain");
     records.push_back({id, claim->payload});
   }
-  return view(person, records, question);
+  TRY(const Outcomes outcomes, record_readings(&person, is_overseer(person), records, question));
+  const std::size_t begin = outcomes.size() - records.size();
+  ClaimView out;
+  if (!outcomes.empty()) out.height = outcomes.back().height;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    const auto denied = contracts::find_event<contracts::Denied>(outcomes[begin + i].receipt);
+    if (denied) out.denied.emplace(records[i].claim, denied->code);
+  }
+  return out;
 }
 
 }  // namespace baolian::node

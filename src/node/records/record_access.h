@@ -113,6 +113,7 @@ class RecordAccess {
 
  private:
   using Accesses = std::map<contracts::RecordRef, vault::CertifiedOperation>;
+  using Outcomes = std::vector<OperationOutcome>;
   struct AccessKey {
     ClaimId claim;
     contracts::RecordRef record;
@@ -128,18 +129,15 @@ class RecordAccess {
     ClaimId claim;
     contracts::RecordRef record;
   };
-  struct Entries;
 
   Result<MemberId> program() const;
   TimeMs consent_end(const ClaimId& id, TimeMs now) const;
   Result<ledger::Operation> question_operation(const contracts::MemberState& member,
                                                std::string question, std::string about) const;
-  Result<Entries> entries_of(const contracts::MemberState* person, bool by_program,
-                             const std::vector<ClaimRecord>& records,
-                             std::string_view question) const;
-  Result<std::vector<OperationOutcome>> record(Entries entries) const;
-  Result<ClaimView> view(const contracts::MemberState& person,
-                         const std::vector<ClaimRecord>& records, std::string_view question) const;
+  Result<Outcomes> record_readings(const contracts::MemberState* person, bool by_program,
+                                   const std::vector<ClaimRecord>& records,
+                                   std::string_view question) const;
+  Result<Outcomes> record(std::string_view sender, std::vector<ledger::Operation> entries) const;
   Result<void> record_claim(const ClaimId& claim, const std::vector<contracts::RecordRef>& records,
                             const contracts::MemberState* person, Accesses& accesses) const;
   Result<crypto::Secret> decrypt(const contracts::RecordRef& record,

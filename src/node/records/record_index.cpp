@@ -136,7 +136,7 @@ void index_records(const Services& services, const ledger::Event& event) {
 std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& record) {
   std::vector<ClaimId> out;
   const bool is_built = services.store.has(kRecordsIndexed, Height{});
-  const auto rows = services.store.scan_of(kClaimsOfRecords, record, LocalStore::kAllRows);
+  const auto rows = services.store.scan_of(kClaimsOfRecords, record);
   if (is_built && rows) {
     for (const auto& row : *rows) out.push_back(row.key.second);
     return out;
@@ -151,10 +151,10 @@ std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& 
 }
 
 std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill) {
-  const auto indexed = services.store.get(kStaysOfRecords, bill);
-  if (!indexed || !*indexed) return std::nullopt;
-  const auto stay = contracts::find_encounter(services.state(), **indexed);
-  return stay && stay->payload.record == bill ? *indexed : std::nullopt;
+  const auto indexed = services.store.find(kStaysOfRecords, bill);
+  if (!indexed) return std::nullopt;
+  const auto stay = contracts::find_encounter(services.state(), *indexed);
+  return stay && stay->payload.record == bill ? indexed : std::nullopt;
 }
 
 std::optional<contracts::SubjectId> person_of_record(const Services& services, const RecordId& id,
@@ -172,8 +172,7 @@ std::optional<contracts::SubjectId> person_of_record(const Services& services, c
 
 Result<std::vector<RecordId>> records_of_person(const Services& services,
                                                 const contracts::SubjectId& care) {
-  TRY(const auto rows, services.store.scan_of(kRecordsOfPersons, key_of_person(services, care),
-                                              LocalStore::kAllRows));
+  TRY(const auto rows, services.store.scan_of(kRecordsOfPersons, key_of_person(services, care)));
   std::vector<RecordId> out;
   for (const auto& row : rows) out.push_back(row.key.second);
   return out;

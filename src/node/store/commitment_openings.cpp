@@ -61,18 +61,18 @@ void put_openings(Changes& changes, const SumOpenings& sums) {
 }
 
 void CommitmentOpenings::forget(const Commitment& decision, const ClaimId& claim) const {
-  const auto ids = store_.scan_of(kDecisionsByCommitment, decision, SIZE_MAX);
+  const auto ids = store_.scan_of(kDecisionsByCommitment, decision);
   if (!ids) return;  // what stays only takes room
   for (const auto& row : *ids) {
     const Hash& id = row.key.second;
-    const auto kept = store_.get(kDecisions, id);
-    if (!kept || !*kept) continue;
-    const auto content = decode<contracts::ClaimsDecide>((*kept)->file.content);
+    const auto kept = store_.find(kDecisions, id);
+    if (!kept) continue;
+    const auto content = decode<contracts::ClaimsDecide>(kept->file.content);
     if (!content || content->claim != claim) continue;
     Changes changes;
     changes.erase(kDecisions, id);
     changes.erase(kDecisionsByCommitment, row.key);
-    for_each_opening(**kept, *content, [&](const auto& table, const auto& key, const auto&) {
+    for_each_opening(*kept, *content, [&](const auto& table, const auto& key, const auto&) {
       changes.erase(table, key);
     });
     store_.commit(std::move(changes));

@@ -168,6 +168,13 @@ class LocalStore {
     TRY(Value value, value_of<Value>(plain->view()));
     return std::optional(std::move(value));
   }
+  /// As get(), but a row that cannot be read counts as missing.
+  template <typename Key, typename Value>
+  std::optional<Value> find(const Table<Key, Value>& table,
+                            const std::type_identity_t<Key>& key) const {
+    auto row = get(table, key);
+    return row ? *std::move(row) : std::nullopt;
+  }
   /// Does not decrypt the row.
   template <typename Key, typename Value>
   bool has(const Table<Key, Value>& table, const std::type_identity_t<Key>& key) const {
@@ -210,7 +217,7 @@ class LocalStore {
   template <typename First, typename Second, typename Value>
   Result<std::vector<Row<std::pair<First, Second>, Value>>> scan_of(
       const Table<std::pair<First, Second>, Value>& table, const std::type_identity_t<First>& first,
-      std::size_t limit) const {
+      std::size_t limit = kAllRows) const {
     Bytes prefix = {table.number};
     append_key(prefix, first);
     return typed<std::pair<First, Second>, Value>(prefix, {}, limit);

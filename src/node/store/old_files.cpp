@@ -52,21 +52,21 @@ using AddRows = Result<void> (*)(Changes& rows, std::string_view name, BytesView
 template <typename Id, typename Value>
 bool put_as(Changes& rows, const Table<Id, Value>& table, std::optional<std::string_view> hex,
             BytesView plain) {
-  const auto id = hex ? Id::from_hex_text(*hex) : Result<Id>(fail(Errc::bad_hex, ""));
+  const auto id = Id::from_hex_text(hex.value_or(""));
   if (id) rows.put_plain(row_key(table, *id), to_bytes(plain));
   return id.has_value();
 }
+
+Error unknown_name() { return fail(Errc::not_found, "its name is not known"); }
+
+Result<void> known(bool is_known) { return is_known ? ok() : unknown_name(); }
 
 template <typename Number>
 Result<Number> decimal(std::string_view digits) {
   Number out = 0;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), out);
   if (read.ec == std::errc() && read.ptr == digits.data() + digits.size()) return out;
-  return fail(Errc::not_found, "its name is not known");
-}
-
-Result<void> known(bool is_known) {
-  return is_known ? ok() : fail(Errc::not_found, "its name is not known");
+  return unknown_name();
 }
 
 Result<void> add_recipient(Changes& rows, std::string_view name, BytesView plain) {
@@ -92,10 +92,10 @@ Result<void> add_staff_review(Changes& rows, std::string_view name, BytesView pl
 Result<void> add_question(Changes& rows, std::string_view name, BytesView plain) {
   if (put_as(rows, kAuditQuestions, between(name, "question-", ""), plain)) return ok();
   const auto order = between(name, "order-", "");
-  if (!order || order->find('.') == std::string_view::npos) return known(false);
+  if (!order || order->find('.') == std::string_view::npos) return unknown_name();
   TRY(const ClaimId claim, ClaimId::from_hex_text(order->substr(0, order->find('.'))));
   TRY(const Bytes time, from_hex(order->substr(order->find('.') + 1)));
-  if (time.size() != sizeof(std::uint64_t)) return known(false);
+  if (time.size() != sizeof(std::uint64_t)) return unknown_name();
   rows.put_plain(row_key(kBillOrders, {claim, TimeMs{read_big_endian(time)}}), to_bytes(plain));
   return ok();
 }
@@ -106,7 +106,7 @@ Result<void> add_openings(Changes& rows, std::string_view name, BytesView plain)
     put_openings(rows, sums);
     return ok();
   }
-  if (!name.starts_with("decision-")) return known(false);
+  if (!name.starts_with("decision-")) return unknown_name();
   TRY(const KeptDecision kept, KeptDecision::from_stored(plain));
   TRY(decode<contracts::ClaimsDecide>(kept.file.content));
   put_openings(rows, kept);
@@ -117,7 +117,7 @@ Result<void> add_openings(Changes& rows, std::string_view name, BytesView plain)
 Result<void> add_pending_decision(Changes& rows, std::string_view name, BytesView plain) {
   if (put_as(rows, kSignedProposals, between(name, "signed-", ""), plain)) return ok();
   const auto asked = between(name, "asked-", "");
-  if (!asked || asked->find('-') == std::string_view::npos) return known(false);
+  if (!asked || asked->find('-') == std::string_view::npos) return unknown_name();
   TRY(const ClaimId claim, ClaimId::from_hex_text(asked->substr(0, asked->find('-'))));
   TRY(const auto number, decimal<std::uint16_t>(asked->substr(asked->find('-') + 1)));
   rows.put_plain(row_key(kAskedReporters, decision_id(claim, number)), to_bytes(plain));
@@ -156,7 +156,7 @@ Result<void> add_letter(Changes& rows, std::string_view name, BytesView plain) {
 /// `DAY-ENCOUNTER`: the day is decimal.
 Result<void> add_filed_stay(Changes& rows, std::string_view name, BytesView plain) {
   const std::size_t dash = name.find('-');
-  if (dash == std::string_view::npos) return known(false);
+  if (dash == std::string_view::npos) return unknown_name();
   TRY(const auto day, decimal<std::uint32_t>(name.substr(0, dash)));
   TRY(const EncounterId encounter, EncounterId::from_hex_text(name.substr(dash + 1)));
   rows.put_plain(row_key(kFiledStays, {TimeMs{day * kLapseDayMs}, encounter}), to_bytes(plain));
