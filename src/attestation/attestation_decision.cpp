@@ -32,11 +32,9 @@ bool has_revoked_since(const ledger::StateReader& state, const contracts::Subjec
 }
 
 bool is_within(const AgreedScope& asked, const AgreedScope& agreed) {
-  return std::includes(agreed.purposes.begin(), agreed.purposes.end(), asked.purposes.begin(),
-                       asked.purposes.end()) &&
-         std::includes(agreed.classes.begin(), agreed.classes.end(), asked.classes.begin(),
-                       asked.classes.end()) &&
-         asked.level <= agreed.level && asked.to <= agreed.to;
+  return std::ranges::includes(agreed.purposes, asked.purposes) &&
+         std::ranges::includes(agreed.classes, asked.classes) && asked.level <= agreed.level &&
+         asked.to <= agreed.to;
 }
 
 AttestationState weigh(const AttestationQuestion& question, const PersonEvidence& evidence,
@@ -145,19 +143,16 @@ AttestationDecision decide_attestation(const AttestationQuestion& question,
                                        std::int16_t utc_offset_minutes) {
   if (question.person == nullptr) return {AttestationState::no_person_number};
   if (question.attestor == question.scope.grantee) return {AttestationState::no_evidence};
-  const CivilDate today = civil_date(contracts::civil_day(block_time, utc_offset_minutes));
-  if (question.giver == contracts::Giver::self && is_minor(*question.person, today)) {
-    return {AttestationState::needs_guardian};
-  }
+  const auto needs_guardian = [&](TimeMs at) {
+    const CivilDate day = civil_date(contracts::civil_day(at, utc_offset_minutes));
+    return question.giver == contracts::Giver::self && is_minor(*question.person, day);
+  };
+  if (needs_guardian(block_time)) return {AttestationState::needs_guardian};
   AttestationDecision out;
   for (std::size_t i = 0; i < evidence.size(); ++i) {
     // Who agreed before the 18th birthday does not consent by it.
-    const CivilDate then =
-        civil_date(contracts::civil_day(evidence[i].agreed_at, utc_offset_minutes));
-    const bool was_minor =
-        question.giver == contracts::Giver::self && is_minor(*question.person, then);
-    const AttestationState found =
-        was_minor ? AttestationState::no_evidence : weigh(question, evidence[i], state);
+    if (needs_guardian(evidence[i].agreed_at)) continue;
+    const AttestationState found = weigh(question, evidence[i], state);
     if (found == AttestationState::confirmed) return {found, i};
     // Reports the most advanced reason. The states ascend: no evidence, beyond the evidence,
     // revoked.

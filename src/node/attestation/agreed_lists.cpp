@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstring>
@@ -43,15 +42,12 @@ Error damaged_list(const std::string& path) {
 class AgreedLists::Part {
  public:
   static Result<std::shared_ptr<const Part>> open(const std::string& path, const Hash& key) {
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const files::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    const int fd = file.value();
     struct stat info {};
-    if (fd < 0 || ::fstat(fd, &info) != 0) {
-      if (fd >= 0) ::close(fd);
-      return fail(Errc::io_failed, "cannot open " + path);
-    }
+    if (fd < 0 || ::fstat(fd, &info) != 0) return fail(Errc::io_failed, "cannot open " + path);
     const auto size = static_cast<std::size_t>(info.st_size);
     void* const data = size == 0 ? MAP_FAILED : ::mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
-    ::close(fd);
     if (data == MAP_FAILED) return damaged_list(path);
     std::shared_ptr<Part> out(new Part(static_cast<const std::uint8_t*>(data), size));
     if (!out->read(key)) return damaged_list(path);
@@ -89,10 +85,7 @@ class AgreedLists::Part {
     const Hash seal = crypto::hmac_sha256(key.view(), {as_bytes("file"), sealed});
     if (std::memcmp(seal.bytes.data(), data_ + sealed.size(), Hash::kSize) != 0) return false;
     std::uint32_t head_size = 0;
-    for (std::size_t i = 0; i < kLength; ++i) {
-      head_size |= static_cast<std::uint32_t>(data_[i]) << (8 * i);
-    }
-    if (head_size > sealed.size() - kLength) return false;
+    if (!Decoder(sealed).integer(head_size) || head_size > sealed.size() - kLength) return false;
     auto head = decode<AgreedListHead>(sealed.subspan(kLength, head_size));
     if (!head) return false;
     head_ = *std::move(head);
@@ -105,10 +98,6 @@ class AgreedLists::Part {
   AgreedListHead head_;
   BytesView marks_;
 };
-
-AgreedLists::AgreedLists(std::string directory, Hash key)
-    : directory_(std::move(directory)), key_(key) {}
-AgreedLists::~AgreedLists() = default;
 
 Result<std::unique_ptr<AgreedLists>> AgreedLists::open(const std::string& directory,
                                                        const crypto::Secret& key) {
@@ -136,9 +125,7 @@ Result<std::size_t> AgreedLists::add(AgreedListHead head,
   std::vector<PersonMark> marks;
   marks.reserve(subjects.size());
   for (const auto& subject : subjects) marks.push_back(mark_of(key_, subject));
-  std::sort(marks.begin(), marks.end(), [](const PersonMark& a, const PersonMark& b) {
-    return std::memcmp(a.bytes.data(), b.bytes.data(), PersonMark::kSize) < 0;
-  });
+  std::sort(marks.begin(), marks.end());
   marks.erase(std::unique(marks.begin(), marks.end()), marks.end());
   head.persons = static_cast<std::uint32_t>(marks.size());
   Bytes persons;

@@ -53,7 +53,6 @@ class AgreedLists {
   /// or one of another node.
   static Result<std::unique_ptr<AgreedLists>> open(const std::string& directory,
                                                    const crypto::Secret& key);
-  ~AgreedLists();
 
   /// Stores a part durably. Repeated persons count once. Sets `head.persons`. Requires: 1 to
   /// kPersonsOfPartMax subjects. Returns: the number of persons in the part; Errc::io_failed.
@@ -72,7 +71,7 @@ class AgreedLists {
 
  private:
   class Part;
-  AgreedLists(std::string directory, Hash key);
+  AgreedLists(std::string directory, Hash key) : directory_(std::move(directory)), key_(key) {}
   Result<void> load(const std::string& name);
 
   const std::string directory_;

@@ -9,6 +9,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
+#include "node/founding/institution_card.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -20,28 +21,25 @@ struct AttestorAddress {
   EncryptionKey encryption_key;
 };
 
-bool is_of_kind(const ledger::Institution& institution, ledger::InstitutionKind kind) {
-  return std::ranges::count(institution.kinds, kind) > 0;
-}
-
 std::optional<AttestorAddress> attestor_at(const Services& services,
                                            const ledger::Institution& institution) {
   const auto kinds = contracts::attestor_kinds(services.genesis, services.state());
-  const bool counts = std::any_of(kinds.begin(), kinds.end(),
-                                  [&](auto kind) { return is_of_kind(institution, kind); });
-  if (!counts) return std::nullopt;
+  if (std::ranges::none_of(kinds, [&](auto kind) { return has_kind(institution, kind); })) {
+    return std::nullopt;
+  }
   const ledger::Member* const program = program_of_node(institution, {ledger::Role::attestor});
   if (program == nullptr) return std::nullopt;
   return AttestorAddress{institution.id, program->encryption_key};
 }
 
-/// The bureau's attestor, which has the lists; without a bureau, another institution's.
-std::optional<AttestorAddress> find_bureau(const Services& services, const InstitutionId& except) {
+/// The bureau's attestor, which has the lists; without a bureau, another institution's. Never
+/// this institution's own.
+std::optional<AttestorAddress> find_bureau(const Services& services) {
   std::optional<AttestorAddress> other;
   for (const auto& institution : services.members().institutions()) {
-    if (institution.id == except) continue;
+    if (institution.id == services.self) continue;
     const auto found = attestor_at(services, institution);
-    if (found && is_of_kind(institution, ledger::InstitutionKind::medical_insurance)) return found;
+    if (found && has_kind(institution, ledger::InstitutionKind::medical_insurance)) return found;
     if (found && !other) other = found;
   }
   return other;
@@ -63,7 +61,7 @@ Error no_attestor() { return fail(Errc::not_found, "no institution of this chain
 Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& operation,
                                                    const ShownForms& forms,
                                                    std::uint64_t timeout_ms) {
-  auto attestor = find_bureau(services_, services_.self);
+  auto attestor = find_bureau(services_);
   bool has_code = false;
   for (const ShownForm& form : forms.forms) has_code = has_code || !form.code.empty();
   if (has_code) {
@@ -71,14 +69,12 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
     if (giver && giver->institution != services_.self) attestor = giver;
   }
   if (!attestor) return no_attestor();
-  AttestRequest request;
-  request.request = crypto::random_id<RequestId>();
-  request.kind = operation.kind;
-  request.content = operation.content;
   KeptForms kept;  // the form that every version of an attestor reads
   for (const ShownForm& form : forms.forms) kept.forms.push_back(form.kept);
-  TRY(request.evidence,
+  TRY(Bytes sealed,
       crypto::seal(attestor->encryption_key, has_code ? encode(forms) : encode(kept)));
+  const AttestRequest request{
+      {}, crypto::random_id<RequestId>(), operation.kind, operation.content, std::move(sealed)};
   asking_.expect(request.request, attestor->institution);
   services_.send(attestor->institution, encode(request));
   const auto reply = asking_.wait(request.request, timeout_ms);
@@ -100,17 +96,14 @@ Result<ledger::Cosignature> AttestationClient::attest(const ledger::Operation& o
 }
 
 Result<Bytes> AttestationClient::seal_to_bureau(const ShownForms& forms) const {
-  const auto bureau = find_bureau(services_, services_.self);
+  const auto bureau = find_bureau(services_);
   if (!bureau) return no_attestor();
   return crypto::seal(bureau->encryption_key, encode(forms));
 }
 
 Result<std::vector<AttestationState>> AttestationClient::confirm_at(const InstitutionId& attestor,
                                                                     Bytes sealed, Height height) {
-  ConfirmRequest request;
-  request.request = crypto::random_id<RequestId>();
-  request.height = height;
-  request.evidence = std::move(sealed);
+  const ConfirmRequest request{{}, crypto::random_id<RequestId>(), height, std::move(sealed)};
   confirming_.expect(request.request, attestor);
   services_.send(attestor, encode(request));
   const auto reply = confirming_.wait(request.request, kConfirmTimeoutMs);
@@ -122,14 +115,14 @@ Result<std::vector<AttestationState>> AttestationClient::confirm_at(const Instit
 
 Result<std::vector<AttestationState>> AttestationClient::confirm_sealed(Bytes sealed_forms,
                                                                         Height height) {
-  const auto bureau = find_bureau(services_, services_.self);
+  const auto bureau = find_bureau(services_);
   if (!bureau) return no_attestor();
   return confirm_at(bureau->institution, std::move(sealed_forms), height);
 }
 
 std::vector<AttestationState> AttestationClient::confirm(const ShownForms& forms, Height height) {
   std::vector<AttestationState> states(forms.forms.size(), AttestationState::not_answered);
-  const auto bureau = find_bureau(services_, services_.self);
+  const auto bureau = find_bureau(services_);
   if (!bureau) return states;
   ShownForms for_bureau = forms;
   for (ShownForm& form : for_bureau.forms) {

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/network.h"
-#include "core/assert.h"
 #include "core/thread_name.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
@@ -38,7 +38,7 @@ struct Attestor::Line {
 struct Attestor::Confirmation {
   std::vector<AttestationState> states;
   std::vector<std::size_t> lines;  ///< newly confirmed by `consents`
-  std::vector<contracts::ConsentReference> consents;
+  std::set<contracts::ConsentReference> consents;
   std::vector<std::pair<CodeText, Hash>> codes;
   Height height;
 };
@@ -55,14 +55,18 @@ Error line_error(std::size_t line, AttestationState state) {
               "line " + std::to_string(line + 1) + ": " + std::string(attestation_sentence(state)));
 }
 
-bool starts_in_past(const contracts::PoliciesEnrol& enrol, std::uint32_t today) {
-  return std::any_of(enrol.lines.begin(), enrol.lines.end(),
-                     [&](const auto& line) { return line.from_day < today; });
+TimeMs cosignature_end(const Services& services) {
+  return expiry_base(services.chain, services.clock()) + AttestationClient::kCosignatureLifeMs;
+}
+
+/// Whether the form is the one behind this commitment, and names the person of this pseudonym.
+bool is_form_of(const Services& services, const KeptForm& kept, const Commitment& evidence,
+                const contracts::SubjectId& subject) {
+  const auto named = services.subjects.subject(subject.audience, kept.form.person);
+  return named && *named == subject && commitment_of(kept) == evidence;
 }
 
 }  // namespace
-
-Attestor::Attestor(const Services& services) : services_(services) {}
 
 Result<std::unique_ptr<Attestor>> Attestor::open(const Services& services,
                                                  NotificationOutbox& notices) {
@@ -72,7 +76,9 @@ Result<std::unique_ptr<Attestor>> Attestor::open(const Services& services,
   const crypto::Secret& key = services.keys.key_encryption_key();
   out->codes_.emplace(services.store, key);
   TRY(out->lists_, AgreedLists::open(data + "/agreed-lists", key));
-  TRY(out->key_evidence_, KeyEvidence::open(services, data + "/key-evidence", key.clone()));
+  TRY(vault::SealedDirectory evidence,
+      vault::SealedDirectory::open(data + "/key-evidence", "key-evidence", key.clone()));
+  out->key_evidence_ = std::make_unique<KeyEvidence>(services, std::move(evidence));
   TRY(out->enrolled_, EnrolledPersons::open(data, key, notices));
   out->thread_ = std::thread([attestor = out.get()] {
     name_thread("attestor");
@@ -104,22 +110,6 @@ TimeMs Attestor::newest_block() const {
   return services_.chain.header(services_.chain.height())->timestamp;
 }
 
-/// Refuses immediately, so that the sender does not wait for a timeout.
-void Attestor::refuse(const InstitutionId& from, BytesView message) const {
-  const std::string reason = "this node has no attestor";
-  if (const auto request = decode<AttestRequest>(message)) {
-    AttestReply reply;
-    reply.request = request->request;
-    reply.reason = reason;
-    services_.send(from, encode(reply));
-  } else if (const auto confirm = decode<ConfirmRequest>(message)) {
-    ConfirmReply reply;
-    reply.request = confirm->request;
-    reply.reason = reason;
-    services_.send(from, encode(reply));
-  }
-}
-
 void Attestor::run() {
   std::unique_lock lock(mutex_);
   while (!wake_.wait_for(lock, kTellEvery, [&] { return stopping_; })) {
@@ -130,19 +120,19 @@ void Attestor::run() {
 }
 
 std::optional<Height> Attestor::answer(const InstitutionId& from, BytesView message, bool is_last) {
-  if (!can_attest()) {
-    refuse(from, message);
-  } else if (const auto request = decode<AttestRequest>(message)) {
+  if (const auto request = decode<AttestRequest>(message)) {
     services_.send(from, encode(answer_request(from, *request)));
   } else if (const auto confirm = decode<ConfirmRequest>(message)) {
     const bool is_early = confirm->height > services_.chain.certified_height();
-    if (is_early && !is_last) return confirm->height;
+    // A node without an attestor refuses immediately, so that the sender does not wait.
+    if (can_attest() && is_early && !is_last) return confirm->height;
     services_.send(from, encode(answer_confirm(from, *confirm)));
   }
   return std::nullopt;
 }
 
 Result<ShownForms> Attestor::open_forms(BytesView sealed) const {
+  if (!can_attest()) return fail(Errc::not_authorized, "this node has no attestor");
   auto opened = crypto::open_sealed(services_.keys.vault_encryption(), sealed);
   if (!opened) return fail(Errc::cannot_open, "the forms are not sealed to this attestor");
   if (const auto kept = decode<KeptForms>(opened->view())) return shown(*kept);
@@ -154,8 +144,6 @@ Result<ShownForms> Attestor::open_forms(BytesView sealed) const {
 // Whole operations, which the asking institution sends itself -------------------------------------
 
 AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequest& request) {
-  AttestReply reply;
-  reply.request = request.request;
   ledger::Operation operation;
   operation.kind = request.kind;
   operation.content = request.content;
@@ -164,7 +152,8 @@ AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequ
     if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
       const std::uint32_t today =
           contracts::civil_day(services_.clock(), services_.genesis.utc_offset_minutes);
-      if (starts_in_past(*enrol, today)) {
+      if (std::ranges::any_of(enrol->lines,
+                              [&](const auto& one) { return one.from_day < today; })) {
         return fail(Errc::not_authorized,
                     "cover that starts in the past needs an officer's own signature: baolian "
                     "policy enrol-past");
@@ -172,16 +161,11 @@ AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequ
     }
     return check_operation(from, operation, forms);
   }();
-  if (!checked) {
-    reply.reason = reason_text(checked.error());
-    return reply;
-  }
-  const TimeMs not_after =
-      expiry_base(services_.chain, services_.clock()) + AttestationClient::kCosignatureLifeMs;
-  reply.cosignature =
-      ledger::cosign(operation, ledger::Capacity::attestor, from, Nonce{}, not_after,
-                     services_.chain.chain_id(), services_.keys.member(key_name::kAttestor));
-  return reply;
+  if (!checked) return {{}, request.request, std::nullopt, reason_text(checked.error())};
+  const ledger::Cosignature cosignature = ledger::cosign(
+      operation, ledger::Capacity::attestor, from, Nonce{}, cosignature_end(services_),
+      services_.chain.chain_id(), services_.keys.member(key_name::kAttestor));
+  return {{}, request.request, cosignature, ""};
 }
 
 namespace {
@@ -238,9 +222,7 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
   for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
   if (!own || !own->key) return ok();
-  const TimeMs until =
-      expiry_base(services_.chain, services_.clock()) + AttestationClient::kCosignatureLifeMs;
-  return key_evidence_->keep(from, *own->key, own->evidence, until);
+  return key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_));
 }
 
 bool Attestor::has_evidence_of(const PublicKey& key) const {
@@ -266,8 +248,8 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
   }
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const KeptForm& kept = out.forms.forms[i].kept;
-    const auto subject = services_.subjects.subject(insurer, kept.form.person);
-    if (!subject || *subject != lines[i].subject || commitment_of(kept) != lines[i].evidence) {
+    const contracts::SubjectId& subject = lines[i].subject;
+    if (subject.audience != insurer || !is_form_of(services_, kept, lines[i].evidence, subject)) {
       return line_error(i, AttestationState::form_differs);
     }
     if (!read_person_number(kept.form.person, services_.genesis.person_id_systems)) {
@@ -282,35 +264,30 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
 // Consents that are on the chain ------------------------------------------------------------------
 
 ConfirmReply Attestor::answer_confirm(const InstitutionId& from, const ConfirmRequest& request) {
-  ConfirmReply reply;
-  reply.request = request.request;
+  const auto refusal = [&](std::string reason) {
+    return ConfirmReply{{}, request.request, Height{}, {}, std::move(reason)};
+  };
   const auto forms = open_forms(request.evidence);
-  if (!forms) {
-    reply.reason = reason_text(forms.error());
-    return reply;
-  }
+  if (!forms) return refusal(reason_text(forms.error()));
   if (request.height > services_.chain.certified_height()) {
-    reply.reason = "the attestor's node is behind the chain; ask again later";
-    return reply;
+    return refusal("the attestor's node is behind the chain; ask again later");
   }
   Confirmation confirmation;
   for (int round = 0; round < kConfirmRounds; ++round) {
-    judge_consents(from, *forms, confirmation);
+    confirmation = judge_consents(from, *forms);
     // The chain refuses all of them if one consent was revoked in the meantime. Then judge them
     // again.
     if (confirmation.lines.empty() || write_confirmation(confirmation)) break;
   }
-  reply.lines = std::move(confirmation.states);
-  reply.height = confirmation.height;
   if (const auto kept = remember_enrolled(*forms); !kept) {
     spdlog::error("enrolled persons cannot be informed: {}", errc_name(kept.error().code));
   }
-  return reply;
+  return {{}, request.request, confirmation.height, std::move(confirmation.states), ""};
 }
 
-void Attestor::judge_consents(const InstitutionId& from, const ShownForms& forms,
-                              Confirmation& out) const {
-  out = Confirmation{};
+Attestor::Confirmation Attestor::judge_consents(const InstitutionId& from,
+                                                const ShownForms& forms) const {
+  Confirmation out;
   const TimeMs now = newest_block();
   for (std::size_t i = 0; i < forms.forms.size(); ++i) {
     const ShownForm& form = forms.forms[i];
@@ -335,9 +312,10 @@ void Attestor::judge_consents(const InstitutionId& from, const ShownForms& forms
     state = found.state;
     if (state != AttestationState::confirmed) continue;
     out.lines.push_back(i);
-    out.consents.push_back({terms.id, contracts::consent_hash(terms)});
+    out.consents.insert({terms.id, contracts::consent_hash(terms)});
     if (found.code) out.codes.emplace_back(*std::move(found.code), used_for);
   }
+  return out;
 }
 
 /// Returns false if the chain refused the operation and its consents may be judged again.
@@ -350,10 +328,7 @@ bool Attestor::write_confirmation(Confirmation& confirmation) {
     if (!codes_->use(code, used_for)) return false;  // another request used it in the meantime
   }
   contracts::ConsentConfirm content;
-  content.consents = confirmation.consents;
-  std::sort(content.consents.begin(), content.consents.end());
-  content.consents.erase(std::unique(content.consents.begin(), content.consents.end()),
-                         content.consents.end());
+  content.consents.assign(confirmation.consents.begin(), confirmation.consents.end());
   ledger::Operation operation = contracts::make_operation(content, crypto::random_id<RequestId>());
   operation.cosignatures.push_back(AttestationClient::own(services_, operation));
   const auto sent =
@@ -403,9 +378,8 @@ Attestor::Judgement Attestor::judge(const InstitutionId& from, const Line& line,
   // by guessing numbers who stands behind a pseudonym that is not its own.
   const bool is_for_itself = line.scope.grantee == from && line.subject.audience == from;
   if (!is_for_itself && !has_counter(from)) return {AttestationState::no_evidence};
-  const auto subject = services_.subjects.subject(line.subject.audience, form.person);
-  if (form.consent != line.form_consent || commitment_of(shown.kept) != line.evidence || !subject ||
-      *subject != line.subject) {
+  if (form.consent != line.form_consent ||
+      !is_form_of(services_, shown.kept, line.evidence, line.subject)) {
     return {AttestationState::form_differs};
   }
   const auto person = read_person_number(form.person, services_.genesis.person_id_systems);
@@ -473,10 +447,8 @@ Result<void> Attestor::remember_enrolled(const ShownForms& forms) const {
         contracts::find_policy(services_.state(), contracts::enrolled_policy(form.consent));
     if (!policy) continue;
     // Otherwise an insurer could have any stranger informed, as often as it wants.
-    const auto subject =
-        services_.subjects.subject(policy->subject.audience, form.kept.form.person);
-    const bool is_of_policy = subject && *subject == policy->subject &&
-                              policy->consent.evidence == commitment_of(form.kept);
+    const bool is_of_policy =
+        is_form_of(services_, form.kept, policy->consent.evidence, policy->subject);
     const bool is_person =
         read_person_number(form.kept.form.person, services_.genesis.person_id_systems).has_value();
     const bool is_told = policy->consent.attested_at != TimeMs{} &&

@@ -75,12 +75,11 @@ class Attestor {
   };
   struct Confirmation;
 
-  explicit Attestor(const Services& services);
+  explicit Attestor(const Services& services) : services_(services) {}
   void run();
-  void refuse(const InstitutionId& from, BytesView message) const;
   AttestReply answer_request(const InstitutionId& from, const AttestRequest& request);
   ConfirmReply answer_confirm(const InstitutionId& from, const ConfirmRequest& request);
-  void judge_consents(const InstitutionId& from, const ShownForms& forms, Confirmation& out) const;
+  Confirmation judge_consents(const InstitutionId& from, const ShownForms& forms) const;
   bool write_confirmation(Confirmation& confirmation);
 
   Result<ShownForms> open_forms(BytesView sealed) const;

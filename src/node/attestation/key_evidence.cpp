@@ -2,14 +2,6 @@
 
 namespace baolian::node {
 
-Result<std::unique_ptr<KeyEvidence>> KeyEvidence::open(const Services& services,
-                                                       const std::string& directory,
-                                                       crypto::Secret key) {
-  TRY(vault::SealedDirectory files,
-      vault::SealedDirectory::open(directory, "key-evidence", std::move(key)));
-  return std::unique_ptr<KeyEvidence>(new KeyEvidence(services, std::move(files)));
-}
-
 Result<void> KeyEvidence::keep(const InstitutionId& by, const PublicKey& key,
                                const Commitment& evidence, TimeMs until) {
   const std::lock_guard lock(mutex_);

@@ -9,7 +9,6 @@
 #include <deque>
 #include <map>
 #include <mutex>
-#include <string>
 
 #include "node/base/services.h"
 #include "vault/sealed_directory.h"
@@ -21,10 +20,9 @@ class KeyEvidence {
  public:
   static constexpr std::size_t kUnregisteredMax = 10'000;
 
-  /// Does not own the services. Returns: Errc::io_failed.
-  static Result<std::unique_ptr<KeyEvidence>> open(const Services& services,
-                                                   const std::string& directory,
-                                                   crypto::Secret key);
+  /// Does not own the services.
+  KeyEvidence(const Services& services, vault::SealedDirectory files)
+      : services_(services), files_(std::move(files)) {}
 
   /// Durable when this returns. `until`: when the signature for the key ends. Returns: Errc::busy
   /// while too many of the signatures that `by` got can still be used; Errc::io_failed.
@@ -33,8 +31,6 @@ class KeyEvidence {
   bool has(const PublicKey& key) const { return files_.get(key.hex()).has_value(); }
 
  private:
-  KeyEvidence(const Services& services, vault::SealedDirectory files)
-      : services_(services), files_(std::move(files)) {}
   void forget_unregistered();
 
   /// A key for which the attestor signed, and which the chain may not have yet.

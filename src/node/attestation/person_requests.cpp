@@ -31,12 +31,10 @@ Result<std::string> person_of_consent(const Services& services,
 
 Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequest& request,
                                      const ShownForms& forms) const {
-  const bool is_one = forms.forms.size() == 1;
-  if (!is_one || commitment_of(forms.forms.front().kept) != request.evidence) {
-    return refused(AttestationState::form_differs);
-  }
+  if (forms.forms.size() != 1) return refused(AttestationState::form_differs);
   const ShownForm& shown = forms.forms.front();
-  if (shown.kept.form.consent != contracts::id_cast<ConsentId>(request.about)) {
+  if (commitment_of(shown.kept) != request.evidence ||
+      shown.kept.form.consent != contracts::id_cast<ConsentId>(request.about)) {
     return refused(AttestationState::form_differs);
   }
   if (!shown.code.empty()) {

@@ -18,26 +18,20 @@ Result<Window> checked(const Window& window) {
   return window;
 }
 
-/// Converts the digits of an id to the first bytes of a key. The caller compares an odd last digit.
-Result<Bytes> first_bytes_of(const std::string& digits, const char* what) {
-  auto bytes = from_hex(digits.substr(0, digits.size() / 2 * 2));
-  if (!bytes || digits.size() < kShortIdDigitsMin || digits.size() > 2 * Hash::kSize) {
-    return api::bad_body(std::string(what) + " must be 64 hexadecimal digits, or its first 8");
-  }
-  return *std::move(bytes);
-}
-
 /// The only key that begins with `prefix` and these hexadecimal digits.
 template <typename Id>
-Result<Id> find_id(const ledger::StateReader& state, const Bytes& prefix, const std::string& text,
+Result<Id> find_id(const ledger::StateReader& state, const Bytes& prefix, std::string digits,
                    const char* what) {
-  std::string digits = text;
-  std::transform(digits.begin(), digits.end(), digits.begin(), [](char c) {
+  std::ranges::transform(digits, digits.begin(), [](char c) {
     return 'A' <= c && c <= 'F' ? static_cast<char>(c - 'A' + 'a') : c;
   });
-  TRY(const Bytes first, first_bytes_of(digits, what));
+  // An odd last digit is compared below.
+  const auto first = from_hex(digits.substr(0, digits.size() / 2 * 2));
+  if (!first || digits.size() < kShortIdDigitsMin || digits.size() > 2 * Hash::kSize) {
+    return api::bad_body(std::string(what) + " must be 64 hexadecimal digits, or its first 8");
+  }
   Bytes wanted = prefix;
-  append(wanted, first);
+  append(wanted, *first);
   constexpr std::size_t kNeighbours = 32;  // more than the 16 possible last digits
   std::optional<Hash> found;
   for (const auto& row : state.scan(wanted, {}, kNeighbours)) {
@@ -77,9 +71,11 @@ void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, js
   while (epoch && !records_denials()) epoch = chain.epoch(number = number.next());
   const auto first = epoch ? chain.header(epoch->first_height) : std::nullopt;
   if (first && first->timestamp <= window.from) return;
-  left_out.push_back({{"what", "own_denials_of_version_1"},
-                      {"institution", nullptr},
-                      {"institution_name", nullptr}});
+  left_out.push_back(left_out_row("own_denials_of_version_1"));
+}
+
+json left_out_row(const char* what) {
+  return {{"what", what}, {"institution", nullptr}, {"institution_name", nullptr}};
 }
 
 json left_out_row(const Services& services, const char* what, const InstitutionId& id) {
@@ -188,7 +184,7 @@ std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
 std::vector<ledger::LogId> all_denial_logs(const ledger::StateReader& state) {
   std::vector<ledger::LogId> out;
   for (const InstitutionId& id : all_institutions(state)) {
-    out.push_back({ledger::LogKind::denials_by_institution, contracts::id_cast<Hash>(id)});
+    out.push_back(log_of(ledger::LogKind::denials_by_institution, id));
   }
   return out;
 }

@@ -25,6 +25,8 @@ Result<Window> read_window(const json& body);
 /// Says in `left_out` if a part of the window lies before protocol version 2. Until then, the chain
 /// did not record what an institution refused to its own members.
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out);
+/// A part of the answer that no institution can be named for.
+json left_out_row(const char* what);
 /// An institution that knows more of the answer, and whether it can still be asked.
 json left_out_row(const Services& services, const char* what, const InstitutionId& id);
 /// Names the other authorities, whose staff may have read decisions or handed out letters. They
@@ -57,6 +59,10 @@ json recorded_json(const RecordedQuestion& recorded);
 /// Whether this chain's protocol version can record questions.
 bool can_record(const Services& services);
 
+/// The log about a record, claim or institution.
+ledger::LogId log_of(ledger::LogKind kind, const auto& id) {
+  return {kind, contracts::id_cast<Hash>(id)};
+}
 /// The log's identity in a response; `--prove` requests evidence of this log.
 json log_json(const ledger::Chain& chain, const ledger::LogId& log);
 

@@ -16,17 +16,6 @@ namespace {
 
 using audit::json;
 using contracts::ClaimsDecide;
-using ledger::LogId;
-using ledger::LogKind;
-
-Result<void> require_escrow_reader(const Services& services) {
-  if (!reads_escrows(services.members(), services.self)) {
-    return fail(Errc::not_authorized,
-                "only the regulator opens escrows; the insurer's staff asks `baolian claim "
-                "explain`");
-  }
-  return ok();
-}
 
 /// The chain records this as a question, which names no person. `audit person` at this institution
 /// finds the reader here.
@@ -35,21 +24,33 @@ Result<void> log_reader(const Services& services, const contracts::MemberState& 
   return api::log_action(services, member, "audit claim", contracts::id_cast<Hash>(claim));
 }
 
-LogId story_of(const ClaimId& id) { return {LogKind::claim, contracts::id_cast<Hash>(id)}; }
+struct ClaimQuestion {
+  ClaimId id;
+  std::vector<PostedDecision> decided;  ///< the payable decisions, in order
+  bool with_openings = false;
+};
 
-/// The payable decisions of a claim, in order.
-Result<std::vector<PostedDecision>> payable_decisions(const ledger::Chain& chain,
-                                                      const ClaimId& id) {
-  TRY(std::vector<PostedDecision> out, decisions_of(chain, id));
-  std::erase_if(out, [](const PostedDecision& one) {
+Result<ClaimQuestion> read_question(const ApiCall& call) {
+  const Services& services = call.services;
+  if (!reads_escrows(services.members(), services.self)) {
+    return fail(Errc::not_authorized,
+                "only the regulator opens escrows; the insurer's staff asks `baolian claim "
+                "explain`");
+  }
+  ClaimQuestion out;
+  TRY(out.id, audit::find_claim_id(services.state(), call.path[3]));
+  TRY(out.decided, decisions_of(services.chain, out.id));
+  std::erase_if(out.decided, [](const PostedDecision& one) {
     return one.content.outcome != contracts::Outcome::payable;
   });
+  TRY(out.with_openings, api::flag_or(call.body, "openings", false));
   return out;
 }
 
 json claim_facts(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
   json papers = json::array();
   for (const auto& paper : claim.supplements) papers.push_back(paper.record.hex());
+  const ledger::LogId story = audit::log_of(ledger::LogKind::claim, id);
   return {{"claim", id.hex()},
           {"record", claim.payload.record.hex()},
           {"papers", std::move(papers)},
@@ -59,7 +60,7 @@ json claim_facts(const Services& services, const ClaimId& id, const contracts::C
           {"reporter_name", institution_name(services.state(), claim.reporter)},
           {"filed_ms", claim.filed_at.value},
           {"currency", services.genesis.currency},
-          {"lists", json::array({audit::log_json(services.chain, story_of(id))})}};
+          {"lists", json::array({audit::log_json(services.chain, story)})}};
 }
 
 /// Opens the escrow with this node's key, or takes the one that a person opened with their own key.
@@ -108,10 +109,8 @@ Result<json> recompute_decision(const PublicContents& contents, CaseFile& file,
 /// person.
 Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
   const Services& services = call.services;
-  TRY(require_escrow_reader(services));
-  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
-  TRY(const auto decided, payable_decisions(services.chain, id));
-  TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
+  TRY(const ClaimQuestion asked, read_question(call));
+  const ClaimId& id = asked.id;
   json recorded = nullptr;
   if (audit::can_record(services)) {
     TRY(const audit::RecordedQuestion question,
@@ -123,13 +122,13 @@ Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   TRY(log_reader(services, call.member, id));
   json decisions = json::array();
-  for (const PostedDecision& posted : decided) {
+  for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(*claim, content.decision, content.escrow));
     json one;
     if (const auto kept = open_escrow(services.keys.vault_encryption(), sealed)) {
       TRY(one, opened_escrow_json(claim->policy, content, *kept));
-      if (with_openings) one["opening"] = opening_json(*kept);
+      if (asked.with_openings) one["opening"] = opening_json(*kept);
     } else {
       one["sealed_base64"] = crypto::base64_encode(sealed);
       one["content"] = to_hex(encode(content));
@@ -147,21 +146,19 @@ Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
 Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExchange& escrows,
                                       const ApiCall& call) {
   const Services& services = call.services;
-  TRY(require_escrow_reader(services));
-  TRY(const ClaimId id, audit::find_claim_id(services.state(), call.path[3]));
-  TRY(const auto decided, payable_decisions(services.chain, id));
-  TRY(const bool with_openings, api::flag_or(call.body, "openings", false));
+  TRY(const ClaimQuestion asked, read_question(call));
+  const ClaimId& id = asked.id;
   TRY(CaseFile file, open_ordered_case(services, contents, call.member, id));
   TRY(log_reader(services, call.member, id));
   json decisions = json::array();
   bool holds = true;
   std::uint64_t paid = 0;
-  for (const PostedDecision& posted : decided) {
+  for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(file.claim, content.decision, content.escrow));
     TRY(const KeptDecision kept, opened_by(services, call.body, content.number, sealed));
     TRY(json one, recompute_decision(contents, file, content, kept, paid));
-    if (with_openings) one["opening"] = opening_json(kept);
+    if (asked.with_openings) one["opening"] = opening_json(kept);
     one["number"] = content.number;
     add_deciders(one, posted);
     holds = holds && one["holds"].get<bool>();

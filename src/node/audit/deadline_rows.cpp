@@ -12,8 +12,6 @@ using contracts::Alarm;
 using contracts::DeadlineKind;
 using nlohmann::json;
 
-constexpr std::size_t kAlarmPageMax = 1000;
-
 /// Whether the missed obligation is still open.
 bool is_open(const ledger::StateReader& state, const Alarm& alarm,
              const contracts::ClaimState& claim) {
@@ -92,7 +90,7 @@ Raised raised_at(const ledger::Chain& chain, const ledger::LogEntry& place) {
 json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uint64_t after) {
   const ledger::Chain& chain = services.chain;
   const ledger::LogId log{ledger::LogKind::alarms, Hash{}};
-  const auto entries = chain.log_entries(log, from, TimeMs{UINT64_MAX}, after, kAlarmPageMax);
+  const auto entries = chain.log_entries(log, from, TimeMs{UINT64_MAX}, after, api::kPageMax);
   json deadlines = json::array();
   json flags = json::array();
   std::size_t unreadable = 0;
@@ -116,7 +114,7 @@ json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uin
       }
     }
   }
-  const bool is_full = entries.size() == kAlarmPageMax;
+  const bool is_full = entries.size() == api::kPageMax;
   return {{"deadlines", std::move(deadlines)},
           {"flags", std::move(flags)},
           {"lists", json::array({audit::log_json(chain, log)})},

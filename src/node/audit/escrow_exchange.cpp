@@ -4,18 +4,16 @@
 
 #include "crypto/random.h"
 #include "ledger/members.h"
+#include "node/founding/institution_card.h"
 #include "node/store/commitment_openings.h"
 
 namespace baolian::node {
 
 bool reads_escrows(const ledger::Members& members, const InstitutionId& institution) {
   const auto found = members.institution(institution);
+  const auto is_reader = [](const auto& one) { return has_role(one, ledger::Role::escrow_reader); };
   // Any institution can give its members this role.
-  return found != nullptr && is_regulator(*found) &&
-         std::any_of(found->members.begin(), found->members.end(), [](const auto& member) {
-           return std::binary_search(member.roles.begin(), member.roles.end(),
-                                     ledger::Role::escrow_reader);
-         });
+  return found != nullptr && is_regulator(*found) && std::ranges::any_of(found->members, is_reader);
 }
 
 Result<Bytes> EscrowExchange::fetch(const contracts::ClaimState& claim, const Commitment& decision,
@@ -39,10 +37,8 @@ Result<Bytes> EscrowExchange::fetch(const contracts::ClaimState& claim, const Co
 void EscrowExchange::on_request(const InstitutionId& from, BytesView message) const {
   const auto request = decode<EscrowRequest>(message);
   if (!request || !reads_escrows(services_.members(), from)) return;
-  EscrowReply reply;
-  reply.request = request->request;
-  if (auto kept = services_.openings.find(request->decision))
-    reply.escrow = std::move(kept->escrow);
+  auto kept = services_.openings.find(request->decision);
+  const EscrowReply reply{{}, request->request, kept ? std::move(kept->escrow) : Bytes{}};
   services_.send(from, encode(reply));
 }
 

@@ -72,8 +72,7 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
                 "no institution reported an invoice of this code and number, or the hospital took "
                 "the report back to correct it; check both");
   }
-  std::sort(stays.begin(), stays.end(),
-            [](const auto& a, const auto& b) { return a.reported_at < b.reported_at; });
+  std::ranges::sort(stays, {}, &contracts::EncounterState::reported_at);
   const auto facts = [&](const contracts::EncounterState& stay) {
     return json{{"reported_ms", stay.reported_at.value},
                 {"reporter", stay.reporter.hex()},

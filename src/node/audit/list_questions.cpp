@@ -22,10 +22,10 @@ namespace baolian::node {
 namespace {
 
 using audit::json;
+using audit::log_of;
 using ledger::LogId;
 using ledger::LogKind;
 
-constexpr std::size_t kPayoutPageMax = 1000;
 constexpr std::uint64_t kMemberPageMax = 10'000;
 
 /// Reads the institution from the query parameter `name`. It must be on the chain.
@@ -208,9 +208,9 @@ AccessList refused_here(const Services& services, const ListRights& rights,
 /// These are in lists that this institution cannot prove.
 std::size_t of_others(const Services& services, const AccessList& list) {
   if (audit::is_authority(services)) return 0;
-  return static_cast<std::size_t>(std::count_if(
-      list.rows.begin(), list.rows.end(),
-      [&](const AccessRow& row) { return row.originator.institution != services.self; }));
+  return static_cast<std::size_t>(std::ranges::count_if(list.rows, [&](const AccessRow& row) {
+    return row.originator.institution != services.self;
+  }));
 }
 
 /// Refused accesses to the record. No list has them by record, so they are selected from those of
@@ -226,7 +226,7 @@ Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const RecordId id, audit::find_record_id(services.state(), call.path[3]));
-  const std::vector<LogId> logs = {{LogKind::reads_of_record, contracts::id_cast<Hash>(id)}};
+  const std::vector<LogId> logs = {log_of(LogKind::reads_of_record, id)};
   TRY(rights.admit(call, logs.front()));
   json out =
       listed_accesses(services, logs, accesses_of(services.chain, logs, window.from, window.to));
@@ -248,8 +248,7 @@ Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call
 Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
-  std::vector<LogId> logs = {
-      {LogKind::denials_by_institution, contracts::id_cast<Hash>(services.self)}};
+  std::vector<LogId> logs = {log_of(LogKind::denials_by_institution, services.self)};
   if (call.http.query.contains("institution")) {
     TRY(const InstitutionId one, read_institution(services, call.http, "institution"));
     logs.front().id = contracts::id_cast<Hash>(one);
@@ -262,7 +261,7 @@ Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
   audit::add_unrecorded_denials(services.chain, window, left_out);
   if (const auto record = call.http.query.find("record"); record != call.http.query.end()) {
     TRY(const RecordId id, audit::find_record_id(services.state(), record->second));
-    TRY(rights.admit(call, {LogKind::reads_of_record, contracts::id_cast<Hash>(id)}));
+    TRY(rights.admit(call, log_of(LogKind::reads_of_record, id)));
     const AccessList found = refused_accesses(services, id, window);
     out = listed_accesses(services, logs, found);
     if (!audit::is_authority(services)) out["not_in_evidence"] = of_others(services, found);
@@ -273,9 +272,7 @@ Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
                                      : accesses_of(services.chain, logs, window.from, window.to);
     out = listed_accesses(services, logs, found);
     out["not_in_evidence"] = of_others(services, found);
-    if (is_here)
-      left_out.push_back(
-          {{"what", "denials_elsewhere"}, {"institution", nullptr}, {"institution_name", nullptr}});
+    if (is_here) left_out.push_back(audit::left_out_row("denials_elsewhere"));
   }
   out["left_out"] = std::move(left_out);
   audit::add_window(out, window);
@@ -295,11 +292,11 @@ Result<std::string> list_payouts(ListRights& rights, const ApiCall& call) {
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const InstitutionId insurer, read_institution(services, call.http, "insurer"));
-  const LogId log{LogKind::payouts_of_insurer, contracts::id_cast<Hash>(insurer)};
+  const LogId log = log_of(LogKind::payouts_of_insurer, insurer);
   TRY(rights.admit(call, log));
   json out = json::parse(log_page_json(
       services.chain,
-      {.log = log, .from = window.from, .to = window.to, .after = after, .limit = kPayoutPageMax}));
+      {.log = log, .from = window.from, .to = window.to, .after = after, .limit = api::kPageMax}));
   const bool with_amounts = sees_amounts(services, call.member, insurer);
   TRY(add_payouts(services, call.member, out["entries"], with_amounts));
   out["insurer_name"] = institution_name(services.state(), insurer);
@@ -355,11 +352,9 @@ Result<std::string> prove_checkpoint(const ApiCall& call) {
   const auto certificate = chain.certificate(newest);
   if (!header || !certificate) return fail(Errc::not_certified, "no block is certified here yet");
   TRY(const std::vector<ledger::EpochTransition> trail, chain.trail(header->epoch));
-  json links = json::array();
-  for (const auto& link : trail) links.push_back(ledger::to_json_form(link));
   json out = {{"header", ledger::to_json_form(*header)},
               {"certificate", ledger::to_json_form(*certificate)},
-              {"trail", std::move(links)},
+              {"trail", ledger::to_json_form(trail)},
               {"then", nullptr},
               {"history", json::array()}};
   const auto then = chain.header(Height{asked});

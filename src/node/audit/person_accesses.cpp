@@ -12,16 +12,13 @@
 namespace baolian::node {
 namespace {
 
+using audit::log_of;
 using contracts::SubjectId;
 using ledger::LogId;
 using ledger::LogKind;
 
 using Place = std::pair<Height, std::uint32_t>;
 Place place_of(const AccessRow& row) { return {row.height, row.leaf}; }
-
-LogId reads_of(const RecordId& record) {
-  return {LogKind::reads_of_record, contracts::id_cast<Hash>(record)};
-}
 
 /// Finds the records of a person that the lists about the person do not cover.
 class PersonRecords {
@@ -42,7 +39,7 @@ class PersonRecords {
     for (const InstitutionId& id : audit::all_institutions(services_.state())) {
       TRY(add_unassigned(id));
       // The list of a record has no refused accesses.
-      each_access(services_.chain, {LogKind::denials_by_institution, contracts::id_cast<Hash>(id)},
+      each_access(services_.chain, log_of(LogKind::denials_by_institution, id),
                   [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
@@ -54,12 +51,8 @@ class PersonRecords {
   }
 
  private:
-  std::optional<contracts::RecordState> read(const RecordId& id) const {
-    return contracts::find_record(services_.state(), id);
-  }
-
   void add(const RecordId& id, bool was_asked_for) {
-    const auto record = read(id);
+    const auto record = contracts::find_record(services_.state(), id);
     if (!record || bills.contains(id)) return;
     const auto person = person_of_record(services_, id, *record);
     if (!person && was_asked_for) left_out.insert(record->custodian);
@@ -89,7 +82,8 @@ class PersonRecords {
     };
     for (const auto& [id, persons] : corrected) {
       own_corrections_.insert(id);
-      const auto record = std::ranges::any_of(persons, is_person) ? read(id) : std::nullopt;
+      if (std::ranges::none_of(persons, is_person)) continue;
+      const auto record = contracts::find_record(services_.state(), id);
       if (!record || record->subject == care_) continue;
       bills.insert(id);
       has_claim = has_claim || record->subject.has_value();
@@ -125,7 +119,7 @@ Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& 
   std::set<Place> known;
   for (const AccessRow& row : out.accesses.rows) known.insert(place_of(row));
   std::vector<LogId> all = out.lists;
-  for (const RecordId& bill : records.bills) all.push_back(reads_of(bill));
+  for (const RecordId& bill : records.bills) all.push_back(log_of(LogKind::reads_of_record, bill));
   for (const LogId& log : audit::all_denial_logs(services.state())) all.push_back(log);
   out.accesses = accesses_of(services.chain, all, window.from, window.to);
   std::set<RecordId> added;
@@ -141,7 +135,9 @@ Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& 
     if (is_of_person) ++out.unproved;
     return !is_of_person;
   });
-  for (const RecordId& record : added) out.lists.push_back(reads_of(record));
+  for (const RecordId& record : added) {
+    out.lists.push_back(log_of(LogKind::reads_of_record, record));
+  }
   return out;
 }
 

@@ -28,7 +28,7 @@ using contracts::SubjectId;
 using ledger::LogId;
 using ledger::LogKind;
 
-LogId log_of(LogKind kind, const SubjectId& subject) {
+LogId log_about(LogKind kind, const SubjectId& subject) {
   return {kind, contracts::subject_log_id(subject)};
 }
 
@@ -104,7 +104,7 @@ Result<bool> is_known(const Services& services, const std::vector<SubjectId>& su
   for (const SubjectId& subject : subjects) {
     for (const LogKind kind :
          {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
-      if (services.chain.log_frontier(log_of(kind, subject)).count > 0) return true;
+      if (services.chain.log_frontier(log_about(kind, subject)).count > 0) return true;
     }
     if (!consents_of(services.state(), subject).empty()) return true;
   }
@@ -209,7 +209,7 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
   ConsentsLeftOut left_out;
   std::map<ConsentSource, std::size_t> rows;  // each consent repeats the accesses
   for (const SubjectId& subject : asked.subjects) {
-    const LogId consents = log_of(LogKind::consents_of_subject, subject);
+    const LogId consents = log_about(LogKind::consents_of_subject, subject);
     if (services.chain.log_frontier(consents).count > 0) {
       lists.push_back(audit::log_json(services.chain, consents));
     }
@@ -297,20 +297,21 @@ Result<std::string> show_question(const ApiCall& call) {
 }  // namespace
 
 std::vector<ApiRoute> person_question_routes(ListRights& rights) {
+  const Fields about_person =
+      api::window_fields() +
+      Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}};
   return {
       {.method = "POST",
        .path = "/v1/audit/person",
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
-       .members = api::window_fields() +
-                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
+       .members = about_person,
        .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",
        .summary = "Accesses after a consent of a person ended.",
        .roles = kAuditRoles,
-       .members = api::window_fields() +
-                  Fields{required(api::person_field()), {"statement", Field::flag}, {"reason"}},
+       .members = about_person,
        .handler = std::bind_front(list_after_revocation, std::ref(rights))},
       {.method = "POST",
        .path = "/v1/audit/invoice",

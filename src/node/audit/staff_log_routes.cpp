@@ -57,18 +57,20 @@ Result<IsAsked> claims_asked(const Services& services, const ApiCall& call, cons
   });
 }
 
-Result<void> add_staff(const Services& services, const ApiCall& call, json& answer) {
+TimeMs time_or(const json& ms, TimeMs fallback) {
+  return ms.is_null() ? fallback : TimeMs{ms.get<std::uint64_t>()};
+}
+
+Result<void> add_staff(const ApiCall& call, const audit::Window& window, json& answer) {
+  const Services& services = call.services;
   TRY(const IsAsked is_asked, claims_asked(services, call, answer));
-  const TimeMs from{answer["from_ms"].get<std::uint64_t>()};
-  const TimeMs to{answer["to_ms"].is_null() ? UINT64_MAX : answer["to_ms"].get<std::uint64_t>()};
   // A long list goes on in another answer, which has the later entries.
-  const TimeMs end{answer["more_from_ms"].is_null() ? to.value
-                                                    : answer["more_from_ms"].get<std::uint64_t>()};
+  const TimeMs end = time_or(answer["more_from_ms"], window.to);
   json& accesses = answer["accesses"];
   std::uint64_t next = 0;
   do {
     TRY(const StaffLog::Page page,
-        services.access.staff_log().read(next, from, end, api::kPageMax));
+        services.access.staff_log().read(next, window.from, end, api::kPageMax));
     for (const StaffEntry& entry : page.entries) {
       if (auto row = reader_of_claim(services, entry, is_asked))
         accesses.push_back(*std::move(row));
@@ -82,11 +84,8 @@ Result<void> add_staff(const Services& services, const ApiCall& call, json& answ
 }
 
 /// Says in `left_out` when entries of this period were lost.
-Result<void> add_lost(const Services& services, const json& window, json& left_out) {
-  const json& end = window["to_ms"];
-  const TimeMs to{end.is_null() ? UINT64_MAX : end.get<std::uint64_t>()};
-  TRY(const std::vector<StaffLog::Gap> gaps,
-      services.access.staff_log().gaps(TimeMs{window["from_ms"].get<std::uint64_t>()}, to));
+Result<void> add_lost(const Services& services, const audit::Window& window, json& left_out) {
+  TRY(const auto gaps, services.access.staff_log().gaps(window.from, window.to));
   for (const StaffLog::Gap& gap : gaps) {
     left_out.push_back({{"what", "staff_entries_lost"},
                         {"institution", services.self.hex()},
@@ -121,7 +120,7 @@ Result<std::string> list_entries(const ApiCall& call) {
               {"access_height", recorded.value}};
   audit::add_window(out, window);
   out["left_out"] = json::array();
-  TRY(add_lost(services, out, out["left_out"]));
+  TRY(add_lost(services, window, out["left_out"]));
   return out.dump();
 }
 
@@ -132,8 +131,10 @@ ApiHandler with_staff(ApiHandler ask) {
     TRY(std::string text, ask(call));
     if (!audit::is_authority(call.services)) return text;
     json answer = json::parse(text);
-    TRY(add_staff(call.services, call, answer));
-    TRY(add_lost(call.services, answer, answer["left_out"]));
+    const audit::Window window{time_or(answer["from_ms"], {}),
+                               time_or(answer["to_ms"], {UINT64_MAX})};
+    TRY(add_staff(call, window, answer));
+    TRY(add_lost(call.services, window, answer["left_out"]));
     return answer.dump();
   };
 }

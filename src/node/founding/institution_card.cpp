@@ -133,8 +133,7 @@ Result<void> check_signatures(const InstitutionCard& card) {
     signed_by.insert(one.key);
   }
   const auto has_signed = [&](const PublicKey& key) { return signed_by.contains(key); };
-  if (std::none_of(administrators.begin(), administrators.end(), has_signed) ||
-      !std::all_of(nodes.begin(), nodes.end(), has_signed)) {
+  if (std::ranges::none_of(administrators, has_signed) || !std::ranges::all_of(nodes, has_signed)) {
     return fail(Errc::bad_signature, "the card of " + card.institution.name +
                                          " needs the signatures of a security administrator and "
                                          "of each of its nodes");

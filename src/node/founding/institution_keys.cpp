@@ -17,12 +17,6 @@ namespace {
 using ledger::InstitutionKind;
 using ledger::Role;
 
-/// A person in the initial network, who gets a profile for the CLI.
-struct PersonPlan {
-  std::string_view slug;
-  std::vector<Role> roles;
-};
-
 Result<crypto::Secret> add_seed(InstitutionKeys& keys, std::string_view name) {
   crypto::Secret seed = crypto::new_seed();
   TRY(keys.keystore.add(std::string(name), seed.clone()));
@@ -60,33 +54,31 @@ void add_holder(InstitutionKeys& keys, ledger::MemberKind kind, std::string slug
              crypto::make_encryption_key_pair(holder.encryption_seed).public_key, std::move(roles));
 }
 
-std::vector<PersonPlan> persons_of(const ledger::Institution& institution) {
-  std::vector<PersonPlan> out = {
-      {"security", {Role::security_admin}},
-      {"system", {Role::system_admin}},
-      {"compliance", {Role::audit_admin, Role::compliance, Role::auditor}}};
-  if (has_kind(institution, InstitutionKind::hospital)) {
-    out.push_back({"doctor", {Role::clinician}});
-    out.push_back({"registrar", {Role::data_officer}});
+/// Adds the persons of the initial network, who get profiles for the CLI.
+void add_persons(InstitutionKeys& keys) {
+  const auto is = [&](InstitutionKind kind) { return has_kind(keys.institution, kind); };
+  const auto add = [&](const char* slug, std::vector<Role> roles) {
+    add_holder(keys, ledger::MemberKind::person, slug, std::move(roles));
+  };
+  add("security", {Role::security_admin});
+  add("system", {Role::system_admin});
+  add("compliance", {Role::audit_admin, Role::compliance, Role::auditor});
+  if (is(InstitutionKind::hospital)) add("doctor", {Role::clinician});
+  if (is(InstitutionKind::hospital) || is(InstitutionKind::insurer)) {
+    add("registrar", {Role::data_officer});
   }
-  if (has_kind(institution, InstitutionKind::insurer)) {
-    // The member who enrols persons must not decide their claims. A hospital's registrar may.
-    if (!has_kind(institution, InstitutionKind::hospital)) {
-      out.push_back({"registrar", {Role::data_officer}});
-    }
-    out.push_back({"adjuster", {Role::claims_adjuster}});
+  if (is(InstitutionKind::insurer)) {
+    // The member who enrols persons must not decide their claims.
+    add("adjuster", {Role::claims_adjuster});
     // A requested review needs a second person.
-    out.push_back({"reviewer", {Role::claims_adjuster}});
+    add("reviewer", {Role::claims_adjuster});
   }
-  if (has_kind(institution, InstitutionKind::medical_insurance)) {
-    out.push_back({"officer", {Role::data_officer, Role::attestor, Role::lawful_access}});
-  } else if (has_kind(institution, InstitutionKind::regulator)) {
-    out.push_back({"officer", {Role::lawful_access}});
+  if (is(InstitutionKind::medical_insurance)) {
+    add("officer", {Role::data_officer, Role::attestor, Role::lawful_access});
+  } else if (is(InstitutionKind::regulator)) {
+    add("officer", {Role::lawful_access});
   }
-  if (has_kind(institution, InstitutionKind::regulator)) {
-    out.push_back({"auditor", {Role::auditor, Role::escrow_reader}});
-  }
-  return out;
+  if (is(InstitutionKind::regulator)) add("auditor", {Role::auditor, Role::escrow_reader});
 }
 
 Result<void> add_systems(InstitutionKeys& keys, std::uint16_t protocol_version) {
@@ -154,9 +146,7 @@ Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
   keys.institution.kinds = plan.kinds;
   std::sort(keys.institution.kinds.begin(), keys.institution.kinds.end());
   keys.institution.region = plan.region;
-  for (const auto& person : persons_of(keys.institution)) {
-    add_holder(keys, ledger::MemberKind::person, std::string(person.slug), person.roles);
-  }
+  add_persons(keys);
   TRY(add_systems(keys, protocol_version));
   for (std::size_t i = 1; i <= plan.departments; ++i) {
     add_holder(keys, ledger::MemberKind::system, "department-" + std::to_string(i),

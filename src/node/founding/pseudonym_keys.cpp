@@ -18,10 +18,11 @@ using ledger::InstitutionKind;
 constexpr std::string_view kPassedWords = "baolian passed keys 1";
 constexpr std::size_t kPassedBytesMax = 1024 * 1024;
 
-/// The name that enters the check value: the audience, or the name of a tag key.
-Bytes checked_name(const PseudonymKey& key) {
+/// Whether the secret is this key. The audience, or the name of a tag key, enters the check value.
+bool matches(const PseudonymKey& key, const crypto::Secret& secret) {
   const bool is_tag = key.entry == key_name::kInvoiceTag || key.entry == key_name::kDayTag;
-  return is_tag ? to_bytes(key.name) : to_bytes(key.insurer.view());
+  const BytesView name = is_tag ? as_bytes(key.name) : key.insurer.view();
+  return secret.size() == 32 && vault::key_check(name, secret) == key.check;
 }
 
 Bytes passed_message(const PassedKeys& passed) {
@@ -113,10 +114,6 @@ std::vector<PseudonymKey> pseudonym_keys(const ledger::Genesis& genesis,
     }
   }
   return out;
-}
-
-bool matches(const PseudonymKey& key, const crypto::Secret& secret) {
-  return secret.size() == 32 && vault::key_check(checked_name(key), secret) == key.check;
 }
 
 bool may_hold(const ledger::Institution& institution, const PseudonymKey& key) {
@@ -236,8 +233,7 @@ Result<std::vector<std::string>> accept_keys(const PassedKeys& passed,
   const std::vector<PseudonymKey> known = pseudonym_keys(genesis, joined);
   std::map<const PseudonymKey*, crypto::Secret> opened;
   for (const PassedKey& one : passed.keys) {
-    const auto key = std::find_if(known.begin(), known.end(),
-                                  [&](const auto& k) { return k.entry == one.entry; });
+    const auto key = std::ranges::find(known, one.entry, &PseudonymKey::entry);
     if (key == known.end()) {
       return fail(Errc::config_invalid,
                   "the genesis has no check value of the key " + one.entry +

@@ -42,8 +42,6 @@ struct PseudonymKey {
 /// genesis, also below.
 std::vector<PseudonymKey> pseudonym_keys(const ledger::Genesis& genesis,
                                          const std::vector<InstitutionCard>& joined = {});
-/// Whether the secret is this key.
-bool matches(const PseudonymKey& key, const crypto::Secret& secret);
 
 /// Hospitals, pharmacies and authorities derive the pseudonyms of all persons. An insurer that also
 /// runs a pharmacy gets no key of another insurer: it could follow that insurer's customers.

@@ -21,12 +21,9 @@ constexpr std::uint64_t kClockMarginMs = 2'000;
 
 /// Institutions use different delays, so that they do not all sweep the same deadlines.
 std::uint64_t DeadlineSweeper::delay_ms() const {
-  std::uint64_t turn = 0;
-  for (const auto& institution : services_.members().institutions()) {
-    if (institution.id == services_.self) break;
-    ++turn;
-  }
-  return kSweepEveryMs + turn * kSweepTurnMs;
+  const ledger::InstitutionList all = services_.members().institutions();
+  const auto turn = std::ranges::find(all, services_.self, &ledger::Institution::id) - all.begin();
+  return kSweepEveryMs + static_cast<std::uint64_t>(turn) * kSweepTurnMs;
 }
 
 void DeadlineSweeper::work(TimeMs now) {

@@ -178,8 +178,7 @@ void add_proposals(const Services& services, json& out) {
     auto& own = newest[proposal->by];
     own.emplace(proposal->proposed_at, id);
     if (own.size() > kOfInstitutionMax) own.erase(own.begin());
-    const bool has_vote =
-        std::ranges::find(proposal->approvals, services.self) != proposal->approvals.end();
+    const bool has_vote = std::ranges::count(proposal->approvals, services.self) > 0;
     const bool is_open = proposal->outcome == contracts::ProposalOutcome::open &&
                          expired_because(services, *proposal).empty();
     if ((is_open && has_vote) || proposal->outcome == contracts::ProposalOutcome::approved)
@@ -290,7 +289,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
 
 bool is_governance(const ledger::TransactionBody& body) {
   using contracts::OperationKind;
-  return std::all_of(body.operations.begin(), body.operations.end(), [](const auto& operation) {
+  return std::ranges::all_of(body.operations, [](const auto& operation) {
     const auto kind = static_cast<OperationKind>(operation.kind);
     return kind >= OperationKind::membership_propose &&
            kind <= OperationKind::membership_node_synced;
