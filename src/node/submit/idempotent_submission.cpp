@@ -19,21 +19,16 @@ constexpr Backoff kWithoutResult{.first_ms = 60'000};
 constexpr std::uint64_t kStepLookAgainMs = 60'000;
 constexpr TimeMs kNotByTime{UINT64_MAX};
 
-bool had_no_effect(const ledger::Receipt& receipt) {
-  return receipt.status == ledger::ReceiptStatus::transaction_rejected;
-}
-
 struct Attempt {
   RequestId id;
   std::uint32_t number = 0;
   TimeMs executed_before;  ///< block time of the last one without result; 0: none
 };
 
-/// State of a step: exactly one member is set.
+/// State of a step. Neither member is set while an attempt is sent and its outcome is not known.
 struct Progress {
-  std::optional<ledger::Receipt> done;
-  std::optional<Attempt> due;  ///< the attempt to send next
-  bool is_open = false;        ///< sent, outcome not known yet
+  std::optional<ledger::Receipt> done{};
+  std::optional<Attempt> due{};  ///< the attempt to send next
 };
 
 Progress progress_of(const Submitter& submitter, const IdempotentSubmission& step) {
@@ -42,21 +37,17 @@ Progress progress_of(const Submitter& submitter, const IdempotentSubmission& ste
     const RequestId id = step_request_id(step.name, step.of, number);
     const auto earlier = submitter.outcome_of(id);
     if (earlier) {
-      if (had_no_effect(earlier->receipt)) continue;
-      if (step.is_done == nullptr || step.is_done(earlier->receipt)) {
-        return {.done = earlier->receipt, .due = {}};
-      }
+      if (earlier->receipt.status == ledger::ReceiptStatus::transaction_rejected) continue;
+      if (!step.is_done || step.is_done(earlier->receipt)) return {.done = earlier->receipt};
       executed_before = earlier->block_time;
       continue;
     }
     const Errc code = earlier.error().code;
-    if (code == Errc::not_found) {
-      return {.done = {}, .due = Attempt{id, number, executed_before}};
-    }
+    if (code == Errc::not_found) return {.due = Attempt{id, number, executed_before}};
     // Pruned: the attempt may have been executed before this node joined. Sending another one is
     // safe: the caller checks the state first, and a contract refuses what is already done.
     const bool is_over = code == Errc::timed_out || code == Errc::pruned;
-    if (!is_over) return {.done = {}, .due = {}, .is_open = true};
+    if (!is_over) return {};
   }
 }
 
@@ -89,7 +80,7 @@ TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
   const TimeMs now = services.clock();
   const Progress progress = progress_of(services.submitter, step);
   if (progress.done) return step.is_done ? now + kStepLookAgainMs : kNotByTime;
-  if (progress.is_open) return now + kWithoutEffect.first_ms;
+  if (!progress.due) return now + kWithoutEffect.first_ms;
   if (const auto until = waits_until(services, step, *progress.due)) return *until;
   operation.request_id = progress.due->id;
   services.submitter.submit(services.agent_key(), {std::move(operation)}, [](const auto&) {});

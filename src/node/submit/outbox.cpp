@@ -28,35 +28,33 @@ constexpr std::size_t kCompactionBytesMin = std::size_t{16} << 20;
 
 std::string temporary_of(const std::string& path) { return path + ".new"; }
 
-/// Removes the unfinished copy that a crash during compact() may have left.
-Result<void> sweep_temporary(const std::string& path) {
-  if (::unlink(temporary_of(path).c_str()) == 0 || errno == ENOENT) return ok();
-  return fail(Errc::io_failed, "outbox: an unfinished copy cannot be removed");
-}
-
 /// Replaces `path` durably by a file of these bytes. Returns its descriptor, positioned at the end.
-Result<int> write_anew(const std::string& path, BytesView bytes) {
+Result<files::Descriptor> write_anew(const std::string& path, BytesView bytes) {
   const std::string temporary = temporary_of(path);
-  const int fd = ::open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  const bool whole = fd >= 0 && files::write_all(fd, bytes) && ::fsync(fd) == 0;
+  files::Descriptor file(::open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  const bool whole =
+      file.is_open() && files::write_all(file.value(), bytes) && ::fsync(file.value()) == 0;
   if (!whole || ::rename(temporary.c_str(), path.c_str()) != 0) {
-    if (fd >= 0) ::close(fd);
     ::unlink(temporary.c_str());
     return fail(Errc::io_failed, "outbox: it cannot be written anew");
   }
   // The new file is now the outbox. Sync the directory before anything is appended: after a power
   // cut the old file could otherwise reappear without the new records.
   if (!files::sync_directory(files::directory_of(path))) die("cannot sync its directory");
-  return fd;
+  return file;
 }
 
 }  // namespace
 
 Result<std::unique_ptr<Outbox>> Outbox::open(const std::string& path) {
-  TRY(sweep_temporary(path));
+  // A crash during compact() may have left an unfinished copy.
+  if (::unlink(temporary_of(path).c_str()) != 0 && errno != ENOENT) {
+    return fail(Errc::io_failed, "outbox: an unfinished copy cannot be removed");
+  }
   const int fd = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (fd < 0) return fail(Errc::io_failed, "outbox: cannot be opened");
-  std::unique_ptr<Outbox> out(new Outbox(path, fd));
+  std::unique_ptr<Outbox> out(new Outbox(path));
+  out->file_ = files::Descriptor(fd);
   TRY(files::sync_directory(files::directory_of(path)));
   TRY(const Bytes file, files::read_all(fd, path));
   std::optional<Error> bad;
@@ -85,10 +83,6 @@ Result<std::unique_ptr<Outbox>> Outbox::open(const std::string& path) {
   return out;
 }
 
-Outbox::~Outbox() {
-  if (fd_ >= 0) ::close(fd_);
-}
-
 void Outbox::index(const OutboxRecord& record) {
   const auto number = static_cast<std::uint32_t>(sent_.size());
   if (!record.request_ids.empty()) {
@@ -109,8 +103,8 @@ void Outbox::append(const std::vector<OutboxRecord>& records) {
     append_framed(out, record);
     index(record);
   }
-  if (!files::write_all(fd_, out)) die("cannot write");
-  if (::fdatasync(fd_) != 0) die("cannot sync");
+  if (!files::write_all(file_.value(), out)) die("cannot write");
+  if (::fdatasync(file_.value()) != 0) die("cannot sync");
   size_bytes_ += out.size();
 }
 
@@ -136,8 +130,8 @@ bool Outbox::is_compaction_due() const {
 Result<void> Outbox::compact(Limits limits) {
   ASSERT(limits.forgotten <= limits.settled);
   compact_bytes_ = size_bytes_;  // set first: after a failure wait for new growth
-  TRY(const Bytes file, files::read_all(fd_, path_));
-  Outbox fresh(path_, -1);
+  TRY(const Bytes file, files::read_all(file_.value(), path_));
+  Outbox fresh(path_);
   Bytes kept;
   bool all_decode = true;
   const OutboxExtent extent = read_outbox(file, [&](std::size_t, Result<OutboxRecord> record) {
@@ -158,8 +152,7 @@ Result<void> Outbox::compact(Limits limits) {
                 "outbox: the file changed on the disk under this node; check it with `baolian "
                 "audit verify-node`");
   }
-  TRY(const int fd, write_anew(path_, kept));
-  ::close(std::exchange(fd_, fd));
+  TRY(file_, write_anew(path_, kept));
   size_bytes_ = kept.size();
   compact_bytes_ = kept.size();
   sent_ = std::move(fresh.sent_);

@@ -19,6 +19,7 @@
 #include <string>
 #include <vector>
 
+#include "core/file.h"
 #include "node/submit/outbox_record.h"
 
 namespace baolian::node {
@@ -38,7 +39,6 @@ class Outbox {
  public:
   /// Reads the file, or creates it. Returns: Errc::io_failed, Errc::log_corrupt.
   static Result<std::unique_ptr<Outbox>> open(const std::string& path);
-  ~Outbox();
 
   /// Appends the records durably; a failed write ends the process. Requires: each transaction and
   /// its request ids are within the limits of OutboxRecord.
@@ -77,11 +77,11 @@ class Outbox {
     std::uint16_t op_index = 0;
     RequestContent content;
   };
-  Outbox(std::string path, int fd) : path_(std::move(path)), fd_(fd) {}
+  explicit Outbox(std::string path) : path_(std::move(path)) {}
   void index(const OutboxRecord& record);
 
   std::string path_;
-  int fd_ = -1;
+  files::Descriptor file_;
   std::size_t size_bytes_ = 0;
   std::size_t compact_bytes_ = 0;  ///< file size after the last compact()
   std::deque<Sent> sent_;

@@ -37,11 +37,7 @@ bool Readiness::has_answered(const InstitutionId& institution) const {
 /// Requires: the lock is held.
 void Readiness::look_at_away(Peer& peer, TimeMs now) {
   if (!peer.away_since) {
-    const bool was_connected = peer.connected_at.has_value();
-    const TimeMs written_at = peer.written_at;
-    peer = {};
-    peer.written_at = written_at;
-    peer.away_since = was_connected ? now : *started_at_;
+    peer = {.away_since = peer.connected_at ? now : *started_at_, .written_at = peer.written_at};
   }
   const bool works =
       peer.written_at >= *peer.away_since + kBrokenLinkMs && peer.written_at + kBrokenLinkMs >= now;

@@ -65,11 +65,11 @@ class Readiness {
 
  private:
   struct Peer {
-    std::optional<TimeMs> connected_at;
+    std::optional<TimeMs> connected_at{};
     std::optional<TimeMs> away_since;  ///< time since which it is not connected
     TimeMs written_at;                 ///< time of the last block with an operation of it
-    std::optional<TimeMs> ready_at;
-    std::optional<TimeMs> asked_at;
+    std::optional<TimeMs> ready_at{};
+    std::optional<TimeMs> asked_at{};
     bool has_answered = false;  ///< since it connected
   };
   std::vector<InstitutionId> look_at_peers(TimeMs now);

@@ -38,17 +38,10 @@ TransactionOutcome outcome_at(const ledger::Header& header,
   return out;
 }
 
-TransactionOutcome busy() {
+TransactionOutcome refused_with(Errc why) {
   TransactionOutcome out;
   out.fate = TransactionFate::refused;
-  out.error = static_cast<std::uint16_t>(Errc::busy);
-  return out;
-}
-
-/// The answer to a call when the queue is full. Given before anything is hashed or decoded.
-TransactionOutcomes all_busy(std::size_t count) {
-  TransactionOutcomes out;
-  out.outcomes.assign(count, busy());
+  out.error = static_cast<std::uint16_t>(why);
   return out;
 }
 
@@ -99,7 +92,8 @@ void SubmissionQueue::submit(std::vector<Bytes> transactions, Done done) {
     const std::lock_guard lock(mutex_);
     is_line_full = line_bytes_ >= config_.line_bytes_max;
   }
-  if (is_line_full) return done(all_busy(transactions.size()));
+  // Answered before anything is hashed or decoded.
+  if (is_line_full) return done({{}, std::vector(transactions.size(), refused_with(Errc::busy))});
   auto call = std::make_shared<Call>();
   call->outcomes.outcomes.resize(transactions.size());
   // The additional count keeps the call open until all its transactions were submitted.
@@ -117,42 +111,35 @@ void SubmissionQueue::submit(std::vector<Bytes> transactions, Done done) {
   if (is_whole) answer({call});
 }
 
+/// Sends a transaction to the pool, or queues it if others wait or the pool is full.
 void SubmissionQueue::submit_one(const CallPtr& call, std::size_t place, Bytes transaction) {
   const TxHash hash = ledger::tx_hash(transaction);
   const auto decoded = decode<ledger::Transaction>(transaction);
   const std::size_t operations = decoded ? decoded->body.operations.size() : 0;
   if (!wait_for(hash, {call, place, operations})) return;
-  if (!decoded) return refuse(hash, call, place, decoded.error().code);
-  if (!ports_.serves(decoded->body)) {
-    return refuse(hash, call, place, Errc::not_authorized);
-  }
+  const Candidate candidate{hash, call, place,
+                            std::make_shared<const Bytes>(std::move(transaction))};
+  if (!decoded) return refuse(candidate, decoded.error().code);
+  if (!ports_.serves(decoded->body)) return refuse(candidate, Errc::not_authorized);
   // The transaction may already be executed. A certificate that follows from here on is reported by
   // on_certified(); an earlier one must be looked up.
-  const TxId id = ledger::tx_id_of_canonical(transaction);
+  const TxId id = ledger::tx_id_of_canonical(*candidate.bytes);
   if (chain_.find_transaction(id)) return find_executed(hash, id);
-  send({hash, call, place, std::make_shared<const Bytes>(std::move(transaction))});
+  bool is_next = false;
+  {
+    const std::lock_guard lock(mutex_);
+    is_next = line_.empty() && has_room_;
+  }
+  if (is_next) return send(candidate);
+  if (!line_up(candidate)) refuse(candidate, Errc::busy);
 }
 
-/// Sends a transaction to the pool, or queues it if others wait or the pool is full.
-void SubmissionQueue::send(Candidate candidate) {
-  if (candidate.ticket == 0) {
-    bool is_next = false;
-    {
-      const std::lock_guard lock(mutex_);
-      is_next = line_.empty() && has_room_;
-    }
-    if (!is_next) {
-      const Candidate same = candidate;
-      if (!line_up(std::move(candidate))) refuse(same.hash, same.call, same.place, Errc::busy);
-      return;
-    }
-  }
-  Bytes bytes = *candidate.bytes;
-  ports_.send(std::move(bytes),
+void SubmissionQueue::send(const Candidate& candidate) {
+  ports_.send(*candidate.bytes,
               [this, candidate](const Result<TxHash>& sent) { on_sent(candidate, sent); });
 }
 
-void SubmissionQueue::on_sent(Candidate candidate, const Result<TxHash>& sent) {
+void SubmissionQueue::on_sent(const Candidate& candidate, const Result<TxHash>& sent) {
   const bool is_busy = !sent && sent.error().code == Errc::busy;
   {
     const std::lock_guard lock(mutex_);
@@ -161,16 +148,14 @@ void SubmissionQueue::on_sent(Candidate candidate, const Result<TxHash>& sent) {
   }
   if (candidate.ticket != 0) wake_.notify_all();
   if (sent) return;
-  const Candidate same = candidate;
-  if (is_busy && line_up(std::move(candidate))) return;
-  refuse(same.hash, same.call, same.place, sent.error().code);
+  if (!is_busy || !line_up(candidate)) refuse(candidate, sent.error().code);
 }
 
 /// Queues a transaction, or puts it back at its earlier place. Returns false if the queue is full;
 /// that limit does not apply to a transaction that was already queued.
 bool SubmissionQueue::line_up(Candidate candidate) {
   const std::lock_guard lock(mutex_);
-  const auto waiting = find(candidate.hash, candidate.call, candidate.place);
+  const auto waiting = find(candidate);
   if (waiting == waiting_.end()) return true;  // already answered
   const std::size_t size = candidate.bytes->size();
   const bool has_place = candidate.ticket != 0 || line_bytes_ + size <= config_.line_bytes_max;
@@ -193,7 +178,7 @@ std::vector<SubmissionQueue::Candidate> SubmissionQueue::take_from_line() {
   while (may_go_on()) {
     Candidate candidate = std::move(line_.extract(line_.begin()).mapped());
     line_bytes_ -= candidate.bytes->size();
-    const auto waiting = find(candidate.hash, candidate.call, candidate.place);
+    const auto waiting = find(candidate);
     if (waiting == waiting_.end()) continue;  // already answered
     waiting->second.is_in_line = false;
     ++sent_of_line_;
@@ -203,11 +188,10 @@ std::vector<SubmissionQueue::Candidate> SubmissionQueue::take_from_line() {
 }
 
 /// Requires: mutex_ is held.
-SubmissionQueue::WaitingMap::iterator SubmissionQueue::find(const TxHash& hash, const CallPtr& call,
-                                                            std::size_t place) {
-  const auto [first, last] = waiting_.equal_range(hash);
+SubmissionQueue::WaitingMap::iterator SubmissionQueue::find(const Candidate& candidate) {
+  const auto [first, last] = waiting_.equal_range(candidate.hash);
   const auto found = std::find_if(first, last, [&](const auto& item) {
-    return item.second.call == call && item.second.place == place;
+    return item.second.call == candidate.call && item.second.place == candidate.place;
   });
   return found == last ? waiting_.end() : found;
 }
@@ -222,38 +206,38 @@ bool SubmissionQueue::wait_for(const TxHash& hash, Waiting waiting) {
     waiting_.emplace(hash, std::move(waiting));
     return true;
   }
-  waiting.call->outcomes.outcomes[waiting.place] = busy();
+  waiting.call->outcomes.outcomes[waiting.place] = refused_with(Errc::busy);
   if (waiting.call->open > 0) --waiting.call->open;
   return false;
 }
 
-void SubmissionQueue::refuse(const TxHash& hash, const CallPtr& call, std::size_t place, Errc why) {
-  bool is_whole = false;
+void SubmissionQueue::refuse(const Candidate& candidate, Errc why) {
+  std::vector<CallPtr> whole;
   {
     const std::lock_guard lock(mutex_);
-    const auto found = find(hash, call, place);
+    const auto found = find(candidate);
     if (found == waiting_.end()) return;  // already answered
-    waiting_operations_ -= found->second.operations;
-    waiting_.erase(found);
-    TransactionOutcome& outcome = call->outcomes.outcomes[place];
-    outcome.fate = TransactionFate::refused;
-    outcome.error = static_cast<std::uint16_t>(why);
-    is_whole = --call->open == 0;
+    settle_one(found, refused_with(why), whole);
   }
-  if (is_whole) answer({call});
+  answer(whole);
+}
+
+/// Ends the wait for a transaction. If it was the last one of its call, adds the call to `whole`.
+/// Requires: mutex_ is held.
+void SubmissionQueue::settle_one(WaitingMap::iterator at, const TransactionOutcome& outcome,
+                                 std::vector<CallPtr>& whole) {
+  const Waiting& waiting = at->second;
+  waiting_operations_ -= waiting.operations;
+  waiting.call->outcomes.outcomes[waiting.place] = outcome;
+  if (--waiting.call->open == 0) whole.push_back(waiting.call);
+  waiting_.erase(at);
 }
 
 /// Requires: mutex_ is held.
 void SubmissionQueue::settle(const TxHash& hash, const TransactionOutcome& outcome,
                              std::vector<CallPtr>& whole) {
   const auto [first, last] = waiting_.equal_range(hash);
-  for (auto at = first; at != last; ++at) {
-    Waiting& waiting = at->second;
-    waiting_operations_ -= waiting.operations;
-    waiting.call->outcomes.outcomes[waiting.place] = outcome;
-    if (--waiting.call->open == 0) whole.push_back(waiting.call);
-  }
-  waiting_.erase(first, last);
+  for (auto at = first; at != last;) settle_one(at++, outcome, whole);
 }
 
 /// Answers with the outcome of an executed transaction, if its block is certified.
@@ -262,13 +246,9 @@ void SubmissionQueue::find_executed(const TxHash& hash, const TxId& id) {
   if (!place || place->height > chain_.certified_height()) return;  // on_certified() follows
   const auto header = chain_.header(place->height);
   const auto leaves = chain_.shared_leaves(place->height);
-  TransactionOutcome outcome;
-  if (header && leaves && place->first_leaf < leaves->size()) {
-    outcome = outcome_at(*header, *leaves, place->first_leaf);
-  } else {
-    outcome.fate = TransactionFate::refused;
-    outcome.error = static_cast<std::uint16_t>(Errc::pruned);
-  }
+  const bool has_block = header && leaves && place->first_leaf < leaves->size();
+  const TransactionOutcome outcome =
+      has_block ? outcome_at(*header, *leaves, place->first_leaf) : refused_with(Errc::pruned);
   std::vector<CallPtr> whole;
   {
     const std::lock_guard lock(mutex_);
@@ -304,17 +284,10 @@ void SubmissionQueue::on_certified(Height height) {
 std::vector<SubmissionQueue::CallPtr> SubmissionQueue::take_late(std::uint64_t now_ms) {
   std::vector<CallPtr> out;
   for (auto at = waiting_.begin(); at != waiting_.end();) {
-    const Waiting& waiting = at->second;
-    const CallPtr call = waiting.call;
-    if (call->answer_at_ms > now_ms) {
-      ++at;
-      continue;
-    }
+    const auto one = at++;
+    if (one->second.call->answer_at_ms > now_ms) continue;
     // A transaction that never left the queue was not sent, so it is busy. Others stay open.
-    if (waiting.is_in_line) call->outcomes.outcomes[waiting.place] = busy();
-    waiting_operations_ -= waiting.operations;
-    at = waiting_.erase(at);
-    if (--call->open == 0) out.push_back(call);
+    settle_one(one, one->second.is_in_line ? refused_with(Errc::busy) : TransactionOutcome{}, out);
   }
   return out;
 }

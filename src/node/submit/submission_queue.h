@@ -73,7 +73,7 @@ class SubmissionQueue {
     std::size_t operations = 0;
     bool is_in_line = false;
   };
-  /// A transaction that was decoded and is not admitted to the pool yet.
+  /// A transaction that is not admitted to the pool yet.
   struct Candidate {
     TxHash hash;
     CallPtr call;
@@ -85,15 +85,17 @@ class SubmissionQueue {
   using WaitingMap = std::multimap<TxHash, Waiting>;
 
   void submit_one(const CallPtr& call, std::size_t place, Bytes transaction);
-  void send(Candidate candidate);
-  void on_sent(Candidate candidate, const Result<TxHash>& sent);
+  void send(const Candidate& candidate);
+  void on_sent(const Candidate& candidate, const Result<TxHash>& sent);
   bool line_up(Candidate candidate);
   std::vector<Candidate> take_from_line();
   bool may_go_on() const;
   std::vector<CallPtr> take_late(std::uint64_t now_ms);
-  WaitingMap::iterator find(const TxHash& hash, const CallPtr& call, std::size_t place);
-  void refuse(const TxHash& hash, const CallPtr& call, std::size_t place, Errc why);
+  WaitingMap::iterator find(const Candidate& candidate);
+  void refuse(const Candidate& candidate, Errc why);
   bool wait_for(const TxHash& hash, Waiting waiting);
+  void settle_one(WaitingMap::iterator at, const TransactionOutcome& outcome,
+                  std::vector<CallPtr>& whole);
   void settle(const TxHash& hash, const TransactionOutcome& outcome, std::vector<CallPtr>& whole);
   void find_executed(const TxHash& hash, const TxId& id);
   void run();

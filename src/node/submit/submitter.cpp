@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <future>
+#include <span>
 
 #include "consensus/batch.h"
 #include "contracts/codes.h"
@@ -82,7 +83,7 @@ std::optional<std::size_t> encoded_bytes(const ledger::Operation& operation) {
 /// Selects the outcomes of one call from those of its transaction. A transaction that was rejected
 /// as a whole has a single leaf, which applies to every operation.
 std::vector<OperationOutcome> slice(const std::vector<OperationOutcome>& all,
-                                    const std::vector<RequestId>& requests, std::size_t first) {
+                                    std::span<const RequestId> requests, std::size_t first) {
   std::vector<OperationOutcome> out;
   const bool whole = all.front().op_index == ledger::kWholeTransaction;
   for (std::size_t i = 0; i < requests.size(); ++i) {
@@ -121,14 +122,10 @@ void Submitter::start() {
     for (auto& record : outbox_->take_unresolved()) {
       if (record.expires_at < now || chain_.find_transaction(record.tx_id)) continue;
       InFlight open;
-      open.sender = record.sender;
-      open.nonce = record.nonce;
-      open.expires_at = record.expires_at;
       open.hash = ledger::tx_hash(record.transaction);
-      open.transaction = std::move(record.transaction);
-      open.send_after_ms = config_.resend_ms;
-      unresolved_[open.sender].insert(open.nonce);
-      in_flight_.emplace(record.tx_id, std::move(open));
+      open.record = std::move(record);
+      open.record.request_ids.clear();  // counts() has only the operations of this run
+      add_flight(std::move(open));
     }
   }
   // Send the stored bytes. A newly signed transaction could execute the operations a second time.
@@ -347,7 +344,7 @@ std::vector<Submitter::Job> Submitter::take_jobs(const PublicKey& sender) {
   }
   std::size_t calls = jobs.size() - 1;
   for (const auto& [id, flight] : in_flight_) {
-    if (flight.sender == sender) calls += flight.parts.size();
+    if (flight.record.sender == sender) calls += flight.parts.size();
   }
   // If calls are left, the transaction is full.
   const auto pause =
@@ -375,9 +372,7 @@ void Submitter::run() {
     if (!jobs->empty()) send_jobs(*std::move(jobs));
     const TimeMs now = ports_.clock();
     send_due(now.value);
-    std::vector<Answer> answers;
-    answer_late(now, answers);
-    for (auto& answer : answers) answer.done(std::move(answer.result));
+    for (auto& answer : take_late(now)) answer.done(std::move(answer.result));
     compact_outbox_if_due();
   }
 }
@@ -396,12 +391,12 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
   InFlight flight;
   flight.signed_at = now;
   flight.give_up_at = now.civil + life_ms + config_.answer_ms;
-  OutboxRecord record;
+  OutboxRecord& record = flight.record;
   for (auto& job : jobs) {
     record.contents.insert(record.contents.end(), job.contents.begin(), job.contents.end());
     flight.parts.push_back({body.operations.size(), job.operations.size(), std::move(job.done)});
     for (auto& operation : job.operations) {
-      flight.request_ids.push_back(operation.request_id);
+      record.request_ids.push_back(operation.request_id);
       body.operations.push_back(std::move(operation));
     }
   }
@@ -416,23 +411,30 @@ void Submitter::send_jobs(std::vector<Job> jobs) {
   record.nonce = transaction.body.nonce;
   record.tx_id = ledger::tx_id(transaction.body);
   record.expires_at = transaction.body.expires_at;
-  record.request_ids = flight.request_ids;
   record.transaction = encode(transaction);
-  const TxId id = record.tx_id;
-  flight.sender = record.sender;
-  flight.nonce = record.nonce;
-  flight.expires_at = record.expires_at;
   flight.hash = ledger::tx_hash(record.transaction);
-  flight.transaction = record.transaction;
-  flight.send_after_ms = config_.resend_ms;
   {
     const MutexLock lock(outbox_mutex_);
-    outbox_->append({std::move(record)});
+    outbox_->append({record});
   }
   const MutexLock lock(mutex_);
-  for (const auto& request : flight.request_ids) unsent_.erase(request);
-  unresolved_[flight.sender].insert(flight.nonce);
-  in_flight_.emplace(id, std::move(flight));  // due now: send_due() follows
+  for (const auto& request : record.request_ids) unsent_.erase(request);
+  add_flight(std::move(flight));
+}
+
+/// The transaction is due at once: send_due() must follow.
+void Submitter::add_flight(InFlight flight) {
+  const TxId id = flight.record.tx_id;
+  flight.send_after_ms = config_.resend_ms;
+  unresolved_[flight.record.sender].insert(flight.record.nonce);
+  in_flight_.emplace(id, std::move(flight));
+}
+
+Submitter::InFlight Submitter::remove_flight(std::map<TxId, InFlight>::iterator at) {
+  InFlight out = std::move(in_flight_.extract(at).mapped());
+  unresolved_[out.record.sender].erase(out.record.nonce);
+  release(out.parts);
+  return out;
 }
 
 /// Sends all transactions that are due, in the order of their nonces.
@@ -442,8 +444,8 @@ void Submitter::send_due(std::uint64_t now_ms) {
     const MutexLock lock(mutex_);
     for (auto& [id, flight] : in_flight_) {
       if (flight.send_at_ms > now_ms) continue;
-      due.emplace(std::make_pair(flight.sender, flight.nonce),
-                  std::make_pair(id, flight.transaction));
+      due.emplace(std::make_pair(flight.record.sender, flight.record.nonce),
+                  std::make_pair(id, flight.record.transaction));
       flight.send_at_ms = now_ms + flight.send_after_ms;
       flight.send_after_ms = std::min(flight.send_after_ms * 2, config_.resend_max_ms);
     }
@@ -458,9 +460,10 @@ void Submitter::send_due(std::uint64_t now_ms) {
   }
 }
 
-/// Answers calls that have waited too long by this machine's clock. Expiry alone is not enough:
+/// Removes calls that have waited too long by this machine's clock. Expiry alone is not enough:
 /// without certified blocks, block time does not advance, and the calls would wait for ever.
-void Submitter::answer_late(TimeMs now, std::vector<Answer>& answers) {
+std::vector<Submitter::Answer> Submitter::take_late(TimeMs now) {
+  std::vector<Answer> answers;
   const MutexLock lock(mutex_);
   for (auto& [sender, jobs] : waiting_) {
     while (!jobs.empty() && jobs.front().give_up_at < now) {
@@ -479,6 +482,7 @@ void Submitter::answer_late(TimeMs now, std::vector<Answer>& answers) {
     }
     flight.parts.clear();
   }
+  return answers;
 }
 
 void Submitter::release(const std::vector<PendingCall>& parts) {
@@ -507,14 +511,13 @@ Result<std::vector<OperationOutcome>> Submitter::read_outcomes(const TxId& id) c
     auto receipt = decode<ledger::Receipt>(leaf.receipt);
     ASSERT(receipt.has_value());
     if (has_expired(*receipt)) return expired_error();
-    OperationOutcome outcome;
-    outcome.tx_id = id;
-    outcome.op_index = leaf.op_index;
-    outcome.height = location->height;
-    outcome.leaf = i;
-    outcome.block_time = header->timestamp;
-    outcome.receipt = *std::move(receipt);
-    out.push_back(std::move(outcome));
+    out.push_back({.request_id = {},
+                   .tx_id = id,
+                   .op_index = leaf.op_index,
+                   .height = location->height,
+                   .leaf = i,
+                   .block_time = header->timestamp,
+                   .receipt = *std::move(receipt)});
     if (leaf.op_index == ledger::kWholeTransaction) break;
   }
   return out;
@@ -582,26 +585,19 @@ void Submitter::resolve(const TxId& id) {
     const MutexLock lock(mutex_);
     const auto found = in_flight_.find(id);
     if (found == in_flight_.end()) return;
-    flight = std::move(found->second);
-    in_flight_.erase(found);
-    unresolved_[flight.sender].erase(flight.nonce);
-    release(flight.parts);
+    flight = remove_flight(found);
   }
   if (flight.signed_at) chain_clock_.on_own_transaction(*flight.signed_at);
   if (flight.parts.empty()) return;
   auto all = read_outcomes(id);
-  count(all, flight.request_ids.size());
+  count(all, flight.record.request_ids.size());
   if (auto refused = all ? refused_for_clock(all->front().receipt) : std::nullopt) {
     all = *std::move(refused);
   }
+  const std::span<const RequestId> requests = flight.record.request_ids;
   for (auto& part : flight.parts) {
-    if (!all) {
-      part.done(all.error());
-      continue;
-    }
-    const auto first = flight.request_ids.begin() + static_cast<std::ptrdiff_t>(part.first);
-    const std::vector<RequestId> requests(first, first + static_cast<std::ptrdiff_t>(part.count));
-    part.done(slice(*all, requests, part.first));
+    part.done(all ? slice(*all, requests.subspan(part.first, part.count), part.first)
+                  : Outcomes(all.error()));
   }
 }
 
@@ -613,9 +609,8 @@ void Submitter::count(const Outcomes& outcomes, std::size_t operations) {
     return;
   }
   const auto applied = static_cast<std::size_t>(
-      std::count_if(outcomes->begin(), outcomes->end(), [](const OperationOutcome& outcome) {
-        return outcome.receipt.status == ledger::ReceiptStatus::applied;
-      }));
+      std::ranges::count(*outcomes, ledger::ReceiptStatus::applied,
+                         [](const auto& one) { return one.receipt.status; }));
   counts_.applied += applied;
   counts_.rejected += operations - std::min(applied, operations);
 }
@@ -629,20 +624,14 @@ void Submitter::expire(TimeMs block_time) {
   std::vector<InFlight> expired;
   {
     const MutexLock lock(mutex_);
-    for (auto it = in_flight_.begin(); it != in_flight_.end();) {
+    for (auto at = in_flight_.begin(); at != in_flight_.end();) {
+      const auto one = at++;
       // Compare with certified block time: once it has passed the expiry, execution rejects them.
-      if (it->second.expires_at < block_time) {
-        unresolved_[it->second.sender].erase(it->second.nonce);
-        release(it->second.parts);
-        expired.push_back(std::move(it->second));
-        it = in_flight_.erase(it);
-      } else {
-        ++it;
-      }
+      if (one->second.record.expires_at < block_time) expired.push_back(remove_flight(one));
     }
   }
   for (auto& flight : expired) {
-    count(expired_error(), flight.request_ids.size());
+    count(expired_error(), flight.record.request_ids.size());
     for (auto& part : flight.parts) part.done(expired_error());
   }
 }
@@ -731,7 +720,7 @@ Result<OperationOutcome> Submitter::outcome_of(const RequestId& request) const {
   if (all->front().height > certified) {
     return fail(Errc::not_certified, "executed, not certified yet; ask again shortly");
   }
-  return std::move(slice(*all, {request}, place.op_index).front());
+  return std::move(slice(*all, std::span(&request, 1), place.op_index).front());
 }
 
 }  // namespace baolian::node

@@ -142,13 +142,9 @@ class Submitter {
     Done done;
   };
   struct InFlight {
-    PublicKey sender;
-    Nonce nonce;
-    TimeMs expires_at;    ///< by block time
-    TimeMs give_up_at{};  ///< by this machine's clock: then the calls are answered
+    OutboxRecord record;
     TxHash hash;
-    Bytes transaction;
-    std::vector<RequestId> request_ids;
+    TimeMs give_up_at;               ///< by this machine's clock: then the calls are answered
     std::vector<PendingCall> parts;  ///< calls to answer; none for transactions of an earlier run
     std::uint64_t send_at_ms = 0;
     std::uint64_t send_after_ms = 0;
@@ -175,8 +171,10 @@ class Submitter {
   bool may_sign(const PublicKey& sender) REQUIRES(mutex_);
   std::vector<Job> take_jobs(const PublicKey& sender) REQUIRES(mutex_);
   void send_jobs(std::vector<Job> jobs) EXCLUDES(mutex_);
+  void add_flight(InFlight flight) REQUIRES(mutex_);
+  InFlight remove_flight(std::map<TxId, InFlight>::iterator at) REQUIRES(mutex_);
   void send_due(std::uint64_t now_ms);
-  void answer_late(TimeMs now, std::vector<Answer>& answers);
+  std::vector<Answer> take_late(TimeMs now);
   Nonce next_nonce(const PublicKey& sender) REQUIRES(outbox_mutex_, mutex_);
   std::vector<TxId> executed_up_to(Height height);
   void resolve(const TxId& id);
