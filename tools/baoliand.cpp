@@ -9,7 +9,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -18,6 +17,7 @@
 #include "core/clock.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
+#include "ledger/files/state_chunk.h"
 #include "net/pem_identity.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
@@ -104,29 +104,26 @@ Result<node::Config> config_of_stopped_node(const std::string& config_file) {
 }
 
 Result<void> reindex(const std::string& config_file) {
-  const auto start = std::chrono::steady_clock::now();
+  const Stopwatch elapsed;
   TRY(const node::Config config, config_of_stopped_node(config_file));
   TRY(const ledger::Genesis genesis, node::load_genesis(config.genesis_file));
   tools::ProgressBar bar;
   const bool has_bar = tools::ProgressBar::is_wanted();
-  TRY(const Height newest, node::reindex_directory(
-                               config.data_directory, genesis,
-                               [&](Height done, Height last) {
-                                 const bool is_due =
-                                     done.value % kBlocksPerPicture == 0 || done == last;
-                                 if (has_bar && is_due)
-                                   bar.show("executing blocks again", done.value, last.value);
-                               },
-                               config.archive_span));
+  const auto show = [&](Height done, Height last) {
+    const bool is_due = done.value % kBlocksPerPicture == 0 || done == last;
+    if (has_bar && is_due) bar.show("executing blocks again", done.value, last.value);
+  };
+  TRY(const Height newest,
+      node::reindex_directory(config.data_directory, genesis, show, config.archive_span));
   if (has_bar) bar.clear();
-  const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
   std::printf("the index is whole: heights 1 to %llu, %.1f s\n",
-              static_cast<unsigned long long>(newest.value), elapsed.count());
+              static_cast<unsigned long long>(newest.value),
+              static_cast<double>(elapsed.ms()) / 1000);
   return ok();
 }
 
 Result<void> compact(const std::string& config_file) {
-  const auto start = std::chrono::steady_clock::now();
+  const Stopwatch elapsed;
   TRY(const node::Config config, config_of_stopped_node(config_file));
   tools::ProgressBar bar;
   const bool has_bar = tools::ProgressBar::is_wanted();
@@ -136,10 +133,10 @@ Result<void> compact(const std::string& config_file) {
       }));
   if (has_bar) bar.clear();
   constexpr double kMib = 1024.0 * 1024.0;
-  const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
   std::printf("the store has %.1f MiB, it had %.1f MiB; %.1f s\n",
               static_cast<double>(done.bytes_after) / kMib,
-              static_cast<double>(done.bytes_before) / kMib, elapsed.count());
+              static_cast<double>(done.bytes_before) / kMib,
+              static_cast<double>(elapsed.ms()) / 1000);
   return ok();
 }
 
@@ -147,11 +144,11 @@ Result<void> compact(const std::string& config_file) {
 class JoinReport {
  public:
   bool is_joining() const { return !ended_; }
-  /// Ends itself when nothing is behind any more for some seconds.
+  /// Ends itself when nothing is behind any more for some seconds. Requires: is_joining().
   void show(const node::Node::Sync& sync) {
-    if (ended_) return;
-    if (sync.snapshot.value > 0) {
-      show_snapshot(sync);
+    if (sync.snapshot.height.value > 0) {
+      quiet_ = 0;
+      if (has_bar_) show_snapshot(sync.snapshot);
     } else if (sync.executed < sync.highest_seen) {
       quiet_ = 0;
       if (has_bar_) bar_.show("blocks", sync.executed.value, sync.highest_seen.value);
@@ -166,14 +163,11 @@ class JoinReport {
  private:
   static constexpr int kQuietRounds = 10;
 
-  void show_snapshot(const node::Node::Sync& sync) {
-    quiet_ = 0;
-    const auto beside = fmt::format("{} of {} MiB, {} peers", sync.fetched_bytes >> 20,
-                                    sync.snapshot_bytes >> 20, sync.sources);
-    if (has_bar_) {
-      bar_.show(fmt::format("snapshot of block {}", sync.snapshot.value), sync.chunks,
-                sync.chunks_total, beside);
-    }
+  void show_snapshot(const node::SnapshotProgress& snapshot) {
+    const auto beside = fmt::format("{} of {} MiB, {} peers", snapshot.bytes >> 20,
+                                    snapshot.bytes_total >> 20, snapshot.sources);
+    bar_.show(fmt::format("snapshot of block {}", snapshot.height.value), snapshot.chunks,
+              ledger::kChunkCount, beside);
   }
 
   tools::ProgressBar bar_;

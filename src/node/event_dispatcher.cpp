@@ -39,9 +39,7 @@ bool is_request(std::uint8_t kind) {
 EventDispatcher::EventDispatcher(const Services& services, const Parts& parts)
     : services_(services),
       parts_(parts),
-      requests_([this](const InstitutionId& from, BytesView message, bool is_last) {
-        return answer(from, message, is_last);
-      }) {}
+      requests_(std::bind_front(&EventDispatcher::answer, this)) {}
 
 EventDispatcher::~EventDispatcher() { stop(); }
 
@@ -198,6 +196,7 @@ void EventDispatcher::take_messages(Steady::time_point end) {
 
 std::optional<Height> EventDispatcher::answer(const InstitutionId& from, BytesView message,
                                               bool is_last) {
+  const auto fetch = [this](const auto&... what) { return parts_.escrows.fetch(what...); };
   switch (message.front()) {
     case kAttestRequest:
     case kConfirmRequest:
@@ -205,17 +204,13 @@ std::optional<Height> EventDispatcher::answer(const InstitutionId& from, BytesVi
     case kCountersignRequest:
       return parts_.countersign.on_countersign_request(from, message);
     case kBalanceRequest:
-      return parts_.countersign.on_balance_request(
-          from, message, [this](const auto&... what) { return parts_.escrows.fetch(what...); });
+      return parts_.countersign.on_balance_request(from, message, fetch);
     case kEscrowRequest:
       parts_.escrows.on_request(from, message);
       return std::nullopt;
     case kOpeningsRequest:
       if (const auto request = decode<OpeningsRequest>(message)) {
-        services_.send(
-            from, encode(answer_openings(services_, from, *request, [this](const auto&... what) {
-              return parts_.escrows.fetch(what...);
-            })));
+        services_.send(from, encode(answer_openings(services_, from, *request, fetch)));
       }
       return std::nullopt;
     default:

@@ -3,6 +3,8 @@
 #include <spdlog/spdlog.h>
 
 #include <filesystem>
+#include <functional>
+#include <set>
 
 #include "core/clock.h"
 #include "core/file.h"
@@ -30,33 +32,64 @@ namespace {
 /// Threads that decide claims. Each mostly waits for blocks or for the hospital's countersignature.
 constexpr std::size_t kAdjudicationThreads = 8;
 
-Result<MemberId> vault_member_of(const ledger::StateReader& state, const InstitutionId& self,
-                                 const PublicKey& key) {
-  const auto member = member_of_key(state, key);
-  if (member && member->institution == self) return member->member.id;
-  return fail(Errc::config_invalid, "the vault key is no member of this institution");
-}
-
 }  // namespace
 
-/// Members in the order of construction; destroyed in reverse.
-struct InstitutionParts::State : Base {
-  explicit State(const Base& base) : Base(base) {}
+/// What the services need from the disk.
+struct InstitutionStores {
+  vault::RecordStore records;
+  MemberId vault_member;
+  std::unique_ptr<LocalStore> local{};
+  std::unique_ptr<StaffLog> staff_log{};
+  std::unique_ptr<PublicContents> contents{};
+  std::unique_ptr<PendingDecisions> pending_decisions{};
 
-  std::optional<AttestedConsents> consents;
-  std::optional<vault::RecordStore> records;
-  std::unique_ptr<LocalStore> local;
-  std::optional<StoreCopier> copier;
-  std::unique_ptr<StaffLog> staff_log;
-  std::optional<RecordAccess> access;
-  std::optional<vault::ReleaseGate> gate;
-  std::optional<ConsentForms> forms;
-  std::optional<CommitmentOpenings> openings;
-  std::unique_ptr<PublicContents> contents;
-  std::optional<ClaimantIndex> claimants;
-  std::unique_ptr<PendingDecisions> pending_decisions;
-  std::optional<Readiness> readiness;
-  std::optional<Services> services;
+  static Result<InstitutionStores> open(const InstitutionParts::Base& base);
+};
+
+Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& base) {
+  const std::string& data = base.config.data_directory;
+  const crypto::Secret& key = base.keys.key_encryption_key();
+  TRY(vault::RecordStore store, vault::RecordStore::open(data + "/vault", key.clone(), 1));
+  const auto member =
+      member_of_key(base.replica.chain().state(), base.keys.member(key_name::kVault).public_key());
+  if (!member || member->institution != base.config.institution) {
+    return fail(Errc::config_invalid, "the vault key is no member of this institution");
+  }
+  InstitutionStores out{std::move(store), member->member.id};
+  TRY(out.local, open_local_store(data, key, wall_clock()));
+  TRY(out.staff_log, StaffLog::open(data + "/staff-log", key.clone()));
+  TRY(out.staff_log->begin(out.vault_member, wall_clock(),
+                           std::filesystem::exists(data + "/agents.cursor")));
+  TRY(out.contents, PublicContents::open(data + "/contents"));
+  TRY(out.pending_decisions, PendingDecisions::open(*out.local));
+  return out;
+}
+
+/// Members in the order of construction; destroyed in reverse.
+struct InstitutionParts::State : Base, InstitutionStores {
+  State(const Base& base, InstitutionStores stores)
+      : Base(base), InstitutionStores(std::move(stores)) {}
+
+  const ledger::Chain& chain = replica.chain();
+  const SendToInstitution send = std::bind_front(&MeshTransport::send_to_institution, &mesh);
+  const std::function<std::set<InstitutionId>()> connected =
+      std::bind_front(&MeshTransport::connected_institutions, &mesh);
+  AttestedConsents consents{chain};
+  StoreCopier copier{*local, config.data_directory};
+  RecordAccess access{{genesis, chain, submitter, records, keys, config.institution, vault_member,
+                       *local, *staff_log}};
+  vault::ReleaseGate gate{records, keys.vault_encryption()};
+  ConsentForms forms{*local};
+  CommitmentOpenings openings{*local};
+  ClaimantIndex claimants{*local};
+  Readiness readiness{config.institution,
+                      {connected, send, [this] { return chain.certified_height(); }}};
+  Services services{config,       genesis,   config.institution,
+                    vault_member, keys,      subjects,
+                    chain,        submitter, records,
+                    access,       *local,    forms,
+                    openings,     readiness, send,
+                    wall_clock,   directory, consents};
   std::optional<FileChannel> notice_channel;
   std::unique_ptr<NotificationOutbox> notices;
   std::unique_ptr<Attestor> attestor;
@@ -74,8 +107,8 @@ struct InstitutionParts::State : Base {
   std::unique_ptr<DeliveryReceiver> receiver;
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
-  std::optional<ClaimWork> work;
-  std::optional<ClaimIndex> index;
+  ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }};
+  ClaimIndex index{services};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   std::unique_ptr<BillDeposits> deposits;
@@ -84,70 +117,33 @@ struct InstitutionParts::State : Base {
   std::unique_ptr<ClaimAgent> claims;
   std::optional<ClaimNotices> claim_notices;
   std::unique_ptr<AuditRoutes> audit;
-  std::optional<GovernanceAgent> governance;
+  GovernanceAgent governance{services};
   std::unique_ptr<EventDispatcher> dispatcher;
   WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
 
-  Result<void> open_services();
   Result<void> open_discharges();
   Result<void> open_claims();
   void report_problems();
 };
 
-Result<void> InstitutionParts::State::open_services() {
-  TRY(vault::RecordStore store, vault::RecordStore::open(config.data_directory + "/vault",
-                                                         keys.key_encryption_key().clone(), 1));
-  records.emplace(std::move(store));
-  gate.emplace(*records, keys.vault_encryption());
-  TRY(const MemberId vault_member, vault_member_of(replica.chain().state(), config.institution,
-                                                   keys.member(key_name::kVault).public_key()));
-  TRY(local, open_local_store(config.data_directory, keys.key_encryption_key(), wall_clock()));
-  copier.emplace(*local, config.data_directory);
-  TRY(staff_log,
-      StaffLog::open(config.data_directory + "/staff-log", keys.key_encryption_key().clone()));
-  TRY(staff_log->begin(vault_member, wall_clock(),
-                       std::filesystem::exists(config.data_directory + "/agents.cursor")));
-  access.emplace(RecordAccess::Parts{genesis, replica.chain(), submitter, *records, keys,
-                                     config.institution, vault_member, *local, *staff_log});
-  forms.emplace(*local);
-  openings.emplace(*local);
-  TRY(contents, PublicContents::open(config.data_directory + "/contents"));
-  claimants.emplace(*local);
-  TRY(pending_decisions, PendingDecisions::open(*local));
-  readiness.emplace(config.institution,
-                    Readiness::Ports{[this] { return mesh.connected_institutions(); },
-                                     [this](const InstitutionId& to, Bytes bytes) {
-                                       mesh.send_to_institution(to, std::move(bytes));
-                                     },
-                                     [this] { return replica.chain().certified_height(); }});
-  services.emplace(Services{config, genesis, config.institution, vault_member, keys, subjects,
-                            replica.chain(), submitter, *records, *access, *local, *forms,
-                            *openings, *readiness,
-                            [this](const InstitutionId& to, Bytes bytes) {
-                              mesh.send_to_institution(to, std::move(bytes));
-                            },
-                            wall_clock, directory, consents.emplace(replica.chain())});
-  return ok();
-}
-
 Result<void> InstitutionParts::State::open_discharges() {
   TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
   notice_channel.emplace(std::move(channel));
   TRY(notices, NotificationOutbox::open(*local, *notice_channel));
-  TRY(attestor, Attestor::open(*services, *notices));
-  attestation = std::make_unique<AttestationClient>(*services, *attestor);
-  attestation_api = std::make_unique<AttestationApi>(*services, *attestation);
+  TRY(attestor, Attestor::open(services, *notices));
+  attestation = std::make_unique<AttestationClient>(services, *attestor);
+  attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   stays.emplace(*local, keys.key_encryption_key(), subjects);
-  filings = std::make_unique<ClaimFiler>(*services, *stays, *claimants, *notices);
-  reported.emplace(*services, *stays, *claimants);
+  filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
+  reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
   unsent.emplace(std::move(waiting));
   discharges = std::make_unique<DischargeReporter>(
-      *services, DischargeReporter::Stores{*contents, *claimants, *stays, *reported, *unsent},
+      services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
       *filings);
-  sender = std::make_unique<RecordSender>(*services, *gate, *claimants);
-  receiver = std::make_unique<DeliveryReceiver>(*services, *gate, config.data_directory + "/vault");
+  sender = std::make_unique<RecordSender>(services, gate, claimants);
+  receiver = std::make_unique<DeliveryReceiver>(services, gate, config.data_directory + "/vault");
   return ok();
 }
 
@@ -155,52 +151,43 @@ Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services->state(), one.claim, one.number) && monitor.has_caught_up();
+    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
   };
   TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
-  work.emplace(wall_clock, [this](const InstitutionId& id) { return readiness->since(id); });
-  index.emplace(*services);
   adjudication = std::make_unique<ClaimAdjudicator>(
-      *services, ClaimAdjudicator::Stores{*contents, *claimants, *pending_decisions, *work},
+      services, ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work},
       kAdjudicationThreads);
-  TRY(deposits, BillDeposits::open(*services, *sender, data + "/deposits"));
+  TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));
   countersign = std::make_unique<DecisionCountersigner>(
-      *services, [this](const ClaimId& claim) { work->look_at(claim); });
+      services, [this](const ClaimId& claim) { work.look_at(claim); });
   content_exchange = std::make_unique<ContentExchange>(
-      *services, *contents, [this](std::optional<std::string> problem) {
-        monitor.set_problem("contents", std::move(problem));
-      });
+      services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));
   letters = std::make_unique<LetterOutbox>(
-      *services, *claimants,
+      services, claimants,
       LetterOutbox::Config{.program = config.letter_program,
                            .program_limit_ms = config.letter_program_limit_ms});
-  letter_counter = std::make_unique<LetterCounter>(*services, *letters);
-  letter_routes = std::make_unique<LetterRoutes>(*services, *letters, *letter_counter);
+  letter_counter = std::make_unique<LetterCounter>(services, *letters);
+  letter_routes = std::make_unique<LetterRoutes>(services, *letters, *letter_counter);
   monitor.set_problem("local", loss_warning(*local));
   recovery = std::make_unique<OpeningsRecovery>(
-      *services, *contents, *claimants, [this](std::optional<std::string> problem) {
-        monitor.set_problem("openings", std::move(problem));
-      });
+      services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"));
   claims = std::make_unique<ClaimAgent>(
-      *services, ClaimAgent::Parts{*work, *index, *adjudication, *pending_decisions, *payments,
-                                   *claimants, *letters, *recovery});
-  claim_notices.emplace(*services, *claimants, *notices);
-  audit = std::make_unique<AuditRoutes>(*services, *receiver, *contents);
-  governance.emplace(*services);
+      services, ClaimAgent::Parts{work, index, *adjudication, *pending_decisions, *payments,
+                                  claimants, *letters, *recovery});
+  claim_notices.emplace(services, claimants, *notices);
+  audit = std::make_unique<AuditRoutes>(services, *receiver, *contents);
   dispatcher = std::make_unique<EventDispatcher>(
-      *services,
-      EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation, *claims,
-                             *index, *claim_notices, *countersign, *adjudication, *deposits,
-                             *content_exchange, *notices, *letters, *letter_counter,
-                             audit->escrows(), *governance, *recovery});
+      services, EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation,
+                                       *claims, index, *claim_notices, *countersign, *adjudication,
+                                       *deposits, *content_exchange, *notices, *letters,
+                                       *letter_counter, audit->escrows(), governance, *recovery});
   return ok();
 }
 
 void InstitutionParts::State::report_problems() {
-  const auto missing =
-      missing_records_warning(config.data_directory, replica.chain().state(), config.institution);
-  monitor.set_problem("records", missing);
-  const auto own = contracts::find_institution(replica.chain().state(), config.institution);
+  monitor.set_problem(
+      "records", missing_records_warning(config.data_directory, chain.state(), config.institution));
+  const auto own = contracts::find_institution(chain.state(), config.institution);
   monitor.set_lacks_keys(own && own->is(ledger::InstitutionKind::hospital) &&
                          !discharges->can_report());
 }
@@ -210,8 +197,8 @@ InstitutionParts::InstitutionParts(std::unique_ptr<State> state) : state_(std::m
 InstitutionParts::~InstitutionParts() = default;
 
 Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& base) {
-  auto state = std::make_unique<State>(base);
-  TRY(state->open_services());
+  TRY(InstitutionStores stores, InstitutionStores::open(base));
+  auto state = std::make_unique<State>(base, std::move(stores));
   TRY(state->open_discharges());
   TRY(state->open_claims());
   state->report_problems();
@@ -220,7 +207,7 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
 
 void InstitutionParts::start(Height known_certified) {
   state_->dispatcher->start(known_certified);
-  on_certified(state_->replica.chain().certified_height());
+  on_certified(state_->chain.certified_height());
   // These folders have files for each claim, so the start does not wait for their listing.
   for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
     state_->sweeper.post(
@@ -246,7 +233,7 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
 }
 
 bool InstitutionParts::watch() {
-  state_->copier->watch();
+  state_->copier.watch();
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.
@@ -254,7 +241,7 @@ bool InstitutionParts::watch() {
   return false;
 }
 
-const Services& InstitutionParts::services() const { return *state_->services; }
+const Services& InstitutionParts::services() const { return state_->services; }
 
 ApiParts InstitutionParts::api_parts() const {
   State& all = *state_;
@@ -263,7 +250,7 @@ ApiParts InstitutionParts::api_parts() const {
       *all.receiver,
       *all.attestation,
       *all.adjudication,
-      *all.index,
+      all.index,
       *all.payments,
       *all.contents,
       all.replica,
@@ -276,10 +263,8 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
   return joined({all.attestation_api->routes(), all.attestation_api->enrolment_routes(),
                  all.letter_routes->routes(), review_routes(*all.adjudication),
-                 case_routes(*all.services, *all.contents, *all.pending_decisions, *all.work),
-                 all.audit->routes(), governance_routes(*all.services, [&all] {
-                   return all.mesh.connected_institutions();
-                 })});
+                 case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
+                 all.audit->routes(), governance_routes(all.services, all.connected)});
 }
 
 }  // namespace baolian::node

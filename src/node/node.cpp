@@ -4,9 +4,8 @@
 
 #include <algorithm>
 #include <atomic>
-#include <chrono>
 #include <filesystem>
-#include <map>
+#include <functional>
 
 #include "core/clock.h"
 #include "core/file.h"
@@ -49,7 +48,6 @@ struct Node::State {
   ledger::Genesis genesis;
   crypto::Keystore keystore;
   std::optional<NodeKeys> keys;
-  std::shared_ptr<const crypto::Signer> consensus_signer;
   std::optional<vault::SubjectKeys> subjects;
   std::shared_ptr<const ledger::Archive> archive;
   std::unique_ptr<Replica> replica;
@@ -82,6 +80,7 @@ struct Node::State {
 
   void save_received_votes();
   void check_programs();
+  void give_up_ignored_votes();
   void say_what_it_waits_for();
   Result<void> load_keys(const crypto::Secret& passphrase);
   std::string kept_card() const { return config.data_directory + "/network-card.json"; }
@@ -93,6 +92,7 @@ struct Node::State {
   Result<void> open_submitter();
   Result<void> open_mesh();
   void open_transactions();
+  net::HttpsServerConfig https_config(const HostPort& listen, net::TlsIdentity identity) const;
   Result<void> open_api();
   Result<void> open_public_api();
   void open_metrics();
@@ -108,12 +108,8 @@ Result<void> Node::State::load_keys(const crypto::Secret& passphrase) {
   if (!keystore.is_protected()) {
     spdlog::warn("the keystore was made for tests: anyone who can read it has this node's keys");
   }
-  TRY(NodeKeys loaded, NodeKeys::load(keystore));
-  keys.emplace(std::move(loaded));
-  TRY(vault::SubjectKeys derivation, vault::SubjectKeys::load(keystore, genesis));
-  subjects.emplace(std::move(derivation));
-  TRY(const crypto::Secret* seed, keystore.require(key_name::kConsensus));
-  consensus_signer = crypto::make_ed25519_signer(*seed);
+  TRY(keys, NodeKeys::load(keystore));
+  TRY(subjects, vault::SubjectKeys::load(keystore, genesis));
   return ok();
 }
 
@@ -136,7 +132,7 @@ bool Node::State::has_newer_keys(const ledger::Members& members) const {
   const bool is_own = home != nullptr && home->id == config.institution;
   if (is_own && replica->chain().height().value == 0) return true;
   return replica->chain().height() < card.at &&
-         std::any_of(card.nodes.begin(), card.nodes.end(), [&](const auto& one) {
+         std::ranges::any_of(card.nodes, [&](const auto& one) {
            return one.node.consensus_key == own && one.institution == config.institution;
          });
 }
@@ -175,11 +171,12 @@ void Node::State::keep_known_nodes() {
 Result<void> Node::State::open_replica() {
   archive = std::make_shared<const ledger::Archive>(
       config.data_directory + "/archive", ledger::chain_id_of(genesis), config.archive_span);
+  TRY(const crypto::Secret* seed, keystore.require(key_name::kConsensus));
   Replica::Config replica_config;
   replica_config.archive = archive;
   replica_config.directory = config.data_directory;
   replica_config.genesis = genesis;
-  replica_config.signer = consensus_signer;
+  replica_config.signer = crypto::make_ed25519_signer(*seed);
   replica_config.log_segment_bytes = config.log_segment_mib * 1024 * 1024;
   replica_config.driver.flush_quiet_ms = config.store_flush_ms;
   replica_config.on_alarm = [this](const std::string& reason) {
@@ -236,10 +233,9 @@ Result<void> Node::State::open_submitter() {
     for (std::string& text : monitor->obstacles()) out.push_back(std::move(text));
     return out;
   };
-  Submitter::Config submitter_config;
-  submitter_config.request_ids_kept_ms = config.request_ids_kept_ms;
-  submitter = std::make_unique<Submitter>(submitter_config, std::move(ports), replica->chain(),
-                                          std::move(outbox));
+  submitter = std::make_unique<Submitter>(
+      Submitter::Config{.request_ids_kept_ms = config.request_ids_kept_ms}, std::move(ports),
+      replica->chain(), std::move(outbox));
   return ok();
 }
 
@@ -254,22 +250,20 @@ Result<void> Node::State::open_mesh() {
   }
   incarnations = *std::move(peers);
   TRY(const HostPort listen, parse_host_port(config.mesh_listen));
-  MeshTransport::Config mesh_config{&genesis, &*keys, listen.host, listen.port,
-                                    config.peer_addresses};
-  TRY(mesh, MeshTransport::create(mesh_config, *replica, *incarnations,
-                                  [this](const std::string& peer, const Error& error) {
-                                    spdlog::debug("mesh: {}: {}: {}", peer, errc_name(error.code),
-                                                  error.context);
-                                    monitor->on_problem(peer, error);
-                                  }));
+  const auto on_problem = [this](const std::string& peer, const Error& error) {
+    spdlog::debug("mesh: {}: {}: {}", peer, errc_name(error.code), error.context);
+    monitor->on_problem(peer, error);
+  };
+  TRY(mesh,
+      MeshTransport::create({&genesis, &*keys, listen.host, listen.port, config.peer_addresses},
+                            *replica, *incarnations, on_problem));
   monitor = std::make_unique<Monitor>(
-      Monitor::Parts{config, genesis, *replica, *mesh, keys->consensus().public_key()},
+      Monitor::Parts{config, *replica, *mesh, keys->consensus().public_key()},
       [this](ReplicaId to, Bytes bytes) {
         mesh->send(to, MessageClass::sync, std::make_shared<const Bytes>(std::move(bytes)));
       });
   // At once, because the time of the answer tells the difference of the clocks.
-  mesh->set_node_handler(
-      [this](ReplicaId from, BytesView message) { return monitor->on_message(from, message); });
+  mesh->set_node_handler(std::bind_front(&Monitor::on_message, monitor.get()));
   return ok();
 }
 
@@ -287,6 +281,15 @@ void Node::State::open_transactions() {
                                                    replica->chain());
 }
 
+net::HttpsServerConfig Node::State::https_config(const HostPort& listen,
+                                                 net::TlsIdentity identity) const {
+  return {.listen_address = listen.host,
+          .listen_port = listen.port,
+          .identity = std::move(identity),
+          .body_bytes_max = config.api_body_mib * 1024 * 1024,
+          .check_header = api->header_check()};
+}
+
 Result<void> Node::State::open_api() {
   TRY(const crypto::Secret* key, keystore.require(key_name::kHttps));
   TRY(const crypto::Secret* certificate, keystore.require(key_name::kHttpsCertificate));
@@ -294,14 +297,10 @@ Result<void> Node::State::open_api() {
   api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
                               known_certified, net::certificate_fingerprint(certificate->view()),
                               institution->routes());
-  net::HttpsServerConfig server_config;
-  server_config.listen_address = listen.host;
-  server_config.listen_port = listen.port;
-  server_config.identity.certificate_der = to_bytes(certificate->view());
-  server_config.identity.private_key_der = key->clone();
-  server_config.body_bytes_max = config.api_body_mib * 1024 * 1024;
-  server_config.check_header = api->header_check();
-  TRY(server, net::HttpsServer::start(std::move(server_config), api->handler()));
+  net::TlsIdentity identity;
+  identity.certificate_der = to_bytes(certificate->view());
+  identity.private_key_der = key->clone();
+  TRY(server, net::HttpsServer::start(https_config(listen, std::move(identity)), api->handler()));
   auto opened = open_public_api();
   if (opened || opened.error().code != Errc::tls_failed) return opened;
   // The validator's vote and the first address do not depend on this certificate.
@@ -320,14 +319,9 @@ Result<void> Node::State::open_public_api() {
   for (const Bytes& authority : identity.authorities_der) append(certificate, authority);
   if (public_server && certificate == public_certificate) return ok();
   TRY(const net::CertificateDates dates, net::chain_dates(identity));
-  net::HttpsServerConfig server_config;
-  server_config.listen_address = listen.host;
-  server_config.listen_port = listen.port;
-  server_config.body_bytes_max = config.api_body_mib * 1024 * 1024;
-  server_config.check_header = api->header_check();
+  net::HttpsServerConfig server_config = https_config(listen, std::move(identity));
   server_config.allows_tls12 = true;  // of Windows before Server 2022, for example
-  server_config.identity = std::move(identity);
-  public_server.reset();  // frees the port
+  public_server.reset();              // frees the port
   TRY(public_server, net::HttpsServer::start(std::move(server_config), api->handler()));
   public_certificate = std::move(certificate);
   monitor->set_certificate(dates);
@@ -378,11 +372,8 @@ void Node::State::open_metrics() {
   if (config.metrics_listen.empty()) return;
   const auto listen = parse_host_port(config.metrics_listen);
   ASSERT(listen.has_value());  // checked with the configuration
-  net::TextServerConfig server_config;
-  server_config.listen_address = listen->host;
-  server_config.listen_port = listen->port;
-  auto started =
-      net::TextServer::start(std::move(server_config), [this] { return metrics_text(figures()); });
+  auto started = net::TextServer::start({listen->host, listen->port},
+                                        [this] { return metrics_text(figures()); });
   if (!started) {
     spdlog::info("no metrics: {}; choose another metrics_listen", started.error().context);
     return;
@@ -401,9 +392,7 @@ void Node::State::run() {
   history = std::make_unique<HistoryExchange>(
       HistoryExchange::Config{},
       HistoryExchange::Ports{replica->chain(), archive,
-                             [this](const InstitutionId& to, Bytes message) {
-                               mesh->send_to_institution(to, std::move(message));
-                             },
+                             std::bind_front(&MeshTransport::send_to_institution, mesh.get()),
                              [this] { return mesh->connected_institutions(); }});
   replica->start(*mesh);
   mesh->start([this](const InstitutionId& from, Bytes message) {
@@ -487,7 +476,7 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
 }
 
 void Node::stop() {
-  if (state_ == nullptr || state_->stopped.exchange(true)) return;
+  if (state_->stopped.exchange(true)) return;
   // The HTTPS server stops first, so that no new requests arrive. Submitter and DeliveryReceiver
   // follow, because threads wait for their outcomes, which may never come without a quorum. The
   // replica stops last and flushes the chain.
@@ -512,16 +501,12 @@ bool Node::needs_restart() const { return state_->needs_restart; }
 std::optional<std::string> Node::exclusion() const { return state_->mesh->exclusion(); }
 
 /// Too many peers ignore this node's votes: it would only disturb. It goes on as an observer.
-void Node::give_up_ignored_votes() {
-  State& state = *state_;
-  if (!state.replica->is_validator() || state.replica->is_silenced() || state.needs_restart) {
-    return;
-  }
-  if (!state.mesh->are_votes_ignored()) return;
-  for (const std::string& text : state.mesh->warnings()) spdlog::warn("{}", text);
-  const auto given_up =
-      give_up_votes(state.config.data_directory, state.keys->consensus().public_key());
-  if (given_up) state.needs_restart = true;  // the program starts the node again
+void Node::State::give_up_ignored_votes() {
+  if (!replica->is_validator() || replica->is_silenced() || needs_restart) return;
+  if (!mesh->are_votes_ignored()) return;
+  for (const std::string& text : mesh->warnings()) spdlog::warn("{}", text);
+  const auto given_up = give_up_votes(config.data_directory, keys->consensus().public_key());
+  if (given_up) needs_restart = true;  // the program starts the node again
 }
 
 void Node::reload(const Config& config) {
@@ -555,7 +540,7 @@ void Node::State::say_what_it_waits_for() {
 void Node::watch() {
   state_->save_received_votes();
   if (state_->submitter == nullptr) return state_->say_what_it_waits_for();
-  give_up_ignored_votes();
+  state_->give_up_ignored_votes();
   if (!state_->failed && !state_->institution->watch()) state_->failed = true;
   state_->check_programs();
   state_->keep_known_nodes();
@@ -567,18 +552,11 @@ void Node::watch() {
 
 Node::Sync Node::sync() const {
   const Replica::Status now = state_->replica->status();
-  Sync out;
-  out.snapshot = now.transfer.height;
-  out.chunks = now.transfer.chunks;
-  out.chunks_total = ledger::kChunkCount;
-  out.fetched_bytes = now.transfer.bytes;
-  out.snapshot_bytes = now.transfer.bytes_total;
-  out.sources = now.transfer.sources;
-  out.executed = now.consensus.executed;
-  out.highest_seen = now.consensus.highest_seen;
+  Sync out{now.transfer, now.consensus.executed, now.consensus.highest_seen};
   for (const auto& peer : state_->mesh->peers()) out.connected_peers += peer.connected ? 1U : 0U;
   return out;
 }
+
 std::uint16_t Node::api_port() const { return state_->server ? state_->server->bound_port() : 0; }
 std::uint16_t Node::mesh_port() const { return state_->mesh->bound_port(); }
 

@@ -9,6 +9,7 @@
 #include "core/result.h"
 #include "crypto/secret.h"
 #include "node/base/config.h"
+#include "replica/snapshot_progress.h"
 
 namespace baolian::node {
 
@@ -38,12 +39,7 @@ class Node {
 
   /// How far this node is behind the others.
   struct Sync {
-    Height snapshot;  ///< height of the snapshot that is being fetched; 0: none
-    std::size_t chunks = 0;
-    std::size_t chunks_total = 0;
-    std::uint64_t fetched_bytes = 0;
-    std::uint64_t snapshot_bytes = 0;  ///< as announced by a peer
-    std::size_t sources = 0;           ///< peers that deliver chunks
+    SnapshotProgress snapshot;
     Height executed;
     Height highest_seen;
     std::size_t connected_peers = 0;
@@ -56,7 +52,6 @@ class Node {
   std::uint16_t mesh_port() const;
 
  private:
-  void give_up_ignored_votes();
   struct State;
   explicit Node(std::unique_ptr<State> state);
   std::unique_ptr<State> state_;

@@ -25,8 +25,8 @@ using Setter = std::function<Result<void>(std::string_view, const toml::node&)>;
 /// A setter for a text. `take` returns false if it is not as `rule` says.
 Setter text_setter(std::function<bool(const std::string&)> take, const char* rule = "") {
   return [take, rule](std::string_view key, const toml::node& node) -> Result<void> {
-    const auto value = node.value<std::string>();
-    if (!value || !node.is_string()) return bad(key, "must be a text in quotes");
+    const auto value = node.value_exact<std::string>();
+    if (!value) return bad(key, "must be a text in quotes");
     return take(*value) ? ok() : bad(key, rule);
   };
 }
@@ -57,8 +57,8 @@ Setter address(std::string& out, bool may_be_empty = false) {
 template <typename T>
 Setter number(T& out, std::int64_t low, std::int64_t high) {
   return [&out, low, high](std::string_view key, const toml::node& node) -> Result<void> {
-    const auto value = node.value<std::int64_t>();
-    if (!value || !node.is_integer()) return bad(key, "must be a whole number");
+    const auto value = node.value_exact<std::int64_t>();
+    if (!value) return bad(key, "must be a whole number");
     if (*value < low || *value > high) {
       return bad(key, "must be " + std::to_string(low) + " to " + std::to_string(high) + ", not " +
                           std::to_string(*value));
@@ -133,8 +133,8 @@ Setter command(std::vector<std::string>& out) {
     if (list == nullptr) return bad(key, kForm);
     out.clear();
     for (const toml::node& one : *list) {
-      const auto part = one.value<std::string>();
-      if (!part || !one.is_string()) return bad(key, kForm);
+      const auto part = one.value_exact<std::string>();
+      if (!part) return bad(key, kForm);
       out.push_back(*part);
     }
     if (out.empty()) return ok();
@@ -181,16 +181,13 @@ Result<HostPort> parse_host_port(std::string_view text) {
   if (host.empty() || (!bracketed && host.find(':') != std::string_view::npos)) {
     return fail(Errc::config_invalid, "expected host:port; write an IPv6 address in brackets");
   }
-  HostPort out;
-  out.host = std::string(host);
   const std::string_view digits = text.substr(colon + 1);
-  unsigned port = 0;
+  std::uint16_t port = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-  if (error != std::errc{} || end != digits.data() + digits.size() || port > 65535) {
+  if (error != std::errc{} || end != digits.data() + digits.size()) {
     return fail(Errc::config_invalid, "the port must be 0 to 65535");
   }
-  out.port = static_cast<std::uint16_t>(port);
-  return out;
+  return HostPort{std::string(host), port};
 }
 
 Result<Config> parse_config(std::string_view input, const std::string& directory) {

@@ -1,8 +1,9 @@
 #include "node/base/staff_log.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
 
 #include "core/file.h"
 
@@ -19,11 +20,7 @@ TimeMs time_in(std::string_view text) {
 }
 
 /// Names sort like the numbers.
-std::string name_of(std::uint64_t first) {
-  char out[17] = {};
-  std::snprintf(out, sizeof out, "%016llx", static_cast<unsigned long long>(first));
-  return out;
-}
+std::string name_of(std::uint64_t first) { return fmt::format("{:016x}", first); }
 
 }  // namespace
 

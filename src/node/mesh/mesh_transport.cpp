@@ -1,9 +1,11 @@
 #include "node/mesh/mesh_transport.h"
 
+#include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
+#include <array>
+#include <utility>
 
 #include "contracts/rules.h"
 #include "core/clock.h"
@@ -16,35 +18,24 @@
 namespace baolian::node {
 namespace {
 
+/// All other classes are `sync` on the other side.
+constexpr std::array<std::pair<MessageClass, net::MessageClass>, 4> kClassPairs = {{
+    {MessageClass::vote, net::MessageClass::votes},
+    {MessageClass::view_change, net::MessageClass::view_change},
+    {MessageClass::proposal, net::MessageClass::proposal},
+    {MessageClass::transaction, net::MessageClass::transactions},
+}};
+
 net::MessageClass mesh_class(MessageClass message_class) {
-  switch (message_class) {
-    case MessageClass::vote:
-      return net::MessageClass::votes;
-    case MessageClass::view_change:
-      return net::MessageClass::view_change;
-    case MessageClass::proposal:
-      return net::MessageClass::proposal;
-    case MessageClass::sync:
-      return net::MessageClass::sync;
-    case MessageClass::transaction:
-      return net::MessageClass::transactions;
+  for (const auto& [of_replica, of_mesh] : kClassPairs) {
+    if (of_replica == message_class) return of_mesh;
   }
   return net::MessageClass::sync;
 }
 
 MessageClass replica_class(net::MessageClass message_class) {
-  switch (message_class) {
-    case net::MessageClass::votes:
-      return MessageClass::vote;
-    case net::MessageClass::view_change:
-      return MessageClass::view_change;
-    case net::MessageClass::proposal:
-      return MessageClass::proposal;
-    case net::MessageClass::sync:
-    case net::MessageClass::bulk:
-      return MessageClass::sync;
-    case net::MessageClass::transactions:
-      return MessageClass::transaction;
+  for (const auto& [of_replica, of_mesh] : kClassPairs) {
+    if (of_mesh == message_class) return of_replica;
   }
   return MessageClass::sync;
 }
@@ -61,8 +52,8 @@ net::PeerConfig peer_config(const NetworkNode& of,
     peer.port = address->port;
   } else if (!where.empty()) {
     std::string shown = where;
-    std::replace_if(
-        shown.begin(), shown.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
+    std::ranges::replace_if(
+        shown, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
     spdlog::warn(
         "the address '{}' of node {} cannot be read: {}. This node waits until that one connects, "
         "or name a right address under [peer_addresses] in node.toml",
@@ -125,13 +116,6 @@ net::VotePosition newest_vote(const Replica& replica) {
   return {now.epoch, now.voted_view, now.voted_height};
 }
 
-/// Whether a peer votes in the current epoch.
-PeerIncarnations::Role role_of(const PublicKey& key, const ledger::Chain& chain) {
-  const auto& voters = chain.epoch_at(chain.height().next()).validators;
-  return std::binary_search(voters.begin(), voters.end(), key) ? PeerIncarnations::Role::votes
-                                                               : PeerIncarnations::Role::observes;
-}
-
 }  // namespace
 
 MeshTransport::MeshTransport(Replica& replica, PeerIncarnations& memory, const PublicKey& own)
@@ -172,8 +156,7 @@ Result<std::unique_ptr<MeshTransport>> MeshTransport::create(Config config, Repl
   TRY(out->mesh_,
       net::PeerMesh::create(std::move(mesh), config.keys->consensus(), crypto::ed25519_verifier(),
                             out->callbacks(std::move(on_problem))));
-  replica.on_nodes_changed(
-      [self = out.get()](const std::vector<NetworkNode>& now) { self->on_nodes_changed(now); });
+  replica.on_nodes_changed(std::bind_front(&MeshTransport::on_nodes_changed, out.get()));
   return out;
 }
 
@@ -220,9 +203,7 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
     return net::LocalRun{boot.incarnation, replica_.is_silenced() ? 0 : boot.boot_counter, process_,
                          newest_vote(replica_)};
   };
-  out.judge_hello = [this](net::PeerIndex peer, const net::Hello& hello) {
-    return judge(peer, hello);
-  };
+  out.judge_hello = std::bind_front(&MeshTransport::judge, this);
   out.on_connected = [this](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
     replica_.on_peer_epoch(peer, hello.last_vote.epoch);
@@ -238,9 +219,7 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
     tell(peer, encode(NewestVote{{}, memory_.votes().newest((*known())[peer].key).message}));
   };
   out.on_disconnected = [this](net::PeerIndex peer) { links_.erase(peer); };
-  out.on_frame = [this](net::PeerIndex peer, net::MessageClass message_class, Bytes bytes) {
-    on_frame(peer, message_class, std::move(bytes));
-  };
+  out.on_frame = std::bind_front(&MeshTransport::on_frame, this);
   out.on_problem = [this, on_problem](std::optional<net::PeerIndex> peer, const Error& error) {
     if (peer) refusals_.on_ended(*peer, error, steady_ms());
     const auto nodes = known();
@@ -260,10 +239,12 @@ Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello) {
     return fail(Errc::peer_unknown,
                 "another process with its key is connected: a copy of a node must not run");
   }
-  const PeerIncarnations::Role role = role_of(hello.node, replica_.chain());
+  const ledger::Chain& chain = replica_.chain();
+  const auto& voters = chain.epoch_at(chain.height().next()).validators;
   // An observer receives no votes, so it cannot tell a rolled-back disk from the right one.
-  const Result<void> judged =
-      memory_.judge(hello, replica_.is_validator() ? role : PeerIncarnations::Role::observes);
+  const bool votes = std::ranges::binary_search(voters, hello.node) && replica_.is_validator();
+  const Result<void> judged = memory_.judge(
+      hello, votes ? PeerIncarnations::Role::votes : PeerIncarnations::Role::observes);
   if (!judged && judged.error().code != Errc::peer_unknown) return judged;
   judged_[peer] = judged ? "" : judged.error().context;
   refusals_.on_recognized(peer, steady_ms());
@@ -296,7 +277,7 @@ void MeshTransport::on_frame(ReplicaId peer, net::MessageClass message_class, By
 
 void MeshTransport::on_mesh_message(ReplicaId peer, Bytes bytes) {
   if (bytes.front() == kVotesIgnored) {
-    if (const auto told = decode<VotesIgnored>(bytes)) refusals_.on_told(peer, steady_ms());
+    if (decode<VotesIgnored>(bytes)) refusals_.on_told(peer, steady_ms());
     return;
   }
   if (bytes.front() == kNewestVote) {
@@ -321,13 +302,11 @@ void MeshTransport::tell(ReplicaId peer, Bytes message) {
 
 void MeshTransport::update_permission() {
   const auto nodes = known();
-  const std::vector<ReplicaId> ignoring = refusals_.ignored_by();
   std::set<ReplicaId> validators;
   for (std::size_t id = 0; id < nodes->size(); ++id) {
-    const auto peer = static_cast<ReplicaId>(id);
-    const bool counts = std::find(ignoring.begin(), ignoring.end(), peer) == ignoring.end();
-    if (counts && peer != self_ && (*nodes)[id].votes) validators.insert(peer);
+    if (id != self_ && (*nodes)[id].votes) validators.insert(static_cast<ReplicaId>(id));
   }
+  for (const ReplicaId peer : refusals_.ignored_by()) validators.erase(peer);
   permission_.update(validators, replica_.chain());
 }
 
@@ -341,7 +320,6 @@ void MeshTransport::start(OnInstitutionMessage on_message) {
 void MeshTransport::stop() {
   if (mesh_) mesh_->stop();
 }
-std::uint16_t MeshTransport::bound_port() const { return mesh_->bound_port(); }
 
 void MeshTransport::send(ReplicaId to, MessageClass message_class, SharedBytes bytes) {
   if (is_of_consensus(message_class) && !permission_.is_given()) return;
@@ -396,9 +374,8 @@ std::vector<MeshTransport::Peer> MeshTransport::peers() const {
   std::vector<Peer> out;
   for (std::size_t id = 0; id < nodes->size(); ++id) {
     if (id == self_ || (*nodes)[id].has_left) continue;
-    const bool is_connected =
-        std::binary_search(connected.begin(), connected.end(), static_cast<net::PeerIndex>(id));
     const auto peer = static_cast<ReplicaId>(id);
+    const bool is_connected = std::ranges::binary_search(connected, peer);
     out.push_back({peer, (*nodes)[id].name, is_connected, refused.contains(peer)});
   }
   return out;
@@ -415,12 +392,10 @@ std::set<InstitutionId> MeshTransport::connected_institutions() const {
 
 std::string MeshTransport::refusal_text(const std::vector<ReplicaId>& by) const {
   const auto nodes = known();
+  std::vector<std::string> names;
+  for (const ReplicaId peer : by) names.push_back((*nodes)[peer].name);
   // The names follow the colon, so that the warning stays the same one (Node::watch).
-  std::string out = "refused by others: the nodes of";
-  for (std::size_t i = 0; i < by.size(); ++i) {
-    out += (i == 0 ? " " : ", ") + (*nodes)[by[i]].name;
-  }
-  return out +
+  return fmt::format("refused by others: the nodes of {}", fmt::join(names, ", ")) +
          " know this one with another consensus log. Its data directory was removed, "
          "replaced, copied or restored from a backup, so it may have forgotten votes and must not "
          "vote. If data_directory is not the one that the node used last, stop the node and "
@@ -462,9 +437,7 @@ std::optional<std::string> MeshTransport::exclusion() const {
   for (const ReplicaId peer : refusals_.refused_by(now_ms)) lost.insert(peer);
   for (const auto& [peer, reason] : refusals_.refused(now_ms)) lost.insert(peer);
   if (reaches_quorum_without(std::move(lost))) return {};
-  std::string out;
-  for (const std::string& warning : warnings()) out += (out.empty() ? "" : "; ") + warning;
-  return out;
+  return fmt::format("{}", fmt::join(warnings(), "; "));
 }
 
 }  // namespace baolian::node

@@ -50,7 +50,7 @@ class MeshTransport final : public Transport {
   /// Gets each such message first, and knows which node has sent it. Call before start().
   void set_node_handler(OnNodeMessage handler) { on_node_message_ = std::move(handler); }
   void stop();
-  std::uint16_t bound_port() const;
+  std::uint16_t bound_port() const { return mesh_->bound_port(); }
 
   void send(ReplicaId to, MessageClass message_class, SharedBytes bytes) override;
   void send_to_validators(MessageClass message_class, SharedBytes bytes) override;

@@ -32,30 +32,30 @@ Result<void> PeerIncarnations::save() const {
 }
 
 Result<void> PeerIncarnations::judge_voter(const net::Hello& hello, const PeerBoot& before) const {
+  const auto refuse = [](const std::string& why) {
+    return fail(Errc::peer_unknown, why + "; its votes are ignored until it has a new key");
+  };
   if (votes_->is_refused({hello.node, hello.process_id})) {
-    return fail(Errc::peer_unknown,
-                "this node has refused the same process before, because it may have forgotten "
-                "votes; its votes are ignored until it has a new key");
+    return refuse(
+        "this node has refused the same process before, because it may have forgotten votes");
   }
   if (hello.incarnation != before.incarnation) {
-    return fail(Errc::peer_unknown,
-                "its consensus log is a new one: its data directory was removed or replaced, so it "
-                "may have forgotten votes; its votes are ignored until it has a new key");
+    return refuse(
+        "its consensus log is a new one: its data directory was removed or replaced, so it may "
+        "have forgotten votes");
   }
-  const bool copied =
-      hello.boot_counter == before.boot_counter && hello.process_id != before.process;
+  const bool is_same_run = hello.process_id == before.process;
+  const bool copied = hello.boot_counter == before.boot_counter && !is_same_run;
   if (hello.boot_counter < before.boot_counter || copied) {
-    return fail(Errc::peer_unknown,
-                "its data directory was copied or restored from a backup, so it may have forgotten "
-                "votes; its votes are ignored until it has a new key");
+    return refuse(
+        "its data directory was copied or restored from a backup, so it may have forgotten votes");
   }
   // One process cannot be rolled back, and its HELLO may be older than its newest vote.
-  const bool is_same_run = hello.process_id == before.process;
   if (!is_same_run && (lacks_vote(before.last_vote, hello.last_vote) ||
                        lacks_vote(votes_->newest(hello.node).newest, hello.last_vote))) {
-    return fail(Errc::peer_unknown,
-                "its consensus log ends before a vote that it sent: its data directory was "
-                "restored from a backup; its votes are ignored until it has a new key");
+    return refuse(
+        "its consensus log ends before a vote that it sent: its data directory was restored from a "
+        "backup");
   }
   return ok();
 }

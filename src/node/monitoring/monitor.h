@@ -10,7 +10,6 @@
 #include <string>
 #include <vector>
 
-#include "ledger/genesis.h"
 #include "node/base/config.h"
 #include "node/mesh/mesh_transport.h"
 #include "node/monitoring/change_log.h"
@@ -32,7 +31,6 @@ class Monitor {
   /// All outlive the monitor.
   struct Parts {
     const Config& config;
-    const ledger::Genesis& genesis;
     const Replica& replica;
     const MeshTransport& mesh;
     PublicKey own_key;  ///< of this node's consensus
