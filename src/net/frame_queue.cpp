@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "core/codec.h"
+
 namespace baolian::net {
 
 namespace {
@@ -45,9 +47,7 @@ Result<FrameHeader> parse_frame_header(BytesView in, std::uint32_t content_bytes
 }
 
 void append_frame_header(Bytes& out, const FrameHeader& header) {
-  for (unsigned shift = 0; shift < 32; shift += 8) {
-    out.push_back(static_cast<std::uint8_t>(header.content_bytes >> shift & 0xFF));
-  }
+  Encoder(out).integer(header.content_bytes);
   out.push_back(static_cast<std::uint8_t>(header.kind));
 }
 

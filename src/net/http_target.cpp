@@ -1,5 +1,7 @@
 #include "net/http_target.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "core/bytes.h"
@@ -10,13 +12,6 @@ namespace {
 
 enum class Part : std::uint8_t { path, query };
 
-int hex_value(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
 Result<std::string> percent_decode(std::string_view text, Part part) {
   std::string out;
   out.reserve(text.size());
@@ -24,12 +19,11 @@ Result<std::string> percent_decode(std::string_view text, Part part) {
     char c = text[i];
     if (c == '+' && part == Part::query) c = ' ';
     if (text[i] == '%') {
-      const int high = i + 2 < text.size() ? hex_value(text[i + 1]) : -1;
-      const int low = i + 2 < text.size() ? hex_value(text[i + 2]) : -1;
-      if (high < 0 || low < 0) {
+      const auto decoded = from_hex(text.substr(i + 1, 2));
+      if (!decoded || decoded->empty()) {
         return fail(Errc::http_malformed, "a broken percent sequence in the request target");
       }
-      c = static_cast<char>(high * 16 + low);
+      c = static_cast<char>(decoded->front());
       i += 2;
       if (part == Part::path && c == '/') {
         return fail(Errc::http_malformed, "an encoded '/' in the path");
@@ -99,19 +93,15 @@ Result<HttpTarget> parse_http_target(std::string_view target) {
 }
 
 std::string percent_encode(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
   constexpr std::string_view kUnreserved =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
   std::string out;
   for (const char c : text) {
     if (kUnreserved.find(c) != std::string_view::npos) {
       out.push_back(c);
-      continue;
+    } else {
+      out += fmt::format("%{:02X}", unsigned{static_cast<unsigned char>(c)});
     }
-    const auto byte = static_cast<unsigned char>(c);
-    out.push_back('%');
-    out.push_back(kDigits[byte >> 4]);
-    out.push_back(kDigits[byte & 0xF]);
   }
   return out;
 }

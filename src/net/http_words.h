@@ -2,9 +2,12 @@
 /// files.
 #pragma once
 
+#include <algorithm>
 #include <boost/beast/http/error.hpp>
 #include <string>
 #include <string_view>
+
+#include "net/http_message.h"
 
 namespace baolian::net {
 
@@ -13,11 +16,22 @@ inline bool has_line_break(std::string_view text) {
   return text.find_first_of(std::string_view("\r\n\0", 3)) != std::string_view::npos;
 }
 
-/// Converts ASCII letters to lower case; other characters stay.
-inline std::string lower_case(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+inline bool are_sendable(const HttpHeaders& headers) {
+  return std::none_of(headers.begin(), headers.end(), [](const auto& one) {
+    return one.first.empty() || has_line_break(one.first) || has_line_break(one.second);
+  });
+}
+
+/// The header fields of a received message, with ASCII letters of the names in lower case.
+template <typename Message>
+HttpHeaders headers_of(const Message& message) {
+  HttpHeaders out;
+  for (const auto& field : message) {
+    std::string name(field.name_string());
+    for (char& c : name) {
+      if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    }
+    out.emplace_back(std::move(name), std::string(field.value()));
   }
   return out;
 }

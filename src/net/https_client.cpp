@@ -64,12 +64,10 @@ class HttpsClient::State {
     const bool is_ipv6 = config_.host.find(':') != std::string::npos;  // RFC 3986, 3.2.2
     request.set(http::field::host, (is_ipv6 ? "[" + config_.host + "]" : config_.host) + ":" +
                                        std::to_string(config_.port));
-    for (const auto& [name, value] : headers) {
-      if (name.empty() || has_line_break(name) || has_line_break(value)) {
-        return fail(Errc::bad_argument, "a header is empty or holds a line break");
-      }
-      request.set(name, value);
+    if (!are_sendable(headers)) {
+      return fail(Errc::bad_argument, "a header is empty or holds a line break");
     }
+    for (const auto& [name, value] : headers) request.set(name, value);
     request.body() = std::move(body);
     request.prepare_payload();
 
@@ -233,27 +231,16 @@ class HttpsClient::State {
     write_next(transfer);
     read_header(transfer);
     run();
-    const bool is_written = transfer.out.is_done();
-    const error_code& failed = transfer.failed;
-    Exchange out{fail(Errc::internal, ""), parser.got_some() || buffer_.size() > 0};
-    if (failed) {
+    const bool has_answer_bytes = parser.got_some() || buffer_.size() > 0;
+    if (transfer.failed) {
       stream_.reset();
-      out.result = exchange_error(failed);
-      return out;
+      return {exchange_error(transfer.failed), has_answer_bytes};
     }
     auto message = parser.release();
-    if (!is_written || !message.keep_alive()) stream_.reset();
-    HttpResponse response;
-    response.status = message.result_int();
-    response.content_type = std::string(message[http::field::content_type]);
-    for (const auto& field : message) {
-      const auto name = field.name_string();
-      response.headers.emplace_back(lower_case({name.data(), name.size()}),
-                                    std::string(field.value()));
-    }
-    response.body = std::move(message.body());
-    out.result = std::move(response);
-    return out;
+    if (!transfer.out.is_done() || !message.keep_alive()) stream_.reset();
+    return {HttpResponse{message.result_int(), std::string(message[http::field::content_type]),
+                         std::move(message.body()), headers_of(message)},
+            has_answer_bytes};
   }
 
   /// Runs until all pending operations have ended. Their timeouts bound it.

@@ -1,6 +1,7 @@
 #include "net/https_server.h"
 
-#include <openssl/ssl.h>
+#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <boost/asio/dispatch.hpp>
@@ -16,7 +17,6 @@
 #include <boost/beast/ssl.hpp>
 #include <chrono>
 #include <condition_variable>
-#include <cstdio>
 #include <ctime>
 #include <map>
 #include <mutex>
@@ -27,6 +27,7 @@
 #include "core/thread_name.h"
 #include "net/http_target.h"
 #include "net/http_words.h"
+#include "net/listen.h"
 #include "net/tls_context.h"
 #include "net/transfer_clock.h"
 
@@ -56,14 +57,11 @@ std::int64_t steady_now() { return steady_clock::now().time_since_epoch().count(
 
 /// The text as a JSON string. It may contain bytes from a client.
 std::string json_quoted(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string out = "\"";
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (byte < 0x20) {
-      out += "\\u00";
-      out += kDigits[byte >> 4];
-      out += kDigits[byte & 0xF];
+      out += fmt::format("\\u{:04x}", unsigned{byte});
       continue;
     }
     if (c == '"' || c == '\\') out += '\\';
@@ -75,37 +73,23 @@ std::string json_quoted(std::string_view text) {
 /// A response of the server itself, in the same format as API errors.
 HttpResponse plain_answer(unsigned status, std::string_view code, std::string_view message,
                           std::string_view what_to_do) {
-  HttpResponse out;
-  out.status = status;
-  out.body = R"({"code":)" + json_quoted(code) + R"(,"message":)" + json_quoted(message) +
-             R"(,"what_to_do":)" + json_quoted(what_to_do) + R"(,"request_id":""})";
-  return out;
+  return {.status = status,
+          .body = fmt::format(R"({{"code":{},"message":{},"what_to_do":{},"request_id":""}})",
+                              json_quoted(code), json_quoted(message), json_quoted(what_to_do))};
 }
 
 /// The time in the format of RFC 9110, 5.6.7: in English, independent of the locale.
 std::string http_date(std::time_t now) {
-  constexpr std::array<const char*, 7> kDays = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-  constexpr std::array<const char*, 12> kMonths = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                                   "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
   std::tm utc{};
   gmtime_r(&now, &utc);
-  std::array<char, 64> out{};
-  const int size = std::snprintf(out.data(), out.size(), "%s, %02d %s %04d %02d:%02d:%02d GMT",
-                                 kDays.at(static_cast<std::size_t>(utc.tm_wday)), utc.tm_mday,
-                                 kMonths.at(static_cast<std::size_t>(utc.tm_mon)),
-                                 utc.tm_year + 1900, utc.tm_hour, utc.tm_min, utc.tm_sec);
-  return {out.data(), static_cast<std::size_t>(size)};
+  return fmt::format("{:%a, %d %b %Y %H:%M:%S} GMT", utc);
 }
 
 /// False for a response that would corrupt the HTTP stream, for example by a line break in a
 /// header.
 bool is_sendable(const HttpResponse& response) {
   if (response.status < 200 || response.status > 599) return false;
-  if (has_line_break(response.content_type)) return false;
-  for (const auto& [name, value] : response.headers) {
-    if (name.empty() || has_line_break(name) || has_line_break(value)) return false;
-  }
-  return true;
+  return !has_line_break(response.content_type) && are_sendable(response.headers);
 }
 
 }  // namespace
@@ -263,11 +247,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     request_.target = std::string(message.target());
     request_.path = std::move(target->path);
     request_.query = std::move(target->query);
-    for (const auto& field : message) {
-      const auto name = field.name_string();
-      request_.headers.emplace_back(lower_case({name.data(), name.size()}),
-                                    std::string(field.value()));
-    }
+    request_.headers = headers_of(message);
     request_.remote_address = remote_address_;
     return true;
   }
@@ -346,10 +326,10 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     if (failed == http::error::end_of_stream) return shut_down();
     if (failed == http::error::body_limit) return refuse_too_large();
     if (failed == http::error::header_limit) {
-      return refuse(plain_answer(431, "limit_exceeded",
-                                 "the request header is larger than " +
-                                     std::to_string(core_.config.header_bytes_max) + " bytes",
-                                 "send what is long in the body"));
+      return refuse(plain_answer(
+          431, "limit_exceeded",
+          fmt::format("the request header is larger than {} bytes", core_.config.header_bytes_max),
+          "send what is long in the body"));
     }
     if (is_http_error(failed) && failed != http::error::partial_message) {
       return refuse(plain_answer(400, "http_malformed", "the request is not valid HTTP",
@@ -359,19 +339,18 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   }
 
   void refuse_too_large() {
-    refuse(plain_answer(413, "limit_exceeded",
-                        "the request body is larger than " +
-                            std::to_string(core_.config.body_bytes_max) +
-                            " bytes, the limit of this node",
-                        "send less in one request, or raise the node's api_body_mib"));
+    refuse(
+        plain_answer(413, "limit_exceeded",
+                     fmt::format("the request body is larger than {} bytes, the limit of this node",
+                                 core_.config.body_bytes_max),
+                     "send less in one request, or raise the node's api_body_mib"));
   }
 
   void refuse_too_slow() {
     refuse(plain_answer(408, "timed_out",
-                        "the body came too slowly: nothing for " +
-                            std::to_string(core_.config.read_timeout_ms / 1000) +
-                            " s, or less than " + std::to_string(core_.config.rate_min) +
-                            " bytes a second on the average; nothing was done",
+                        fmt::format("the body came too slowly: nothing for {} s, or less than {} "
+                                    "bytes a second on the average; nothing was done",
+                                    core_.config.read_timeout_ms / 1000, core_.config.rate_min),
                         "send the request again on a faster line"));
   }
 
@@ -514,22 +493,7 @@ Result<void> HttpsServer::Core::listen() {
   TRY(SslContextHandle context, https_server_tls_context(config.identity, config.allows_tls12));
   config.identity = {};
   tls.emplace(context.release());
-  error_code ec;
-  const auto ip = asio::ip::make_address(config.listen_address, ec);
-  if (ec) {
-    return fail(Errc::connect_failed,
-                "the listen address is no IP address: " + config.listen_address);
-  }
-  const tcp::endpoint endpoint(ip, config.listen_port);
-  acceptor.open(endpoint.protocol(), ec);
-  if (!ec) acceptor.set_option(tcp::acceptor::reuse_address(true), ec);
-  if (!ec) acceptor.bind(endpoint, ec);
-  if (!ec) acceptor.listen(tcp::acceptor::max_listen_connections, ec);
-  if (ec) {
-    return fail(Errc::connect_failed, "cannot listen on " + config.listen_address + " port " +
-                                          std::to_string(config.listen_port) + ": " + ec.message());
-  }
-  port = acceptor.local_endpoint(ec).port();
+  TRY(port, listen_on(acceptor, config.listen_address, config.listen_port));
   return ok();
 }
 

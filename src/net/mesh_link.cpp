@@ -22,6 +22,7 @@
 #include <thread>
 
 #include "core/thread_name.h"
+#include "net/listen.h"
 #include "net/tls_context.h"
 
 namespace baolian::net {
@@ -43,9 +44,8 @@ constexpr int kKernelUnsentBytes = 64 * 1024;
 constexpr std::size_t kUnprovenLinksMax = 256;
 constexpr std::uint64_t kMeshAcceptRetryMs = 100;
 
-std::uint64_t elapsed_ms(Clock::time_point since) {
-  const auto passed = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - since);
-  return static_cast<std::uint64_t>(std::max<std::int64_t>(passed.count(), 0));
+bool has_passed(Clock::time_point since, std::uint32_t ms) {
+  return Clock::now() - since >= std::chrono::milliseconds(ms);
 }
 
 /// Distinguishes TLS alerts and broken records from normal ends. If the peer refuses this node's
@@ -59,17 +59,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
  public:
   TlsLink(asio::io_context& io, asio::ssl::context& tls, const LinkTimeouts& timeouts,
           const QueueCaps& caps)
-      : io_(io),
-        resolver_(io),
-        stream_(io, tls),
-        timer_(io),
-        timeouts_(timeouts),
-        queue_(caps),
-        opened_at_(Clock::now()),
-        received_at_(opened_at_),
-        written_at_(opened_at_) {
-    judge_ = [this](BytesView der) { return judge(der); };
-  }
+      : io_(io), stream_(io, tls), timeouts_(timeouts), queue_(caps) {}
 
   tcp::socket& socket() { return stream_.next_layer(); }
   bool is_unproven() const { return !is_closed_ && !is_open_; }
@@ -78,6 +68,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     handler_ = std::move(handler);
     // The link was created before the connection arrived.
     opened_at_ = received_at_ = written_at_ = Clock::now();
+    schedule_tick();
     on_connected(LinkRole::acceptor);
   }
 
@@ -153,7 +144,6 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
   void on_connected(LinkRole role) {
-    if (role == LinkRole::acceptor) schedule_tick();
     error_code ignored;
     socket().set_option(tcp::no_delay(true), ignored);
     const int unsent = kKernelUnsentBytes;
@@ -274,16 +264,16 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
   void on_tick() {
-    if (!is_open_ && elapsed_ms(opened_at_) >= timeouts_.handshake_timeout_ms) {
+    if (!is_open_ && has_passed(opened_at_, timeouts_.handshake_timeout_ms)) {
       return close(fail(Errc::timed_out, "the peer did not complete the handshake in time"));
     }
-    if (is_open_ && elapsed_ms(received_at_) >= timeouts_.idle_timeout_ms) {
+    if (is_open_ && has_passed(received_at_, timeouts_.idle_timeout_ms)) {
       return close(fail(Errc::timed_out, "nothing was received from the peer for too long"));
     }
-    if (is_writing_ && elapsed_ms(written_at_) >= timeouts_.idle_timeout_ms) {
+    if (is_writing_ && has_passed(written_at_, timeouts_.idle_timeout_ms)) {
       return close(fail(Errc::timed_out, "the peer does not read what is sent to it"));
     }
-    if (is_open_ && !is_writing_ && elapsed_ms(written_at_) >= timeouts_.keepalive_ms) {
+    if (is_open_ && !is_writing_ && has_passed(written_at_, timeouts_.keepalive_ms)) {
       queue_.push_control(FrameKind::ping, {});
       write_next();
     }
@@ -291,16 +281,16 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   }
 
   asio::io_context& io_;
-  tcp::resolver resolver_;
+  tcp::resolver resolver_{io_};
   asio::ssl::stream<tcp::socket> stream_;
-  asio::steady_timer timer_;
+  asio::steady_timer timer_{io_};
   const LinkTimeouts timeouts_;
   FrameQueue queue_;
-  CertificateJudge judge_;
+  const CertificateJudge judge_ = [this](BytesView der) { return judge(der); };
   std::shared_ptr<LinkHandler> handler_;
-  Clock::time_point opened_at_;
-  Clock::time_point received_at_;
-  Clock::time_point written_at_;  // start of the current write, or end of the last one
+  Clock::time_point opened_at_ = Clock::now();
+  Clock::time_point received_at_ = opened_at_;
+  Clock::time_point written_at_ = opened_at_;  // start of the current write, or end of the last one
   std::atomic<bool> is_wake_posted_ = false;
   bool is_closed_ = false;
   bool is_secured_ = false;
@@ -387,22 +377,10 @@ Result<void> MeshLoop::use_identity(const TlsIdentity& identity, const LinkTimeo
 Result<std::uint16_t> MeshLoop::listen(const std::string& address, std::uint16_t port,
                                        MakeHandler make) {
   ASSERT(state_->tls.has_value());
-  error_code ec;
-  const auto ip = asio::ip::make_address(address, ec);
-  if (ec) return fail(Errc::connect_failed, "the listen address is no IP address: " + address);
-  const tcp::endpoint endpoint(ip, port);
-  tcp::acceptor& acceptor = state_->acceptor;
-  acceptor.open(endpoint.protocol(), ec);
-  if (!ec) acceptor.set_option(tcp::acceptor::reuse_address(true), ec);
-  if (!ec) acceptor.bind(endpoint, ec);
-  if (!ec) acceptor.listen(tcp::acceptor::max_listen_connections, ec);
-  if (ec) {
-    return fail(Errc::connect_failed, "cannot listen on " + address + " port " +
-                                          std::to_string(port) + ": " + ec.message());
-  }
+  TRY(const std::uint16_t bound, listen_on(state_->acceptor, address, port));
   state_->make_accepted = std::move(make);
   state_->accept_next();
-  return acceptor.local_endpoint(ec).port();
+  return bound;
 }
 
 void MeshLoop::start() {
@@ -427,14 +405,12 @@ void MeshLoop::after(std::uint64_t delay_ms, std::function<void()> work) {
   state_->after(delay_ms, std::move(work));
 }
 
-std::shared_ptr<Link> MeshLoop::dial(const std::string& host, std::uint16_t port,
-                                     MakeHandler make) {
+void MeshLoop::dial(const std::string& host, std::uint16_t port, MakeHandler make) {
   ASSERT(state_->tls.has_value());
   auto link = state_->new_link();
   auto handler = make(link);
   ASSERT(handler != nullptr);
   link->dial(host, port, std::move(handler));
-  return link;
 }
 
 }  // namespace baolian::net

@@ -74,7 +74,7 @@ class MeshLoop {
   void post(std::function<void()> work);
   // On the mesh thread only, or before start().
   void after(std::uint64_t delay_ms, std::function<void()> work);
-  std::shared_ptr<Link> dial(const std::string& host, std::uint16_t port, MakeHandler make);
+  void dial(const std::string& host, std::uint16_t port, MakeHandler make);
 
  private:
   struct State;

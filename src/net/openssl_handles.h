@@ -3,10 +3,11 @@
 #pragma once
 
 #include <memory>
-#include <string>
 #include <string_view>
 
+#include "core/bytes.h"
 #include "core/result.h"
+#include "crypto/secret.h"
 
 struct bio_st;
 struct evp_pkey_st;
@@ -30,5 +31,9 @@ using X509Handle = std::unique_ptr<x509_st, OpensslDelete>;
 
 /// Empties this thread's OpenSSL error queue. Returns: `code` with `what` and the newest reason.
 Error openssl_error(Errc code, std::string_view what);
+
+/// Both return Errc::tls_failed. The key has the form PKCS#8.
+Result<Bytes> certificate_to_der(const X509Handle& certificate);
+Result<crypto::Secret> key_to_der(const KeyHandle& key);
 
 }  // namespace baolian::net

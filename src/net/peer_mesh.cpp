@@ -1,7 +1,6 @@
 #include "net/peer_mesh.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <deque>
 #include <future>
@@ -66,20 +65,10 @@ class PeerMesh::State {
   Result<void> listen();
   void start();
   void stop();
-  std::uint16_t bound_port() const { return bound_port_; }
-  void set_address(PeerIndex index, std::string host, std::uint16_t port);
-  void set_peers(PeerKind own, std::vector<PeerConfig> peers);
-  SendOutcome send(PeerIndex index, MessageClass message_class, Frame frame);
-  std::size_t broadcast(MessageClass message_class, const Frame& frame);
-  void disconnect(PeerIndex index, DisconnectReason reason);
-  std::vector<PeerIndex> connected() const;
-  std::vector<PeerStatus> statuses() const;
-  MeshCounters counters() const {
-    const std::lock_guard lock(mutex_);
-    return counters_;
-  }
+  void set_peers(PeerKind own, const std::vector<PeerConfig>& peers);
 
  private:
+  friend class PeerMesh;
   class Session;
   struct Peer {
     PeerConfig config;  // written under mutex_; index and key never change
@@ -108,6 +97,7 @@ class PeerMesh::State {
     const std::lock_guard lock(mutex_);
     ++(counters_.*counter);
   }
+  MeshLoop::MakeHandler session_maker(LinkRole role, Peer* expected);
   void update(const PeerConfig& wanted);
   void dial(Peer& peer, bool is_late = false);
   void redial_later(Peer& peer);
@@ -141,8 +131,7 @@ class PeerMesh::State::Session final : public LinkHandler {
   Session(State& mesh, std::shared_ptr<Link> link, LinkRole role, Peer* expected)
       : mesh_(mesh), link_(std::move(link)), role_(role), peer_(expected) {}
 
-  Link& link() { return *link_; }
-  const std::shared_ptr<Link>& shared_link() const { return link_; }
+  const std::shared_ptr<Link>& link() const { return link_; }
   LinkRole role() const { return role_; }
   Peer* peer() const { return peer_; }
   const Hello& hello() const { return hello_; }
@@ -234,19 +223,20 @@ class PeerMesh::State::Session final : public LinkHandler {
 
 // ---------------------------------------------------------------- start, stop, dialling
 
+MeshLoop::MakeHandler PeerMesh::State::session_maker(LinkRole role, Peer* expected) {
+  return [this, role, expected](const std::shared_ptr<Link>& link) {
+    if (role == LinkRole::acceptor) count(&MeshCounters::accepted);
+    return *sessions_.insert(std::make_shared<Session>(*this, link, role, expected)).first;
+  };
+}
+
 Result<void> PeerMesh::State::listen() {
   TRY(const Hash own_pin, certificate_pin(config_.identity.certificate_der));
   TRY(check_peers(config_, signer_.public_key(), own_pin));
   TRY(loop_.use_identity(config_.identity, config_.times.link, config_.queue_caps));
   config_.identity = {};
   TRY(bound_port_, loop_.listen(config_.listen_address, config_.listen_port,
-                                [this](const std::shared_ptr<Link>& link) {
-                                  count(&MeshCounters::accepted);
-                                  auto session = std::make_shared<Session>(
-                                      *this, link, LinkRole::acceptor, nullptr);
-                                  sessions_.insert(session);
-                                  return session;
-                                }));
+                                session_maker(LinkRole::acceptor, nullptr)));
   return ok();
 }
 
@@ -270,7 +260,7 @@ void PeerMesh::State::stop() {
       is_stopping_ = true;
       while (!sessions_.empty()) {
         const auto session = *sessions_.begin();
-        session->link().close(fail(Errc::closed, "this node stops"));
+        session->link()->close(fail(Errc::closed, "this node stops"));
         sessions_.erase(session);
       }
       closed.set_value();
@@ -314,11 +304,7 @@ void PeerMesh::State::dial(Peer& peer, bool is_late) {
   }
   if (host.empty()) return;
   peer.is_dialling = true;
-  loop_.dial(host, port, [this, &peer](const std::shared_ptr<Link>& link) {
-    auto session = std::make_shared<Session>(*this, link, LinkRole::dialer, &peer);
-    sessions_.insert(session);
-    return session;
-  });
+  loop_.dial(host, port, session_maker(LinkRole::dialer, &peer));
 }
 
 /// Exponential backoff with jitter between half and the full delay, so that nodes that lost their
@@ -353,36 +339,22 @@ void PeerMesh::State::update(const PeerConfig& wanted) {
   if (has_new_pin) close_sessions(*known, fail(Errc::closed, "the peer has a new TLS key"));
 }
 
-void PeerMesh::State::set_peers(PeerKind own, std::vector<PeerConfig> peers) {
-  loop_.post([this, own, peers = std::move(peers)] {
-    config_.kind = own;
-    std::set<PeerIndex> present;
-    for (const PeerConfig& one : peers) {
-      present.insert(one.index);
-      update(one);
-    }
-    for (Peer& peer : peers_) {
-      if (!peer.has_left && !present.contains(peer.config.index)) {
-        peer.has_left = true;
-        loop_.after(config_.times.farewell_ms, [this, &peer] {
-          if (peer.has_left) close_sessions(peer, fail(Errc::closed, "the node left the network"));
-        });
-      }
-      dial(peer);
-    }
-  });
-}
-
-void PeerMesh::State::set_address(PeerIndex index, std::string host, std::uint16_t port) {
-  Peer* peer = nullptr;
-  {
-    const std::lock_guard lock(mutex_);
-    peer = find(index);
-    if (peer == nullptr) return;
-    peer->config.host = std::move(host);
-    peer->config.port = port;
+void PeerMesh::State::set_peers(PeerKind own, const std::vector<PeerConfig>& peers) {
+  config_.kind = own;
+  std::set<PeerIndex> present;
+  for (const PeerConfig& one : peers) {
+    present.insert(one.index);
+    update(one);
   }
-  loop_.post([this, peer] { dial(*peer); });
+  for (Peer& peer : peers_) {
+    if (!peer.has_left && !present.contains(peer.config.index)) {
+      peer.has_left = true;
+      loop_.after(config_.times.farewell_ms, [this, &peer] {
+        if (peer.has_left) close_sessions(peer, fail(Errc::closed, "the node left the network"));
+      });
+    }
+    dial(peer);
+  }
 }
 
 // ---------------------------------------------------------------- connected and ended
@@ -390,14 +362,14 @@ void PeerMesh::State::set_address(PeerIndex index, std::string host, std::uint16
 void PeerMesh::State::connect(Session& session) {
   Peer& peer = *session.peer();
   if (peer.session != nullptr) {
-    peer.session->link().close(fail(Errc::closed, "replaced by a newer connection of this peer"));
+    peer.session->link()->close(fail(Errc::closed, "replaced by a newer connection of this peer"));
   }
   ASSERT(peer.session == nullptr);
   peer.session = &session;
   peer.connected_at = Clock::now();
   {
     const std::lock_guard lock(mutex_);
-    peer.link = session.shared_link();
+    peer.link = session.link();
     ++peer.connects;
     ++counters_.connects;
   }
@@ -427,7 +399,7 @@ void PeerMesh::State::end(Session& session, const Error& why) {
         const std::lock_guard lock(mutex_);
         peer->link.reset();
         ++counters_.disconnects;
-        const Counters last = session.link().queue().counters();
+        const Counters last = session.link()->queue().counters();
         for (std::size_t i = 0; i < last.size(); ++i) peer->ended[i] += last[i];
       }
       if (callbacks_.on_disconnected) callbacks_.on_disconnected(peer->config.index);
@@ -451,20 +423,51 @@ void PeerMesh::State::ban(Peer& peer) {
 }
 
 void PeerMesh::State::close_sessions(const Peer& peer, const Error& why) {
-  std::vector<std::shared_ptr<Session>> ending;
-  for (const auto& session : sessions_) {
-    if (session->peer() == &peer) ending.push_back(session);
+  const auto sessions = sessions_;  // closing removes a session
+  for (const auto& session : sessions) {
+    if (session->peer() == &peer) session->link()->close(why);
   }
-  for (const auto& session : ending) session->link().close(why);
 }
 
-// ---------------------------------------------------------------- thread-safe functions
+// ---------------------------------------------------------------- PeerMesh
 
-SendOutcome PeerMesh::State::send(PeerIndex index, MessageClass message_class, Frame frame) {
+PeerMesh::PeerMesh(std::unique_ptr<State> state) : state_(std::move(state)) {}
+PeerMesh::~PeerMesh() { stop(); }
+
+Result<std::unique_ptr<PeerMesh>> PeerMesh::create(MeshConfig config, const crypto::Signer& signer,
+                                                   const crypto::Verifier& verifier,
+                                                   MeshCallbacks callbacks) {
+  ASSERT(callbacks.local_run);
+  auto state = std::make_unique<State>(std::move(config), signer, verifier, std::move(callbacks));
+  TRY(state->listen());
+  return std::unique_ptr<PeerMesh>(new PeerMesh(std::move(state)));
+}
+
+std::uint16_t PeerMesh::bound_port() const { return state_->bound_port_; }
+void PeerMesh::start() { state_->start(); }
+void PeerMesh::stop() { state_->stop(); }
+
+void PeerMesh::set_peers(PeerKind own, std::vector<PeerConfig> peers) {
+  state_->loop_.post([this, own, peers = std::move(peers)] { state_->set_peers(own, peers); });
+}
+
+void PeerMesh::set_address(PeerIndex index, std::string host, std::uint16_t port) {
+  State::Peer* peer = nullptr;
+  {
+    const std::lock_guard lock(state_->mutex_);
+    peer = state_->find(index);
+    if (peer == nullptr) return;
+    peer->config.host = std::move(host);
+    peer->config.port = port;
+  }
+  state_->loop_.post([this, peer] { state_->dial(*peer); });
+}
+
+SendOutcome PeerMesh::send(PeerIndex index, MessageClass message_class, Frame frame) {
   std::shared_ptr<Link> link;
   {
-    const std::lock_guard lock(mutex_);
-    const Peer* const peer = find(index);
+    const std::lock_guard lock(state_->mutex_);
+    const State::Peer* const peer = state_->find(index);
     if (peer != nullptr) link = peer->link;
   }
   if (link == nullptr) return SendOutcome::not_connected;
@@ -473,11 +476,11 @@ SendOutcome PeerMesh::State::send(PeerIndex index, MessageClass message_class, F
   return outcome;
 }
 
-std::size_t PeerMesh::State::broadcast(MessageClass message_class, const Frame& frame) {
+std::size_t PeerMesh::broadcast(MessageClass message_class, const Frame& frame) {
   std::vector<std::shared_ptr<Link>> links;
   {
-    const std::lock_guard lock(mutex_);
-    for (const Peer& peer : peers_) {
+    const std::lock_guard lock(state_->mutex_);
+    for (const State::Peer& peer : state_->peers_) {
       if (peer.link != nullptr && peer.config.kind == PeerKind::validator) {
         links.push_back(peer.link);
       }
@@ -492,30 +495,30 @@ std::size_t PeerMesh::State::broadcast(MessageClass message_class, const Frame& 
   return count;
 }
 
-void PeerMesh::State::disconnect(PeerIndex index, DisconnectReason reason) {
-  loop_.post([this, index, reason] {
-    Peer* const peer = find(index);
+void PeerMesh::disconnect(PeerIndex index, DisconnectReason reason) {
+  state_->loop_.post([this, index, reason] {
+    State::Peer* const peer = state_->find(index);
     if (peer == nullptr) return;
-    if (reason != DisconnectReason::other) ban(*peer);
-    close_sessions(*peer, fail(Errc::closed, "the node ended the connection"));
+    if (reason != DisconnectReason::other) state_->ban(*peer);
+    state_->close_sessions(*peer, fail(Errc::closed, "the node ended the connection"));
   });
 }
 
-std::vector<PeerIndex> PeerMesh::State::connected() const {
-  const std::lock_guard lock(mutex_);
+std::vector<PeerIndex> PeerMesh::connected() const {
+  const std::lock_guard lock(state_->mutex_);
   std::vector<PeerIndex> out;
-  for (const Peer& peer : peers_) {
+  for (const State::Peer& peer : state_->peers_) {
     if (peer.link != nullptr) out.push_back(peer.config.index);
   }
   std::sort(out.begin(), out.end());
   return out;
 }
 
-std::vector<PeerStatus> PeerMesh::State::statuses() const {
+std::vector<PeerStatus> PeerMesh::peers() const {
   const auto now = Clock::now();
-  const std::lock_guard lock(mutex_);
+  const std::lock_guard lock(state_->mutex_);
   std::vector<PeerStatus> out;
-  for (const Peer& peer : peers_) {
+  for (const State::Peer& peer : state_->peers_) {
     PeerStatus& status = out.emplace_back();
     status.index = peer.config.index;
     status.is_connected = peer.link != nullptr;
@@ -533,40 +536,9 @@ std::vector<PeerStatus> PeerMesh::State::statuses() const {
   return out;
 }
 
-// ---------------------------------------------------------------- PeerMesh
-
-PeerMesh::PeerMesh(std::unique_ptr<State> state) : state_(std::move(state)) {}
-PeerMesh::~PeerMesh() { stop(); }
-
-Result<std::unique_ptr<PeerMesh>> PeerMesh::create(MeshConfig config, const crypto::Signer& signer,
-                                                   const crypto::Verifier& verifier,
-                                                   MeshCallbacks callbacks) {
-  ASSERT(callbacks.local_run);
-  auto state = std::make_unique<State>(std::move(config), signer, verifier, std::move(callbacks));
-  TRY(state->listen());
-  return std::unique_ptr<PeerMesh>(new PeerMesh(std::move(state)));
+MeshCounters PeerMesh::counters() const {
+  const std::lock_guard lock(state_->mutex_);
+  return state_->counters_;
 }
-
-std::uint16_t PeerMesh::bound_port() const { return state_->bound_port(); }
-void PeerMesh::set_address(PeerIndex peer, std::string host, std::uint16_t port) {
-  state_->set_address(peer, std::move(host), port);
-}
-void PeerMesh::set_peers(PeerKind own, std::vector<PeerConfig> peers) {
-  state_->set_peers(own, std::move(peers));
-}
-void PeerMesh::start() { state_->start(); }
-void PeerMesh::stop() { state_->stop(); }
-SendOutcome PeerMesh::send(PeerIndex peer, MessageClass message_class, Frame frame) {
-  return state_->send(peer, message_class, std::move(frame));
-}
-std::size_t PeerMesh::broadcast(MessageClass message_class, const Frame& frame) {
-  return state_->broadcast(message_class, frame);
-}
-void PeerMesh::disconnect(PeerIndex peer, DisconnectReason reason) {
-  state_->disconnect(peer, reason);
-}
-std::vector<PeerIndex> PeerMesh::connected() const { return state_->connected(); }
-std::vector<PeerStatus> PeerMesh::peers() const { return state_->statuses(); }
-MeshCounters PeerMesh::counters() const { return state_->counters(); }
 
 }  // namespace baolian::net

@@ -20,10 +20,6 @@ namespace {
 /// Refuses encrypted keys. Without it OpenSSL would ask on the terminal.
 int no_password(char*, int, int, void*) { return -1; }
 
-struct Pkcs8Delete {
-  void operator()(PKCS8_PRIV_KEY_INFO* p) const { PKCS8_PRIV_KEY_INFO_free(p); }
-};
-
 /// All certificates of a file, in its order; at least one.
 Result<std::vector<X509Handle>> read_pem_certificates(const std::string& path) {
   TRY(const Bytes text, files::read_file(path));
@@ -40,15 +36,6 @@ Result<std::vector<X509Handle>> read_pem_certificates(const std::string& path) {
                                                " in " + path + " is damaged or cut off");
   }
   ERR_clear_error();  // the end of the file is one
-  return out;
-}
-
-Result<Bytes> encoded(const X509Handle& certificate) {
-  unsigned char* bytes = nullptr;
-  const int size = i2d_X509(certificate.get(), &bytes);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the certificate");
-  Bytes out(bytes, bytes + size);
-  OPENSSL_free(bytes);
   return out;
 }
 
@@ -83,19 +70,12 @@ Result<TlsIdentity> load_pem_identity(const std::string& certificate_file,
   ERR_clear_error();  // of the certificates that do not fit
   std::rotate(certificates.begin(), own, own + 1);
   TlsIdentity out;
-  TRY(out.certificate_der, encoded(certificates.front()));
+  TRY(out.certificate_der, certificate_to_der(certificates.front()));
   for (std::size_t i = 1; i < certificates.size(); ++i) {
-    TRY(Bytes authority, encoded(certificates[i]));
+    TRY(Bytes authority, certificate_to_der(certificates[i]));
     out.authorities_der.push_back(std::move(authority));
   }
-
-  const std::unique_ptr<PKCS8_PRIV_KEY_INFO, Pkcs8Delete> info(EVP_PKEY2PKCS8(key.get()));
-  unsigned char* bytes = nullptr;
-  const int size = info == nullptr ? -1 : i2d_PKCS8_PRIV_KEY_INFO(info.get(), &bytes);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the private key");
-  const auto key_bytes = static_cast<std::size_t>(size);
-  out.private_key_der = crypto::Secret::copy_of({bytes, key_bytes});
-  OPENSSL_clear_free(bytes, key_bytes);
+  TRY(out.private_key_der, key_to_der(key));
   if (const auto context = https_server_tls_context(out, true); !context) {
     return fail(Errc::tls_failed, certificate_file + ": " + context.error().context);
   }

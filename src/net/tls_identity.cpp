@@ -7,7 +7,6 @@
 #include <openssl/x509v3.h>
 
 #include <array>
-#include <cstring>
 
 #include "crypto/hash.h"
 #include "crypto/signing.h"
@@ -66,25 +65,21 @@ Result<KeyHandle> key_from_der(const crypto::Secret& der) {
   return key;
 }
 
-/// OpenSSL allocates the encoding outside locked memory, so it is wiped immediately.
-Result<crypto::Secret> key_to_der(const KeyHandle& key) {
-  const Pkcs8Handle info(EVP_PKEY2PKCS8(key.get()));
+template <typename T>
+Result<Bytes> to_der(int (*i2d)(const T*, unsigned char**), const T* object,
+                     const std::string& what) {
   unsigned char* encoded = nullptr;
-  const int size = info == nullptr ? -1 : i2d_PKCS8_PRIV_KEY_INFO(info.get(), &encoded);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the private key");
-  const auto size_bytes = static_cast<std::size_t>(size);
-  crypto::Secret out = crypto::Secret::copy_of({encoded, size_bytes});
-  OPENSSL_clear_free(encoded, size_bytes);
-  return out;
-}
-
-Result<Bytes> public_key_info(const KeyHandle& key) {
-  unsigned char* encoded = nullptr;
-  const int size = i2d_PUBKEY(key.get(), &encoded);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the public key");
+  const int size = i2d(object, &encoded);
+  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the " + what);
   Bytes out(encoded, encoded + size);
   OPENSSL_free(encoded);
   return out;
+}
+
+/// SHA-256 of the key's SubjectPublicKeyInfo.
+Result<Hash> key_pin(const KeyHandle& key) {
+  TRY(const Bytes info, to_der(i2d_PUBKEY, key.get(), "public key"));
+  return crypto::sha256(info);
 }
 
 Result<X509Handle> parse_certificate(BytesView der) {
@@ -98,15 +93,6 @@ Result<X509Handle> parse_certificate(BytesView der) {
   return out;
 }
 
-Result<Bytes> certificate_der(const X509Handle& certificate) {
-  unsigned char* encoded = nullptr;
-  const int size = i2d_X509(certificate.get(), &encoded);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the certificate");
-  Bytes out(encoded, encoded + size);
-  OPENSSL_free(encoded);
-  return out;
-}
-
 bool add_extension(X509* certificate, int nid, const char* value) {
   const ExtensionHandle extension(X509V3_EXT_conf_nid(nullptr, nullptr, nid, value));
   return extension != nullptr && X509_add_ext(certificate, extension.get(), -1) == 1;
@@ -115,8 +101,7 @@ bool add_extension(X509* certificate, int nid, const char* value) {
 /// A certificate without extensions and signature. Its serial number is derived from the public
 /// key, so that the certificate depends on the key alone.
 Result<X509Handle> begin_certificate(const KeyHandle& key, const std::string& common_name) {
-  TRY(const Bytes info, public_key_info(key));
-  const Hash digest = crypto::sha256(info);
+  TRY(const Hash digest, key_pin(key));
   std::uint64_t serial = read_big_endian(digest.view().first(8)) >> 1;
   if (serial == 0) serial = 1;
 
@@ -168,6 +153,22 @@ Result<void> add_host_names(X509* certificate, const std::vector<std::string>& h
 
 }  // namespace
 
+Result<Bytes> certificate_to_der(const X509Handle& certificate) {
+  return to_der(i2d_X509, certificate.get(), "certificate");
+}
+
+/// OpenSSL allocates the encoding outside locked memory, so it is wiped immediately.
+Result<crypto::Secret> key_to_der(const KeyHandle& key) {
+  const Pkcs8Handle info(EVP_PKEY2PKCS8(key.get()));
+  unsigned char* encoded = nullptr;
+  const int size = info == nullptr ? -1 : i2d_PKCS8_PRIV_KEY_INFO(info.get(), &encoded);
+  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the private key");
+  const auto size_bytes = static_cast<std::size_t>(size);
+  crypto::Secret out = crypto::Secret::copy_of({encoded, size_bytes});
+  OPENSSL_clear_free(encoded, size_bytes);
+  return out;
+}
+
 Result<TlsIdentity> mesh_identity(const crypto::Secret& seed) {
   TRY(const KeyHandle key, key_from_seed(seed));
   TRY(X509Handle certificate, begin_certificate(key, "baolian node"));
@@ -176,7 +177,7 @@ Result<TlsIdentity> mesh_identity(const crypto::Secret& seed) {
     return openssl_error(Errc::tls_failed, "cannot sign the mesh certificate");
   }
   TlsIdentity out;
-  TRY(out.certificate_der, certificate_der(certificate));
+  TRY(out.certificate_der, certificate_to_der(certificate));
   TRY(out.private_key_der, key_to_der(key));
   return out;
 }
@@ -200,8 +201,7 @@ Result<Hash> mesh_pin(const PublicKey& tls_key) {
   const KeyHandle key(EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr,
                                                   tls_key.bytes.data() + 1, PublicKey::kSize - 1));
   if (key == nullptr) return openssl_error(Errc::bad_public_key, "not an Ed25519 public key");
-  TRY(const Bytes info, public_key_info(key));
-  return crypto::sha256(info);
+  return key_pin(key);
 }
 
 Result<crypto::Secret> new_https_key() {
@@ -226,19 +226,16 @@ Result<TlsIdentity> https_identity(const crypto::Secret& key_der,
     return openssl_error(Errc::tls_failed, "cannot sign the HTTPS certificate");
   }
   TlsIdentity out;
-  TRY(out.certificate_der, certificate_der(certificate));
+  TRY(out.certificate_der, certificate_to_der(certificate));
   out.private_key_der = key_der.clone();
   return out;
 }
 
 Result<Hash> certificate_pin(BytesView der) {
   TRY(const X509Handle certificate, parse_certificate(der));
-  unsigned char* encoded = nullptr;
-  const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate.get()), &encoded);
-  if (size <= 0) return openssl_error(Errc::tls_failed, "cannot encode the public key");
-  const Hash pin = crypto::sha256({encoded, static_cast<std::size_t>(size)});
-  OPENSSL_free(encoded);
-  return pin;
+  TRY(const Bytes info,
+      to_der(i2d_X509_PUBKEY, X509_get_X509_PUBKEY(certificate.get()), "public key"));
+  return crypto::sha256(info);
 }
 
 Hash certificate_fingerprint(BytesView der) { return crypto::sha256(der); }
