@@ -2,13 +2,11 @@
 
 #include <fcntl.h>
 #include <sodium.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 #include <utility>
 
@@ -50,12 +48,9 @@ constexpr std::size_t kFileBytesMax =
     Keystore::kEntriesMax * (4 + kNameBytesMax + 4 + kSecretBytesMax);
 
 Result<void> check_name(std::string_view name) {
-  const auto allowed = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '/' || c == '_' || c == '.' ||
-           c == '-';
-  };
+  constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789/_.-";
   if (!name.empty() && name.size() <= kNameBytesMax &&
-      std::all_of(name.begin(), name.end(), allowed)) {
+      name.find_first_not_of(kAllowed) == std::string_view::npos) {
     return ok();
   }
   return fail(Errc::bad_argument, "a keystore name is not 1..128 characters of a-z 0-9 / _ . -");
@@ -108,40 +103,17 @@ Result<KeystoreHeader> read_header(BytesView file) {
 }
 
 // The entries have the codec's format: a list of {text name, bytes secret}, strictly ascending by
-// name. The code below reads and writes them without the codec, because the codec's buffers are
-// ordinary memory and would leave copies of the secrets there.
-
-class SecretWriter {
- public:
-  explicit SecretWriter(Secret& out) : rest_(out.mutable_view()) {}
-  ~SecretWriter() { ASSERT(rest_.empty()); }
-
-  void length(std::size_t size) {
-    std::array<std::uint8_t, 4> raw{};
-    for (std::size_t i = 0; i < raw.size(); ++i)
-      raw[i] = static_cast<std::uint8_t>(size >> (8 * i));
-    bytes(raw);
-  }
-  void bytes(BytesView more) {
-    ASSERT(more.size() <= rest_.size());
-    std::copy(more.begin(), more.end(), rest_.begin());
-    rest_ = rest_.subspan(more.size());
-  }
-
- private:
-  std::span<std::uint8_t> rest_;
-};
+// name. The code below reads and writes them in place, because the buffers of encode() and
+// decode() are ordinary memory and would leave copies of the secrets there.
 
 class SecretReader {
  public:
   explicit SecretReader(BytesView in) : rest_(in) {}
 
   bool at_end() const { return rest_.empty(); }
-  Result<std::size_t> length() {
+  Result<std::uint32_t> length() {
     TRY(const BytesView raw, take(4));
-    std::size_t size = 0;
-    for (std::size_t i = raw.size(); i-- > 0;) size = size << 8 | raw[i];
-    return size;
+    return decode<std::uint32_t>(raw);
   }
   Result<BytesView> bytes() {
     TRY(const std::size_t size, length());
@@ -163,14 +135,15 @@ Secret encode_entries(const std::vector<Keystore::Entry>& entries) {
   std::size_t size_bytes = 4;
   for (const auto& entry : entries) size_bytes += 8 + entry.name.size() + entry.secret.size();
   Secret out(size_bytes);
-  SecretWriter writer(out);
+  ByteWriter writer(out.mutable_view().data());
   writer.length(entries.size());
   for (const auto& entry : entries) {
     writer.length(entry.name.size());
-    writer.bytes(as_bytes(entry.name));
+    writer.raw(as_bytes(entry.name));
     writer.length(entry.secret.size());
-    writer.bytes(entry.secret.view());
+    writer.raw(entry.secret.view());
   }
+  ASSERT(writer.at() == out.view().data() + out.size());
   return out;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/codec.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "crypto/secret.h"
@@ -41,8 +42,15 @@ bool is_canonical(const Scalar& scalar) {
 /// different versions of libsodium could disagree about the validity of a transaction.
 bool has_unused_bit(const GroupElement& a) { return (a.bytes[31] & 0x80) != 0; }
 
-Error bad_element() {
-  return fail(Errc::bad_group_element, "32 bytes are no canonical ristretto255 element");
+Result<GroupElement> combine(int (*operation)(std::uint8_t*, const std::uint8_t*,
+                                              const std::uint8_t*),
+                             const GroupElement& a, const GroupElement& b) {
+  GroupElement out;
+  if (has_unused_bit(a) || has_unused_bit(b) ||
+      operation(out.bytes.data(), a.bytes.data(), b.bytes.data()) != 0) {
+    return fail(Errc::bad_group_element, "32 bytes are no canonical ristretto255 element");
+  }
+  return out;
 }
 
 }  // namespace
@@ -69,9 +77,7 @@ Result<GroupElement> pedersen_commit(std::uint64_t v, const Scalar& r) {
                                         pedersen_h().bytes.data()) == 0);
   if (v == 0) return blinded;
   Scalar amount;
-  for (std::size_t i = 0; i < sizeof v; ++i) {
-    amount.bytes[i] = static_cast<std::uint8_t>(v >> (8 * i));
-  }
+  ByteWriter(amount.bytes.data()).integer(v);
   GroupElement value;
   ASSERT(crypto_scalarmult_ristretto255_base(value.bytes.data(), amount.bytes.data()) == 0);
   wipe(amount.bytes);
@@ -79,21 +85,11 @@ Result<GroupElement> pedersen_commit(std::uint64_t v, const Scalar& r) {
 }
 
 Result<GroupElement> add(const GroupElement& a, const GroupElement& b) {
-  GroupElement out;
-  if (has_unused_bit(a) || has_unused_bit(b) ||
-      crypto_core_ristretto255_add(out.bytes.data(), a.bytes.data(), b.bytes.data()) != 0) {
-    return bad_element();
-  }
-  return out;
+  return combine(crypto_core_ristretto255_add, a, b);
 }
 
 Result<GroupElement> subtract(const GroupElement& a, const GroupElement& b) {
-  GroupElement out;
-  if (has_unused_bit(a) || has_unused_bit(b) ||
-      crypto_core_ristretto255_sub(out.bytes.data(), a.bytes.data(), b.bytes.data()) != 0) {
-    return bad_element();
-  }
-  return out;
+  return combine(crypto_core_ristretto255_sub, a, b);
 }
 
 bool is_group_element(const GroupElement& a) {

@@ -2,6 +2,7 @@
 
 #include <sodium.h>
 
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 
@@ -20,6 +21,12 @@ void initialize() {
 void fill_random(std::span<std::uint8_t> out) {
   initialize();
   randombytes_buf(out.data(), out.size());
+}
+
+std::uint64_t random_number() {
+  std::array<std::uint8_t, sizeof(std::uint64_t)> bytes{};
+  fill_random(bytes);
+  return first_bytes(bytes);
 }
 
 }  // namespace baolian::crypto

@@ -13,6 +13,7 @@ namespace baolian::crypto {
 void initialize();
 
 void fill_random(std::span<std::uint8_t> out);
+std::uint64_t random_number();
 
 /// A random value of a fixed-size type: `random_id<RecordId>()`.
 template <typename Id>

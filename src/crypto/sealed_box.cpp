@@ -41,10 +41,9 @@ Result<Secret> open_sealed(const EncryptionKeyPair& key, BytesView box) {
 
 Result<Secret> open_sealed(const EncryptionKeyRing& keys, BytesView box) {
   Result<Secret> opened = open_sealed(keys.present, box);
+  if (opened) return opened;
   for (const EncryptionKeyPair& old : keys.replaced) {
-    if (opened) break;
-    Result<Secret> again = open_sealed(old, box);
-    if (again) opened = std::move(again);
+    if (auto again = open_sealed(old, box)) return again;
   }
   return opened;
 }

@@ -101,16 +101,14 @@ class ToyVerifier final : public Verifier {
 
 SignedBytes signed_bytes(ObjectType type, const ChainId& chain, Epoch epoch,
                          const Hash& body_hash) {
-  ASSERT(is_enum_value<ObjectType>(static_cast<std::uint64_t>(type)));
   SignedBytes out{};
-  auto at = std::copy(kSignaturePrefix.begin(), kSignaturePrefix.end(), out.begin());
-  *at++ = static_cast<std::uint8_t>(type);
-  at = std::copy(chain.bytes.begin(), chain.bytes.end(), at);
-  for (int shift = 0; shift < 64; shift += 8) {
-    *at++ = static_cast<std::uint8_t>(epoch.value >> shift);
-  }
-  at = std::copy(body_hash.bytes.begin(), body_hash.bytes.end(), at);
-  ASSERT(at == out.end());
+  ByteWriter writer(out.data());
+  writer.raw(as_bytes(kSignaturePrefix));
+  writer.value(type);
+  writer.value(chain);
+  writer.value(epoch);
+  writer.value(body_hash);
+  ASSERT(writer.at() == out.data() + out.size());
   return out;
 }
 
