@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "fhir/strict_object.h"
+#include "input/json_parts.h"
 #include "ledger/field_limits.h"
 
 namespace baolian::input {
@@ -15,10 +16,19 @@ using contracts::MapTarget;
 using contracts::SystemVersion;
 using Json = nlohmann::ordered_json;
 
-Result<SystemVersion> read_system(fhir::StrictObject object) {
+Result<SystemVersion> read_system(fhir::StrictObject& map, std::string_view key) {
+  TRY(fhir::StrictObject object, map.object(key));
   SystemVersion out;
   TRY(out.system, object.code("system"));
   TRY(out.version, object.text("version"));
+  TRY(object.finish());
+  return out;
+}
+
+Result<MapTarget> read_target(fhir::StrictObject& object) {
+  MapTarget out;
+  TRY(out.code, object.code("code"));
+  TRY(out.name, object.text("name"));
   TRY(object.finish());
   return out;
 }
@@ -27,14 +37,7 @@ Result<MapEntry> read_entry(fhir::StrictObject& object) {
   MapEntry out;
   TRY(out.source, object.code("source"));
   TRY(out.relation, object.choice<contracts::Relation>("relation"));
-  TRY(std::vector<fhir::StrictObject> targets, object.objects("targets"));
-  for (fhir::StrictObject& one : targets) {
-    MapTarget target;
-    TRY(target.code, one.code("code"));
-    TRY(target.name, one.text("name"));
-    TRY(one.finish());
-    out.targets.push_back(std::move(target));
-  }
+  TRY(out.targets, read_list(object, "targets", read_target));
   std::sort(out.targets.begin(), out.targets.end());
   TRY(object.finish());
   return out;
@@ -50,20 +53,11 @@ Result<CodeMap> read_code_map_json(std::string_view text) {
   fhir::JsonNode node;
   TRY(fhir::StrictObject object, fhir::parse_strict(text, kCodeMapBytesMax, node));
   CodeMap out;
-  TRY(fhir::StrictObject name, object.object("name"));
-  TRY(out.name.zh, name.text("zh"));
-  TRY(out.name.en, name.text("en"));
-  TRY(name.finish());
-  TRY(fhir::StrictObject source, object.object("source"));
-  TRY(out.source, read_system(std::move(source)));
-  TRY(fhir::StrictObject target, object.object("target"));
-  TRY(out.target, read_system(std::move(target)));
+  TRY(out.name, read_name(object));
+  TRY(out.source, read_system(object, "source"));
+  TRY(out.target, read_system(object, "target"));
   TRY(out.provenance, object.text("provenance"));
-  TRY(std::vector<fhir::StrictObject> entries, object.objects("entries"));
-  for (fhir::StrictObject& one : entries) {
-    TRY(MapEntry entry, read_entry(one));
-    out.entries.push_back(std::move(entry));
-  }
+  TRY(out.entries, read_list(object, "entries", read_entry));
   TRY(object.finish());
   std::sort(out.entries.begin(), out.entries.end());
   // This check comes first, because its errors name the entry.

@@ -9,6 +9,7 @@
 #include "fhir/dates.h"
 #include "fhir/money.h"
 #include "fhir/strict_object.h"
+#include "input/json_parts.h"
 #include "ledger/field_limits.h"
 
 namespace baolian::input {
@@ -24,14 +25,6 @@ using contracts::Tier;
 using Json = nlohmann::ordered_json;
 
 // ---------------------------------------------------------------- reading
-
-Result<BothLanguages> read_name(fhir::StrictObject object) {
-  BothLanguages out;
-  TRY(out.zh, object.text("zh"));
-  TRY(out.en, object.text("en"));
-  TRY(object.finish());
-  return out;
-}
 
 /// The chain also accepts a range that has codes only as an earlier engine compared them. Such an
 /// exclusion would exclude nothing.
@@ -51,52 +44,44 @@ Result<void> check_has_codes(const CodeRange& range, const std::string& place) {
               place + ": the code range " + range.first + " to " + range.last + " is empty");
 }
 
-Result<std::vector<CodeRange>> read_ranges(fhir::StrictObject& object, std::string_view key) {
-  TRY(std::vector<fhir::StrictObject> list, object.objects(key));
-  std::vector<CodeRange> out;
-  for (fhir::StrictObject& one : list) {
-    CodeRange range;
-    TRY(range.system, one.code("system"));
-    TRY(range.first, one.code("first"));
-    TRY(range.last, one.code("last"));
-    TRY(one.finish());
-    TRY(check_has_codes(range, one.place("first")));
-    out.push_back(std::move(range));
-  }
+Result<CodeRange> read_range(fhir::StrictObject& object) {
+  CodeRange out;
+  TRY(out.system, object.code("system"));
+  TRY(out.first, object.code("first"));
+  TRY(out.last, object.code("last"));
+  TRY(object.finish());
+  TRY(check_has_codes(out, object.place("first")));
+  return out;
+}
+
+Result<Tier> read_tier(fhir::StrictObject& object, unsigned minor_digits) {
+  Tier out;
+  TRY(out.above, object.amount("above", minor_digits));
+  TRY(out.ratio, object.ratio("ratio"));
+  TRY(object.finish());
   return out;
 }
 
 Result<DeductibleGroup> read_group(fhir::StrictObject& object, unsigned minor_digits) {
   DeductibleGroup out;
-  TRY(const std::uint64_t id, object.whole("id", UINT16_MAX));
-  out.id = static_cast<std::uint16_t>(id);
+  TRY(out.id, read_u16(object, "id"));
   TRY(out.amount, object.amount("amount", minor_digits));
   TRY(out.scope, object.choice<contracts::DeductibleScope>("scope"));
-  TRY(std::vector<fhir::StrictObject> tiers, object.objects("tiers"));
-  for (fhir::StrictObject& one : tiers) {
-    Tier tier;
-    TRY(tier.above, one.amount("above", minor_digits));
-    TRY(tier.ratio, one.ratio("ratio"));
-    TRY(one.finish());
-    out.tiers.push_back(tier);
-  }
+  TRY(out.tiers, read_list(object, "tiers", read_tier, minor_digits));
   TRY(object.finish());
   return out;
 }
 
 Result<Liability> read_liability(fhir::StrictObject& object, unsigned minor_digits) {
   Liability out;
-  TRY(const std::uint64_t id, object.whole("id", UINT16_MAX));
-  out.id = static_cast<std::uint16_t>(id);
-  TRY(fhir::StrictObject name, object.object("name"));
-  TRY(out.name, read_name(std::move(name)));
+  TRY(out.id, read_u16(object, "id"));
+  TRY(out.name, read_name(object));
   TRY(out.decider, object.choice<contracts::Decider>("decider"));
   TRY(out.base, object.choice<contracts::ExpenseBase>("base"));
-  TRY(const std::uint64_t group, object.whole("group", UINT16_MAX));
-  out.group = static_cast<std::uint16_t>(group);
+  TRY(out.group, read_u16(object, "group"));
   TRY(out.limit, object.amount("limit", minor_digits));
-  TRY(out.covered, read_ranges(object, "covered"));
-  TRY(out.not_covered, read_ranges(object, "not_covered"));
+  TRY(out.covered, read_list(object, "covered", read_range));
+  TRY(out.not_covered, read_list(object, "not_covered", read_range));
   TRY(object.finish());
   return out;
 }
@@ -115,23 +100,17 @@ Result<std::vector<contracts::PremiumSource>> read_premium_sources(fhir::StrictO
   return out;
 }
 
-Result<std::vector<Provenance>> read_provenance(fhir::StrictObject& object) {
-  TRY(std::vector<fhir::StrictObject> list, object.objects("provenance"));
-  std::vector<Provenance> out;
-  for (fhir::StrictObject& one : list) {
-    Provenance provenance;
-    TRY(provenance.path, one.text("path"));
-    TRY(provenance.kind, one.choice<contracts::ProvenanceKind>("kind"));
-    TRY(provenance.source, one.text("source"));
-    TRY(one.finish());
-    out.push_back(std::move(provenance));
-  }
+Result<Provenance> read_provenance(fhir::StrictObject& object) {
+  Provenance out;
+  TRY(out.path, object.text("path"));
+  TRY(out.kind, object.choice<contracts::ProvenanceKind>("kind"));
+  TRY(out.source, object.text("source"));
+  TRY(object.finish());
   return out;
 }
 
 Result<void> read_frame(fhir::StrictObject& object, Product& out) {
-  TRY(fhir::StrictObject name, object.object("name"));
-  TRY(out.name, read_name(std::move(name)));
+  TRY(out.name, read_name(object));
   TRY(out.currency, object.text("currency"));
   if (!fhir::is_currency_code(out.currency)) {
     return fail(Errc::bad_argument, "currency must be three capital letters (ISO 4217)");
@@ -148,13 +127,11 @@ Result<void> read_frame(fhir::StrictObject& object, Product& out) {
   out.minor_digits = static_cast<std::uint8_t>(digits);
   TRY(out.cover_basis, object.choice<contracts::CoverBasis>("cover_basis"));
   TRY(out.authorization, object.choice<contracts::ClaimAuthorization>("authorization"));
-  TRY(const std::uint64_t rank, object.whole("payer_rank", UINT16_MAX));
-  out.payer_rank = static_cast<std::uint16_t>(rank);
+  TRY(out.payer_rank, read_u16(object, "payer_rank"));
   TRY(out.premium_sources, read_premium_sources(object));
   TRY(out.from_day, object.date("from"));
   TRY(out.to_day, object.date("to"));
-  TRY(const std::uint64_t waiting, object.whole("waiting_days", UINT16_MAX));
-  out.waiting_days = static_cast<std::uint16_t>(waiting);
+  TRY(out.waiting_days, read_u16(object, "waiting_days"));
   TRY(out.rounding, object.choice<contracts::Rounding>("rounding"));
   TRY(out.total_limit, object.amount("total_limit", out.minor_digits));
   if (object.has("person_above")) {
@@ -302,18 +279,11 @@ Result<Product> read_product_json(std::string_view text) {
   TRY(fhir::StrictObject object, fhir::parse_strict(text, kProductBytesMax, node));
   Product out;
   TRY(read_frame(object, out));
-  TRY(std::vector<fhir::StrictObject> groups, object.objects("groups"));
-  for (fhir::StrictObject& one : groups) {
-    TRY(DeductibleGroup group, read_group(one, out.minor_digits));
-    out.groups.push_back(std::move(group));
-  }
-  TRY(std::vector<fhir::StrictObject> liabilities, object.objects("liabilities"));
-  for (fhir::StrictObject& one : liabilities) {
-    TRY(Liability liability, read_liability(one, out.minor_digits));
-    out.liabilities.push_back(std::move(liability));
-  }
-  TRY(out.excluded_diagnoses, read_ranges(object, "excluded_diagnoses"));
-  TRY(out.provenance, read_provenance(object));
+  const unsigned digits = out.minor_digits;
+  TRY(out.groups, read_list(object, "groups", read_group, digits));
+  TRY(out.liabilities, read_list(object, "liabilities", read_liability, digits));
+  TRY(out.excluded_diagnoses, read_list(object, "excluded_diagnoses", read_range));
+  TRY(out.provenance, read_list(object, "provenance", read_provenance));
   TRY(object.finish());
   // This check comes first, because its errors refer to the file. check_field_limits() refers to
   // the canonical form.

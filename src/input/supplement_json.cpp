@@ -6,6 +6,7 @@
 #include "fhir/dates.h"
 #include "fhir/payload.h"
 #include "fhir/strict_object.h"
+#include "input/json_parts.h"
 #include "ledger/field_limits.h"
 
 namespace baolian::input {
@@ -19,8 +20,7 @@ using Json = nlohmann::ordered_json;
 
 Result<ItemClass> read_item_class(fhir::StrictObject& object) {
   ItemClass out;
-  TRY(const std::uint64_t index, object.whole("item", UINT16_MAX));
-  out.item = static_cast<std::uint16_t>(index);
+  TRY(out.item, read_u16(object, "item"));
   TRY(out.catalogue_class, object.choice<CatalogueClass>("class"));
   TRY(object.finish());
   if (out.catalogue_class == CatalogueClass::unknown) {
@@ -31,19 +31,16 @@ Result<ItemClass> read_item_class(fhir::StrictObject& object) {
 
 Result<Item> read_line(fhir::StrictObject& object, unsigned minor_digits) {
   Item out;
-  TRY(const std::uint64_t invoice, object.whole("invoice", UINT16_MAX));
-  out.invoice = static_cast<std::uint16_t>(invoice);
+  TRY(out.invoice, read_u16(object, "invoice"));
   TRY(out.name, object.text("name"));
   TRY(out.code, object.code("code"));
-  TRY(const std::uint64_t amount, object.amount("amount", minor_digits));
-  out.amount = amount;
+  TRY(out.amount, object.amount("amount", minor_digits));
   TRY(out.catalogue_class, object.choice<CatalogueClass>("class"));
   if (object.has("system")) {
     TRY(out.system, object.code("system"));
   }
   if (object.has("day")) {
-    TRY(const std::uint32_t day, object.date("day"));
-    out.day = day;
+    TRY(out.day, object.date("day"));
   }
   TRY(object.finish());
   return out;
@@ -56,18 +53,10 @@ Result<BillSupplement> read_supplement_json(std::string_view text, unsigned mino
   TRY(fhir::StrictObject object, fhir::parse_strict(text, kSupplementBytesMax, node));
   BillSupplement out;
   if (object.has("items")) {
-    TRY(std::vector<fhir::StrictObject> items, object.objects("items"));
-    for (fhir::StrictObject& one : items) {
-      TRY(const ItemClass item, read_item_class(one));
-      out.item_classes.push_back(item);
-    }
+    TRY(out.item_classes, read_list(object, "items", read_item_class));
   }
   if (object.has("lines")) {
-    TRY(std::vector<fhir::StrictObject> lines, object.objects("lines"));
-    for (fhir::StrictObject& one : lines) {
-      TRY(Item line, read_line(one, minor_digits));
-      out.items.push_back(std::move(line));
-    }
+    TRY(out.items, read_list(object, "lines", read_line, minor_digits));
   }
   if (object.has("note")) {
     TRY(out.note, object.text("note"));
