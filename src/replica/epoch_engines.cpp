@@ -241,10 +241,8 @@ Result<void> EpochEngines::begin(EpochStart next) {
   const crypto::EpochRecord epoch = next.epoch;
   const crypto::ExecVote last = next.certificate.vote;
   Beginning beginning{{}, last.height, last.header_hash};
-  if (later_.empty()) {
-    opening_ = opening_of(next);
-    beginning.epoch_log.start = std::move(next);
-  } else if (later_.front().epoch() > epoch.epoch) {
+  if (later_.empty()) opening_ = opening_of(next);
+  if (later_.empty() || later_.front().epoch() > epoch.epoch) {
     beginning.epoch_log.start = std::move(next);
   } else {
     beginning.epoch_log = std::move(later_.front());

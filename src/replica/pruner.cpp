@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "contracts/execute.h"
+#include "core/clock.h"
 #include "core/thread_name.h"
 #include "ledger/audit/archive_check.h"
 #include "ledger/chain/archive_write.h"
@@ -14,14 +15,7 @@
 namespace baolian::node {
 namespace {
 
-using Steady = std::chrono::steady_clock;
-
 constexpr int kNiceness = 10;  // consensus and execution have priority
-
-std::uint64_t ms_since(Steady::time_point start) {
-  return static_cast<std::uint64_t>(
-      std::chrono::duration_cast<std::chrono::milliseconds>(Steady::now() - start).count());
-}
 
 }  // namespace
 
@@ -85,17 +79,14 @@ Result<ledger::ArchiveFile> Pruner::check(const ledger::HeightSpan& span) const 
 Result<std::optional<Pruner::Done>> Pruner::prune_next() {
   const auto span = due();
   if (!span) return std::optional<Done>{};
-  Done done{.span = *span, .hash = {}};
-  auto start = Steady::now();
+  const Stopwatch archiving;
   TRY(ledger::write_archive(ports_.chain, *ports_.archive, *span));
   TRY(const ledger::ArchiveFile file, check(*span));
-  done.hash = file.hash();
-  done.size_bytes = file.size_bytes();
-  done.archive_ms = ms_since(start);
-  start = Steady::now();
+  Done done{*span, file.hash(), file.size_bytes(), archiving.ms()};
+  const Stopwatch reclaiming;
   ports_.prune(span->last);
   ports_.reclaim(cancelled_);
-  done.reclaim_ms = ms_since(start);
+  done.reclaim_ms = reclaiming.ms();
   return std::optional(done);
 }
 

@@ -1,10 +1,8 @@
 #include "replica/replica.h"
 
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <chrono>
-#include <cstring>
 #include <future>
 #include <thread>
 
@@ -54,7 +52,7 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   std::optional<EpochEngines> engines;    // until start()
   std::unique_ptr<ReplicaDriver> driver;  // core thread
   std::vector<std::function<void(Height)>> listeners;
-  Steady::time_point started_at = Steady::now();
+  Stopwatch uptime;
 
   // The core thread's inbox.
   Mutex inbox_mutex;
@@ -81,14 +79,9 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   Result<void> open_chain();
   void number_nodes();
   std::vector<contracts::NodeState> known_nodes() const;
-  std::vector<NetworkNode> list_nodes();
   void update_nodes();
   Result<void> open_snapshots();
-  Tick now() const {
-    const auto since = Steady::now() - started_at;
-    return Tick{static_cast<std::uint64_t>(
-        std::chrono::duration_cast<std::chrono::milliseconds>(since).count())};
-  }
+  Tick now() const { return Tick{uptime.ms()}; }
   /// The epoch of the next block.
   const crypto::EpochRecord& epoch() const { return chain->epoch_at(chain->height().next()); }
   bool is_validator() const {
@@ -134,14 +127,14 @@ void Replica::State::number_nodes() {
   }
   // The vote that admitted this key may be in a block that this node does not have yet.
   const PublicKey& key = config.signer->public_key();
-  if (std::find(numbered.begin(), numbered.end(), key) == numbered.end()) numbered.push_back(key);
-  self =
-      static_cast<ReplicaId>(std::find(numbered.begin(), numbered.end(), key) - numbered.begin());
-  list_nodes();
+  self = static_cast<ReplicaId>(std::ranges::find(numbered, key) - numbered.begin());
+  if (self == numbered.size()) numbered.push_back(key);
+  update_nodes();
 }
 
-/// Lists the known nodes with their numbers. A new node gets the next free number.
-std::vector<NetworkNode> Replica::State::list_nodes() {
+/// Lists the known nodes with their numbers and tells the listener. A new node gets the next free
+/// number.
+void Replica::State::update_nodes() {
   const auto& validators = epoch().validators;
   std::vector<NetworkNode> list;
   for (contracts::NodeState& one : known_nodes()) {
@@ -158,13 +151,10 @@ std::vector<NetworkNode> Replica::State::list_nodes() {
     list.push_back({id, one.institution, std::move(one.node), votes});
   }
   std::sort(list.begin(), list.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
-  const MutexLock hold(nodes_mutex);
-  nodes = list;
-  return list;
-}
-
-void Replica::State::update_nodes() {
-  const std::vector<NetworkNode> list = list_nodes();
+  {
+    const MutexLock hold(nodes_mutex);
+    nodes = list;
+  }
   if (nodes_listener) nodes_listener(list);
 }
 
@@ -202,9 +192,7 @@ Result<void> Replica::State::recover() {
   engine_config.verifier = config.verifier;
   // Raft's election timeouts depend on the seed. With equal seeds two candidates would time out
   // together and split every vote.
-  std::array<std::uint8_t, sizeof engine_config.seed> seed{};
-  crypto::fill_random(seed);
-  std::memcpy(&engine_config.seed, seed.data(), seed.size());
+  engine_config.seed = crypto::random_number();
   config.driver.batch.weight_max =
       contracts::parameter(epoch(), contracts::ParameterId::block_weight_max);
   TRY(has_ended_votes, node::has_ended_votes(config.directory, own, epoch().epoch));

@@ -148,11 +148,8 @@ void ReplicaDriver::forget_wanted(const Hash& digest) {
   ASSERT(at != wanted_.end());
   for (const TxHash& hash : at->second.transactions) {
     const auto [begin, end] = wanted_by_.equal_range(hash);
-    for (auto one = begin; one != end; ++one) {
-      if (one->second != digest) continue;
-      wanted_by_.erase(one);
-      break;
-    }
+    const auto one = std::find_if(begin, end, [&](const auto& by) { return by.second == digest; });
+    if (one != end) wanted_by_.erase(one);
   }
   wanted_.erase(at);
 }

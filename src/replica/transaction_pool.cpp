@@ -49,8 +49,9 @@ bool TransactionPool::has_room_for(Origin origin, const PoolLoad& load) const {
   return own.fits(own_bound());
 }
 
-void TransactionPool::make_proposable(const Entry& entry, const TxHash& hash) {
-  proposable_[entry.origin].emplace(entry.arrival, hash);
+void TransactionPool::make_proposable(Entry& entry) {
+  entry.in_slot = false;
+  proposable_[entry.origin].emplace(entry.arrival, entry.transaction.hash());
   proposable_load_ += PoolLoad::of(entry.transaction);
   proposable_weight_ += entry.transaction.weight();
 }
@@ -59,18 +60,15 @@ TransactionPool::Entry& TransactionPool::insert(CheckedTransaction transaction, 
                                                 Tick now, Tick request_clock) {
   const TxHash hash = transaction.hash();
   const std::uint64_t arrival = next_arrival_++;
-  const Tick push_at{now.value + limits_.push_again_ms};
   auto [at, inserted] = entries_.emplace(hash, Entry{.transaction = std::move(transaction),
                                                      .origin = origin,
                                                      .arrival = arrival,
                                                      .arrived_at = now,
-                                                     .request_clock = request_clock,
-                                                     .push_after_ms = limits_.push_again_ms,
-                                                     .push_at = push_at});
+                                                     .request_clock = request_clock});
   ASSERT(inserted);
   open_.emplace(arrival, hash);
-  pushes_.emplace(std::pair(push_at.value, arrival), hash);
-  make_proposable(at->second, hash);
+  schedule_push(at->second, now, limits_.push_again_ms);
+  make_proposable(at->second);
   return at->second;
 }
 
@@ -117,10 +115,7 @@ bool TransactionPool::adopt(const TxHash& hash, Origin origin) {
   entry.origin = origin;
   entry.counted = true;
   admitted_.add(origin, load);
-  if (was_proposable) {
-    entry.in_slot = false;
-    make_proposable(entry, hash);
-  }
+  if (was_proposable) make_proposable(entry);
   return true;
 }
 
@@ -162,9 +157,7 @@ void TransactionPool::mark_committed(const TxHash& hash) {
 void TransactionPool::release_slots() {
   for (const auto& [arrival, hash] : open_) {
     Entry& entry = entries_.at(hash);
-    if (!entry.in_slot) continue;
-    entry.in_slot = false;
-    make_proposable(entry, hash);
+    if (entry.in_slot) make_proposable(entry);
   }
 }
 
@@ -279,13 +272,16 @@ std::optional<Tick> TransactionPool::oldest_request() const {
   return entries_.at(open_.begin()->second).request_clock;
 }
 
+void TransactionPool::schedule_push(Entry& entry, Tick now, std::uint64_t after_ms) {
+  entry.push_after_ms = after_ms;
+  entry.push_at = now + after_ms;
+  pushes_.emplace(std::pair(entry.push_at.value, entry.arrival), entry.transaction.hash());
+}
+
 void TransactionPool::restart_pushes(Tick now) {
   pushes_.clear();
   for (const auto& [arrival, hash] : open_) {
-    Entry& entry = entries_.at(hash);
-    entry.push_after_ms = limits_.push_again_ms;
-    entry.push_at = Tick{now.value + limits_.push_again_ms};
-    pushes_.emplace(std::pair(entry.push_at.value, arrival), hash);
+    schedule_push(entries_.at(hash), now, limits_.push_again_ms);
   }
 }
 
@@ -293,14 +289,11 @@ std::vector<SharedBytes> TransactionPool::take_due_pushes(Tick now, std::size_t 
   std::vector<SharedBytes> out;
   std::size_t bytes = 0;
   while (!pushes_.empty() && pushes_.begin()->first.first <= now.value) {
-    const TxHash hash = pushes_.begin()->second;
-    Entry& entry = entries_.at(hash);
+    Entry& entry = entries_.at(pushes_.begin()->second);
     bytes += entry.transaction.bytes()->size();
     if (!out.empty() && bytes > bytes_max) break;
     pushes_.erase(pushes_.begin());
-    entry.push_after_ms = std::min(entry.push_after_ms * 2, limits_.push_again_max_ms);
-    entry.push_at = Tick{now.value + entry.push_after_ms};
-    pushes_.emplace(std::pair(entry.push_at.value, entry.arrival), hash);
+    schedule_push(entry, now, std::min(entry.push_after_ms * 2, limits_.push_again_max_ms));
     out.push_back(entry.transaction.bytes());
   }
   return out;

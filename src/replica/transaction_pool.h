@@ -162,10 +162,11 @@ class TransactionPool {
     bool pinned = false;  ///< came with a batch; does not count against the limits
     Height pinned_for{};  ///< last height whose batch lists it
     std::uint64_t push_after_ms = 0;
-    Tick push_at;
+    Tick push_at{};
   };
   Entry& insert(CheckedTransaction transaction, Origin origin, Tick now, Tick request_clock);
-  void make_proposable(const Entry& entry, const TxHash& hash);
+  void make_proposable(Entry& entry);
+  void schedule_push(Entry& entry, Tick now, std::uint64_t after_ms);
   void leave_queue(Entry& entry);
   void erase(const TxHash& hash);
 

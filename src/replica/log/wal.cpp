@@ -126,9 +126,9 @@ struct LogFile::State {
   std::vector<PersistId> waiting;  ///< durable with the next sync
   std::thread thread;
 
+  void enqueue(Item item);
   void open_segment(std::size_t content_bytes);
   void put(const LogRecord& record);
-  void write_buffer();
   void sync();
   void carry_out(AppendItem item);
   void carry_out(const LogRecord& snapshot);
@@ -147,8 +147,7 @@ void LogFile::State::open_segment(std::size_t content_bytes) {
   ASSERT(buffer.empty());
   Segment next;
   next.number = segments.empty() ? 1 : segments.back().number + 1;
-  FixedBytes<struct SegmentIdTag, 8> id = crypto::random_id<FixedBytes<struct SegmentIdTag, 8>>();
-  std::memcpy(&next.id, id.bytes.data(), sizeof next.id);
+  next.id = crypto::random_number();
   next.path = config.directory + "/" + segment_name(next.number, next.id);
   file_bytes = std::max(config.segment_bytes, content_bytes);
   file = create_zeros(temporary_name(next.path), file_bytes);
@@ -161,7 +160,6 @@ void LogFile::State::open_segment(std::size_t content_bytes) {
 void LogFile::State::put(const LogRecord& record) {
   const std::size_t size = framed_size_bytes(record.body->size());
   if (segments.empty() || offset + buffer.size() + size > file_bytes) {
-    write_buffer();
     // Records in the full segment must reach the disk before those in the next one.
     if (!segments.empty()) sync();
     open_segment(size);
@@ -169,14 +167,11 @@ void LogFile::State::put(const LogRecord& record) {
   append_frame(buffer, {++last_seq, segments.back().id, synced_upto}, record);
 }
 
-void LogFile::State::write_buffer() {
-  if (buffer.empty()) return;
-  write_at(file.value(), buffer, offset, segments.back().path);
+/// Writes the buffer and makes all records durable.
+void LogFile::State::sync() {
+  if (!buffer.empty()) write_at(file.value(), buffer, offset, segments.back().path);
   offset += buffer.size();
   buffer.clear();
-}
-
-void LogFile::State::sync() {
   if (!segments.empty() && ::fdatasync(file.value()) != 0) {
     die("fdatasync of", segments.back().path);
   }
@@ -190,7 +185,6 @@ void LogFile::State::carry_out(AppendItem item) {
 }
 
 void LogFile::State::carry_out(const LogRecord& snapshot) {
-  write_buffer();
   sync();
   const LogRecord run = boot_record();
   const std::size_t run_at = framed_size_bytes(snapshot.body->size());
@@ -235,7 +229,6 @@ void LogFile::State::run() {
     for (Item& item : work) {
       std::visit([this](auto&& one) { carry_out(std::move(one)); }, std::move(item));
     }
-    write_buffer();
     sync();
     for (const PersistId id : waiting) config.on_durable(id);
     waiting.clear();
@@ -258,13 +251,10 @@ Result<void> LogFile::State::replay(Replayed& replayed) {
   std::vector<SegmentImage> images;
   // A gap in the segment numbers alone is no error: after a crash, removed files may reappear in
   // any order. scan_log finds a gap in the records.
-  for (std::size_t i = 0; i < segments.size(); ++i) {
-    TRY(auto content, files::read_zero_padded(segments[i].path));
-    contents.push_back(std::move(content));
-  }
-  for (std::size_t i = 0; i < segments.size(); ++i) {
-    images.push_back(
-        {segments[i].number, segments[i].id, contents[i].bytes(), contents[i].zeros_from()});
+  for (const Segment& segment : segments) {
+    TRY(auto content, files::read_zero_padded(segment.path));
+    images.push_back({segment.number, segment.id, content.bytes(), content.zeros_from()});
+    contents.push_back(std::move(content));  // the bytes stay in their place
   }
   TRY(LogScan scan, scan_log(images));
   last_seq = synced_upto = scan.last_seq;
@@ -327,12 +317,10 @@ Result<void> LogFile::State::begin_run(Replayed& replayed) {
       return fail(Errc::log_corrupt,
                   "the consensus log has records but no BOOT; do not vote with this log");
     }
-    const auto id = crypto::random_id<FixedBytes<struct IncarnationTag, 8>>();
-    std::memcpy(&boot.incarnation, id.bytes.data(), sizeof boot.incarnation);
+    boot.incarnation = crypto::random_number();
   }
   ++boot.boot_counter;
   put(boot_record());
-  write_buffer();
   sync();
   replayed.boot = boot;
   return ok();
@@ -377,21 +365,21 @@ LogFile::~LogFile() {
   state_->thread.join();
 }
 
-void LogFile::append(PersistId id, std::vector<LogRecord> records) {
+void LogFile::State::enqueue(Item item) {
   {
-    const std::lock_guard hold(state_->mutex);
-    state_->queue.emplace_back(AppendItem{id, std::move(records)});
+    const std::lock_guard hold(mutex);
+    queue.push_back(std::move(item));
   }
-  state_->wake.notify_one();
+  wake.notify_one();
+}
+
+void LogFile::append(PersistId id, std::vector<LogRecord> records) {
+  state_->enqueue(AppendItem{id, std::move(records)});
 }
 
 void LogFile::cut(LogRecord snapshot) {
   ASSERT(snapshot.type == consensus::RecordType::snapshot && snapshot.body != nullptr);
-  {
-    const std::lock_guard hold(state_->mutex);
-    state_->queue.emplace_back(std::move(snapshot));
-  }
-  state_->wake.notify_one();
+  state_->enqueue(std::move(snapshot));
 }
 
 std::uint64_t LogFile::sync_count() const { return state_->syncs; }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstring>
 #include <optional>
 #include <string>
 
@@ -104,17 +103,15 @@ Result<LogScan> scan_log(std::span<const SegmentImage> segments) {
 
   // The log begins at the newest complete snapshot. Without one, it must be complete from segment
   // 1.
-  std::size_t first = 0;
+  const auto snapshot = std::find_if(all.rbegin(), all.rend(), [](const Found& one) {
+    return one.offset == 0 && one.type == consensus::RecordType::snapshot;
+  });
+  auto next = all.begin();
   std::uint64_t expected = 1;
-  bool has_snapshot = false;
-  for (std::size_t i = all.size(); i-- > 0 && !has_snapshot;) {
-    if (all[i].offset != 0 || all[i].type != consensus::RecordType::snapshot) continue;
-    first = i;
-    expected = all[i].position.seq;
-    has_snapshot = true;
-  }
-  if (has_snapshot) {
-    scan.first_segment = all[first].segment;
+  if (snapshot != all.rend()) {
+    next = std::prev(snapshot.base());
+    expected = next->position.seq;
+    scan.first_segment = next->segment;
   } else if (segments.front().number != 1) {
     return fail(Errc::log_corrupt,
                 "the consensus log begins with segment " + std::to_string(segments.front().number) +
@@ -122,18 +119,16 @@ Result<LogScan> scan_log(std::span<const SegmentImage> segments) {
   }
 
   scan.end_segment = scan.first_segment;
-  std::size_t next = first;
-  for (; next < all.size() && all[next].position.seq == expected; ++next, ++expected) {
-    scan.records.push_back(
-        {all[next].type, std::make_shared<const Bytes>(to_bytes(all[next].payload))});
-    scan.end_segment = all[next].segment;
-    scan.end_offset = all[next].end;
+  for (; next != all.end() && next->position.seq == expected; ++next, ++expected) {
+    scan.records.push_back({next->type, std::make_shared<const Bytes>(to_bytes(next->payload))});
+    scan.end_segment = next->segment;
+    scan.end_offset = next->end;
   }
   scan.last_seq = expected - 1;
 
   // `expected` is the first missing seq. A later record shows whether it was ever durable.
-  for (std::size_t i = next; i < all.size(); ++i) {
-    const LogPosition& later = all[i].position;
+  for (; next != all.end(); ++next) {
+    const LogPosition& later = next->position;
     if (later.seq < expected || later.synced_upto >= expected) {
       return fail(Errc::log_corrupt, "record " + std::to_string(expected) +
                                          " of the consensus log is missing or bad, " +
