@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <string>
 
+#include "core/codec.h"
 #include "core/seeded_bug.h"
 #include "sim/claims_simulation.h"
 #include "sim/network_runs.h"
@@ -159,8 +160,8 @@ void add_range_options(CLI::App& app, RunOptions& run, Words& words) {
                  "virtual ms in which everything must end afterwards");
   app.add_option("--byzantine", words.byzantine, "strategy of F nodes: " + byzantine_names())
       ->check([](const std::string& name) {
-        const bool known =
-            name == "none" || name == "drawn" || sim::find_byzantine(name).has_value();
+        const bool known = name == "none" || name == "drawn" ||
+                           enum_from_name<sim::ByzantineKind>(name).has_value();
         return known ? std::string() : "no such strategy: " + name;
       });
   app.add_flag("--governance", config.is_governed,
@@ -205,7 +206,8 @@ void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
   app.add_option("--strategy", words.strategy, "with --claims: how they misbehave; default: drawn")
       ->needs(flag)
       ->check([](const std::string& name) {
-        return sim::find_strategy(name) ? std::string() : "no such strategy: " + name;
+        return enum_from_name<sim::ClaimStrategy>(name) ? std::string()
+                                                        : "no such strategy: " + name;
       });
   app.add_option("--persons", claims.persons, "with --claims: insured persons")
       ->needs(flag)
@@ -243,8 +245,8 @@ int run_chosen_networks(RunOptions& run, const Words& words) {
   }
   if (const std::string why = choose_bug(run); !why.empty()) return refuse(why);
   run.config.draws_byzantine = words.byzantine == "drawn";
-  run.config.byzantine = sim::find_byzantine(words.byzantine);
-  run.config.conditions = sim::find_conditions(words.conditions);
+  run.config.byzantine = enum_from_name<sim::ByzantineKind>(words.byzantine);
+  run.config.conditions = enum_from_name<sim::Conditions>(words.conditions);
   if (words.trace) run.config.trace.form = sim::TraceForm::text;
   if (words.mermaid) run.config.trace.form = sim::TraceForm::mermaid;
   run.config.trace.write = [](const std::string& line) { std::puts(line.c_str()); };
@@ -282,7 +284,7 @@ int main(int argc, char** argv) {
     return words.plays_twins ? sim_program::run_twins(twins, run) : run_operations(operations, run);
   }
   if (!words.plays_claims) return run_chosen_networks(run, words);
-  claims.only = sim::find_strategy(words.strategy);
+  claims.only = enum_from_name<sim::ClaimStrategy>(words.strategy);
   claims.liveness_ms_max = run.config.liveness_ms_max;
   if (words.sets_safety) claims.safety_ms = run.config.safety_ms;
   return run_claims(claims, run.seeds, run.quiet);

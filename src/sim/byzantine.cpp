@@ -4,13 +4,6 @@
 
 namespace baolian::sim {
 
-std::optional<ByzantineKind> find_byzantine(std::string_view name) {
-  for (std::size_t i = 0; i < kByzantineNames.size(); ++i) {
-    if (kByzantineNames[i] == name) return static_cast<ByzantineKind>(i);
-  }
-  return std::nullopt;
-}
-
 ByzantineScript::ByzantineScript(ByzantineHands hands) : hands_(std::move(hands)) {
   const std::size_t validators = hands_.world.validator_count;
   second_half_.resize(hands_.world.node_signers.size());

@@ -67,10 +67,7 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(Byzantine
                        "time_liar",
                        "window_runner",
                        "partial_new_view"};
-inline std::string_view byzantine_name(ByzantineKind kind) {
-  return kByzantineNames[static_cast<std::size_t>(kind)];
-}
-std::optional<ByzantineKind> find_byzantine(std::string_view name);
+constexpr auto enum_names(ByzantineKind) { return kByzantineNames; }
 
 /// What a script may use of its node and the simulation.
 struct ByzantineHands {

@@ -87,7 +87,7 @@ void Checker::collect(HeldByEpoch& all, Epoch& epoch, RecordType type, BytesView
 
 void Checker::compare(node::ReplicaId node, const Sent& sent, const Held& held) {
   const auto missing = [&](const char* what, Height height, View view) {
-    violation("I5: node " + std::to_string(node) + " had sent " + what + at(height) + in(view) +
+    violation("I5: " + name(node) + " had sent " + what + at(height) + in(view) +
               ", and its disk does not know");
   };
   const auto holds = [](const std::map<Height, View>& records, const VoteHead& vote) {
@@ -137,9 +137,8 @@ void Checker::on_replayed(node::ReplicaId node, const std::vector<consensus::Log
 /// signatures of their certificates independently.
 void Checker::judge_view_enter(node::ReplicaId node, Epoch epoch, BytesView body) {
   const auto record = decode<pbft::ViewEnter>(body);
-  if (!record)
-    return violation("V8: VIEW_ENTER of node " + std::to_string(node) + " is unreadable");
-  const std::string who = "node " + std::to_string(node) + " entered a view";
+  if (!record) return violation("V8: VIEW_ENTER of " + name(node) + " is unreadable");
+  const std::string who = name(node) + " entered a view";
   std::set<ValidatorIndex> senders;
   for (const Bytes& bytes : record->view_changes) {
     const auto message = peek(bytes);

@@ -189,14 +189,7 @@ class Audit {
     contracts::Accumulators kept;
     kept.total_paid = policy.total.amount;
     for (const auto& [id, amount] : policy.values) kept.values.push_back({id, amount});
-    contracts::DecisionInput input{scene_.world.insurers[claim.insurer].product,
-                                   {scene_.world.today - 30, scene_.world.today + 334},
-                                   kept,
-                                   claim.bill->payload,
-                                   {},
-                                   {},
-                                   nullptr,
-                                   {}};
+    auto input = scene_.world.decision_input(claim.insurer, kept, claim.bill->payload);
     for (const InvoiceTag& tag : claim.bill->tags)
       input.invoices.push_back({balances_.at(tag).amount});
     return contracts::decide(input);
@@ -204,11 +197,11 @@ class Audit {
 
   void judge_decision(const AuditedClaim& claim, const ClaimsDecide& content,
                       const contracts::Decision& expected) {
-    const auto& decisions = books_[claim.insurer]->decisions;
-    const auto kept = decisions.find(content.decision);
-    if (kept == decisions.end()) return violation("C2: nobody can open a decision");
+    const auto& salts = books_[claim.insurer]->decision_salts;
+    const auto salt = salts.find(content.decision);
+    if (salt == salts.end()) return violation("C2: nobody can open a decision");
     const Commitment again =
-        crypto::commit(crypto::domain::kDecision, kept->second.salt, encode(expected));
+        crypto::commit(crypto::domain::kDecision, salt->second, encode(expected));
     if (again != content.decision || content.withheld != expected.withheld) {
       violation("C2: a decision is not the engine's on what stood at its commit");
     }
@@ -271,7 +264,7 @@ class Audit {
       const auto state = read<contracts::ClaimState>(keys::claim(id));
       const ClaimPhase expected = expected_end(*claim.bill, claim.insurer);
       if (!state || state->phase != expected) {
-        violation("C1: a claim of strategy " + std::string(strategy_name(claim.bill->strategy)) +
+        violation("C1: a claim of strategy " + std::string(enum_name(claim.bill->strategy)) +
                   " ended " + (state ? std::string(enum_name(state->phase)) : "nowhere") +
                   " instead of " + std::string(enum_name(expected)));
         continue;
@@ -360,7 +353,7 @@ class Audit {
 
   void judge_roots() {
     const auto own = chain_.header(chain_.height());
-    for (const auto& node : scene_.nodes) {
+    for (const auto& node : scene_.stage.nodes) {
       if (!node->is_up()) continue;
       const auto other = node->chain().header(chain_.height());
       if (!other || other->state_root != own->state_root) violation("C7: state roots differ");

@@ -39,14 +39,10 @@ class CommitmentOpenings {
 
 /// Openings of accumulators and decisions of one insurer.
 struct InsurerBook {
-  struct Decided {
-    Salt salt;
-    contracts::Decision decision;
-  };
   CommitmentOpenings payouts;
   CommitmentOpenings totals;
   std::map<Commitment, contracts::AccumulatorAmount> accumulators;
-  std::map<Commitment, Decided> decisions;
+  std::map<Commitment, Salt> decision_salts;
 };
 
 }  // namespace baolian::sim

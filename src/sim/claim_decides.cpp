@@ -122,10 +122,7 @@ bool Insurer::prepare(ClaimWork& work) {
     scene_.checker.violation("a sum of a policy stands that its insurer cannot open");
     return false;
   }
-  contracts::DecisionInput input{own_.product, {scene_.world.today - 30, scene_.world.today + 334},
-                                 *kept,        work.bill->payload,
-                                 {},           {},
-                                 nullptr,      {}};
+  auto input = scene_.world.decision_input(index_, *kept, work.bill->payload);
   for (const Opening& one : *standing) {
     before.invoices.push_back({work.bill->tags[input.invoices.size()], {committed(one), one}});
     input.invoices.push_back({one.amount});
@@ -160,7 +157,7 @@ void Insurer::fill(ClaimWork& work, const contracts::Decision& decision,
   }
   const Salt salt = draw_id<Salt>(prng_);
   content.decision = crypto::commit(crypto::domain::kDecision, salt, encode(decision));
-  book_.decisions[content.decision] = {salt, decision};
+  book_.decision_salts[content.decision] = salt;
   // Real sealing uses fresh randomness and is tested elsewhere. Here the salt replaces it.
   content.escrow = crypto::hash_in_domain(crypto::domain::kEscrow, {salt.view()});
 }
@@ -349,7 +346,7 @@ void Insurer::on_forbidden(ClaimWork& work, ClaimStrategy strategy, Code expecte
     return;
   }
   if (is_overtaken(entry.code())) return;  // refused for another reason first: try again
-  scene_.violation(std::string(strategy_name(strategy)) + " was answered with", entry);
+  scene_.violation(std::string(enum_name(strategy)) + " was answered with", entry);
 }
 
 void Insurer::on_decided(ClaimWork& work, const Certified& entry) {

@@ -98,7 +98,7 @@ std::string Insurer::busy_text() const {
   std::string out = wire_.idle() ? "busy" : "busy sending";
   for (const auto& [id, work] : works_) {
     if (!work.step || work.is_parked) continue;
-    out += " " + std::string(strategy_name(work.bill->strategy)) + "@" +
+    out += " " + std::string(enum_name(work.bill->strategy)) + "@" +
            std::string(enum_name(*work.step));
   }
   return out;
@@ -151,10 +151,10 @@ void Insurer::file(const contracts::Filed& filed) {
 bool Insurer::find_step(ClaimWork& work) {
   const auto& certified = scene_.feed.entries();
   if (work.read_at == certified.size() || (work.read_at && !work.step)) return true;
-  const auto node = std::find_if(scene_.nodes.begin(), scene_.nodes.end(), [&](const auto& one) {
+  const auto node = std::ranges::find_if(scene_.stage.nodes, [&](const auto& one) {
     return one->is_up() && one->chain().height() >= certified.back().height;
   });
-  if (node == scene_.nodes.end()) return false;
+  if (node == scene_.stage.nodes.end()) return false;
   const auto rows =
       claims::read_claim((*node)->chain().state(), scene_.world.world.genesis.epoch, work.claim);
   claims::LocalFacts facts;

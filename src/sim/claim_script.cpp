@@ -1,7 +1,6 @@
 #include "sim/claim_script.h"
 
 #include <algorithm>
-#include <string>
 
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
@@ -133,36 +132,6 @@ class Author {
 };
 
 }  // namespace
-
-std::string_view strategy_name(ClaimStrategy strategy) {
-  static constexpr std::array<std::string_view, kClaimStrategies> kNames = {"honest",
-                                                                            "wrong_accumulator",
-                                                                            "false_opening",
-                                                                            "changed_payout",
-                                                                            "contended_invoice",
-                                                                            "contended_policy",
-                                                                            "replayed_signature",
-                                                                            "lost_answer",
-                                                                            "skipped_number",
-                                                                            "paid_twice",
-                                                                            "paid_early",
-                                                                            "silent_hospital",
-                                                                            "overdue_request",
-                                                                            "overdue_release",
-                                                                            "overdue_decision",
-                                                                            "overdue_payment",
-                                                                            "overdue_explanation",
-                                                                            "invented_consent"};
-  return kNames[static_cast<std::size_t>(strategy)];
-}
-
-std::optional<ClaimStrategy> find_strategy(std::string_view name) {
-  for (std::size_t i = 0; i < kClaimStrategies; ++i) {
-    const auto strategy = static_cast<ClaimStrategy>(i);
-    if (strategy_name(strategy) == name) return strategy;
-  }
-  return std::nullopt;
-}
 
 Bill* ClaimScript::find(const EncounterId& encounter) {
   const auto found = std::find_if(bills.begin(), bills.end(),

@@ -11,6 +11,7 @@
 #include "contracts/claims/payload.h"
 #include "contracts/claims/state.h"
 #include "contracts/policies/operations.h"
+#include "core/codec.h"
 #include "sim/claim_books.h"
 #include "sim/claim_world.h"
 
@@ -38,9 +39,26 @@ enum class ClaimStrategy : std::uint8_t {
   invented_consent = 17,     ///< insurer: enrols a person who did not consent
 };
 inline constexpr std::size_t kClaimStrategies = 18;
-std::string_view strategy_name(ClaimStrategy strategy);
-/// Returns nullopt for an unknown name.
-std::optional<ClaimStrategy> find_strategy(std::string_view name);
+constexpr std::array<std::string_view, kClaimStrategies> enum_names(ClaimStrategy) {
+  return {"honest",
+          "wrong_accumulator",
+          "false_opening",
+          "changed_payout",
+          "contended_invoice",
+          "contended_policy",
+          "replayed_signature",
+          "lost_answer",
+          "skipped_number",
+          "paid_twice",
+          "paid_early",
+          "silent_hospital",
+          "overdue_request",
+          "overdue_release",
+          "overdue_decision",
+          "overdue_payment",
+          "overdue_explanation",
+          "invented_consent"};
+}
 
 struct InsuredPerson {
   struct Cover {

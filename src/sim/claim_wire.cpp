@@ -14,7 +14,7 @@ constexpr std::uint64_t kExpiresMs = 9 * 60'000;
 
 void CertifiedFeed::poll() {
   const SimNode* best = nullptr;
-  for (const auto& node : nodes_) {
+  for (const auto& node : stage_.nodes) {
     if (!node->is_up()) continue;
     if (best == nullptr || node->chain().certified_height() > best->chain().certified_height()) {
       best = node.get();
@@ -27,14 +27,14 @@ void CertifiedFeed::poll() {
 void CertifiedFeed::take(const ledger::Chain& chain, Height height) {
   const auto header = chain.header(height);
   const auto block = chain.block(height);
-  if (!header || !block) return checker_.violation("I5: a certified block cannot be read");
+  if (!header || !block) return stage_.checker.violation("I5: a certified block cannot be read");
   std::map<TxHash, TxId> ids;
   for (const Bytes& body : block->transactions) {
     ids[ledger::tx_hash(body)] = ledger::tx_id_of_canonical(body);
   }
   for (const ledger::OperationLeaf& leaf : chain.leaves(height)) {
     auto receipt = decode<ledger::Receipt>(leaf.receipt);
-    if (!receipt) return checker_.violation("a certified receipt does not decode");
+    if (!receipt) return stage_.checker.violation("a certified receipt does not decode");
     Certified entry;
     entry.height = height;
     entry.time = header->timestamp;
@@ -43,7 +43,7 @@ void CertifiedFeed::take(const ledger::Chain& chain, Height height) {
     entry.receipt = *std::move(receipt);
     if (!entry.whole) {
       auto operation = decode<ledger::Operation>(leaf.operation);
-      if (!operation) return checker_.violation("a certified operation does not decode");
+      if (!operation) return stage_.checker.violation("a certified operation does not decode");
       entry.operation = *std::move(operation);
     }
     // A later block may contain the same transaction again; there it is rejected for its used
@@ -70,7 +70,7 @@ void PartyChannel::send(const std::function<void()>& deliver) {
 
 const ledger::StateReader* ClaimScene::state(Prng& prng) const {
   std::vector<const SimNode*> running;
-  for (const auto& node : nodes) {
+  for (const auto& node : stage.nodes) {
     if (node->is_up()) running.push_back(node.get());
   }
   return running.empty() ? nullptr : &running[prng.below(running.size())]->chain().state();
@@ -114,17 +114,6 @@ void ClaimWire::finish(Open open, const Certified& entry) {
   }
   if (!entry.applied()) ++scene_.tally.refused[entry.code()];
   open.done(entry);
-}
-
-/// Sends to one running node. If it is busy, unreachable or already has the transaction, the next
-/// turn sends the same bytes again.
-void ClaimWire::send(const node::SharedBytes& bytes) {
-  SimNode& node = *scene_.nodes[prng_.below(scene_.nodes.size())];
-  if (!node.is_up()) return;
-  const auto result = node.submit(bytes);
-  if (is_refusal(result)) {
-    scene_.checker.violation("a node refused a party's transaction: " + result.error().context);
-  }
 }
 
 }  // namespace baolian::sim

@@ -11,10 +11,8 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "core/prng.h"
-#include "sim/checker.h"
 #include "sim/claim_script.h"
-#include "sim/event_queue.h"
-#include "sim/sim_node.h"
+#include "sim/stage.h"
 
 namespace baolian::sim {
 
@@ -34,7 +32,7 @@ struct Certified {
 /// All certified operations so far, read from any node.
 class CertifiedFeed {
  public:
-  CertifiedFeed(const SimNodes& nodes, Checker& checker) : nodes_(nodes), checker_(checker) {}
+  explicit CertifiedFeed(Stage& stage) : stage_(stage) {}
 
   /// Adds the operations that were certified since the last call.
   void poll();
@@ -44,8 +42,7 @@ class CertifiedFeed {
  private:
   void take(const ledger::Chain& chain, Height height);
 
-  const SimNodes& nodes_;
-  Checker& checker_;
+  Stage& stage_;
   Height next_{1};
   std::vector<Certified> entries_;
   std::map<TxId, std::size_t> by_tx_;
@@ -92,17 +89,18 @@ enum class SeededFault : std::uint8_t {
 struct ClaimScene {
   const ClaimWorld& world;
   ClaimScript& script;
-  EventQueue& events;
-  Checker& checker;
-  const SimNodes& nodes;
+  Stage& stage;
   CertifiedFeed& feed;
   PartyChannel& channel;
   ClaimTally& tally;
-  std::function<void(std::string_view what, BytesView bytes)> trace;
   SeededFault fault{SeededFault::none};
   bool paused = false;         ///< while wall-clock time leaps
   std::size_t enrolments = 0;  ///< enrolments whose known consents the bureau has confirmed
+  EventQueue& events = stage.events;
+  Checker& checker = stage.checker;
 
+  /// Parties stand in the trace under a number that no node has.
+  void trace(std::string_view what, BytesView bytes) { stage.trace.event(1000, what, bytes); }
   void fired(ClaimStrategy strategy) { ++tally.fired[strategy]; }
   /// Reports a violation together with the code with which an operation ended.
   void violation(const std::string& what, const Certified& entry) {
@@ -139,7 +137,9 @@ class ClaimWire {
     Done done;
     Tick resend_at;
   };
-  void send(const node::SharedBytes& bytes);
+  void send(const node::SharedBytes& bytes) {
+    scene_.stage.submit(bytes, prng_, "a party's transaction");
+  }
   void finish(Open open, const Certified& entry);
 
   ClaimScene& scene_;

@@ -5,6 +5,7 @@
 #include <array>
 #include <memory>
 
+#include "contracts/adjudication/decision.h"
 #include "contracts/adjudication/product.h"
 #include "core/prng.h"
 #include "sim/draw.h"
@@ -42,6 +43,11 @@ struct ClaimWorld {
       if (insurers[i].seat.institution == institution) return i;
     }
     return std::nullopt;
+  }
+  /// What the engine needs for a bill of this insurer, except for the balances of the invoices.
+  contracts::DecisionInput decision_input(std::size_t insurer, const contracts::Accumulators& kept,
+                                          const contracts::ClaimPayload& bill) const {
+    return {insurers[insurer].product, {today - 30, today + 334}, kept, bill, {}, {}, nullptr, {}};
   }
 };
 

@@ -56,48 +56,32 @@ class ClaimsSimulation {
   explicit ClaimsSimulation(const ClaimsConfig& config)
       : config_(config),
         prng_(config.seed),
-        world_(make_claim_world(prng_.next(), events_.wall())),
-        checker_(world_.world),
-        trace_(events_),
-        network_(events_, prng_.fork(1), world_.world.node_signers.size(),
-                 [this](EndpointId from, EndpointId to, node::MessageClass message_class,
-                        node::SharedBytes bytes) {
-                   nodes_[to]->deliver(from, message_class, std::move(bytes));
-                 }),
+        world_(make_claim_world(prng_.next(), EventQueue().wall())),
+        stage_(world_.world, prng_.fork(1)),
         weather_(draw_weather(prng_, world_.world.node_signers.size())),
         script_(draw_script(world_, config.persons, config.only, first_book_, prng_.fork(2))),
-        feed_(nodes_, checker_),
-        channel_(events_, prng_.fork(3)),
-        scene_{
-            world_,
-            script_,
-            events_,
-            checker_,
-            nodes_,
-            feed_,
-            channel_,
-            tally_,
-            [this](std::string_view what, BytesView bytes) { trace_.event(kParty, what, bytes); },
-            config.fault},
+        feed_(stage_),
+        channel_(stage_.events, prng_.fork(3)),
+        scene_{world_, script_, stage_, feed_, channel_, tally_, config.fault},
         hospital_(scene_, first_book_, prng_.fork(4)),
         insurers_{Insurer(scene_, hospital_, 0, prng_.fork(5)),
                   Insurer(scene_, hospital_, 1, prng_.fork(6))},
         sweeper_(scene_, prng_.fork(7)),
         attestor_(scene_, prng_.fork(8)) {
-    nodes_ = make_nodes(weather_.nodes, {world_.world, events_, network_, checker_, trace_}, prng_);
+    stage_.add_nodes(weather_.nodes, prng_);
   }
 
   ClaimsReport run() {
-    for (const auto& node : nodes_) node->start();
+    for (const auto& node : stage_.nodes) node->start();
     for (Insurer& insurer : insurers_) insurer.start();
     for (std::size_t party = 0; party < kParties; ++party) step_party(party);
     play_round();
     while (const auto wakes = next_wake()) {
-      if (checker_.first_violation()) break;
-      leap(wakes->value - events_.wall().value + prng_.below(kDayMs / 24));
+      if (stage_.checker.first_violation()) break;
+      leap(wakes->value - stage_.events.wall().value + prng_.below(kDayMs / 24));
       play_round();
     }
-    if (!checker_.first_violation()) {
+    if (!stage_.checker.first_violation()) {
       leap(kAllDeadlinesMs);
       play_round();
     }
@@ -106,29 +90,30 @@ class ClaimsSimulation {
 
  private:
   static constexpr std::size_t kParties = 5;
-  static constexpr node::ReplicaId kParty = 1000;
 
   template <typename Done>
   void run_until(Tick end, const Done& done) {
-    while (events_.now() < end && !checker_.first_violation() && !done()) events_.run_next();
+    while (stage_.events.now() < end && !stage_.checker.first_violation() && !done()) {
+      stage_.events.run_next();
+    }
   }
 
   void step_party(std::size_t party) {
-    if (!scene_.paused && !checker_.first_violation()) {
+    if (!scene_.paused && !stage_.checker.first_violation()) {
       feed_.poll();
       if (party == 0) hospital_.step();
       if (party == 1 || party == 2) insurers_[party - 1].step();
       if (party == 3) sweeper_.step();
       if (party == 4) attestor_.step();
     }
-    events_.after(5 + prng_.below(30), [this, party] { step_party(party); });
+    stage_.events.after(5 + prng_.below(30), [this, party] { step_party(party); });
   }
 
   /// One round: a phase with faults; a phase without, until all possible work has ended; then a
   /// sweep.
   void play_round() {
     begin_faults();
-    run_until(events_.now() + config_.safety_ms, [] { return false; });
+    run_until(stage_.events.now() + config_.safety_ms, [] { return false; });
     heal();
     run_to_rest("a round");
     sweeper_.begin();
@@ -136,21 +121,22 @@ class ClaimsSimulation {
   }
 
   void run_to_rest(const std::string& what) {
-    run_until(events_.now() + config_.liveness_ms_max, [this] { return is_at_rest(); });
-    if (!checker_.first_violation() && !is_at_rest()) {
-      checker_.violation("I17: " + what + " did not end without faults: hospital " +
-                         (hospital_.idle() ? "idle" : "busy") + ", X " +
-                         (insurers_[0].idle() ? "idle" : insurers_[0].busy_text()) + ", Y " +
-                         (insurers_[1].idle() ? "idle" : insurers_[1].busy_text()) + nodes_text());
+    run_until(stage_.events.now() + config_.liveness_ms_max, [this] { return is_at_rest(); });
+    if (!stage_.checker.first_violation() && !is_at_rest()) {
+      stage_.checker.violation("I17: " + what + " did not end without faults: hospital " +
+                               (hospital_.idle() ? "idle" : "busy") + ", X " +
+                               (insurers_[0].idle() ? "idle" : insurers_[0].busy_text()) + ", Y " +
+                               (insurers_[1].idle() ? "idle" : insurers_[1].busy_text()) +
+                               nodes_text());
     }
   }
 
   /// Describes why the network is not idle.
   std::string nodes_text() const {
-    std::string out = "; executed " + std::to_string(checker_.executed_height().value) +
-                      ", certified " + std::to_string(checker_.certified_height().value);
-    for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      const SimNode& node = *nodes_[i];
+    std::string out = "; executed " + std::to_string(stage_.checker.executed_height().value) +
+                      ", certified " + std::to_string(stage_.checker.certified_height().value);
+    for (std::size_t i = 0; i < stage_.nodes.size(); ++i) {
+      const SimNode& node = *stage_.nodes[i];
       out += "; node " + std::to_string(i) + ": ";
       if (!node.is_up()) {
         out += "down";
@@ -168,9 +154,9 @@ class ClaimsSimulation {
     const bool parties_rest = hospital_.idle() && insurers_[0].idle() && insurers_[1].idle() &&
                               sweeper_.idle() && attestor_.idle();
     if (!parties_rest) return false;
-    const Height height = checker_.executed_height();
-    return checker_.certified_height() == height &&
-           std::all_of(nodes_.begin(), nodes_.end(), [&](const auto& node) {
+    const Height height = stage_.checker.executed_height();
+    return stage_.checker.certified_height() == height &&
+           std::all_of(stage_.nodes.begin(), stage_.nodes.end(), [&](const auto& node) {
              // No proposal may be open or waiting: after a leap it would be too old to be accepted.
              return node->is_up() && node->chain().height() == height &&
                     node->chain().certified_height() == height &&
@@ -186,9 +172,9 @@ class ClaimsSimulation {
 
   void leap(std::uint64_t ms) {
     scene_.paused = true;
-    events_.leap(ms);
+    stage_.events.leap(ms);
     leapt_ms_ += ms;
-    run_until(events_.now() + kSettleMs, [] { return false; });
+    run_until(stage_.events.now() + kSettleMs, [] { return false; });
     scene_.paused = false;
   }
 
@@ -196,64 +182,57 @@ class ClaimsSimulation {
 
   void begin_faults() {
     healing_ = false;
-    network_.set_faults(weather_.network);
+    stage_.network.set_faults(weather_.network);
     channel_.set_faults(weather_.channel);
     const std::uint64_t round = ++round_;
     if (weather_.crash_every_ms > 0) {
-      events_.after(weather_.crash_every_ms, [this, round] { crash_one(round); });
+      stage_.events.after(weather_.crash_every_ms, [this, round] { crash_one(round); });
     }
     if (weather_.partition_every_ms > 0) {
-      events_.after(weather_.partition_every_ms, [this, round] { partition(round); });
+      stage_.events.after(weather_.partition_every_ms, [this, round] { partition(round); });
     }
   }
 
   void crash_one(std::uint64_t round) {
     if (healing_ || round != round_) return;
-    const std::size_t index = prng_.below(nodes_.size());
-    if (nodes_[index]->is_up()) {
-      trace_.event(static_cast<EndpointId>(index), "crash");
-      nodes_[index]->crash();
-      ++crashes_;
-      events_.after(prng_.below(weather_.down_ms_max), [this, index] { restart(index); });
+    const std::size_t index = prng_.below(stage_.nodes.size());
+    if (stage_.nodes[index]->is_up()) {
+      stage_.crash(index);
+      stage_.events.after(prng_.below(weather_.down_ms_max),
+                          [this, index] { stage_.restart(index); });
     }
-    events_.after(1 + prng_.below(2 * weather_.crash_every_ms),
-                  [this, round] { crash_one(round); });
-  }
-
-  void restart(std::size_t index) {
-    if (nodes_[index]->is_up() || checker_.first_violation()) return;
-    trace_.event(static_cast<EndpointId>(index), "restart");
-    nodes_[index]->start();
+    stage_.events.after(1 + prng_.below(2 * weather_.crash_every_ms),
+                        [this, round] { crash_one(round); });
   }
 
   void partition(std::uint64_t round) {
     if (healing_ || round != round_) return;
-    network_.heal();
-    network_.split(network_.draw_sides(prng_), true);
-    events_.after(prng_.below(1500), [this] { network_.heal(); });
-    events_.after(1 + prng_.below(2 * weather_.partition_every_ms),
-                  [this, round] { partition(round); });
+    stage_.network.heal();
+    stage_.network.split(stage_.network.draw_sides(prng_), true);
+    stage_.events.after(prng_.below(1500), [this] { stage_.network.heal(); });
+    stage_.events.after(1 + prng_.below(2 * weather_.partition_every_ms),
+                        [this, round] { partition(round); });
   }
 
   void heal() {
     healing_ = true;
-    network_.heal();
-    network_.set_faults({.delay_ms_max = 10});
+    stage_.network.heal();
+    stage_.network.set_faults({.delay_ms_max = 10});
     channel_.set_faults({});
-    for (std::size_t i = 0; i < nodes_.size(); ++i) restart(i);
+    for (std::size_t i = 0; i < stage_.nodes.size(); ++i) stage_.restart(i);
   }
 
   // ---------------------------------------------------------------- the end
 
   ClaimsReport report() {
     ClaimsReport out;
-    if (!checker_.first_violation()) judge(out);
-    out.violation = checker_.first_violation();
-    out.trace_hash = trace_.finish();
-    out.height = checker_.certified_height().value;
-    out.virtual_ms = events_.now().value;
+    if (!stage_.checker.first_violation()) judge(out);
+    out.violation = stage_.checker.first_violation();
+    out.trace_hash = stage_.trace.finish();
+    out.height = stage_.checker.certified_height().value;
+    out.virtual_ms = stage_.events.now().value;
     out.leapt_ms = leapt_ms_;
-    out.crashes = crashes_;
+    out.crashes = stage_.crashes;
     out.tally = tally_;
     return out;
   }
@@ -261,29 +240,22 @@ class ClaimsSimulation {
   void judge(ClaimsReport& out) {
     feed_.poll();
     const AuditReport audit =
-        audit_claims(scene_, {&insurers_[0].book(), &insurers_[1].book()}, *nodes_.front());
+        audit_claims(scene_, {&insurers_[0].book(), &insurers_[1].book()}, *stage_.nodes.front());
     out.claims = audit.claims;
     out.decisions = audit.decisions;
     out.paid_minor = audit.paid_minor;
     out.refused = audit.refused;
-    if (audit.violation) return checker_.violation(*audit.violation);
-    for (const auto& node : nodes_) {
-      const auto rebuilt = node->rebuild_and_compare();
-      if (!rebuilt) checker_.violation("I7: " + rebuilt.error().context);
-    }
+    if (audit.violation) return stage_.checker.violation(*audit.violation);
+    for (const auto& node : stage_.nodes) node->check_rebuilt_state();
   }
 
   ClaimsConfig config_;
   Prng prng_;
-  EventQueue events_;
   ClaimWorld world_;
-  Checker checker_;
-  Trace trace_;
-  Network network_;
+  Stage stage_;
   Weather weather_;
   CommitmentOpenings first_book_;
   ClaimScript script_;
-  SimNodes nodes_;
   CertifiedFeed feed_;
   PartyChannel channel_;
   ClaimTally tally_;
@@ -292,7 +264,6 @@ class ClaimsSimulation {
   std::array<Insurer, kInsurers> insurers_;
   Sweeper sweeper_;
   Attestor attestor_;
-  std::uint64_t crashes_ = 0;
   std::uint64_t leapt_ms_ = 0;
   std::uint64_t round_ = 0;
   bool healing_ = false;
@@ -310,7 +281,7 @@ std::string repeating_command(const ClaimsConfig& config) {
                     std::to_string(config.persons) + " --safety-ms " +
                     std::to_string(config.safety_ms) + " --liveness-ms " +
                     std::to_string(config.liveness_ms_max);
-  if (config.only) out += " --strategy " + std::string(strategy_name(*config.only));
+  if (config.only) out += " --strategy " + std::string(enum_name(*config.only));
   return out;
 }
 
@@ -324,8 +295,8 @@ void ClaimTally::add(const ClaimTally& other) {
 std::string tally_text(const ClaimTally& tally) {
   std::string out;
   for (const auto& [strategy, count] : tally.fired) {
-    out += (out.empty() ? "" : ", ") + std::string(strategy_name(strategy)) + " " +
-           std::to_string(count);
+    out +=
+        (out.empty() ? "" : ", ") + std::string(enum_name(strategy)) + " " + std::to_string(count);
   }
   std::string refused;
   for (const auto& [code, count] : tally.refused) {

@@ -31,7 +31,7 @@ bool EmergencyDrill::choose_survivors() {
     const auto index = crypto::validator_index(epoch_, stage_.world.node_signers[i]->public_key());
     if (!index) continue;
     lost_.insert(id);
-    if (!stage_.is_away(id) && stage_.nodes[i]->is_up()) present.push_back(id);
+    if (!faults_.is_away(id) && stage_.nodes[i]->is_up()) present.push_back(id);
   }
   const std::size_t needed = contracts::survivors_min(epoch_);
   const std::size_t quorum = crypto::Quorum{epoch_.validators.size()}.quorum(epoch_.consensus_kind);
@@ -58,7 +58,7 @@ void EmergencyDrill::lose_others() {
     }
   }
   for (const EndpointId id : survivors_) stage_.nodes[id]->start();
-  stage_.run_for(kQuietMs);
+  run_for_(kQuietMs);
 }
 
 std::vector<node::SignedReport> EmergencyDrill::reports() const {
@@ -140,7 +140,7 @@ std::set<EndpointId> EmergencyDrill::run() {
   if (!plan) {
     // A survivor is behind in an earlier epoch. It would first have to catch up.
     for (const auto& node : stage_.nodes) {
-      if (!node->is_up() && !stage_.is_away(node->id())) node->start();
+      if (!node->is_up() && !faults_.is_away(node->id())) node->start();
     }
     return {};
   }

@@ -4,31 +4,20 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <set>
 #include <vector>
 
 #include "replica/emergency.h"
-#include "sim/checker.h"
-#include "sim/event_queue.h"
-#include "sim/network.h"
-#include "sim/sim_node.h"
-#include "sim/world.h"
+#include "sim/faults.h"
+#include "sim/stage.h"
 
 namespace baolian::sim {
 
 class EmergencyDrill {
  public:
-  struct Stage {
-    const World& world;
-    EventQueue& events;
-    Network& network;
-    Checker& checker;
-    SimNodes& nodes;
-    std::function<void(std::uint64_t ms)> run_for;
-    std::function<bool(EndpointId)> is_away;
-  };
-  EmergencyDrill(const Stage& stage, Prng prng) : stage_(stage), prng_(prng) {}
+  using RunFor = std::function<void(std::uint64_t ms)>;
+  EmergencyDrill(Stage& stage, const Faults& faults, RunFor run_for, Prng prng)
+      : stage_(stage), faults_(faults), run_for_(std::move(run_for)), prng_(prng) {}
 
   /// Returns the nodes that are lost for ever; none if the network is in no state for a drill.
   std::set<EndpointId> run();
@@ -42,7 +31,9 @@ class EmergencyDrill {
   Result<node::EmergencyBlock> make_block(const node::PlanFile& plan) const;
   void carry_out(const node::EmergencyBlock& block);
 
-  Stage stage_;
+  Stage& stage_;
+  const Faults& faults_;
+  RunFor run_for_;
   Prng prng_;
   crypto::EpochRecord epoch_;
   std::vector<EndpointId> survivors_;

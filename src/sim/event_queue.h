@@ -31,8 +31,6 @@ class EventQueue {
     now_ = Tick{next.at};
     next.run();
   }
-  bool empty() const { return heap_.empty(); }
-  std::size_t size() const { return heap_.size(); }
 
   /// Wall-clock time, on which all simulated clocks are based.
   TimeMs wall() const { return TimeMs{kWallStartMs + now_.value + leapt_ms_}; }

@@ -49,18 +49,13 @@ EndpointId Faults::primary() const {
 
 void Faults::crash(std::size_t index, std::uint64_t down_ms) {
   if (!stage_.nodes[index]->is_up()) return;
-  stage_.trace.event(static_cast<EndpointId>(index), "crash");
-  stage_.nodes[index]->crash();
-  ++crashes_;
+  stage_.crash(index);
   stage_.events.after(down_ms, [this, index] { restart(index); });
 }
 
 void Faults::restart(std::size_t index) {
-  if (stage_.nodes[index]->is_up() || stage_.checker.first_violation()) return;
   const bool stays_away = is_away(static_cast<EndpointId>(index)) && !swarm_.away_is_cut_off;
-  if (healing_ && stays_away) return;
-  stage_.trace.event(static_cast<EndpointId>(index), "restart");
-  stage_.nodes[index]->start();
+  if (!healing_ || !stays_away) stage_.restart(index);
 }
 
 void Faults::crash_one() {
@@ -210,7 +205,7 @@ void Faults::heal() {
     if (is_away(endpoint) && swarm_.away_is_cut_off) isolate(endpoint, true);
     if (is_away(endpoint) && !swarm_.away_is_cut_off) {
       if (node.is_up()) node.crash();
-    } else if (!node.is_up()) {
+    } else {
       restart(i);
     }
   }

@@ -2,38 +2,25 @@
 /// Afterwards it heals the network, and a quorum must make progress.
 #pragma once
 
-#include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/prng.h"
-#include "sim/checker.h"
-#include "sim/event_queue.h"
-#include "sim/network.h"
-#include "sim/sim_node.h"
+#include "sim/stage.h"
 #include "sim/swarm.h"
-#include "sim/trace.h"
 
 namespace baolian::sim {
 
 /// Threads: none. Ownership: none of its parameters.
 class Faults {
  public:
-  struct Stage {
-    EventQueue& events;
-    Network& network;
-    Checker& checker;
-    Trace& trace;
-    SimNodes& nodes;
-  };
-  Faults(const Swarm& swarm, const Stage& stage, Prng prng)
-      : swarm_(swarm), stage_(stage), prng_(prng) {}
+  Faults(const Swarm& swarm, Stage& stage, Prng prng) : swarm_(swarm), stage_(stage), prng_(prng) {}
 
   /// Schedules the faults of the safety phase.
   void begin(std::uint64_t safety_ms);
   /// Ends all faults: every node except the lost ones is running, fast and reachable.
   void heal();
   bool is_away(EndpointId endpoint) const;
-  std::uint64_t crashes() const { return crashes_; }
 
  private:
   using Way = void (Faults::*)();
@@ -56,11 +43,10 @@ class Faults {
   EndpointId any() { return static_cast<EndpointId>(prng_.below(stage_.nodes.size())); }
 
   const Swarm& swarm_;
-  Stage stage_;
+  Stage& stage_;
   Prng prng_;
   bool healing_ = false;
   std::uint64_t partition_ = 0;  ///< the newest one; the end of an older one has no effect
-  std::uint64_t crashes_ = 0;
   struct Missing {
     EndpointId index = 0;
     Height certified;  ///< certified height when the node lost its store

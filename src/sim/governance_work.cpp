@@ -1,6 +1,7 @@
 #include "sim/governance_work.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
@@ -52,43 +53,30 @@ std::vector<std::pair<Bytes, Row>> rows_of(const ledger::Chain& chain, const Byt
 
 }  // namespace
 
-GovernanceWork::GovernanceWork(const World& world, const std::vector<PlannedChange>& plan,
-                               EventQueue& events, Checker& checker, SimNodes& nodes, Prng prng)
-    : world_(world),
-      events_(events),
-      checker_(checker),
-      nodes_(nodes),
-      prng_(prng),
-      clients_(world.administrators.size()) {
-  std::vector<consensus::ReplicaId> present;
-  for (std::size_t i = 0; i < world.validator_count; ++i) {
-    present.push_back(static_cast<consensus::ReplicaId>(i));
-  }
+GovernanceWork::GovernanceWork(Stage& stage, const std::vector<PlannedChange>& plan, Prng prng)
+    : stage_(stage), prng_(prng), clients_(stage.world.administrators.size()) {
+  const World& world = stage.world;
+  std::vector<consensus::ReplicaId> present(world.validator_count);
+  std::iota(present.begin(), present.end(), consensus::ReplicaId{0});
   for (const PlannedChange& change : plan) {
-    const auto has = [](const auto& set, consensus::ReplicaId id) {
-      return std::find(set.begin(), set.end(), id) != set.end();
+    const auto add_step = [&](GovernanceChanges changes) {
+      steps_.push_back({change.height, std::move(changes), {}});
     };
     const std::size_t before = steps_.size();
     // New validators first: the set never becomes smaller than both planned ones.
     for (const consensus::ReplicaId id : change.validators) {
-      if (!has(present, id)) {
-        steps_.push_back({change.height, duty_change(world, id, true), {}});
-      }
+      if (std::ranges::count(present, id) == 0) add_step(duty_change(world, id, true));
     }
     for (const consensus::ReplicaId id : present) {
-      if (!has(change.validators, id)) {
-        steps_.push_back({change.height, duty_change(world, id, false), {}});
-      }
+      if (std::ranges::count(change.validators, id) == 0) add_step(duty_change(world, id, false));
     }
-    if (steps_.size() == before) {
-      steps_.push_back({change.height, parameter_change(before), {}});
-    }
+    if (steps_.size() == before) add_step(parameter_change(before));
     present = change.validators;
   }
 }
 
 void GovernanceWork::start() {
-  events_.after(prng_.below(kGovernanceLookMs), [this] { step(); });
+  stage_.events.after(prng_.below(kGovernanceLookMs), [this] { step(); });
 }
 
 bool GovernanceWork::all_settled() const {
@@ -100,26 +88,21 @@ void GovernanceWork::step() {
   for (Client& client : clients_) resend(client);
   const ledger::Chain* const chain = newest_chain();
   if (!is_draining_ && chain != nullptr && chain->height().value > 0) advance(*chain);
-  events_.after(kGovernanceLookMs, [this] { step(); });
+  stage_.events.after(kGovernanceLookMs, [this] { step(); });
 }
 
 void GovernanceWork::resend(Client& client) {
   if (!client.open) return;
-  if (checker_.is_settled(client.open->id)) return client.open.reset();
-  if (client.open->resend_at > events_.now()) return;
-  client.open->resend_at = events_.now() + kVoteResendMs;
-  SimNode& node = *nodes_[prng_.below(nodes_.size())];
-  if (!node.is_up() || node.is_frozen()) return;
-  const auto result = node.submit(client.open->bytes);
-  if (is_refusal(result) && checker_.is_correct(node.id())) {
-    checker_.violation("a node refused a valid vote: " + result.error().context);
-  }
+  if (stage_.checker.is_settled(client.open->id)) return client.open.reset();
+  if (client.open->resend_at > stage_.events.now()) return;
+  client.open->resend_at = stage_.events.now() + kVoteResendMs;
+  stage_.submit(client.open->bytes, prng_, "a valid vote");
 }
 
 const ledger::Chain* GovernanceWork::newest_chain() const {
   const ledger::Chain* out = nullptr;
-  for (const auto& node : nodes_) {
-    if (!node->is_up() || !checker_.is_correct(node->id())) continue;
+  for (const auto& node : stage_.nodes) {
+    if (!node->is_up() || !stage_.checker.is_correct(node->id())) continue;
     if (out == nullptr || node->chain().height() > out->height()) out = &node->chain();
   }
   return out;
@@ -129,12 +112,13 @@ template <typename Content>
 std::optional<TxId> GovernanceWork::send(std::size_t client, const Content& content) {
   Client& sender = clients_[client];
   if (sender.open) return std::nullopt;
-  const auto transaction = world_.sign(
-      *world_.administrators[client].signer, Nonce{sender.next_nonce++}, events_.wall() + 590'000,
-      {contracts::make_operation(content, draw_id<RequestId>(prng_))});
+  const auto transaction =
+      stage_.world.sign(*stage_.world.administrators[client].signer, Nonce{sender.next_nonce++},
+                        stage_.events.wall() + 590'000,
+                        {contracts::make_operation(content, draw_id<RequestId>(prng_))});
   const TxId id = ledger::tx_id(transaction.body);
-  checker_.on_submitted(id);
-  sender.open = Open{id, std::make_shared<const Bytes>(encode(transaction)), events_.now()};
+  stage_.checker.on_submitted(id);
+  sender.open = Open{id, std::make_shared<const Bytes>(encode(transaction)), stage_.events.now()};
   return id;
 }
 
@@ -153,7 +137,7 @@ void GovernanceWork::follow_proposal(Step& step, const ledger::Chain& chain) {
     step.proposed = send(any, contracts::MembershipPropose{{}, "planned", step.changes});
     return;
   }
-  if (!checker_.is_settled(*step.proposed)) return;
+  if (!stage_.checker.is_settled(*step.proposed)) return;
   const auto id = contracts::id_cast<ProposalId>(
       contracts::contract_id(contracts::OperationKind::membership_propose, *step.proposed, 0, 0));
   const auto proposal = ledger::read_as<ProposalState>(chain.state(), keys::proposal(id));
@@ -186,9 +170,9 @@ void GovernanceWork::report_synced(const ledger::Chain& chain) {
   for (const auto& [key, node] : rows_of<NodeState>(chain, keys::nodes())) {
     if (node.duty != NodeDuty::syncs) continue;
     for (std::size_t i = 0; i < clients_.size(); ++i) {
-      const Administrator& one = world_.administrators[i];
-      if (one.node != node.node.consensus_key || !nodes_[i]->is_up()) continue;
-      send(i, contracts::MembershipNodeSynced{{}, one.node, nodes_[i]->chain().height()});
+      const Administrator& one = stage_.world.administrators[i];
+      if (one.node != node.node.consensus_key || !stage_.nodes[i]->is_up()) continue;
+      send(i, contracts::MembershipNodeSynced{{}, one.node, stage_.nodes[i]->chain().height()});
     }
   }
 }
@@ -216,7 +200,7 @@ void GovernanceWork::send_nonsense(const ledger::Chain& chain) {
       return;
     }
     case 2: {
-      const PublicKey& other = world_.administrators[prng_.below(clients_.size())].node;
+      const PublicKey& other = stage_.world.administrators[prng_.below(clients_.size())].node;
       send(any, contracts::MembershipNodeSynced{{}, other, chain.height()});
       return;
     }
@@ -228,13 +212,14 @@ void GovernanceWork::send_nonsense(const ledger::Chain& chain) {
       contracts::MembershipEmergency content;
       content.plan = {{}, epoch.epoch, chain.height() + prng_.between(1, 4), {}, epoch.validators};
       const Hash hash = contracts::emergency_plan_hash(content.plan);
-      for (const Administrator& one : world_.administrators) {
+      for (const Administrator& one : stage_.world.administrators) {
         if (!std::binary_search(epoch.validators.begin(), epoch.validators.end(), one.node)) {
           continue;
         }
-        content.signatures.push_back({one.signer->public_key(),
-                                      one.signer->sign_object(crypto::ObjectType::governance,
-                                                              world_.chain_id, epoch.epoch, hash)});
+        content.signatures.push_back(
+            {one.signer->public_key(),
+             one.signer->sign_object(crypto::ObjectType::governance, stage_.world.chain_id,
+                                     epoch.epoch, hash)});
       }
       std::sort(content.signatures.begin(), content.signatures.end());
       send(any, content);

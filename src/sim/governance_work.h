@@ -4,24 +4,18 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <memory>
 #include <optional>
 #include <vector>
 
 #include "contracts/membership/operations.h"
 #include "core/prng.h"
-#include "sim/checker.h"
-#include "sim/event_queue.h"
-#include "sim/sim_node.h"
-#include "sim/world.h"
+#include "sim/stage.h"
 
 namespace baolian::sim {
 
 class GovernanceWork {
  public:
-  GovernanceWork(const World& world, const std::vector<PlannedChange>& plan, EventQueue& events,
-                 Checker& checker, SimNodes& nodes, Prng prng);
+  GovernanceWork(Stage& stage, const std::vector<PlannedChange>& plan, Prng prng);
 
   void start();
   /// Begins nothing new. Open transactions are sent until they end.
@@ -57,10 +51,7 @@ class GovernanceWork {
   template <typename Content>
   std::optional<TxId> send(std::size_t client, const Content& content);
 
-  const World& world_;
-  EventQueue& events_;
-  Checker& checker_;
-  SimNodes& nodes_;
+  Stage& stage_;
   Prng prng_;
   std::vector<Client> clients_;  ///< by ReplicaId of the institution's node
   std::vector<Step> steps_;

@@ -4,6 +4,7 @@
 
 #include "contracts/execute.h"
 #include "ledger/storage/write_behind.h"
+#include "sim/checker_words.h"
 
 namespace baolian::sim {
 
@@ -18,16 +19,12 @@ constexpr std::uint64_t kRestartMs = 1'000;
 constexpr std::uint64_t kBanMsMax = 30'000;
 constexpr std::uint64_t kPowerBackMs = 40;  ///< after a power cut at a chosen step
 
-}  // namespace
-
-SimNodes make_nodes(const std::vector<NodeOptions>& options, const SimNode::Surroundings& around,
-                    Prng& prng) {
-  SimNodes out;
-  for (node::ReplicaId id = 0; id < options.size(); ++id) {
-    out.push_back(std::make_unique<SimNode>(id, options[id], around, prng.fork(100U + id)));
-  }
-  return out;
+auto open_chain_on(std::unique_ptr<ledger::KeyValueStore> store, const World& world) {
+  return ledger::Chain::open(std::move(store), world.genesis,
+                             contracts::genesis_writes(world.genesis));
 }
+
+}  // namespace
 
 SimNode::SimNode(node::ReplicaId id, const NodeOptions& options, const Surroundings& around,
                  Prng prng)
@@ -114,14 +111,13 @@ void SimNode::start() {
     store_disk_ = std::exchange(snapshot_disk_.joined, nullptr);
     wants_snapshot_ = false;
   }
-  auto chain =
-      ledger::Chain::open(make_store(), world.genesis, contracts::genesis_writes(world.genesis));
+  auto chain = open_chain_on(make_store(), world);
   auto records = log_disk_.replay();
-  if (!chain || !records) {
-    const Error& error = chain ? records.error() : chain.error();
-    return around_.checker.violation("node " + std::to_string(id_) +
-                                     " cannot start again: " + error.context);
-  }
+  const auto cannot_start = [this](const Error& error) {
+    around_.checker.violation(name(id_) + " cannot start again: " + error.context);
+  };
+  if (!chain) return cannot_start(chain.error());
+  if (!records) return cannot_start(records.error());
   around_.checker.on_replayed(id_, *records);
   chain_ = *std::move(chain);
   executor_ =
@@ -161,10 +157,7 @@ void SimNode::start() {
                                        world.node_signers[id_].get()};
   auto engines = node::EpochEngines::recover(
       std::move(of_epochs), node::EpochEngines::recovered_from(*chain_, *std::move(records)));
-  if (!engines) {
-    return around_.checker.violation("node " + std::to_string(id_) +
-                                     " cannot start again: " + engines.error().context);
-  }
+  if (!engines) return cannot_start(engines.error());
   driver_ = std::make_unique<node::ReplicaDriver>(
       config, node::ReplicaDriver::Ports{*this, *log_, *this, *this, *this, *snapshots_},
       *std::move(engines));
@@ -235,10 +228,7 @@ void SimNode::finish() {
 std::unique_ptr<ledger::Chain> SimNode::open_chain() const {
   ASSERT(!is_up());
   auto store = std::make_unique<ledger::WriteBehindStore>(ledger::make_memory_store(store_disk_));
-  auto chain = ledger::Chain::open(std::move(store), around_.world.genesis,
-                                   contracts::genesis_writes(around_.world.genesis));
-  ASSERT(chain.has_value());
-  return *std::move(chain);
+  return open_chain_on(std::move(store), around_.world).value();
 }
 
 void SimNode::crash() {
@@ -281,23 +271,21 @@ void SimNode::after_step() {
 
 void SimNode::deliver(EndpointId from, node::MessageClass message_class, node::SharedBytes bytes) {
   if (!is_up()) return;
+  auto arrive = [this, from, message_class, bytes = std::move(bytes)]() mutable {
+    take(from, message_class, std::move(bytes));
+  };
   if (frozen_) {
-    if (held_.size() >= kHeldMax) return;
-    return held_.push_back([this, from, message_class, bytes = std::move(bytes)]() mutable {
-      take(from, message_class, std::move(bytes));
-    });
+    if (held_.size() < kHeldMax) held_.push_back(std::move(arrive));
+    return;
   }
-  if (options_.message_ms == 0) return take(from, message_class, std::move(bytes));
+  if (options_.message_ms == 0) return arrive();
   const Tick now = around_.events.now();
   free_at_ = std::max(free_at_, now) + options_.message_ms;
   if (free_at_.value - now.value > kBacklogMsMax) {
     free_at_ = Tick{free_at_.value - options_.message_ms};
     return;
   }
-  after(free_at_.value - now.value,
-        [this, from, message_class, bytes = std::move(bytes)]() mutable {
-          take(from, message_class, std::move(bytes));
-        });
+  after(free_at_.value - now.value, std::move(arrive));
 }
 
 void SimNode::take(EndpointId from, node::MessageClass message_class, node::SharedBytes bytes) {
@@ -327,18 +315,16 @@ void SimNode::transfer_leadership(node::ReplicaId target) {
   after_step();
 }
 
-Result<void> SimNode::rebuild_and_compare() {
+void SimNode::check_rebuilt_state() {
   ASSERT(is_up());
   const Hash root = chain_->header(chain_->height())->state_root;
   const Height height = chain_->height();
   chain_->flush();
-  TRY(const auto rebuilt,
-      ledger::Chain::open(ledger::make_memory_store(store_disk_), around_.world.genesis,
-                          contracts::genesis_writes(around_.world.genesis)));
-  if (rebuilt->height() != height || rebuilt->header(height)->state_root != root) {
-    return fail(Errc::store_corrupt, "the rebuilt chain differs from the running one");
+  const auto rebuilt = open_chain_on(ledger::make_memory_store(store_disk_), around_.world);
+  if (!rebuilt) return around_.checker.violation("I7: " + rebuilt.error().context);
+  if ((*rebuilt)->height() != height || (*rebuilt)->header(height)->state_root != root) {
+    around_.checker.violation("I7: the rebuilt chain differs from the running one");
   }
-  return ok();
 }
 
 // ------------------------------------------------------------------ ports

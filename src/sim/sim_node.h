@@ -55,7 +55,7 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
     Network& network;
     Checker& checker;
     Trace& trace;
-    const crypto::Verifier& verifier = crypto::toy_verifier();  ///< of consensus messages
+    const crypto::Verifier& verifier;  ///< of consensus messages
   };
   SimNode(node::ReplicaId id, const NodeOptions& options, const Surroundings& around, Prng prng);
   ~SimNode();
@@ -112,7 +112,7 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
   consensus::ProbeCounts coverage_counters() const;
 
   /// Rebuilds the state from the disk and compares the state root (I7).
-  Result<void> rebuild_and_compare();
+  void check_rebuilt_state();
 
  private:
   // node::Transport
@@ -174,17 +174,5 @@ class SimNode final : node::Transport, node::Application, node::BodyVerifier, no
   std::unique_ptr<node::ReplicaDriver> driver_;
   Tick executor_free_at_;
 };
-
-using SimNodes = std::vector<std::unique_ptr<SimNode>>;
-
-/// One node for each of `options`, not started yet.
-SimNodes make_nodes(const std::vector<NodeOptions>& options, const SimNode::Surroundings& around,
-                    Prng& prng);
-
-/// Whether SimNode::submit() failed for another reason than a full pool or a repetition.
-inline bool is_refusal(const Result<void>& result) {
-  return !result && result.error().code != Errc::busy &&
-         result.error().code != Errc::already_exists;
-}
 
 }  // namespace baolian::sim

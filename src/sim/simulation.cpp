@@ -2,15 +2,14 @@
 
 #include <algorithm>
 #include <memory>
-#include <vector>
+#include <set>
 
 #include "core/prng.h"
-#include "crypto/certificate.h"
 #include "sim/emergency_drill.h"
 #include "sim/faults.h"
 #include "sim/governance_audit.h"
 #include "sim/governance_work.h"
-#include "sim/sim_node.h"
+#include "sim/stage.h"
 #include "sim/swarm.h"
 #include "sim/workload.h"
 
@@ -35,34 +34,25 @@ class Simulation {
         prng_(config.seed),
         world_(make_world(config.validators, config.observers, prng_.next(), config.consensus,
                           config.is_governed ? 2 : 1)),
-        checker_(world_),
-        trace_(events_, config.trace),
-        network_(events_, prng_.fork(1), world_.node_signers.size(),
-                 [this](EndpointId from, EndpointId to, node::MessageClass message_class,
-                        node::SharedBytes bytes) {
-                   nodes_[to]->deliver(from, message_class, std::move(bytes));
-                 }),
+        stage_(world_, prng_.fork(1), config.trace),
         swarm_(draw_swarm(prng_, limits_of(config))),
-        faults_(swarm_, {events_, network_, checker_, trace_, nodes_}, prng_.fork(3)) {
+        faults_(swarm_, stage_, prng_.fork(3)) {
     if (!config.is_governed) plan_changes(world_, swarm_.changes);
-    if (config_.counts_costs) network_.count_into(&costs_);
-    nodes_ =
-        make_nodes(swarm_.nodes, {world_, events_, network_, checker_, trace_, verifier_}, prng_);
+    if (config_.counts_costs) stage_.network.count_into(&costs_);
+    stage_.add_nodes(swarm_.nodes, prng_, verifier_);
     for (const ByzantineRole& role : swarm_.byzantine) {
-      checker_.set_byzantine(role.endpoint);
-      nodes_[role.endpoint]->misbehave(role.kind);
+      stage_.checker.set_byzantine(role.endpoint);
+      stage_.nodes[role.endpoint]->misbehave(role.kind);
     }
-    nodes_[config_.cut.node]->cut_power_at(config_.cut.step);
-    work_ =
-        std::make_unique<Workload>(world_, swarm_.work, events_, checker_, nodes_, prng_.fork(2));
+    stage_.nodes[config_.cut.node]->cut_power_at(config_.cut.step);
+    work_ = std::make_unique<Workload>(stage_, swarm_.work, prng_.fork(2));
     if (config.is_governed) {
-      governance_ = std::make_unique<GovernanceWork>(world_, swarm_.changes, events_, checker_,
-                                                     nodes_, prng_.fork(4));
+      governance_ = std::make_unique<GovernanceWork>(stage_, swarm_.changes, prng_.fork(4));
     }
   }
 
   SimulationReport run() {
-    for (const auto& node : nodes_) node->start();
+    for (const auto& node : stage_.nodes) node->start();
     work_->start();
     if (governance_) governance_->start();
     faults_.begin(config_.safety_ms);
@@ -70,11 +60,11 @@ class Simulation {
     finish_costs();
     faults_.heal();
     if (governance_) governance_->drain();
-    if (config_.has_emergency && !checker_.first_violation()) drill();
+    if (config_.has_emergency && !stage_.checker.first_violation()) drill();
     work_->drain([this](const SimNode& node) { return !is_lost(node); });
-    const Tick healed = events_.now();
+    const Tick healed = stage_.events.now();
     run_until(healed + config_.liveness_ms_max, [this] { return has_ended(); });
-    if (!checker_.first_violation() && !has_ended()) report_unfinished();
+    if (!stage_.checker.first_violation() && !has_ended()) report_unfinished();
     judge_end();
     return report(healed);
   }
@@ -82,14 +72,11 @@ class Simulation {
  private:
   void drill() {
     const auto run_for = [this](std::uint64_t ms) {
-      run_until(events_.now() + ms, [] { return false; });
+      run_until(stage_.events.now() + ms, [] { return false; });
     };
     run_for(prng_.between(0, 2'000));
-    if (checker_.first_violation()) return;
-    EmergencyDrill drill({world_, events_, network_, checker_, nodes_, run_for,
-                          [this](EndpointId id) { return faults_.is_away(id); }},
-                         prng_.fork(5));
-    lost_ = drill.run();
+    if (stage_.checker.first_violation()) return;
+    lost_ = EmergencyDrill(stage_, faults_, run_for, prng_.fork(5)).run();
   }
 
   bool is_lost(const SimNode& node) const {
@@ -97,27 +84,27 @@ class Simulation {
   }
 
   void finish_costs() {
-    network_.count_into(nullptr);
+    stage_.network.count_into(nullptr);
     costs_.signature_checks = verifier_.checks();
-    costs_.blocks = checker_.certified_height().value;
-    costs_.virtual_ms = events_.now().value;
+    costs_.blocks = stage_.checker.certified_height().value;
+    costs_.virtual_ms = stage_.events.now().value;
   }
 
   template <typename Done>
   void run_until(Tick end, const Done& done) {
     std::uint64_t looked_at_ms = 0;
-    while (events_.now() < end && !checker_.first_violation()) {
-      events_.run_next();
+    while (stage_.events.now() < end && !stage_.checker.first_violation()) {
+      stage_.events.run_next();
       ++steps_;
-      if (events_.now().value == looked_at_ms) continue;
-      looked_at_ms = events_.now().value;
+      if (stage_.events.now().value == looked_at_ms) continue;
+      looked_at_ms = stage_.events.now().value;
       if (done()) return;
     }
   }
 
   /// True for a node that must make progress in the liveness phase.
   bool is_judged(const SimNode& node) const {
-    return checker_.is_correct(node.id()) && !is_lost(node);
+    return stage_.checker.is_correct(node.id()) && !is_lost(node);
   }
 
   /// V10: a node in an older view, or in none, that does not ask for a later view than the others
@@ -125,13 +112,13 @@ class Simulation {
   /// terms, so that all nodes reach the same term.
   bool is_any_left_behind() const {
     std::pair<Epoch, View> highest;
-    for (const auto& node : nodes_) {
+    for (const auto& node : stage_.nodes) {
       if (!is_judged(*node) || !node->is_up()) continue;
       const consensus::Status status = node->status();
       highest = std::max(highest, {status.epoch, status.view});
     }
     const bool is_raft = config_.consensus == crypto::ConsensusKind::raft;
-    return std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) {
+    return std::any_of(stage_.nodes.begin(), stage_.nodes.end(), [&](const auto& node) {
       if (!is_judged(*node) || !node->is_up() || !node->driver().is_validator()) return false;
       const consensus::Status status = node->status();
       if (status.epoch != highest.first || status.view >= highest.second) return false;
@@ -142,11 +129,11 @@ class Simulation {
   /// True if every admitted transaction has ended and all correct nodes are at the same certified
   /// height.
   bool has_ended() const {
-    const Height height = checker_.executed_height();
-    if (checker_.certified_height() != height || !work_->all_settled()) return false;
+    const Height height = stage_.checker.executed_height();
+    if (stage_.checker.certified_height() != height || !work_->all_settled()) return false;
     if (governance_ && !governance_->all_settled()) return false;
     if (is_any_left_behind()) return false;
-    return std::all_of(nodes_.begin(), nodes_.end(), [&](const auto& node) {
+    return std::all_of(stage_.nodes.begin(), stage_.nodes.end(), [&](const auto& node) {
       if (!is_judged(*node)) return true;
       return node->is_up() && node->chain().height() == height &&
              node->chain().certified_height() == height;
@@ -155,9 +142,9 @@ class Simulation {
 
   void report_unfinished() {
     std::string where = " view/view change/executed/certified/seen/pool:";
-    for (const auto& node : nodes_) {
+    for (const auto& node : stage_.nodes) {
       where += " n" + std::to_string(node->id());
-      if (!checker_.is_correct(node->id())) where += "(byzantine)";
+      if (!stage_.checker.is_correct(node->id())) where += "(byzantine)";
       if (is_lost(*node)) where += "(away)";
       if (!node->is_up()) {
         where += ":down";
@@ -172,62 +159,64 @@ class Simulation {
                std::to_string(node->driver().pool().size());
     }
     if (work_->all_settled() && is_any_left_behind()) {
-      return checker_.violation("V10: nobody told a node of the newest view or term;" + where);
+      return stage_.checker.violation("V10: nobody told a node of the newest view or term;" +
+                                      where);
     }
-    checker_.violation("I17: " + std::to_string(work_->submitted() - work_->settled()) +
-                       " transactions have no end after " +
-                       std::to_string(config_.liveness_ms_max) + " ms without faults;" + where);
+    stage_.checker.violation("I17: " + std::to_string(work_->submitted() - work_->settled()) +
+                             " transactions have no end after " +
+                             std::to_string(config_.liveness_ms_max) + " ms without faults;" +
+                             where);
   }
 
   void judge_end() {
-    for (const auto& node : nodes_) {
-      if (checker_.first_violation()) return;
-      if (!node->is_up() || !checker_.is_correct(node->id())) continue;
+    for (const auto& node : stage_.nodes) {
+      if (stage_.checker.first_violation()) return;
+      if (!node->is_up() || !stage_.checker.is_correct(node->id())) continue;
       judge_chain(*node);
-      const auto rebuilt = node->rebuild_and_compare();
-      if (!rebuilt) checker_.violation("I7: " + rebuilt.error().context);
+      node->check_rebuilt_state();
       if (!governance_ || node->chain().base().value > 0) continue;
-      if (const auto broken = audit_governance(node->chain())) checker_.violation(*broken);
+      if (const auto broken = audit_governance(node->chain())) stage_.checker.violation(*broken);
     }
   }
 
   /// Every block that was certified anywhere must be in the chain of every correct node of that
   /// height.
   void judge_chain(const SimNode& node) {
-    const Height last = std::min(checker_.certified_height(), node.chain().height());
-    if (is_judged(node) && last < checker_.certified_height()) {
-      checker_.violation("I5: a certified block is missing at the end");
+    const Height last = std::min(stage_.checker.certified_height(), node.chain().height());
+    if (is_judged(node) && last < stage_.checker.certified_height()) {
+      stage_.checker.violation("I5: a certified block is missing at the end");
     }
     for (Height at = std::max(Height{1}, node.chain().base()); at <= last; ++at) {
-      const auto certified = checker_.certified_header(at);
+      const auto certified = stage_.checker.certified_header(at);
       const auto own = node.chain().header(at);
       if (!own || (certified && ledger::header_hash(*own) != *certified)) {
-        return checker_.violation("I5: a certified block is another one at the end, height " +
-                                  std::to_string(at.value));
+        return stage_.checker.violation("I5: a certified block is another one at the end, height " +
+                                        std::to_string(at.value));
       }
     }
   }
 
   SimulationReport report(Tick healed) {
     SimulationReport out;
-    out.violation = checker_.first_violation();
-    out.trace_hash = trace_.finish();
+    out.violation = stage_.checker.first_violation();
+    out.trace_hash = stage_.trace.finish();
     out.steps = steps_;
-    out.virtual_ms = events_.now().value;
-    out.height = checker_.certified_height().value;
-    out.highest_view = checker_.highest_view().value;
-    out.epoch = checker_.newest_epoch().value;
-    out.crashes = faults_.crashes();
+    out.virtual_ms = stage_.events.now().value;
+    out.height = stage_.checker.certified_height().value;
+    out.highest_view = stage_.checker.highest_view().value;
+    out.epoch = stage_.checker.newest_epoch().value;
+    out.crashes = stage_.crashes;
     out.submitted = work_->submitted();
     out.settled = work_->settled();
-    out.applied_operations = checker_.applied_operations();
-    out.bans = checker_.bans();
-    out.healed_after_ms = events_.now().value - healed.value;
-    for (const auto& node : nodes_) {
-      if (checker_.is_correct(node->id())) out.coverage_counters.add(node->coverage_counters());
+    out.applied_operations = stage_.checker.applied_operations();
+    out.bans = stage_.checker.bans();
+    out.healed_after_ms = stage_.events.now().value - healed.value;
+    for (const auto& node : stage_.nodes) {
+      if (!stage_.checker.is_correct(node->id())) continue;
+      out.coverage_counters.add(node->coverage_counters());
     }
     out.costs = costs_;
-    out.write_steps = nodes_[config_.cut.node]->write_steps();
+    out.write_steps = stage_.nodes[config_.cut.node]->write_steps();
     out.options = describe(swarm_);
     return out;
   }
@@ -235,14 +224,10 @@ class Simulation {
   SimulationConfig config_;
   Prng prng_;
   World world_;
-  EventQueue events_;
-  Checker checker_;
-  Trace trace_;
-  Network network_;
+  CountingVerifier verifier_;
+  Stage stage_;
   Swarm swarm_;
   Costs costs_;
-  CountingVerifier verifier_;
-  SimNodes nodes_;
   Faults faults_;
   std::unique_ptr<Workload> work_;
   std::unique_ptr<GovernanceWork> governance_;
@@ -261,7 +246,7 @@ std::string repeating_command(const SimulationConfig& config) {
                     std::to_string(config.safety_ms) + " --liveness-ms " +
                     std::to_string(config.liveness_ms_max);
   if (config.byzantine) {
-    out += " --byzantine " + std::string(byzantine_name(*config.byzantine));
+    out += " --byzantine " + std::string(enum_name(*config.byzantine));
   } else if (!config.draws_byzantine && config.consensus == crypto::ConsensusKind::pbft) {
     out += " --byzantine none";
   }
@@ -269,10 +254,7 @@ std::string repeating_command(const SimulationConfig& config) {
   if (config.is_governed) out += " --governance";
   if (config.has_emergency) out += " --emergency";
   if (config.epochs) out += " --epochs " + std::to_string(*config.epochs);
-  if (config.conditions) {
-    out += " --conditions " +
-           std::string(kConditionsNames[static_cast<std::size_t>(*config.conditions)]);
-  }
+  if (config.conditions) out += " --conditions " + std::string(enum_name(*config.conditions));
   if (config.cut.step > 0) {
     out += " --cut-node " + std::to_string(config.cut.node) + " --cut-step " +
            std::to_string(config.cut.step);

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "crypto/validator_set.h"
+
 namespace baolian::sim {
 
 namespace {
-
-std::size_t faulty_max(std::size_t validators) { return (validators - 1) / 3; }
 
 NetworkFaults draw_network(Prng& prng) {
   NetworkFaults out;
@@ -88,7 +88,7 @@ std::vector<EndpointId> draw_endpoints(Prng& prng, std::size_t validators, std::
 
 void draw_faulty(Prng& prng, const SwarmLimits& limits, Swarm& swarm) {
   const bool is_raft = limits.consensus == crypto::ConsensusKind::raft;
-  const std::size_t most = is_raft ? (limits.validators - 1) / 2 : faulty_max(limits.validators);
+  const std::size_t most = crypto::Quorum{limits.validators}.crashed_max(limits.consensus);
   std::size_t byzantine = 0;
   if (limits.byzantine && !is_raft) {
     byzantine = most;
@@ -122,9 +122,9 @@ std::vector<EndpointId> draw_validators(Prng& prng, std::vector<EndpointId> set,
   const std::uint64_t choice = prng.below(100);
   const std::size_t leaver = prng.below(set.size());
   const std::size_t fewer = set.size() - 1;
-  const bool may_shrink = consensus == crypto::ConsensusKind::raft
-                              ? fewer > 2 && (fewer - 1) / 2 >= faulty
-                              : fewer > 3 && faulty_max(fewer) >= faulty;
+  const std::size_t smallest = consensus == crypto::ConsensusKind::raft ? 3 : 4;
+  const bool may_shrink =
+      fewer >= smallest && crypto::Quorum{fewer}.crashed_max(consensus) >= faulty;
   if (choice < 50 && !outside.empty()) {
     set[leaver] = outside[prng.below(outside.size())];
   } else if (choice < 65 && !outside.empty()) {
@@ -218,12 +218,6 @@ void draw_lost_stores(Prng& prng, Swarm& swarm) {
 
 }  // namespace
 
-std::optional<Conditions> find_conditions(std::string_view name) {
-  const auto* const at = std::find(kConditionsNames.begin(), kConditionsNames.end(), name);
-  if (at == kConditionsNames.end()) return std::nullopt;
-  return static_cast<Conditions>(at - kConditionsNames.begin());
-}
-
 Swarm draw_swarm(Prng& prng, const SwarmLimits& limits) {
   Swarm swarm;
   swarm.faults = draw_faults(prng);
@@ -266,9 +260,7 @@ std::string describe(const Swarm& swarm) {
     out += name + std::to_string(value) + unit;
   };
   const FaultOptions& faults = swarm.faults;
-  if (swarm.conditions != Conditions::stormy) {
-    out += kConditionsNames[static_cast<std::size_t>(swarm.conditions)];
-  }
+  if (swarm.conditions != Conditions::stormy) out += enum_name(swarm.conditions);
   add("delay<=", faults.network.delay_ms_max, "ms");
   add("drop=", faults.network.drop_percent, "%");
   add("dup=", faults.network.duplicate_percent, "%");
@@ -291,8 +283,7 @@ std::string describe(const Swarm& swarm) {
     if (swarm.nodes[i].message_ms > 0) add("slow=n", i, "");
   }
   for (const ByzantineRole& role : swarm.byzantine) {
-    out += " byzantine=n" + std::to_string(role.endpoint) + ":" +
-           std::string(byzantine_name(role.kind));
+    out += " byzantine=n" + std::to_string(role.endpoint) + ":" + std::string(enum_name(role.kind));
   }
   for (const EndpointId endpoint : swarm.away) {
     out += (swarm.away_is_cut_off ? " cut-off=n" : " away=n") + std::to_string(endpoint);

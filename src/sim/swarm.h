@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/codec.h"
 #include "core/prng.h"
 #include "sim/byzantine.h"
 #include "sim/network.h"
@@ -44,11 +45,10 @@ enum class Conditions : std::uint8_t {
   /// Like stormy, but with initial timers shorter than a disk write; under Raft, shorter than a
   /// message's delay.
   impatient,
-  kCount
 };
-inline constexpr std::array<std::string_view, static_cast<std::size_t>(Conditions::kCount)>
-    kConditionsNames = {"stormy", "calm", "impatient"};
-std::optional<Conditions> find_conditions(std::string_view name);
+constexpr std::array<std::string_view, 3> enum_names(Conditions) {
+  return {"stormy", "calm", "impatient"};
+}
 
 /// A Byzantine node.
 struct ByzantineRole {

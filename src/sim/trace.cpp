@@ -25,68 +25,62 @@ std::string describe_pool(std::uint8_t first) {
   return "noise";
 }
 
-std::string describe_suspect(BytesView body) {
-  const auto suspect = decode<pbft::Suspect>(body);
-  if (!suspect) return "SUSPECT (malformed)";
-  return "SUSPECT v" + number(suspect->view.value) + " " + std::string(enum_name(suspect->reason));
+std::string details(const pbft::Suspect& suspect) {
+  return "v" + number(suspect.view.value) + " " + std::string(enum_name(suspect.reason));
 }
 
-std::string describe_view_change(BytesView body) {
-  const auto change = decode<pbft::ViewChange>(body);
-  if (!change) return "VIEW-CHANGE (malformed)";
-  std::string out = "VIEW-CHANGE v" + number(change->new_view.value) + " h" +
-                    number(change->certified.value) + " P{";
-  for (const auto& entry : change->prepared) {
+std::string details(const pbft::ViewChange& change) {
+  std::string out =
+      "v" + number(change.new_view.value) + " h" + number(change.certified.value) + " P{";
+  for (const auto& entry : change.prepared) {
     out += " " + number(entry.vote.height.value) + "@v" + number(entry.vote.view.value) + ":" +
            prefix(entry.vote.digest);
   }
   return out + " }";
 }
 
-std::string describe_new_view(BytesView body) {
-  const auto view = decode<pbft::NewView>(body);
-  if (!view) return "NEW-VIEW (malformed)";
-  std::string out = "NEW-VIEW v" + number(view->view.value) + " of";
-  for (const auto& reference : view->view_changes) out += " " + number(reference.sender);
-  return out + " O " + prefix(view->proposals_hash);
+std::string details(const pbft::NewView& view) {
+  std::string out = "v" + number(view.view.value) + " of";
+  for (const auto& reference : view.view_changes) out += " " + number(reference.sender);
+  return out + " O " + prefix(view.proposals_hash);
 }
 
-std::string describe_status(BytesView body) {
-  const auto status = decode<consensus::StatusBody>(body);
-  if (!status) return "STATUS (malformed)";
-  return "STATUS v" + number(status->view.value) + (status->active ? "" : " inactive") +
-         (status->view_change.value > 0 ? " vc" + number(status->view_change.value) : "") + " h" +
-         number(status->certified.value) + " exec" + number(status->executed.value);
+std::string details(const consensus::StatusBody& status) {
+  return "v" + number(status.view.value) + (status.active ? "" : " inactive") +
+         (status.view_change.value > 0 ? " vc" + number(status.view_change.value) : "") + " h" +
+         number(status.certified.value) + " exec" + number(status.executed.value);
 }
 
-std::string describe_fetch(BytesView body) {
-  const auto fetch = decode<consensus::Fetch>(body);
-  if (!fetch) return "FETCH (malformed)";
+std::string details(const consensus::Fetch& fetch) {
   constexpr std::array<std::string_view, 4> kWhat = {"blocks", "bodies", "batch", "view change"};
-  return "FETCH " + std::string(kWhat.at(fetch->what.index()));
+  return std::string(kWhat.at(fetch.what.index()));
 }
 
-std::string describe_reply(BytesView body) {
-  const auto reply = decode<consensus::Reply>(body);
-  if (!reply) return "REPLY (malformed)";
+std::string details(const consensus::Reply& reply) {
   constexpr std::array<std::string_view, 8> kWhat = {"blocks",      "bodies",      "certificate",
                                                      "commit",      "pre-prepare", "batch",
                                                      "view change", "new view"};
-  std::string out = "REPLY " + std::string(kWhat.at(reply->what.index()));
-  if (const auto* commit = std::get_if<consensus::ReplyCommit>(&reply->what)) {
+  std::string out(kWhat.at(reply.what.index()));
+  if (const auto* commit = std::get_if<consensus::ReplyCommit>(&reply.what)) {
     out += " h" + number(commit->certificate.vote.height.value);
-  } else if (const auto* certificate = std::get_if<consensus::ReplyCertificate>(&reply->what)) {
+  } else if (const auto* certificate = std::get_if<consensus::ReplyCertificate>(&reply.what)) {
     out += " h" + number(certificate->certificate.vote.height.value);
-  } else if (const auto* blocks = std::get_if<consensus::ReplyBlocks>(&reply->what)) {
+  } else if (const auto* blocks = std::get_if<consensus::ReplyBlocks>(&reply.what)) {
     out += " x" + number(blocks->blocks.size());
-  } else if (const auto* proposal = std::get_if<consensus::ReplyPrePrepare>(&reply->what)) {
+  } else if (const auto* proposal = std::get_if<consensus::ReplyPrePrepare>(&reply.what)) {
     out += " (" + describe_message(proposal->envelope) + ")";
-  } else if (const auto* change = std::get_if<consensus::ReplyViewChange>(&reply->what)) {
+  } else if (const auto* change = std::get_if<consensus::ReplyViewChange>(&reply.what)) {
     out += " (" + describe_message(change->envelope) + ")";
-  } else if (const auto* view = std::get_if<consensus::ReplyNewView>(&reply->what)) {
+  } else if (const auto* view = std::get_if<consensus::ReplyNewView>(&reply.what)) {
     out += " (" + describe_message(view->envelope) + ")";
   }
   return out;
+}
+
+template <typename Body>
+std::string describe_body(const std::string& kind, BytesView bytes) {
+  const auto body = decode<Body>(bytes);
+  return kind + " " + (body ? details(*body) : "(malformed)");
 }
 
 std::string describe_vote(const MessageView& message) {
@@ -115,17 +109,17 @@ std::string describe_message(BytesView bytes) {
     case MessageKind::exec:
       return describe_vote(*message);
     case MessageKind::suspect:
-      return describe_suspect(message->body);
+      return describe_body<pbft::Suspect>("SUSPECT", message->body);
     case MessageKind::view_change:
-      return describe_view_change(message->body);
+      return describe_body<pbft::ViewChange>("VIEW-CHANGE", message->body);
     case MessageKind::new_view:
-      return describe_new_view(message->body);
+      return describe_body<pbft::NewView>("NEW-VIEW", message->body);
     case MessageKind::status:
-      return describe_status(message->body);
+      return describe_body<consensus::StatusBody>("STATUS", message->body);
     case MessageKind::fetch:
-      return describe_fetch(message->body);
+      return describe_body<consensus::Fetch>("FETCH", message->body);
     case MessageKind::reply:
-      return describe_reply(message->body);
+      return describe_body<consensus::Reply>("REPLY", message->body);
     default:
       return std::string(enum_name(message->kind));
   }

@@ -8,10 +8,7 @@
 #include <vector>
 
 #include "core/prng.h"
-#include "sim/checker.h"
-#include "sim/event_queue.h"
-#include "sim/sim_node.h"
-#include "sim/world.h"
+#include "sim/stage.h"
 
 namespace baolian::sim {
 
@@ -26,8 +23,7 @@ class Workload {
     /// Otherwise progress with some transactions could hide that the oldest ones are stuck (V1).
     bool goes_on = false;
   };
-  Workload(const World& world, const Options& options, EventQueue& events, Checker& checker,
-           SimNodes& nodes, Prng prng);
+  Workload(Stage& stage, const Options& options, Prng prng);
 
   void start();
   /// Stops sending new transactions, or with goes_on stops when the open ones have ended. Resends
@@ -61,11 +57,8 @@ class Workload {
   static bool is_held(const Open& open);
   ledger::Operation make_operation(Client& client);
 
-  const World& world_;
+  Stage& stage_;
   Options options_;
-  EventQueue& events_;
-  Checker& checker_;
-  SimNodes& nodes_;
   Prng prng_;
   std::vector<Client> clients_;
   std::function<bool(const SimNode&)> stays_;  ///< set in the liveness phase

@@ -81,7 +81,7 @@ TEST_CASE("sim: F nodes of every Byzantine strategy break no invariant", "[sim]"
   for (const std::string_view name : kByzantineNames) {
     for (std::uint64_t i = 0; i < kSeedsOfStrategy; ++i) {
       SimulationConfig config = short_life(seed++);
-      config.byzantine = find_byzantine(name);
+      config.byzantine = enum_from_name<ByzantineKind>(name);
       if (kSanitized) config.safety_ms = 2'000;
       require_clean(config);
     }
