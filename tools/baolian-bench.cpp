@@ -9,6 +9,7 @@
 #include "bench/profile.h"
 #include "bench/report.h"
 #include "bench/run.h"
+#include "core/codec.h"
 
 namespace {
 
@@ -53,7 +54,7 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
 }
 
 /// How much of it, and what happens meanwhile.
-void add_load_options(CLI::App& app, bench::Settings& settings) {
+void add_load_options(CLI::App& app, bench::Settings& settings, std::string& fault) {
   add_setting(app, "--clients", settings.clients, "requests under way at most");
   add_setting(app, "--rate", settings.rate_per_s,
               "operations a second; 0: each client sends again when it has its answer");
@@ -64,14 +65,8 @@ void add_load_options(CLI::App& app, bench::Settings& settings) {
   app.add_option("--plot", settings.plot_file, "SVG of latency against throughput");
   app.add_option("--overload", settings.overload,
                  "three loads: ordinary, so many times the clients, ordinary again");
-  app.add_option_function<std::string>(
-         "--fault",
-         [&settings](const std::string& name) {
-           for (const bench::Fault fault : bench::kFaults) {
-             if (bench::fault_name(fault) == name) settings.fault = fault;
-           }
-         },
-         "two loads: all well; then a backup killed, or a backup or the primary slow")
+  app.add_option("--fault", fault,
+                 "two loads: all well; then a backup killed, or a backup or the primary slow")
       ->check(CLI::IsMember({"backup-dead", "backup-slow", "primary-slow"}));
   add_setting(app, "--delay", settings.delay_ms,
               "milliseconds that a slow validator's messages take, each way");
@@ -131,11 +126,13 @@ int main(int argc, char** argv) {
   bench::Settings settings;
   settings.node_program = program_beside("baoliand");
   std::string consensus = "pbft";
+  std::string fault = "none";
   add_workload_options(app, settings, consensus);
-  add_load_options(app, settings);
+  add_load_options(app, settings, fault);
   add_output_options(app, settings);
   CLI11_PARSE(app, argc, argv);
   settings.consensus = *enum_from_name<crypto::ConsensusKind>(consensus);
+  settings.fault = *enum_from_name<bench::Fault>(fault);
 
   bench::expect_interruption();
   const auto result = bench::run(settings);

@@ -41,9 +41,7 @@ Result<std::unique_ptr<ApiWork>> make_api_work(const Settings& settings, const C
         std::make_unique<Enrolment>(settings, std::move(insurers), persons));
   }
   ASSERT(settings.workload == kPaid);
-  const bool has_regulator = std::any_of(cluster.parties().begin(), cluster.parties().end(),
-                                         [](const Party& party) { return party.is_regulator; });
-  if (!has_regulator) {
+  if (std::ranges::none_of(cluster.parties(), &Party::is_regulator)) {
     return fail(Errc::bad_argument, "paid: the network has no regulator, who holds the escrow key");
   }
   TRY(std::vector<Holder> registrars, load_hospitals(cluster, "registrar"));

@@ -1,5 +1,7 @@
 #include "bench/background.h"
 
+#include <thread>
+
 namespace baolian::bench {
 namespace {
 
@@ -8,29 +10,22 @@ constexpr std::size_t kClients = 48;
 
 }  // namespace
 
-Background::Background(const Settings& settings, const Records& records,
-                       std::vector<std::unique_ptr<Department>>& departments)
-    : drive_(
-          departments, /*tx_per_call=*/1,
-          [&](std::size_t hospital) {
-            return make_script("readings", records, hospital, settings.ops_per_tx);
-          },
-          settings.seed),
-      crew_({.clients = kClients,
-             .calls_per_s = settings.background_rate / static_cast<double>(settings.ops_per_tx)}) {}
-
-void Background::start() {
-  thread_ = std::thread([this] { result_ = crew_.run(drive_, [] {}); });
-}
-
-Result<Tally> Background::finish() {
-  crew_.end();
-  thread_.join();
-  return std::move(result_);
-}
-
-Background::~Background() {
-  if (thread_.joinable()) static_cast<void>(finish());
+Result<Tally> read_beside(const Settings& settings, const Records& records,
+                          Departments& departments,
+                          const std::function<Result<void>()>& foreground) {
+  const auto script = [&](std::size_t hospital) {
+    return make_script("readings", records, hospital, settings.ops_per_tx);
+  };
+  Drive drive(departments, /*tx_per_call=*/1, script, settings.seed);
+  Crew crew({.clients = kClients,
+             .calls_per_s = settings.background_rate / static_cast<double>(settings.ops_per_tx)});
+  Result<Tally> tally = Tally{};
+  std::thread thread([&] { tally = crew.run(drive, [] {}); });
+  const Result<void> done = foreground();
+  crew.end();
+  thread.join();
+  TRY(done);
+  return tally;
 }
 
 }  // namespace baolian::bench

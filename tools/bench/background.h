@@ -1,9 +1,7 @@
 /// Readings at a rate, beside the workload that is measured.
 #pragma once
 
-#include <memory>
-#include <thread>
-#include <vector>
+#include <functional>
 
 #include "bench/drive.h"
 #include "bench/records.h"
@@ -11,25 +9,11 @@
 
 namespace baolian::bench {
 
-/// Ownership: a thread. Refers to settings, records and departments. Threads: one at a time.
-class Background {
- public:
-  Background(const Settings& settings, const Records& records,
-             std::vector<std::unique_ptr<Department>>& departments);
-  ~Background();
-  Background(const Background&) = delete;
-  Background& operator=(const Background&) = delete;
-
-  /// Sends settings.background_rate operations a second from now on.
-  void start();
-  /// Ends it and waits for all outcomes; their times count from start(). Requires: start().
-  Result<Tally> finish();
-
- private:
-  Drive drive_;
-  Crew crew_;
-  std::thread thread_;
-  Result<Tally> result_ = Tally{};
-};
+/// Sends settings.background_rate operations a second, on other threads, while `foreground` runs.
+/// Then waits for all outcomes; their times count from this call.
+/// Returns: errors of `foreground`, or else of the readings.
+Result<Tally> read_beside(const Settings& settings, const Records& records,
+                          Departments& departments,
+                          const std::function<Result<void>()>& foreground);
 
 }  // namespace baolian::bench

@@ -21,11 +21,11 @@ constexpr auto kCallAgainAfter = std::chrono::milliseconds(50);
 
 Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
                            const std::string& role) {
-  Holder out;
-  out.node = node;
-  TRY(out.profile, cli::load_profile(cluster.profile(node + "-" + role)));
-  TRY(out.signer, load_signer(out.profile));
-  return out;
+  TRY(cli::Profile profile, cluster.profile(node, role));
+  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
+  TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
+  TRY(const crypto::Secret* seed, keys.require("member"));
+  return Holder{node, std::move(profile), crypto::make_ed25519_signer(*seed)};
 }
 
 Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role) {
@@ -38,13 +38,6 @@ Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::st
   return out;
 }
 
-Result<std::unique_ptr<const crypto::Signer>> load_signer(const cli::Profile& profile) {
-  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(profile.passphrase_file));
-  TRY(const crypto::Keystore keys, crypto::Keystore::load(profile.keystore_file, passphrase));
-  TRY(const crypto::Secret* seed, keys.require("member"));
-  return std::unique_ptr<const crypto::Signer>(crypto::make_ed25519_signer(*seed));
-}
-
 net::HttpsClientConfig connection_of(const cli::Profile& profile) {
   return {.host = profile.host,
           .port = profile.port,
@@ -52,9 +45,11 @@ net::HttpsClientConfig connection_of(const cli::Profile& profile) {
           .request_timeout_ms = kRequestTimeoutMs};
 }
 
-std::string Answer::problem() const {
+std::string problem_of(const Result<Answer>& answer) {
+  if (!answer) return answer.error().context;
+  const nlohmann::json& body = answer->body;
   const bool has_message = body.is_object() && body.contains("message");
-  return fmt::format("HTTP {}: {}", status, has_message ? body["message"].dump() : body.dump());
+  return fmt::format("HTTP {}: {}", answer->status, (has_message ? body["message"] : body).dump());
 }
 
 Caller::Caller(const Holder& holder) : holder_(&holder), http_(connection_of(holder.profile)) {}
@@ -80,10 +75,10 @@ Result<nlohmann::json> Caller::require(const std::string& method, const std::str
     const auto answer = request(method, target, body.dump());
     if (answer && answer->is_ok()) return answer->body;
     if (answer && !answer->is_busy()) {
-      return fail(Errc::rejected, method + " " + target + ": " + answer->problem());
+      return fail(Errc::rejected, method + " " + target + ": " + problem_of(answer));
     }
     if (is_interrupted() || std::chrono::steady_clock::now() - began > kGiveUp) {
-      return fail(Errc::timed_out, answer ? answer->problem() : answer.error().context);
+      return fail(Errc::timed_out, problem_of(answer));
     }
     std::this_thread::sleep_for(kCallAgainAfter);
   }
@@ -96,7 +91,7 @@ Result<std::optional<Answer>> Caller::post(const std::string& target, const std:
   while (true) {
     auto answer = request("POST", target, body, type);
     if (answer && answer->is_ok()) return std::optional<Answer>(*std::move(answer));
-    tally.problem = answer ? answer->problem() : answer.error().context;
+    tally.problem = problem_of(answer);
     if (answer && !answer->is_busy()) {
       ++tally.dropped;
       return std::optional<Answer>();

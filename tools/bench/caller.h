@@ -10,6 +10,7 @@
 
 #include "bench/cluster.h"
 #include "bench/crew.h"
+#include "crypto/random.h"
 #include "crypto/signing.h"
 #include "net/https_client.h"
 
@@ -22,16 +23,16 @@ struct Holder {
   std::unique_ptr<const crypto::Signer> signer;
 };
 
-/// `role`: as in the profile's name, "registrar" in hospital-1-registrar.
+/// `role`: see Cluster::profile().
 /// Returns: Errc::io_failed, bad_passphrase, config_invalid.
 Result<Holder> load_holder(const Cluster& cluster, const std::string& node,
                            const std::string& role);
 /// The holder of this role at each hospital. Returns: as above; Errc::bad_argument without one.
 Result<std::vector<Holder>> load_hospitals(const Cluster& cluster, const std::string& role);
-/// Returns: the errors of load_holder.
-Result<std::unique_ptr<const crypto::Signer>> load_signer(const cli::Profile& profile);
 /// A connection to the profile's node.
 net::HttpsClientConfig connection_of(const cli::Profile& profile);
+
+inline std::string new_request_id() { return crypto::random_id<RequestId>().hex(); }
 
 /// What a node answered, whatever its HTTP status.
 struct Answer {
@@ -41,9 +42,10 @@ struct Answer {
   bool is_ok() const { return status == 200; }
   /// Nothing was done, or it is not known: the same request may be sent again.
   bool is_busy() const { return status == 503; }
-  /// For people: the status and the body's message.
-  std::string problem() const;
 };
+
+/// For people: what the node or the connection said instead of status 200.
+std::string problem_of(const Result<Answer>& answer);
 
 /// One connection. Requires: a holder that outlives it. Threads: one at a time.
 class Caller {

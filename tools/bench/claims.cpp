@@ -118,7 +118,7 @@ bool Claims::follow(Crew& crew, Caller& caller, const Followed& claim, const std
     const auto answer = caller.request(
         "GET", fmt::format("/v1/claims/{}/timeline?min_height={}", claim.target, certified));
     if (!answer || !answer->is_ok()) {
-      tally.problem = answer ? answer->problem() : answer.error().context;
+      tally.problem = problem_of(answer);
       std::this_thread::sleep_for(kClaimAgainAfter);
       continue;
     }

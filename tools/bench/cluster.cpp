@@ -172,9 +172,8 @@ Result<pid_t> spawn_process(const std::vector<std::string>& command, const std::
 
 Result<std::unique_ptr<Cluster>> Cluster::start(const Settings& settings) {
   const auto began = std::chrono::steady_clock::now();
-  std::unique_ptr<Cluster> out(new Cluster());
-  out->is_own_ = true;
-  TRY(out->init(settings));
+  std::unique_ptr<Cluster> out(new Cluster(settings));
+  TRY(out->init());
   TRY(out->run());
   out->deployment_s_ =
       std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
@@ -182,7 +181,7 @@ Result<std::unique_ptr<Cluster>> Cluster::start(const Settings& settings) {
 }
 
 Result<std::unique_ptr<Cluster>> Cluster::attach(const Settings& settings) {
-  std::unique_ptr<Cluster> out(new Cluster());
+  std::unique_ptr<Cluster> out(new Cluster(settings));
   out->directory_ = settings.network;
   TRY(out->find_names());
   TRY(out->read_network(settings.network + "/genesis.json"));
@@ -190,7 +189,7 @@ Result<std::unique_ptr<Cluster>> Cluster::attach(const Settings& settings) {
     const pid_t pid = process_of(out->node_directory(name) + "/node.toml");
     TRY(out->wait_ready(name));
     out->processes_.push_back({.name = name, .pid = pid});
-    TRY(out->connect(out->processes_.back()));
+    TRY(out->processes_.back().client, out->connect(name));
   }
   return out;
 }
@@ -219,22 +218,16 @@ Result<void> Cluster::read_network(const std::string& genesis_file) {
 
 void Cluster::count_departments() {
   std::error_code error;
-  const auto has = [&](const std::string& hospital, std::size_t number) {
-    return std::filesystem::exists(profile(fmt::format("{}-department-{}", hospital, number)),
-                                   error);
+  const auto has_next = [&](const std::string& hospital) {
+    const std::string role = fmt::format("department-{}", departments_ + 1);
+    return std::filesystem::exists(profile_file(hospital, role), error);
   };
-  while (!hospitals_.empty() &&
-         std::all_of(hospitals_.begin(), hospitals_.end(), [&](const std::string& hospital) {
-           return has(hospital, departments_ + 1);
-         })) {
-    ++departments_;
-  }
+  while (!hospitals_.empty() && std::ranges::all_of(hospitals_, has_next)) ++departments_;
 }
 
-std::string Cluster::attestor() const {
-  const auto bureau = std::find_if(parties_.begin(), parties_.end(),
-                                   [](const Party& party) { return party.is_bureau; });
-  return bureau == parties_.end() ? "" : bureau->node + "-officer";
+std::string Cluster::bureau() const {
+  const auto found = std::ranges::find_if(parties_, &Party::is_bureau);
+  return found == parties_.end() ? "" : found->node;
 }
 
 Result<void> Cluster::run() {
@@ -243,37 +236,34 @@ Result<void> Cluster::run() {
     if (name != latecomer_) TRY(spawn(name));
   }
   for (const Process& process : processes_) TRY(wait_ready(process.name));
-  for (Process& process : processes_) TRY(connect(process));
+  for (Process& process : processes_) {
+    TRY(process.client, connect(process.name));
+  }
   return ok();
 }
 
-Result<void> Cluster::connect(Process& process) const {
-  TRY(const cli::Profile profile, cli::load_profile(this->profile(process.name + "-compliance")));
-  TRY(process.client, cli::ApiClient::connect(profile));
-  return ok();
+Result<cli::ApiClient> Cluster::connect(const std::string& node) const {
+  TRY(const cli::Profile officer, profile(node, "compliance"));
+  return cli::ApiClient::connect(officer);
 }
 
 Result<void> Cluster::start_latecomer() {
   ASSERT(!latecomer_.empty());
   TRY(spawn(latecomer_));
   TRY(wait_ready(latecomer_));
-  return connect(processes_.back());
+  TRY(processes_.back().client, connect(latecomer_));
+  return ok();
 }
 
 Result<std::uint64_t> Cluster::height_of(const std::string& name) {
-  for (Process& process : processes_) {
-    if (process.name != name) continue;
-    TRY(const nlohmann::json answer, process.client->request_json("GET", "/v1/status"));
-    return answer.value("certified_height", std::uint64_t{0});
-  }
-  ASSERT(false);
-  return fail(Errc::not_found, name);
+  const auto process = std::ranges::find(processes_, name, &Process::name);
+  ASSERT(process != processes_.end());
+  TRY(const nlohmann::json answer, process->client->request_json("GET", "/v1/status"));
+  return answer.value("certified_height", std::uint64_t{0});
 }
 
-Result<void> Cluster::init(const Settings& settings) {
-  node_program_ = settings.node_program;
-  keep_ = settings.keep;
-  directory_ = settings.directory;
+Result<void> Cluster::init() {
+  directory_ = settings_.directory;
   if (directory_.empty()) {
     std::string pattern = std::filesystem::temp_directory_path().string() + "/baolian-bench-XXXXXX";
     if (::mkdtemp(pattern.data()) == nullptr) {
@@ -282,18 +272,14 @@ Result<void> Cluster::init(const Settings& settings) {
     directory_ = pattern;
     has_files_ = true;
   }
-  const node::NetworkPlan plan = plan_of(settings, directory_);
-  for (const auto& institution : plan.institutions) {
-    names_.push_back(institution.slug);
-  }
-  if (settings.jrt0193) latecomer_ = names_.back();
+  const node::NetworkPlan plan = plan_of(settings_, directory_);
+  for (const auto& institution : plan.institutions) names_.push_back(institution.slug);
+  if (settings_.jrt0193) latecomer_ = names_.back();
   TRY(const node::NetworkFiles files, node::init_network(plan));
   has_files_ = true;
   TRY(read_network(files.genesis_file));
-  fault_ = settings.fault;
-  delay_ms_ = settings.delay_ms;
-  if (fault_ != Fault::none) TRY(choose_victim());
-  if (is_slow(fault_)) TRY(route_through_delay_line());
+  if (settings_.fault != Fault::none) TRY(choose_victim());
+  if (is_slow(settings_.fault)) TRY(route_through_delay_line());
   return ok();
 }
 
@@ -307,13 +293,12 @@ bool Cluster::is_in_memory() const {
 Result<void> Cluster::read_parties() {
   std::map<InstitutionId, std::string> nodes;
   for (const std::string& name : names_) {
-    TRY(const cli::Profile profile, cli::load_profile(this->profile(name + "-compliance")));
+    TRY(const cli::Profile profile, this->profile(name, "compliance"));
     nodes[profile.institution] = name;
   }
   for (const ledger::Institution& institution : genesis_.institutions) {
     const auto is = [&](InstitutionKind kind) {
-      return std::find(institution.kinds.begin(), institution.kinds.end(), kind) !=
-             institution.kinds.end();
+      return std::ranges::count(institution.kinds, kind) > 0;
     };
     const auto node = nodes.find(institution.id);
     if (node == nodes.end()) continue;
@@ -330,9 +315,9 @@ Result<void> Cluster::choose_victim() {
   for (const ledger::Institution& institution : genesis_.institutions) {
     const ledger::Node& node = institution.nodes.front();
     const bool is_primary = node.consensus_key == genesis_.epoch.validators.front();
-    const bool is_hospital =
-        std::find(hospitals_.begin(), hospitals_.end(), institution.name) != hospitals_.end();
-    const bool fits = fault_ == Fault::primary_slow ? is_primary : !is_primary && !is_hospital;
+    const bool is_hospital = std::ranges::count(hospitals_, institution.name) > 0;
+    const bool fits =
+        settings_.fault == Fault::primary_slow ? is_primary : !is_primary && !is_hospital;
     if (node.votes && fits) victim_ = institution.name;
   }
   if (victim_.empty()) return fail(Errc::bad_argument, "no validator for this fault");
@@ -363,9 +348,8 @@ Result<void> Cluster::route_through_delay_line() {
 }
 
 void Cluster::inflict() {
-  if (is_slow(fault_)) return delay_line_->set_delay_ms(delay_ms_);
-  const auto at = std::find_if(processes_.begin(), processes_.end(),
-                               [&](const Process& process) { return process.name == victim_; });
+  if (is_slow(settings_.fault)) return delay_line_->set_delay_ms(settings_.delay_ms);
+  const auto at = std::ranges::find(processes_, victim_, &Process::name);
   ASSERT(at != processes_.end());
   ::kill(at->pid, SIGKILL);
   ::waitpid(at->pid, nullptr, 0);
@@ -374,15 +358,15 @@ void Cluster::inflict() {
 
 Result<void> Cluster::spawn(const std::string& name) {
   const std::string config = node_directory(name) + "/node.toml";
-  TRY(const pid_t pid,
-      spawn_process({node_program_, "--config", config}, node_directory(name) + "/output"));
+  TRY(const pid_t pid, spawn_process({settings_.node_program, "--config", config},
+                                     node_directory(name) + "/output"));
   processes_.push_back({.name = name, .pid = pid});
   return ok();
 }
 
 Result<void> Cluster::wait_ready(const std::string& name) const {
-  TRY(const cli::Profile profile, cli::load_profile(this->profile(name + "-compliance")));
-  const auto deadline = std::chrono::steady_clock::now() + (is_own_ ? kReadyTime : kAnswerTime);
+  TRY(const cli::Profile profile, this->profile(name, "compliance"));
+  const auto deadline = std::chrono::steady_clock::now() + (is_own() ? kReadyTime : kAnswerTime);
   net::HttpsClient client(
       {.host = profile.host, .port = profile.port, .certificate_fingerprint = profile.fingerprint});
   while (true) {
@@ -392,17 +376,21 @@ Result<void> Cluster::wait_ready(const std::string& name) const {
       const std::string node = node_directory(name);
       return fail(Errc::io_failed,
                   name + " does not answer; " +
-                      (is_own_ ? "see " + node + "/output"
-                               : "--network needs its nodes running and in step with the chain: "
-                                 "baoliand --config " +
-                                     node + "/node.toml"));
+                      (is_own() ? "see " + node + "/output"
+                                : "--network needs its nodes running and in step with the chain: "
+                                  "baoliand --config " +
+                                      node + "/node.toml"));
     }
     std::this_thread::sleep_for(kPoll);
   }
 }
 
-std::string Cluster::profile(const std::string& holder) const {
-  return directory_ + "/profiles/" + holder + ".json";
+std::string Cluster::profile_file(const std::string& node, const std::string& role) const {
+  return directory_ + "/profiles/" + node + "-" + role + ".json";
+}
+
+Result<cli::Profile> Cluster::profile(const std::string& node, const std::string& role) const {
+  return cli::load_profile(profile_file(node, role));
 }
 
 std::string Cluster::node_directory(const std::string& name) const {
@@ -456,7 +444,7 @@ Result<std::uint64_t> Cluster::compact() const {
   for (const std::string& name : names_) {
     const std::string node = node_directory(name);
     TRY(const pid_t pid,
-        spawn_process({node_program_, "--compact", "--config", node + "/node.toml"},
+        spawn_process({settings_.node_program, "--compact", "--config", node + "/node.toml"},
                       node + "/output"));
     int status = 0;
     ::waitpid(pid, &status, 0);
@@ -467,10 +455,10 @@ Result<std::uint64_t> Cluster::compact() const {
 }
 
 Cluster::~Cluster() {
-  if (!is_own_) return;
+  if (!is_own()) return;
   stop();
   if (!has_files_) return;
-  if (keep_) {
+  if (settings_.keep) {
     fmt::print(stderr, "the network stays in {}\n", directory_);
     return;
   }

@@ -49,6 +49,7 @@ struct Party {
 class Cluster {
  public:
   /// With settings.jrt0193 the last observer is laid out and not started: the latecomer.
+  /// Requires: settings.network is empty.
   /// Returns: errors of node::init_network; Errc::io_failed if a node does not come up.
   static Result<std::unique_ptr<Cluster>> start(const Settings& settings);
   /// The network whose files `baolian network init` wrote to settings.network, and whose nodes run.
@@ -59,7 +60,6 @@ class Cluster {
   Cluster(const Cluster&) = delete;
   Cluster& operator=(const Cluster&) = delete;
 
-  const std::string& directory() const { return directory_; }
   /// Whether the nodes' files lie in memory, where fsync costs nothing.
   bool is_in_memory() const;
   const ledger::Genesis& genesis() const { return genesis_; }
@@ -69,11 +69,14 @@ class Cluster {
   const std::vector<std::string>& hospitals() const { return hospitals_; }
   /// Of each hospital, with keys of their own; 0 if one has none.
   std::size_t departments() const { return departments_; }
-  /// Who vouches for consents, for profile(); empty if there is no bureau.
-  std::string attestor() const;
+  /// Short name of the institution that vouches for consents; empty if there is none.
+  std::string bureau() const;
   /// From nothing to the last node that answers: keys, genesis, processes. 0 if others did it.
   double deployment_s() const { return deployment_s_; }
-  std::string profile(const std::string& holder) const;
+  /// `role`: as in the profile's name, "registrar" in hospital-1-registrar.
+  Result<cli::Profile> profile(const std::string& node, const std::string& role) const;
+  /// A client of the node's compliance officer.
+  Result<cli::ApiClient> connect(const std::string& node) const;
   Result<std::vector<NodeFigures>> figures();
   /// Resident memory of all nodes together.
   std::uint64_t rss_bytes() const;
@@ -97,23 +100,22 @@ class Cluster {
     pid_t pid = -1;                                       ///< -1: not on this machine, or not found
     std::optional<cli::ApiClient> client = std::nullopt;  ///< of the compliance officer
   };
-  Cluster() = default;
-  Result<void> init(const Settings& settings);
+  explicit Cluster(const Settings& settings) : settings_(settings) {}
+  bool is_own() const { return settings_.network.empty(); }  ///< its processes are ours
+  Result<void> init();
   Result<void> read_network(const std::string& genesis_file);
   Result<void> find_names();
   void count_departments();
   Result<void> spawn(const std::string& name);
-  Result<void> connect(Process& process) const;
   Result<void> wait_ready(const std::string& name) const;
+  std::string profile_file(const std::string& node, const std::string& role) const;
   std::string node_directory(const std::string& name) const;
   Result<void> read_parties();
   Result<void> choose_victim();
   Result<void> route_through_delay_line();
 
+  Settings settings_;
   std::string directory_;
-  std::string node_program_;
-  bool keep_ = false;
-  bool is_own_ = false;     ///< its processes are ours
   bool has_files_ = false;  ///< the directory was empty before: all that is in it is ours
   double deployment_s_ = 0;
   std::size_t departments_ = 0;
@@ -123,8 +125,6 @@ class Cluster {
   std::vector<Party> parties_;
   std::vector<std::string> hospitals_;
   std::vector<Process> processes_;
-  Fault fault_ = Fault::none;
-  std::uint32_t delay_ms_ = 0;
   std::string victim_;  ///< who suffers the fault
   std::optional<DelayLine> delay_line_;
 };

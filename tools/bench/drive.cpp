@@ -7,7 +7,6 @@
 #include <map>
 #include <thread>
 
-#include "bench/caller.h"
 #include "bench/interruption.h"
 
 namespace baolian::bench {
@@ -29,18 +28,14 @@ std::uint64_t first_nonce() {
       duration_cast<microseconds>(system_clock::now().time_since_epoch()).count());
 }
 
-Result<std::unique_ptr<Department>> load_sender(const std::string& profile) {
-  auto out = std::make_unique<Department>();
-  out->next_nonce = first_nonce();
-  TRY(out->profile, cli::load_profile(profile));
-  TRY(out->signer, load_signer(out->profile));
-  return out;
+std::unique_ptr<Department> make_department(Holder holder, std::size_t hospital) {
+  return std::unique_ptr<Department>(new Department{std::move(holder), hospital, {first_nonce()}});
 }
 
 }  // namespace
 
-Result<std::vector<std::unique_ptr<Department>>> load_departments(const Cluster& cluster) {
-  std::vector<std::unique_ptr<Department>> out;
+Result<Departments> load_departments(const Cluster& cluster) {
+  Departments out;
   if (cluster.departments() == 0) {
     return fail(Errc::bad_argument,
                 "the network needs a hospital, and its hospitals systems that sign themselves: "
@@ -48,44 +43,39 @@ Result<std::vector<std::unique_ptr<Department>>> load_departments(const Cluster&
   }
   for (std::size_t number = 1; number <= cluster.departments(); ++number) {
     for (std::size_t hospital = 0; hospital < cluster.hospitals().size(); ++hospital) {
-      TRY(auto department, load_sender(cluster.profile(fmt::format(
-                               "{}-department-{}", cluster.hospitals()[hospital], number))));
-      department->hospital = hospital;
-      department->node = cluster.hospitals()[hospital];
-      out.push_back(std::move(department));
+      TRY(Holder holder, load_holder(cluster, cluster.hospitals()[hospital],
+                                     fmt::format("department-{}", number)));
+      out.push_back(make_department(std::move(holder), hospital));
     }
   }
   return out;
 }
 
-Result<std::vector<std::unique_ptr<Department>>> load_attestor(const Cluster& cluster) {
-  std::vector<std::unique_ptr<Department>> out;
-  if (cluster.attestor().empty()) {
+Result<Departments> load_attestor(const Cluster& cluster) {
+  Departments out;
+  if (cluster.bureau().empty()) {
     return fail(Errc::bad_argument, "the network has no medical-insurance bureau, which vouches");
   }
-  TRY(auto sender, load_sender(cluster.profile(cluster.attestor())));
-  sender->node = cluster.hospitals().front();
-  out.push_back(std::move(sender));
+  TRY(Holder officer, load_holder(cluster, cluster.bureau(), "officer"));
+  officer.node = cluster.hospitals().front();
+  out.push_back(make_department(std::move(officer), 0));
   return out;
 }
 
 /// One of those that send at the same time, on a thread of its own.
 struct Drive::Client {
-  Client(Crew& its_crew, std::size_t which, std::uint64_t seed, Tally& its_tally)
-      : crew(its_crew), number(which), prng(seed * 1'000'003 + which), tally(its_tally) {}
-
   Crew& crew;
   std::size_t number;
   Prng prng;
-  std::vector<std::unique_ptr<Script>> scripts;
-  std::map<std::size_t, net::HttpsClient> connections;  ///< by hospital
-  std::size_t hospital = 0;                             ///< of the newest call
-  std::uint64_t due_us = 0;                             ///< of what belongs together
   Tally& tally;
+  std::vector<std::unique_ptr<Script>> scripts = {};
+  std::map<std::size_t, net::HttpsClient> connections = {};  ///< by hospital
+  std::size_t hospital = 0;                                  ///< of the newest call
+  std::uint64_t due_us = 0;                                  ///< of what belongs together
 };
 
-Drive::Drive(std::vector<std::unique_ptr<Department>>& departments, std::size_t tx_per_call,
-             MakeScript script, std::uint64_t seed)
+Drive::Drive(Departments& departments, std::size_t tx_per_call, MakeScript script,
+             std::uint64_t seed)
     : departments_(departments),
       tx_per_call_(tx_per_call),
       script_(std::move(script)),
@@ -189,7 +179,7 @@ bool Drive::send_until_known(Client& client, std::vector<Outgoing> call) const {
 }
 
 Result<void> Drive::run_client(Crew& crew, std::size_t number, Tally& tally) {
-  Client client(crew, number, seed_, tally);
+  Client client{crew, number, Prng(seed_ * 1'000'003 + number), tally};
   for (std::size_t i = 0; i < tx_per_call_; ++i) {
     client.scripts.push_back(script_(departments_[number % departments_.size()]->hospital));
   }

@@ -5,31 +5,28 @@
 #include <atomic>
 #include <functional>
 #include <memory>
-#include <string>
 #include <vector>
 
+#include "bench/caller.h"
 #include "bench/cluster.h"
 #include "bench/crew.h"
 #include "bench/script.h"
 #include "core/prng.h"
-#include "crypto/signing.h"
 #include "node/submit/transaction_messages.h"
 
 namespace baolian::bench {
 
 /// A system of a hospital with a key of its own.
-struct Department {
+struct Department : Holder {
   std::size_t hospital = 0;
-  std::string node;  ///< short name of the hospital
-  cli::Profile profile;
-  std::unique_ptr<const crypto::Signer> signer;
   std::atomic<std::uint64_t> next_nonce{0};
 };
+using Departments = std::vector<std::unique_ptr<Department>>;
 
 /// Those of all hospitals, the hospitals in turn. Returns: errors of the profiles.
-Result<std::vector<std::unique_ptr<Department>>> load_departments(const Cluster& cluster);
+Result<Departments> load_departments(const Cluster& cluster);
 /// The member who vouches for consents, as if it were the one department of hospital 0.
-Result<std::vector<std::unique_ptr<Department>>> load_attestor(const Cluster& cluster);
+Result<Departments> load_attestor(const Cluster& cluster);
 
 /// The script of a client of this hospital; a step without operations ends it. Each transaction of
 /// a call has a script of its own, and all of a client take their steps together.
@@ -41,8 +38,7 @@ using MakeScript = std::function<std::unique_ptr<Script>(std::size_t hospital)>;
 /// Ownership: refers to the departments.
 class Drive final : public Work {
  public:
-  Drive(std::vector<std::unique_ptr<Department>>& departments, std::size_t tx_per_call,
-        MakeScript script, std::uint64_t seed);
+  Drive(Departments& departments, std::size_t tx_per_call, MakeScript script, std::uint64_t seed);
 
   /// Returns: Errc::timed_out if an outcome stayed unknown.
   Result<void> run_client(Crew& crew, std::size_t number, Tally& tally) override;
@@ -61,7 +57,7 @@ class Drive final : public Work {
   bool send_until_known(Client& client, std::vector<Outgoing> call) const;
   void note(const node::TransactionOutcome& outcome, Client& client, const Outgoing& sent) const;
 
-  std::vector<std::unique_ptr<Department>>& departments_;
+  Departments& departments_;
   std::size_t tx_per_call_;
   MakeScript script_;
   std::uint64_t seed_;

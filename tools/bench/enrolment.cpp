@@ -8,7 +8,6 @@
 #include "cli/client.h"
 #include "contracts/calendar.h"
 #include "crypto/base64.h"
-#include "crypto/random.h"
 #include "input/product_json.h"
 #include "progress_bar.h"
 
@@ -74,7 +73,7 @@ Result<void> publish_product(Insurer& insurer) {
   TRY(const contracts::Product product, input::read_product_json(terms.dump()));
   const json body = {{"content_base64", crypto::base64_encode(contracts::encode_product(product))},
                      {"version", 1},
-                     {"request_id", crypto::random_id<RequestId>().hex()}};
+                     {"request_id", new_request_id()}};
   Caller caller(insurer.adjuster);
   TRY(const json answer, caller.require("POST", "/v1/products", body));
   insurer.product = answer.value("product", "");
@@ -119,7 +118,7 @@ json Persons::enrolment(const Insurer& insurer, std::uint64_t first, std::uint64
           {"level_max", 3},
           {"attest", true},
           {"lines", std::move(lines)},
-          {"request_id", crypto::random_id<RequestId>().hex()}};
+          {"request_id", new_request_id()}};
 }
 
 Result<void> enrol_all(const std::vector<Insurer>& insurers, const Persons& persons,

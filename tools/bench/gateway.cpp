@@ -7,7 +7,6 @@
 
 #include "bench/rounded.h"
 #include "crypto/base64.h"
-#include "crypto/random.h"
 #include "progress_bar.h"
 
 namespace baolian::bench {
@@ -19,8 +18,6 @@ constexpr std::uint64_t kRecordsMax = 500;
 constexpr std::uint64_t kRepeatEvery = 100;
 constexpr std::uint64_t kPostGiveUpUs = 120'000'000;
 constexpr auto kPostAgainAfter = std::chrono::milliseconds(20);
-
-std::string new_request_id() { return crypto::random_id<RequestId>().hex(); }
 
 }  // namespace
 

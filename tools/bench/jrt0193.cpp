@@ -50,7 +50,7 @@ class Queries final : public Work {
           caller.request("GET", fmt::format("/v1/audit/log?kind=reads_of_record&id={}&limit={}",
                                             record.hex(), kPage)));
       if (!answer.is_ok() || !answer.body.contains("entries")) {
-        return fail(Errc::rejected, "a question was not answered: " + answer.problem());
+        return fail(Errc::rejected, "a question was not answered: " + problem_of(answer));
       }
       crew.count(tally, *due_us, 1, 1);
     }

@@ -25,9 +25,8 @@ class ListScript final : public Script {
   std::size_t hospital_;
 };
 
-Result<std::uint64_t> send_all(std::vector<std::unique_ptr<Department>>& departments,
-                               const NextOperations& next, std::uint64_t total,
-                               const std::string& what, std::uint64_t seed) {
+Result<std::uint64_t> send_all(Departments& departments, const NextOperations& next,
+                               std::uint64_t total, const std::string& what, std::uint64_t seed) {
   Drive drive(
       departments, /*tx_per_call=*/1,
       [&](std::size_t hospital) { return std::make_unique<ListScript>(next, hospital); }, seed);
@@ -48,8 +47,7 @@ Result<std::uint64_t> send_all(std::vector<std::unique_ptr<Department>>& departm
 }  // namespace
 
 Result<std::uint64_t> prepare(const Settings& settings, const Cluster& cluster,
-                              const Records& records,
-                              std::vector<std::unique_ptr<Department>>& departments) {
+                              const Records& records, Departments& departments) {
   std::vector<std::atomic<std::uint64_t>> next_record(records.hospital_count());
   for (std::size_t i = 0; i < next_record.size(); ++i) next_record[i] = i;
   const std::uint64_t step = kOperationsPerTx * records.hospital_count();

@@ -35,10 +35,7 @@ Records::Records(const ledger::Genesis& genesis, const Settings& settings)
       other_records_(settings.other_records),
       subjects_(settings.subjects) {
   for (const ledger::Institution& institution : genesis.institutions) {
-    const auto& kinds = institution.kinds;
-    if (std::find(kinds.begin(), kinds.end(), ledger::InstitutionKind::hospital) == kinds.end()) {
-      continue;
-    }
+    if (std::ranges::count(institution.kinds, ledger::InstitutionKind::hospital) == 0) continue;
     hospitals_.push_back({institution.id, member_with(institution, ledger::Role::clinician),
                           member_with(institution, ledger::Role::vault)});
   }

@@ -110,7 +110,7 @@ json settings_json(const Settings& settings) {
           {"rate_per_s", settings.rate_per_s},
           {"background_rate", settings.background_rate},
           {"overload", settings.overload},
-          {"fault", fault_name(settings.fault)},
+          {"fault", enum_name(settings.fault)},
           {"delay_ms", is_slow(settings.fault) ? settings.delay_ms : 0},
           {"age_s", settings.age_s},
           {"warm_up_s", settings.warm_up_s},

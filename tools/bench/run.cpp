@@ -26,98 +26,74 @@ namespace {
 /// Nonces of one key under way: below the window of 1,024.
 constexpr std::size_t kUnderWayMax = 1000;
 
+/// Settings that do not go together, and what to say of them.
+struct Conflict {
+  bool is_met;
+  std::string message;
+};
+
+Result<void> refuse_first(std::initializer_list<Conflict> conflicts) {
+  for (const Conflict& conflict : conflicts) {
+    if (conflict.is_met) return fail(Errc::bad_argument, conflict.message);
+  }
+  return ok();
+}
+
 /// What a network of the bench's own has, and one that runs already has not.
 Result<void> check_network(const Settings& settings) {
   const Settings plain;
   if (settings.network.empty()) return ok();
-  const bool is_shaped = settings.validators != plain.validators ||
-                         settings.observers != plain.observers ||
-                         settings.consensus != plain.consensus;
-  if (is_shaped) {
-    return fail(Errc::bad_argument,
-                "--network: its genesis has the validators and the consensus; leave out "
-                "--validators, --observers and --consensus");
-  }
-  if (settings.fault != Fault::none || settings.compacts || settings.jrt0193 || settings.keep ||
-      !settings.directory.empty()) {
-    return fail(Errc::bad_argument,
-                "--fault, --compact, --jrt0193, --keep and --directory are for a network that the "
-                "bench starts itself; leave out --network");
-  }
-  return ok();
-}
-
-/// The five measures come from one load of readings on a new network.
-Result<void> check_jrt0193(const Settings& settings) {
-  if (!settings.jrt0193) return ok();
-  if (settings.workload != "readings" || !settings.curve.empty() || settings.overload > 0 ||
-      settings.fault != Fault::none || settings.compacts) {
-    return fail(Errc::bad_argument,
-                "--jrt0193 is for --workload readings and one load; leave out --curve, --overload, "
-                "--fault and --compact");
-  }
-  return ok();
-}
-
-/// What only some workloads have.
-Result<void> check_api(const Settings& settings) {
-  const bool is_api = is_api_workload(settings.workload);
-  const bool has_background = settings.background_rate > 0;
-  if (has_background && !is_api) {
-    return fail(Errc::bad_argument,
-                "--background-rate sends readings beside a workload through the JSON API, such as "
-                "paid; " +
-                    settings.workload + " has --rate");
-  }
-  if (settings.workload != "enrolment" &&
-      settings.persons_per_call != Settings{}.persons_per_call) {
-    return fail(Errc::bad_argument, "--persons-per-call is for --workload enrolment");
-  }
-  if (is_api && settings.workload != "gateway" && settings.fault != Fault::none) {
-    return fail(Errc::bad_argument,
-                settings.workload + " needs the insurers' nodes, which --fault slows down or ends");
-  }
-  if (is_api && settings.tx_per_call != 1) {
-    return fail(Errc::bad_argument,
-                settings.workload + ": the nodes sign; leave out --tx-per-call");
-  }
-  if (is_api && !has_background && settings.ops_per_tx != Settings{}.ops_per_tx) {
-    return fail(Errc::bad_argument,
-                settings.workload + ": the nodes batch as they will; leave out --ops-per-tx");
-  }
-  return ok();
+  return refuse_first({
+      {settings.validators != plain.validators || settings.observers != plain.observers ||
+           settings.consensus != plain.consensus,
+       "--network: its genesis has the validators and the consensus; leave out "
+       "--validators, --observers and --consensus"},
+      {settings.fault != Fault::none || settings.compacts || settings.jrt0193 || settings.keep ||
+           !settings.directory.empty(),
+       "--fault, --compact, --jrt0193, --keep and --directory are for a network that the "
+       "bench starts itself; leave out --network"},
+  });
 }
 
 Result<void> check(const Settings& settings) {
-  if (!is_workload(settings.workload) && !is_api_workload(settings.workload)) {
-    return fail(Errc::bad_argument, "there is no workload " + settings.workload + "; see --help");
-  }
-  TRY(check_api(settings));
-  TRY(check_jrt0193(settings));
-  if (settings.workload == "mixed" && settings.tx_per_call != 1) {
-    return fail(Errc::bad_argument, "mixed: one transaction a call");
-  }
-  if (settings.validators == 0 || settings.ops_per_tx == 0 ||
-      settings.ops_per_tx > ledger::kOperationsMax || settings.tx_per_call == 0 ||
-      settings.tx_per_call > node::kSignedTransactionsMax || settings.clients == 0 ||
-      settings.persons_per_call == 0 || settings.persons_per_call > kPersonsPerCallMax ||
-      settings.duration_s == 0 || settings.subjects == 0) {
-    return fail(Errc::bad_argument, "a number is out of its range; see --help");
-  }
-  if (settings.compacts && !settings.curve.empty()) {
-    return fail(Errc::bad_argument, "--compact weighs one load; leave out --curve");
-  }
+  const Settings plain;
+  const std::string& workload = settings.workload;
+  const bool is_api = is_api_workload(workload);
+  const bool has_background = settings.background_rate > 0;
   const bool has_fault = settings.fault != Fault::none;
-  if ((settings.compacts || !settings.curve.empty()) && (has_fault || settings.overload > 0)) {
-    return fail(Errc::bad_argument, "--fault and --overload compare loads of their own");
-  }
-  if (has_fault && settings.overload > 0) {
-    return fail(Errc::bad_argument, "one of --fault and --overload at a time");
-  }
-  if (has_fault && (settings.validators < 4 || settings.consensus != crypto::ConsensusKind::pbft)) {
-    return fail(Errc::bad_argument, "a fault needs four PBFT validators or more");
-  }
-  return ok();
+  const bool has_curve = !settings.curve.empty();
+  const bool compares_loads = has_fault || settings.overload > 0;
+  return refuse_first({
+      {!is_workload(workload) && !is_api, "there is no workload " + workload + "; see --help"},
+      {has_background && !is_api,
+       "--background-rate sends readings beside a workload through the JSON API, such as paid; " +
+           workload + " has --rate"},
+      {workload != "enrolment" && settings.persons_per_call != plain.persons_per_call,
+       "--persons-per-call is for --workload enrolment"},
+      {is_api && workload != "gateway" && has_fault,
+       workload + " needs the insurers' nodes, which --fault slows down or ends"},
+      {is_api && settings.tx_per_call != 1, workload + ": the nodes sign; leave out --tx-per-call"},
+      {is_api && !has_background && settings.ops_per_tx != plain.ops_per_tx,
+       workload + ": the nodes batch as they will; leave out --ops-per-tx"},
+      // The five measures come from one load of readings on a new network.
+      {settings.jrt0193 &&
+           (workload != "readings" || has_curve || compares_loads || settings.compacts),
+       "--jrt0193 is for --workload readings and one load; leave out --curve, --overload, "
+       "--fault and --compact"},
+      {workload == "mixed" && settings.tx_per_call != 1, "mixed: one transaction a call"},
+      {settings.validators == 0 || settings.ops_per_tx == 0 ||
+           settings.ops_per_tx > ledger::kOperationsMax || settings.tx_per_call == 0 ||
+           settings.tx_per_call > node::kSignedTransactionsMax || settings.clients == 0 ||
+           settings.persons_per_call == 0 || settings.persons_per_call > kPersonsPerCallMax ||
+           settings.duration_s == 0 || settings.subjects == 0,
+       "a number is out of its range; see --help"},
+      {settings.compacts && has_curve, "--compact weighs one load; leave out --curve"},
+      {(settings.compacts || has_curve) && compares_loads,
+       "--fault and --overload compare loads of their own"},
+      {has_fault && settings.overload > 0, "one of --fault and --overload at a time"},
+      {has_fault && (settings.validators < 4 || settings.consensus != crypto::ConsensusKind::pbft),
+       "a fault needs four PBFT validators or more"},
+  });
 }
 
 /// Asks each hospital for evidence of some of its operations and verifies it with the genesis
@@ -128,9 +104,7 @@ Result<void> verify_sample(const Cluster& cluster, std::size_t count, Measured& 
   for (std::size_t i = 0; i < std::min(count, places.size()); ++i) {
     const Place& place = places[i * places.size() / std::min(count, places.size())];
     if (!clients.contains(place.node)) {
-      TRY(const cli::Profile profile,
-          cli::load_profile(cluster.profile(place.node + "-compliance")));
-      TRY(cli::ApiClient client, cli::ApiClient::connect(profile));
+      TRY(cli::ApiClient client, cluster.connect(place.node));
       clients.emplace(place.node, std::move(client));
     }
     ++measured.evidence_asked;
@@ -207,9 +181,9 @@ class Watch {
 /// The network and what is sent to it.
 struct Site {
   Cluster& cluster;
-  std::optional<Records> records = std::nullopt;              ///< if any are read by who signs
-  std::vector<std::unique_ptr<Department>> departments = {};  ///< those who sign
-  std::unique_ptr<ApiWork> api_work = nullptr;                ///< a workload through the JSON API
+  std::optional<Records> records = std::nullopt;  ///< if any are read by who signs
+  Departments departments = {};                   ///< those who sign
+  std::unique_ptr<ApiWork> api_work = nullptr;    ///< a workload through the JSON API
 };
 
 /// Calls a second.
@@ -225,19 +199,19 @@ Result<Measured> measure(const Settings& settings, Site& site) {
   Measured out;
   Crew crew({.clients = settings.clients, .calls_per_s = calls_per_s(settings, site)});
   Watch watch(settings, site.cluster, crew, out);
-  std::optional<Background> background;
-  if (settings.background_rate > 0) {
-    background.emplace(settings, *site.records, site.departments);
-    background->start();
-  }
   const auto script = [&](std::size_t hospital) {
     return make_script(settings.workload, *site.records, hospital, settings.ops_per_tx);
   };
   Drive drive(site.departments, settings.tx_per_call, script, settings.seed);
   Work& work = site.api_work != nullptr ? static_cast<Work&>(*site.api_work) : drive;
-  TRY(out.tally, crew.run(work, [&] { watch.look(); }));
-  if (background) {
-    TRY(out.background, background->finish());
+  const auto load = [&]() -> Result<void> {
+    TRY(out.tally, crew.run(work, [&] { watch.look(); }));
+    return ok();
+  };
+  if (settings.background_rate > 0) {
+    TRY(out.background, read_beside(settings, *site.records, site.departments, load));
+  } else {
+    TRY(load());
   }
   TRY(watch.result());
   return out;
@@ -260,7 +234,7 @@ std::vector<Load> loads_of(const Settings& settings) {
   }
   if (settings.fault != Fault::none) {
     return {ordinary,
-            {std::string(fault_name(settings.fault)), settings.clients, settings.rate_per_s, true}};
+            {std::string(enum_name(settings.fault)), settings.clients, settings.rate_per_s, true}};
   }
   std::vector<Load> out;
   for (const double rate : settings.curve) {

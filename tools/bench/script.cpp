@@ -17,7 +17,7 @@ class ReadingScript final : public Script {
       : records_(records), hospital_(hospital), count_(count) {}
 
   Step next(Prng& prng) override {
-    Step step{.hospital = hospital_, .operations = {}, .is_last = true};
+    Step step{.hospital = hospital_};
     step.operations.reserve(count_);
     for (std::size_t i = 0; i < count_; ++i) {
       step.operations.push_back(records_.read(hospital_, records_.draw(hospital_, prng), prng));
@@ -41,7 +41,6 @@ class ExchangeScript final : public Script {
 
   Step next(Prng& prng) override {
     Step step{.hospital = stage_ == Stage::release ? custodian_ : reader_,
-              .operations = {},
               .is_last = stage_ == Stage::receive};
     step.operations.reserve(drawn_.size());
     for (Drawn& one : drawn_) step.operations.push_back(operation(one, prng));

@@ -20,7 +20,7 @@ namespace baolian::bench {
 /// A transaction to be sent.
 struct Step {
   std::size_t hospital = 0;  ///< whose department signs and sends it
-  std::vector<ledger::Operation> operations;
+  std::vector<ledger::Operation> operations = {};
   bool is_last = true;  ///< of what belongs together: when it is certified, that is done
 };
 

@@ -13,10 +13,8 @@ namespace baolian::bench {
 
 /// What is done to a validator between the first and the second load.
 enum class Fault : std::uint8_t { none, backup_dead, backup_slow, primary_slow };
-inline constexpr std::array kFaults = {Fault::backup_dead, Fault::backup_slow, Fault::primary_slow};
-constexpr std::string_view fault_name(Fault fault) {
-  constexpr std::array kNames = {"none", "backup-dead", "backup-slow", "primary-slow"};
-  return kNames[static_cast<std::size_t>(fault)];
+constexpr std::array<std::string_view, 4> enum_names(Fault) {
+  return {"none", "backup-dead", "backup-slow", "primary-slow"};
 }
 inline bool is_slow(Fault fault) {
   return fault == Fault::backup_slow || fault == Fault::primary_slow;
