@@ -126,23 +126,20 @@ bool may_be_gb18030(std::string_view bytes) {
   return high_pairs > 3 * other_pairs && high_pairs > whole_utf8;
 }
 
-std::size_t first_wrong_byte(std::string_view text) {
-  std::size_t good = 0;
-  while (good < text.size()) {
-    std::size_t length = 1;
-    while (good + length < text.size() && is_continuation(text[good + length])) ++length;
-    if (!is_utf8(text.substr(good, length))) return good;
-    good += length;
-  }
-  return good;
-}
-
 /// The character that includes the byte at `offset`.
 std::string_view character_at(std::string_view text, std::size_t offset) {
   while (offset > 0 && is_continuation(text[offset])) --offset;
   std::size_t length = 1;
   while (offset + length < text.size() && is_continuation(text[offset + length])) ++length;
   return text.substr(offset, length);
+}
+
+std::size_t first_wrong_byte(std::string_view text) {
+  std::size_t good = 0;
+  while (good < text.size() && is_utf8(character_at(text, good))) {
+    good += character_at(text, good).size();
+  }
+  return good;
 }
 
 /// The sign of JSON that a Chinese keyboard or a word processor replaced by this character; empty

@@ -105,46 +105,26 @@ Hash merkle_root(std::span<const Hash> leaf_hashes) {
   return level.front();
 }
 
-std::vector<Hash> inclusion_path(std::span<const Hash> leaf_hashes, std::uint64_t index) {
-  ASSERT(index < leaf_hashes.size());
-  std::vector<Hash> path;
-  std::vector<Hash> level(leaf_hashes.begin(), leaf_hashes.end());
-  auto position = static_cast<std::size_t>(index);
-  while (level.size() > 1) {
-    const std::size_t sibling = position ^ 1;
-    if (sibling < level.size()) path.push_back(level[sibling]);
-    std::size_t out = 0;
-    for (std::size_t i = 0; i < level.size(); i += 2) {
-      level[out++] = i + 1 < level.size() ? merkle_node_hash(level[i], level[i + 1]) : level[i];
-    }
-    level.resize(out);
-    position /= 2;
+std::vector<bool> left_siblings(std::uint64_t index, std::uint64_t size) {
+  std::vector<bool> out;
+  for (std::uint64_t last = size - 1; last != 0; index >>= 1, last >>= 1) {
+    const bool is_right_child = (index & 1) != 0;
+    // A left child at the end of its level has no sibling and moves up unchanged.
+    if (is_right_child || index != last) out.push_back(is_right_child);
   }
-  return path;
+  return out;
 }
 
 Result<Hash> root_from_inclusion(const Hash& leaf_hash, std::uint64_t index, std::uint64_t size,
                                  std::span<const Hash> path) {
   if (index >= size) return bad_proof("the leaf's index is not below the size of the tree");
-  // RFC 9162 2.1.3.2.
-  std::uint64_t position = index;
-  std::uint64_t last = size - 1;
+  const std::vector<bool> is_left = left_siblings(index, size);
+  if (path.size() > is_left.size()) return bad_proof("the inclusion path is too long");
+  if (path.size() < is_left.size()) return bad_proof("the inclusion path is too short");
   Hash root = leaf_hash;
-  for (const Hash& sibling : path) {
-    if (last == 0) return bad_proof("the inclusion path is too long");
-    if ((position & 1) != 0 || position == last) {
-      root = merkle_node_hash(sibling, root);
-      while ((position & 1) == 0 && position != 0) {
-        position >>= 1;
-        last >>= 1;
-      }
-    } else {
-      root = merkle_node_hash(root, sibling);
-    }
-    position >>= 1;
-    last >>= 1;
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    root = is_left[i] ? merkle_node_hash(path[i], root) : merkle_node_hash(root, path[i]);
   }
-  if (last != 0) return bad_proof("the inclusion path is too short");
   return root;
 }
 

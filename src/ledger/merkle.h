@@ -34,8 +34,10 @@ std::vector<Hash> leaf_hashes_of(const std::vector<T>& leaves) {
 /// The root over leaf hashes in their order.
 Hash merkle_root(std::span<const Hash> leaf_hashes);
 
-/// The sibling hashes from the leaf up (RFC 9162 2.1.3.1). Requires: index < leaf_hashes.size().
-std::vector<Hash> inclusion_path(std::span<const Hash> leaf_hashes, std::uint64_t index);
+/// For each step of an inclusion path, from the leaf up, whether the sibling stands on the left
+/// (RFC 9162 2.1.3.2). Requires: index < size.
+std::vector<bool> left_siblings(std::uint64_t index, std::uint64_t size);
+
 /// The root that follows from a leaf and its path. Returns: Errc::bad_proof if index >= size or the
 /// path has a wrong length.
 Result<Hash> root_from_inclusion(const Hash& leaf_hash, std::uint64_t index, std::uint64_t size,
@@ -82,7 +84,7 @@ Result<std::vector<Hash>> range_proof(std::uint64_t first, std::uint64_t end, st
 Result<Hash> root_from_range(std::uint64_t first, std::span<const Hash> leaf_hashes,
                              std::uint64_t size, std::span<const Hash> proof);
 
-/// inclusion_path() for a tree that is not in memory: the sibling hashes from the leaf up.
+/// The inclusion path of a leaf: the sibling hashes from the leaf up (RFC 9162 2.1.3.1).
 /// Requires: index < size.
 Result<std::vector<Hash>> inclusion_proof(std::uint64_t index, std::uint64_t size,
                                           const SubtreeSource& source);

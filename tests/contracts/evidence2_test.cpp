@@ -12,6 +12,7 @@
 #include "contracts/proved_chain.h"
 #include "ledger/evidence/evidence_report.h"
 #include "ledger/genesis_json.h"
+#include "ledger/make_evidence.h"
 
 using namespace baolian;
 using namespace baolian::contracts;

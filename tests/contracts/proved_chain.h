@@ -8,6 +8,7 @@
 #include "contracts/facts.h"
 #include "contracts/fixture.h"
 #include "ledger/evidence/evidence.h"
+#include "ledger/make_evidence.h"
 #include "ledger/storage/memory_store.h"
 
 namespace baolian::contracts::test {

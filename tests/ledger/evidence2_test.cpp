@@ -3,6 +3,7 @@
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/evidence_report.h"
 #include "ledger/evidence_fixture.h"
+#include "ledger/make_evidence.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -6,6 +6,7 @@
 #include "ledger/evidence_fixture.h"
 #include "ledger/formats_doc.h"
 #include "ledger/genesis_json.h"
+#include "ledger/make_evidence.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -134,9 +134,8 @@ TEST_CASE("rfc 9162 2.1.3: inclusion paths of all leaves of all sizes to 40", "[
     const auto tree = first_of(leaves, size);
     const Hash root = naive_root(tree);
     for (std::uint64_t index = 0; index < size; ++index) {
-      const auto path = inclusion_path(tree, index);
+      const auto path = inclusion_proof(index, size, source_of(leaves)).value();
       REQUIRE(path == naive_path(tree, index));
-      REQUIRE(inclusion_proof(index, size, source_of(leaves)).value() == path);
       REQUIRE(root_from_inclusion(tree[index], index, size, path).value() == root);
       // Another index or a shorter or longer path gives another root or an error.
       if (index + 1 < size) {

@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "ledger/audit/archive_check.h"
+#include "ledger/audit_store_over.h"
 #include "ledger/chain/archive_write.h"
 #include "ledger/chain/chain_state.h"
 #include "node/verify_fixture.h"
@@ -199,7 +200,8 @@ TEST_CASE("verify-node: one flipped bit anywhere in an archive file is found, wi
   const std::string name = "archive/blocks-0000000051-0000000100";
   // A bit of a frame makes all its blocks unreadable: the first is named.
   const std::uint64_t size = fs::file_size(made.path(51));
-  const std::uint64_t last_frame = file->frame_first(Height{100}).value;
+  std::uint64_t last_frame = 51;
+  while (file->offset(Height{last_frame}) != file->offset(Height{100})) ++last_frame;
   struct Place {
     std::uint64_t offset;
     std::uint64_t height;

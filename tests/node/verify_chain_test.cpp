@@ -1,5 +1,6 @@
 /// Issue 5, item 7 over rows: one flipped bit in each kind of row is found and named.
 #include "core/prng.h"
+#include "ledger/audit_store_over.h"
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/index_rows.h"
 #include "node/verify_fixture.h"

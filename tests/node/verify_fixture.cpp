@@ -4,6 +4,7 @@
 
 #include "consensus/batch.h"
 #include "contracts/operations.h"
+#include "ledger/audit_store_over.h"
 #include "replica/header_reader.h"
 
 namespace baolian::node::test {

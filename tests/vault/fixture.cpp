@@ -110,7 +110,10 @@ CertifiedOperation Validators::certify(const ledger::Operation& operation,
   out.leaf = leaves[1];
   out.leaf_index = 1;
   out.leaf_count = 3;
-  out.path = ledger::inclusion_path(hashes, 1);
+  const auto subtree = [&hashes](std::uint64_t first, std::uint64_t size) -> Result<Hash> {
+    return ledger::merkle_root(std::span(hashes).subspan(first, size));
+  };
+  out.path = ledger::inclusion_proof(1, hashes.size(), subtree).value();
   return out;
 }
 

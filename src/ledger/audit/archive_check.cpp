@@ -76,7 +76,6 @@ class ArchiveCheck {
       if (own && *own != header) found(height, "this node's chain has another header");
     }
     check_content(*block, parent ? parent->timestamp : header.timestamp);
-    if (height == answer_.span.first) answer_.first_header = header;
     if (height == answer_.span.last) answer_.last_header = header;
     parent_ = header;
   }

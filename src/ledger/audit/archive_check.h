@@ -17,7 +17,6 @@ struct ArchiveAnswer {
   std::uint64_t size_bytes = 0;
   std::uint64_t transactions = 0;
   std::uint64_t operations = 0;
-  std::optional<Header> first_header;
   std::optional<Header> last_header;
   Height certified;  ///< height of the valid certificate; 0: none
 };

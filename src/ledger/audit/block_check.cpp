@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ledger/chain/block_leaves.h"
 #include "ledger/merkle.h"
 
 namespace baolian::ledger {
@@ -17,45 +18,27 @@ class LeafBuilder {
 
   /// False if a receipt is missing or does not decode; damaged_receipt() returns its index.
   bool add(const Bytes& canonical, const Transaction& transaction, CheckedBlock& out) {
-    const auto first = next_ < receipts_.size() ? decode<Receipt>(receipts_[next_])
-                                                : Result<Receipt>(fail(Errc::truncated, ""));
-    if (!first) return false;
-    const TransactionBody& body = transaction.body;
-    const bool rejected_whole = first->status == ReceiptStatus::transaction_rejected;
+    std::vector<OperationLeaf> leaves;
+    std::size_t end = next_;
+    const auto added = add_leaves(canonical, transaction.body, receipts_, end, leaves);
+    if (leaves.empty()) return false;
     out.transactions.push_back({.id = tx_id_of_canonical(canonical),
                                 .first_leaf = static_cast<std::uint32_t>(next_),
-                                .rejected_whole = rejected_whole});
-    OperationLeaf leaf;
-    leaf.tx_hash = tx_hash(canonical);
-    leaf.sender = body.sender;
-    if (rejected_whole) {
-      leaf.op_index = kWholeTransaction;
-      leaf.receipt = receipts_[next_];
-      return add_leaf(leaf, out);
+                                .rejected_whole = leaves.front().op_index == kWholeTransaction});
+    for (const OperationLeaf& leaf : leaves) {
+      auto row = operation_row(leaf);
+      if (!row) return false;
+      out.operations.push_back(*std::move(row));
+      out.leaf_hashes.push_back(merkle_leaf_hash(encode(leaf)));
+      ++next_;
     }
-    for (std::size_t i = 0; i < body.operations.size(); ++i) {
-      if (next_ >= receipts_.size()) return false;
-      leaf.op_index = static_cast<std::uint16_t>(i);
-      leaf.operation = encode(body.operations[i]);
-      leaf.receipt = receipts_[next_];
-      if (!add_leaf(leaf, out)) return false;
-    }
-    return true;
+    return added.has_value();
   }
 
   std::size_t damaged_receipt() const { return next_; }
   bool is_at_end() const { return next_ == receipts_.size(); }
 
  private:
-  bool add_leaf(const OperationLeaf& leaf, CheckedBlock& out) {
-    auto row = operation_row(leaf);
-    if (!row) return false;
-    out.operations.push_back(*std::move(row));
-    out.leaf_hashes.push_back(merkle_leaf_hash(encode(leaf)));
-    ++next_;
-    return true;
-  }
-
   const std::vector<Bytes>& receipts_;
   std::size_t next_ = 0;
 };

@@ -47,9 +47,6 @@ class IndexCheck {
   virtual void finish() = 0;
 };
 
-/// The result of AuditStore::read().
-using RowRead = Result<std::optional<Bytes>>;
-
 /// A mark of the meta family.
 template <typename T>
 struct StoredMark {
@@ -162,19 +159,64 @@ std::optional<Height> height_in_key(BytesView key);
 void found_stray(ChainWalk& walk, Family family, BytesView key, std::optional<Height> height,
                  std::string what);
 
+/// Iterates over rows whose keys name a Place. Other keys and read errors become findings.
+template <typename Place>
+class KeyedRows {
+ public:
+  struct Rows {
+    Family family;
+    std::string_view prefix;
+    Damage damage;      ///< of a read error
+    const char* name;   ///< place of a read error
+    const char* stray;  ///< what is wrong with a key of another form
+  };
+  /// Returns nullopt for a key of another form.
+  using PlaceOf = std::optional<Place> (*)(BytesView key);
+
+  KeyedRows(ChainWalk& walk, const Rows& rows, PlaceOf place_of)
+      : walk_(walk),
+        rows_(rows),
+        place_of_(place_of),
+        cursor_(walk.store.rows(rows.family, as_bytes(rows.prefix))) {
+    next();
+  }
+
+  bool is_at_end() const { return !place_.has_value(); }
+  /// Place, key and value of the current row. Requires: not at the end.
+  const Place& place() const { return *place_; }
+  BytesView key() const { return cursor_->key(); }
+  BytesView value() const { return cursor_->value(); }
+  bool was_unreadable() const { return was_unreadable_; }
+
+  void next() {
+    place_.reset();
+    for (;;) {
+      const auto is_there = cursor_->next();
+      if (!is_there) {
+        was_unreadable_ = true;
+        walk_.report.found(rows_.damage, std::nullopt, rows_.name, is_there.error().context);
+        return;
+      }
+      if (!*is_there) return;
+      place_ = place_of_(key());
+      if (place_) return;
+      found_stray(walk_, rows_.family, key(), std::nullopt, rows_.stray);
+    }
+  }
+
+ private:
+  ChainWalk& walk_;
+  Rows rows_;
+  PlaceOf place_of_;
+  std::unique_ptr<RowCursor> cursor_;
+  std::optional<Place> place_;
+  bool was_unreadable_ = false;
+};
+
 std::string at_height(std::string_view what, Height height);
 
 /// What is wrong with a row: the read error, that it is missing, or else `otherwise`.
 std::string problem_of(const RowRead& row, std::string_view otherwise = {});
-
-/// The decoded row, without findings; nullopt if it is missing or damaged.
-template <typename T>
-std::optional<T> peek(const RowRead& row) {
-  if (!row || !*row) return std::nullopt;
-  auto value = decode<T>(**row);
-  if (!value) return std::nullopt;
-  return *std::move(value);
-}
 
 /// Whether a tree of `count` leaves has a row for the subtree of this level from `first` on.
 bool has_subtree_row(std::uint64_t count, unsigned level, std::uint64_t first);

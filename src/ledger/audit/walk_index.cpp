@@ -152,31 +152,35 @@ template <typename Kind>
 class PageRows final : public IndexCheck {
  public:
   explicit PageRows(ChainWalk& walk)
-      : walk_(walk), cursor_(walk.store.rows(Family::index, as_bytes(Kind::kTag))) {
-    next();
-  }
+      : walk_(walk),
+        rows_(
+            walk,
+            {Family::index, Kind::kTag, Damage::index, Kind::kName, "no operation has such a row"},
+            place_of) {}
 
   void on_block(Height height, const CheckedBlock& content) override {
     const std::size_t expected = content.leaf_hashes.size();
     std::uint32_t leaf = 0;
-    for (; place_ && place_->height <= height; next()) {
-      if (!content.is_whole && place_->height == height) continue;
-      const bool is_page = place_->leaf % kPageOperationsMax == 0;
-      if (place_->height < height || place_->leaf >= expected || !is_page) {
-        found_stray(walk_, Family::index, cursor_->key(), place_->height,
+    for (; !rows_.is_at_end() && rows_.place().height <= height; rows_.next()) {
+      const Place& place = rows_.place();
+      if (!content.is_whole && place.height == height) continue;
+      const bool is_page = place.leaf % kPageOperationsMax == 0;
+      if (place.height < height || place.leaf >= expected || !is_page) {
+        found_stray(walk_, Family::index, rows_.key(), place.height,
                     "the block has no such operation");
         continue;
       }
-      found_missing(height, leaf, place_->leaf);
-      leaf = place_->leaf + check(*place_, content);
+      found_missing(height, leaf, place.leaf);
+      leaf = place.leaf + check(place, content);
     }
-    if (!content.is_whole || unreadable_) return;
+    // After a read error, later rows are not reported as missing.
+    if (!content.is_whole || rows_.was_unreadable()) return;
     found_missing(height, leaf, static_cast<std::uint32_t>(expected));
   }
 
   void finish() override {
-    for (; place_; next()) {
-      found_stray(walk_, Family::index, cursor_->key(), place_->height, "the chain ends below");
+    for (; !rows_.is_at_end(); rows_.next()) {
+      found_stray(walk_, Family::index, rows_.key(), rows_.place().height, "the chain ends below");
     }
     walk_.report.advance(count_);
   }
@@ -208,37 +212,21 @@ class PageRows final : public IndexCheck {
     const auto size =
         std::min<std::size_t>(block.leaf_hashes.size() - place.leaf, kPageOperationsMax);
     const Bytes right = Kind::page(block, place.leaf, size);
-    const BytesView value = cursor_->value();
+    const BytesView value = rows_.value();
     if (!std::equal(value.begin(), value.end(), right.begin(), right.end())) {
       found(place.height, place.leaf, Kind::kDiffers);
     }
     return static_cast<std::uint32_t>(size);
   }
 
-  /// Moves to the next row with a well-formed key; reports the others.
-  void next() {
-    for (place_.reset();;) {
-      const auto is_there = cursor_->next();
-      if (!is_there) {
-        unreadable_ = true;
-        walk_.report.found(Damage::index, std::nullopt, Kind::kName, is_there.error().context);
-        return;
-      }
-      if (!*is_there) return;
-      const BytesView key = cursor_->key();
-      if (key.size() == kKeyBytes) {
-        const auto leaf = static_cast<std::uint32_t>(read_big_endian(key.subspan(9)));
-        place_ = {Height{read_big_endian(key.subspan(1, 8))}, leaf};
-        return;
-      }
-      found_stray(walk_, Family::index, key, std::nullopt, "no operation has such a row");
-    }
+  static std::optional<Place> place_of(BytesView key) {
+    if (key.size() != kKeyBytes) return std::nullopt;
+    return Place{Height{read_big_endian(key.subspan(1, 8))},
+                 static_cast<std::uint32_t>(read_big_endian(key.subspan(9)))};
   }
 
   ChainWalk& walk_;
-  std::unique_ptr<RowCursor> cursor_;
-  std::optional<Place> place_;  ///< of the current row; none at the end
-  bool unreadable_ = false;     ///< after a read error: later rows are not reported as missing
+  KeyedRows<Place> rows_;
   std::uint64_t count_ = 0;
 };
 

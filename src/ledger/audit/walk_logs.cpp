@@ -28,53 +28,11 @@ std::string words_of(const LogName& log) {
   return name + " " + to_hex(BytesView(log).subspan(1));
 }
 
-/// Iterates over rows of one family whose keys belong to logs.
-class LogRows {
- public:
-  /// Returns the log of a key; nullopt for a key of another form.
-  using LogOf = std::optional<LogName> (*)(BytesView key);
-
-  LogRows(ChainWalk& walk, Family family, BytesView prefix, Damage damage, LogOf log_of)
-      : walk_(walk),
-        family_(family),
-        damage_(damage),
-        log_of_(log_of),
-        cursor_(walk.store.rows(family, prefix)) {
-    next();
-  }
-
-  bool is_at_end() const { return !log_.has_value(); }
-  /// Log, key and value of the current row. Requires: not at the end.
-  const LogName& log() const { return *log_; }
-  BytesView key() const { return cursor_->key(); }
-  BytesView value() const { return cursor_->value(); }
-  bool was_unreadable() const { return was_unreadable_; }
-
-  void next() {
-    log_.reset();
-    for (;;) {
-      const auto is_there = cursor_->next();
-      if (!is_there) {
-        was_unreadable_ = true;
-        walk_.report.found(damage_, std::nullopt, "rows of logs", is_there.error().context);
-        return;
-      }
-      if (!*is_there) return;
-      log_ = log_of_(cursor_->key());
-      if (log_) return;
-      found_stray(walk_, family_, cursor_->key(), std::nullopt, "no log has such a row");
-    }
-  }
-
- private:
-  ChainWalk& walk_;
-  Family family_;
-  Damage damage_;
-  LogOf log_of_;
-  std::unique_ptr<RowCursor> cursor_;
-  std::optional<LogName> log_;
-  bool was_unreadable_ = false;
-};
+/// The rows of one family whose keys belong to logs.
+KeyedRows<LogName> rows_of_logs(ChainWalk& walk, Family family, std::string_view prefix,
+                                Damage damage, KeyedRows<LogName>::PlaceOf log_of) {
+  return {walk, {family, prefix, damage, "rows of logs", "no log has such a row"}, log_of};
+}
 
 /// Keys of entries and of subtrees have the log behind their tag.
 template <std::size_t kKeyBytes>
@@ -307,16 +265,17 @@ std::optional<Frontier> frontier_in(ChainWalk& walk, BytesView value, const LogN
 }
 
 void check_entries(ChainWalk& walk) {
-  LogRows entries(walk, Family::index, as_bytes("e"), Damage::log_entry,
-                  log_of_index_row<kEntryKeyBytes>);
-  LogRows frontiers(walk, Family::state, as_bytes(kLogStatePrefix), Damage::state, log_of_frontier);
+  auto entries =
+      rows_of_logs(walk, Family::index, "e", Damage::log_entry, log_of_index_row<kEntryKeyBytes>);
+  auto frontiers =
+      rows_of_logs(walk, Family::state, kLogStatePrefix, Damage::state, log_of_frontier);
   LeafHashes leaves(walk);
   while (!entries.is_at_end() || !frontiers.is_at_end()) {
     const bool is_entry_first =
-        frontiers.is_at_end() || (!entries.is_at_end() && entries.log() < frontiers.log());
-    const LogName log = is_entry_first ? entries.log() : frontiers.log();
+        frontiers.is_at_end() || (!entries.is_at_end() && entries.place() < frontiers.place());
+    const LogName log = is_entry_first ? entries.place() : frontiers.place();
     LogCheck check(walk, leaves, log);
-    while (!entries.is_at_end() && entries.log() == log) {
+    while (!entries.is_at_end() && entries.place() == log) {
       check.add(entries.key(), entries.value());
       walk.report.advance();
       entries.next();
@@ -325,7 +284,7 @@ void check_entries(ChainWalk& walk) {
     if (entries.was_unreadable() || frontiers.was_unreadable()) return;
     std::optional<Frontier> frontier;
     bool is_damaged = false;
-    if (!frontiers.is_at_end() && frontiers.log() == log) {
+    if (!frontiers.is_at_end() && frontiers.place() == log) {
       frontier = frontier_in(walk, frontiers.value(), log);
       is_damaged = !frontier;
       frontiers.next();
@@ -336,13 +295,13 @@ void check_entries(ChainWalk& walk) {
 
 /// Reports subtree rows that no entries explain. LogCheck has compared the required ones.
 void check_subtree_rows(ChainWalk& walk) {
-  LogRows subtrees(walk, Family::index, as_bytes("s"), Damage::log_subtree,
-                   log_of_index_row<kSubtreeKeyBytes>);
+  auto subtrees = rows_of_logs(walk, Family::index, "s", Damage::log_subtree,
+                               log_of_index_row<kSubtreeKeyBytes>);
   std::optional<LogName> log;
   std::uint64_t count = 0;
   for (; !subtrees.is_at_end(); subtrees.next()) {
-    if (log != subtrees.log()) {
-      log = subtrees.log();
+    if (log != subtrees.place()) {
+      log = subtrees.place();
       const auto frontier =
           peek<Frontier>(walk.store.read(Family::state, log_state_key(id_of(*log))));
       count = frontier ? frontier->count : 0;

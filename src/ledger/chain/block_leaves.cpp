@@ -5,13 +5,12 @@ namespace {
 
 Error corrupt_block(std::string what) { return fail(Errc::store_corrupt, std::move(what)); }
 
-/// Adds the leaves of one transaction. `receipt` is the index of its first receipt and is advanced.
-Result<void> add_leaves(const Bytes& canonical, const std::vector<Bytes>& receipts,
-                        std::size_t& receipt, std::vector<OperationLeaf>& leaves) {
-  auto transaction = decode<Transaction>(canonical);
-  if (!transaction) return corrupt_block("a transaction does not decode");
+}  // namespace
+
+Result<void> add_leaves(const Bytes& canonical, const TransactionBody& body,
+                        const std::vector<Bytes>& receipts, std::size_t& receipt,
+                        std::vector<OperationLeaf>& leaves) {
   if (receipt >= receipts.size()) return corrupt_block("a receipt is missing");
-  const TransactionBody& body = transaction->body;
   const auto first = decode<Receipt>(receipts[receipt]);
   if (!first) return corrupt_block("a receipt does not decode");
   OperationLeaf leaf;
@@ -33,14 +32,14 @@ Result<void> add_leaves(const Bytes& canonical, const std::vector<Bytes>& receip
   return ok();
 }
 
-}  // namespace
-
 Result<std::vector<OperationLeaf>> leaves_of_block(const StoredBlock& block) {
   std::vector<OperationLeaf> leaves;
   leaves.reserve(block.receipts.size());
   std::size_t receipt = 0;
-  for (const Bytes& transaction : block.transactions) {
-    TRY(add_leaves(transaction, block.receipts, receipt, leaves));
+  for (const Bytes& canonical : block.transactions) {
+    const auto transaction = decode<Transaction>(canonical);
+    if (!transaction) return corrupt_block("a transaction does not decode");
+    TRY(add_leaves(canonical, transaction->body, block.receipts, receipt, leaves));
   }
   if (receipt != block.receipts.size()) return corrupt_block("a receipt belongs to no operation");
   return leaves;

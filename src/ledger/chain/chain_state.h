@@ -155,15 +155,6 @@ std::optional<T> read_row(const KeyValueStore& store, Family family, BytesView k
   return std::move(*value);
 }
 
-/// The value of a row; nullopt if it is absent or does not decode.
-template <typename T>
-std::optional<T> decode_row(const std::optional<Bytes>& bytes) {
-  if (!bytes) return std::nullopt;
-  auto value = decode<T>(*bytes);
-  if (!value) return std::nullopt;
-  return *std::move(value);
-}
-
 /// Makes an Errc::store_corrupt for a store that must be built again.
 Error damaged_store(const std::string& what);
 

@@ -7,7 +7,7 @@ namespace {
 
 class ReplayStore final : public KeyValueStore {
  public:
-  ReplayStore(KeyValueStore& index, std::unique_ptr<KeyValueStore> scratch)
+  ReplayStore(KeyValueStore& index, std::shared_ptr<KeyValueStore> scratch)
       : index_(index), scratch_(std::move(scratch)), block_zero_(chain_keys::block(Height{0})) {}
 
   std::optional<Bytes> read(Family family, BytesView key) const override {
@@ -38,14 +38,14 @@ class ReplayStore final : public KeyValueStore {
   }
 
   KeyValueStore& index_;
-  const std::unique_ptr<KeyValueStore> scratch_;
+  const std::shared_ptr<KeyValueStore> scratch_;
   const Bytes block_zero_;
 };
 
 }  // namespace
 
 std::unique_ptr<KeyValueStore> make_replay_store(KeyValueStore& index,
-                                                 std::unique_ptr<KeyValueStore> scratch) {
+                                                 std::shared_ptr<KeyValueStore> scratch) {
   return std::make_unique<ReplayStore>(index, std::move(scratch));
 }
 

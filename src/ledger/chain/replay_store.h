@@ -11,6 +11,6 @@ namespace baolian::ledger {
 /// A store for a new Chain. Index rows go to `index`, which must outlive it, other rows to
 /// `scratch`. Blocks above 0 are discarded, because the Chain never reads them back. One writer.
 std::unique_ptr<KeyValueStore> make_replay_store(KeyValueStore& index,
-                                                 std::unique_ptr<KeyValueStore> scratch);
+                                                 std::shared_ptr<KeyValueStore> scratch);
 
 }  // namespace baolian::ledger

@@ -9,29 +9,6 @@ namespace {
 
 constexpr std::size_t kRowsAtOnce = 10'000;
 
-class SharedStore final : public KeyValueStore {
- public:
-  explicit SharedStore(std::shared_ptr<KeyValueStore> store) : store_(std::move(store)) {}
-
-  std::optional<Bytes> read(Family family, BytesView key) const override {
-    return store_->read(family, key);
-  }
-  std::vector<KeyValue> scan(Family family, const KeyRange& range,
-                             std::size_t limit) const override {
-    return store_->scan(family, range, limit);
-  }
-  void visit(Family family, BytesView first, BytesView end,
-             const std::function<void(BytesView key, BytesView value)>& row) const override {
-    store_->visit(family, first, end, row);
-  }
-  void apply(const std::vector<StoreWrite>& batch) override { store_->apply(batch); }
-  std::unique_ptr<StateReader> freeze_state() const override { return store_->freeze_state(); }
-  void flush() override { store_->flush(); }
-
- private:
-  const std::shared_ptr<KeyValueStore> store_;
-};
-
 /// Copies the rows with first <= key < end; an empty bound is open.
 void copy_rows(KeyValueStore& to, const KeyValueStore& from, Family family, BytesView first,
                BytesView end) {
@@ -193,10 +170,6 @@ void add_history(KeyValueStore& store, const KeyValueStore& replayed, Height bas
   store.flush();
   store.apply(marks_without_base(store, base));
   store.flush();
-}
-
-std::unique_ptr<KeyValueStore> share_store(std::shared_ptr<KeyValueStore> store) {
-  return std::make_unique<SharedStore>(std::move(store));
 }
 
 }  // namespace baolian::ledger

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <deque>
-#include <memory>
 #include <optional>
 
 #include "core/result.h"
@@ -54,8 +53,5 @@ class WholeChain {
 /// like that of a node that has pruned the blocks up to `base`. Crash: the index is marked as
 /// incomplete, and the next call does everything again.
 void add_history(KeyValueStore& store, const KeyValueStore& replayed, Height base);
-
-/// A second owner of a store, for functions that take one over.
-std::unique_ptr<KeyValueStore> share_store(std::shared_ptr<KeyValueStore> store);
 
 }  // namespace baolian::ledger

@@ -68,16 +68,6 @@ Result<EvidenceDraft> draft_state_evidence(const Chain& chain, BytesView key,
 /// a shorter window: an entry takes about 3 KB, so about 70,000 entries fit).
 Result<std::string> finish_evidence(const Chain& chain, const EvidenceDraft& draft);
 
-/// Draft and finish in one call, for a chain that is not growing. Returns: the errors of both.
-Result<std::string> make_log_evidence(const Chain& chain, const LogId& log, TimeMs from, TimeMs to,
-                                      const FactReader& reader,
-                                      std::uint16_t version = kEvidenceVersionDefault);
-Result<std::string> make_operation_evidence(const Chain& chain, Height height,
-                                            std::uint32_t leaf_index, const FactReader& reader,
-                                            std::uint16_t version = kEvidenceVersionDefault);
-Result<std::string> make_state_evidence(const Chain& chain, BytesView key,
-                                        std::uint16_t version = kEvidenceVersionDefault);
-
 struct VerifyStep {
   std::string what;    ///< what was checked
   bool ok = false;     ///< whether it holds

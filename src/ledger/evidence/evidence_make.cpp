@@ -41,17 +41,8 @@ Result<std::vector<OperationLeaf>> leaves_of(const Chain& chain,
 std::vector<PathStep> with_sides(std::span<const Hash> path, std::uint64_t index,
                                  std::uint64_t size) {
   std::vector<PathStep> out;
-  std::uint64_t position = index;
-  std::uint64_t last = size - 1;
-  for (const Hash& sibling : path) {
-    const bool is_right_child = (position & 1) != 0 || position == last;
-    out.push_back({.side = is_right_child ? Side::left : Side::right, .hash = sibling});
-    while (is_right_child && (position & 1) == 0 && position != 0) {
-      position >>= 1;
-      last >>= 1;
-    }
-    position >>= 1;
-    last >>= 1;
+  for (const bool is_left : left_siblings(index, size)) {
+    out.push_back({.side = is_left ? Side::left : Side::right, .hash = path[out.size()]});
   }
   return out;
 }
@@ -233,25 +224,6 @@ Result<std::string> finish_evidence(const Chain& chain, const EvidenceDraft& dra
                                           " bytes; ask for shorter windows, one after the other");
   }
   return text;
-}
-
-Result<std::string> make_log_evidence(const Chain& chain, const LogId& log, TimeMs from, TimeMs to,
-                                      const FactReader& reader, std::uint16_t version) {
-  TRY(const EvidenceDraft draft, draft_log_evidence(chain, log, from, to, reader, version));
-  return finish_evidence(chain, draft);
-}
-
-Result<std::string> make_operation_evidence(const Chain& chain, Height height,
-                                            std::uint32_t leaf_index, const FactReader& reader,
-                                            std::uint16_t version) {
-  TRY(const EvidenceDraft draft,
-      draft_operation_evidence(chain, height, leaf_index, reader, version));
-  return finish_evidence(chain, draft);
-}
-
-Result<std::string> make_state_evidence(const Chain& chain, BytesView key, std::uint16_t version) {
-  TRY(const EvidenceDraft draft, draft_state_evidence(chain, key, version));
-  return finish_evidence(chain, draft);
 }
 
 }  // namespace baolian::ledger

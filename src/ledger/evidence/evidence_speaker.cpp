@@ -1,7 +1,10 @@
 #include "ledger/evidence/evidence_speaker.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
+#include <chrono>
 
 namespace baolian::ledger {
 namespace {
@@ -24,33 +27,6 @@ std::string fill_text(std::string_view text, const TextArguments& arguments,
   }
 }
 
-/// A date of the proleptic Gregorian calendar. civil_date() makes it from days since 1970-01-01 and
-/// counts years from March.
-struct CivilDate {
-  std::int64_t year;
-  unsigned month;
-  unsigned day;
-};
-CivilDate civil_date(std::int64_t days) {
-  const std::int64_t shifted =
-      days + 719468;  // days since 0000-03-01; not negative from that day on
-  const std::int64_t era = shifted / 146097;
-  const std::int64_t day_of_era = shifted - era * 146097;
-  const std::int64_t year_of_era =
-      (day_of_era - day_of_era / 1460 + day_of_era / 36524 - day_of_era / 146096) / 365;
-  const std::int64_t day_of_year =
-      day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-  const std::int64_t march_month = (5 * day_of_year + 2) / 153;
-  const auto day = static_cast<unsigned>(day_of_year - (153 * march_month + 2) / 5 + 1);
-  const auto month = static_cast<unsigned>(march_month < 10 ? march_month + 3 : march_month - 9);
-  return {.year = year_of_era + era * 400 + (month <= 2 ? 1 : 0), .month = month, .day = day};
-}
-
-std::string padded(std::int64_t value, std::size_t digits) {
-  std::string out = std::to_string(value);
-  return out.size() < digits ? std::string(digits - out.size(), '0') + out : out;
-}
-
 }  // namespace
 
 std::string civil_time(TimeMs time, std::int16_t utc_offset_minutes) {
@@ -62,12 +38,14 @@ std::string civil_time(TimeMs time, std::int16_t utc_offset_minutes) {
   const std::int64_t local = static_cast<std::int64_t>(time.value) + offset * 60'000;
   const std::int64_t days = (local >= 0 ? local : local - (kDayMs - 1)) / kDayMs;
   const std::int64_t of_day = local - days * kDayMs;
-  const CivilDate date = civil_date(days);
+  const std::chrono::year_month_day date{
+      std::chrono::sys_days{std::chrono::days{static_cast<int>(days)}}};
   const std::int64_t zone = offset < 0 ? -offset : offset;
-  return padded(date.year, 4) + "-" + padded(date.month, 2) + "-" + padded(date.day, 2) + "T" +
-         padded(of_day / 3'600'000, 2) + ":" + padded(of_day / 60'000 % 60, 2) + ":" +
-         padded(of_day / 1000 % 60, 2) + "." + padded(of_day % 1000, 3) + (offset < 0 ? "-" : "+") +
-         padded(zone / 60, 2) + ":" + padded(zone % 60, 2);
+  return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:03}{}{:02}:{:02}",
+                     static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+                     static_cast<unsigned>(date.day()), of_day / 3'600'000, of_day / 60'000 % 60,
+                     of_day / 1000 % 60, of_day % 1000, offset < 0 ? '-' : '+', zone / 60,
+                     zone % 60);
 }
 
 std::string exact_chain_time(TimeMs time, std::int16_t utc_offset_minutes) {

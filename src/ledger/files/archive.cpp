@@ -4,9 +4,9 @@
 #include <charconv>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 
 #include "core/assert.h"
+#include "core/file.h"
 
 namespace baolian::ledger {
 namespace {
@@ -139,13 +139,9 @@ Result<ArchiveCertificate> read_archive_certificate(const std::string& path) {
   if (size > kCertificateBytesMax) {
     return fail(Errc::limit_exceeded, "the certificate file is above 64 MiB");
   }
-  std::ifstream in(path, std::ios::binary);
-  Bytes bytes(static_cast<std::size_t>(size));
-  in.read(reinterpret_cast<char*>(bytes.data()), static_cast<std::streamsize>(bytes.size()));
-  if (!in || in.gcount() != static_cast<std::streamsize>(bytes.size())) {
-    return fail(Errc::io_failed, "the certificate file cannot be read");
-  }
-  return decode<ArchiveCertificate>(bytes);
+  const auto bytes = files::read_file(path);
+  if (!bytes) return fail(Errc::io_failed, "the certificate file cannot be read");
+  return decode<ArchiveCertificate>(*bytes);
 }
 
 }  // namespace baolian::ledger

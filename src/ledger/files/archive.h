@@ -117,8 +117,6 @@ class ArchiveFile {
   /// Offset of the block's frame in the file, for error messages. Requires:
   /// span().contains(height).
   std::uint64_t offset(Height height) const;
-  /// The first height in the block's frame. Requires: span().contains(height).
-  Height frame_first(Height height) const;
   /// The bytes of one block. Requires: span().contains(height). Returns: Errc::io_failed;
   /// Errc::store_corrupt with the place if the frame's hash is not that of the index, or the frame
   /// lacks the block.

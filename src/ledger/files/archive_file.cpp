@@ -131,7 +131,6 @@ std::size_t ArchiveFile::frame_of(Height height) const {
 }
 
 std::uint64_t ArchiveFile::offset(Height height) const { return index_[frame_of(height)].offset; }
-Height ArchiveFile::frame_first(Height height) const { return index_[frame_of(height)].first; }
 
 std::uint64_t ArchiveFile::end_of(std::size_t frame) const {
   if (frame + 1 < index_.size()) return index_[frame + 1].offset;

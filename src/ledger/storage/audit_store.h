@@ -67,7 +67,13 @@ struct OpenedForAudit {
 /// Errc::io_failed if no attempt to open it succeeds.
 Result<OpenedForAudit> open_rocksdb_for_audit(const std::string& directory);
 
-/// The same interface over any store, which must outlive it.
-std::unique_ptr<AuditStore> audit_store_over(const KeyValueStore& store);
+/// The result of AuditStore::read().
+using RowRead = Result<std::optional<Bytes>>;
+
+/// The decoded row, without findings; nullopt if it is missing or damaged.
+template <typename T>
+std::optional<T> peek(const RowRead& row) {
+  return row ? decode_row<T>(*row) : std::nullopt;
+}
 
 }  // namespace baolian::ledger

@@ -102,6 +102,15 @@ class KeyValueStore {
   virtual void apply_and_flush(const std::vector<RowView>& rows);
 };
 
+/// The value of a row; nullopt if it is absent or does not decode.
+template <typename T>
+std::optional<T> decode_row(const std::optional<Bytes>& bytes) {
+  if (!bytes) return std::nullopt;
+  auto value = decode<T>(*bytes);
+  if (!value) return std::nullopt;
+  return *std::move(value);
+}
+
 /// How compaction compresses rows of the families state, index and meta. A store reads both forms.
 enum class Packing : std::uint8_t {
   fast,   ///< for a running node, which compacts the same rows repeatedly

@@ -66,8 +66,8 @@ Result<Height> reindex(ledger::KeyValueStore& store, std::unique_ptr<ledger::Key
     // until all blocks have been executed again.
     TRY(stored.check_links());
     const std::shared_ptr<ledger::KeyValueStore> replayed = std::move(scratch);
-    TRY(execute_all(stored, ledger::make_replay_store(*replayed, ledger::share_store(replayed)),
-                    genesis, verifier, progress));
+    TRY(execute_all(stored, ledger::make_replay_store(*replayed, replayed), genesis, verifier,
+                    progress));
     erase_state_tree(store);
     ledger::add_history(store, *replayed, stored.base());
     return stored.newest();

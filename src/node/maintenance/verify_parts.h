@@ -33,10 +33,7 @@ Result<void> for_each_page(const ledger::RowStore& store, BytesView prefix, cons
 template <typename T>
 std::optional<T> state_value(const ledger::AuditStore* chain, const Bytes& key) {
   if (chain == nullptr) return std::nullopt;
-  const auto raw = chain->read(ledger::Family::state, key);
-  if (!raw || !*raw) return std::nullopt;
-  auto value = decode<T>(**raw);
-  return value ? std::optional(*std::move(value)) : std::nullopt;
+  return ledger::peek<T>(chain->read(ledger::Family::state, key));
 }
 
 /// True if a process has the log in this directory open.

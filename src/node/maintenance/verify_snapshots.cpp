@@ -1,30 +1,24 @@
 /// The part of verify_node() for snapshots/, which a node serves to joining nodes.
-#include <algorithm>
-#include <filesystem>
 #include <vector>
 
+#include "core/file.h"
 #include "ledger/files/snapshot_files.h"
 #include "node/maintenance/verify_parts.h"
 
 namespace baolian::node {
 namespace {
 
-namespace fs = std::filesystem;
 using ledger::AuditReport;
 using ledger::Damage;
 
 /// Complete snapshots are named after their height; unfinished ones have other names.
 std::vector<std::string> names_of_snapshots(const std::string& directory) {
-  std::vector<std::string> out;
-  std::error_code error;
-  for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error)) {
-    const std::string name = at->path().filename().string();
-    const bool is_number =
-        std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
-    if (is_number) out.push_back(name);
-  }
-  std::sort(out.begin(), out.end());
-  return out;
+  auto names = files::names_in(directory, "");
+  if (!names) return {};
+  std::erase_if(*names, [](const std::string& name) {
+    return name.find_first_not_of("0123456789") != std::string::npos;
+  });
+  return *std::move(names);
 }
 
 Result<void> check_chunk(const ledger::SnapshotFile& file, std::uint16_t number) {

@@ -10,6 +10,7 @@
 #include "contracts/state_keys.h"
 #include "core/clock.h"
 #include "core/file.h"
+#include "ledger/audit_store_over.h"
 #include "ledger/chain/chain_state.h"
 #include "ledger/storage/memory_store.h"
 #include "node/base/decision_id.h"

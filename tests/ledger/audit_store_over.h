@@ -1,9 +1,9 @@
+/// The AuditStore interface over any store, so that tests can check a chain in memory.
+#pragma once
+
 #include "ledger/storage/audit_store.h"
 
 namespace baolian::ledger {
-namespace {
-
-constexpr std::size_t kScanRows = 256;
 
 class ScanningCursor final : public RowCursor {
  public:
@@ -34,6 +34,8 @@ class ScanningCursor final : public RowCursor {
   BytesView value() const override { return rows_[place_].value; }
 
  private:
+  static constexpr std::size_t kScanRows = 256;
+
   const KeyValueStore& store_;
   Family family_;
   Bytes prefix_;
@@ -70,9 +72,8 @@ class OverStore final : public AuditStore {
   const KeyValueStore& store_;
 };
 
-}  // namespace
-
-std::unique_ptr<AuditStore> audit_store_over(const KeyValueStore& store) {
+/// `store` must outlive the result.
+inline std::unique_ptr<AuditStore> audit_store_over(const KeyValueStore& store) {
   return std::make_unique<OverStore>(store);
 }
 
