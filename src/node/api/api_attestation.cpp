@@ -236,12 +236,11 @@ Result<std::string> AttestationApi::remove_key(const ApiCall& call) {
     content.subject = registered.subject;
     content.evidence = commitment_of(forms.forms.front());
     services_.forms.keep(forms);
-    TRY(api::log_action(services_, call.member, "consent remove-key", key.hex(),
-                        shown(forms).forms.front()));
+    const api::StaffAction action{call, "consent remove-key", key.hex()};
+    TRY(action.log_form(shown(forms).forms.front()));
     ledger::Operation operation = contracts::make_operation(content, id);
     operation.cosignatures.push_back(AttestationClient::own(services_, operation));
-    TRY(auto outcome,
-        api::send_logged(call, "consent remove-key", key.hex(), std::move(operation)));
+    TRY(auto outcome, action.step(api::send(services_, std::move(operation))));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
   return api::write_fields(*written, watch.ms()).dump();

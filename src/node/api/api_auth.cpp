@@ -77,13 +77,12 @@ Result<Header> current_header(std::string_view authorization, TimeMs now) {
 std::string sign_api_request(std::string_view method, std::string_view target,
                              std::string_view body, TimeMs now, const ChainId& chain,
                              const crypto::Signer& signer, const Hash& server) {
-  ApiRequest request;
-  request.method = std::string(method);
-  request.target = std::string(target);
-  request.body_hash = crypto::sha256(as_bytes(body));
-  request.time = now;
-  request.nonce = crypto::random_id<ApiNonce>();
-  request.server = server;
+  const ApiRequest request{std::string(method),
+                           std::string(target),
+                           crypto::sha256(as_bytes(body)),
+                           now,
+                           crypto::random_id<ApiNonce>(),
+                           server};
   const Signature signature =
       signer.sign_object(crypto::ObjectType::api_request, chain, Epoch{}, request_hash(request));
   return std::string(kScheme) + "key=" + signer.public_key().hex() +
@@ -135,13 +134,8 @@ Result<PublicKey> ApiAuthenticator::check(std::string_view authorization, std::s
   if (method.size() > 16 || target.size() > 4096) return refuse("the request line is too long");
   TRY(const Header header, current_header(authorization, admission ? admission->at : now));
   TRY(check_key(header.key));
-  ApiRequest request;
-  request.method = std::string(method);
-  request.target = std::string(target);
-  request.body_hash = crypto::sha256(as_bytes(body));
-  request.time = header.time;
-  request.nonce = header.nonce;
-  request.server = options_.server;
+  const ApiRequest request{std::string(method), std::string(target), crypto::sha256(as_bytes(body)),
+                           header.time,         header.nonce,        options_.server};
   if (!verifier_.verify_object(header.key, crypto::ObjectType::api_request, chain_, Epoch{},
                                request_hash(request), header.signature)) {
     return refuse("the signature is not by this key over this request");

@@ -226,8 +226,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
     }
     ledger::Operation operation = contracts::make_operation(enrolment, id);
     TRY(const Bytes signature_bytes, api::hex_member(call.body, "cosignature"));
-    TRY(ledger::Cosignature cosignature, decode<ledger::Cosignature>(signature_bytes));
-    operation.cosignatures.push_back(cosignature);
+    TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature_bytes));
     TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
     written = {std::move(outcome), enrolment, /*repeated=*/false};
   }

@@ -293,7 +293,7 @@ Result<std::optional<Earlier>> find_earlier(const Services& services, const Requ
   return std::optional(Earlier{*std::move(outcome), std::move(operation)});
 }
 
-json to_sign(const ApiCall& call, const Services& services, const ledger::Operation& operation) {
+json to_sign(const ApiCall& call, const ledger::Operation& operation) {
   call.waits_for_person = true;
   json cosignatures = json::array();
   for (const auto& one : operation.cosignatures) cosignatures.push_back(to_hex(encode(one)));
@@ -301,7 +301,7 @@ json to_sign(const ApiCall& call, const Services& services, const ledger::Operat
           {"to_sign",
            {{"kind", operation.kind},
             {"content", to_hex(operation.content)},
-            {"institution", services.self.hex()},
+            {"institution", call.services.self.hex()},
             {"cosignatures", cosignatures}}}};
 }
 

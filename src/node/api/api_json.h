@@ -197,7 +197,7 @@ json write_fields(const Written<Content>& written, std::uint64_t certified_ms) {
 /// The response with an operation for a person's device to cosign: {"request_id", "to_sign":
 /// {"kind", "content", "institution", "cosignatures"}}. The operation is not sent yet; the client
 /// returns it with POST /v1/operations.
-json to_sign(const ApiCall& call, const Services& services, const ledger::Operation& operation);
+json to_sign(const ApiCall& call, const ledger::Operation& operation);
 
 /// The chain refused an access: its code and the outcome "denied".
 void add_denial(json& out, std::uint16_t code);

@@ -95,12 +95,12 @@ Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
   return out.dump();
 }
 
-Result<StaffNote> note_of(const Staff& staff, const ApiCall& call, const json& body) {
-  TRY(std::string reason, api::text(body, "reason"));
+Result<StaffNote> note_of(const ApiCall& call) {
+  TRY(std::string reason, api::text(call.body, "reason"));
   if (reason.empty() || reason.size() > 1024) {
     return api::bad_body("'reason' must be 1 to 1,024 bytes");
   }
-  return StaffNote{{}, std::move(reason), call.member.member.id, staff.services.clock()};
+  return StaffNote{{}, std::move(reason), call.member.member.id, call.services.clock()};
 }
 
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
@@ -122,7 +122,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
                 "the claim has no corrected bill to look at; a claim in review ends with a "
                 "decision");
   }
-  TRY(StaffNote note, note_of(staff, call, call.body));
+  TRY(StaffNote note, note_of(call));
   // is_case_closed() compares it with the times of blocks.
   note.since = staff.services.chain.header(staff.services.chain.height())->timestamp;
   TRY(api::log_action(staff.services, call.member, "claim close-case", contracts::id_cast<Hash>(id),
@@ -177,7 +177,7 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
   if (ends) {
     for (const PolicyId& policy : policies) changes.erase(kHeldPolicies, policy);
   } else {
-    TRY(const StaffNote note, note_of(staff, call, call.body));
+    TRY(const StaffNote note, note_of(call));
     for (const PolicyId& policy : policies) changes.put(kHeldPolicies, policy, note);
   }
   staff.services.store.commit(std::move(changes));

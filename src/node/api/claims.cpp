@@ -239,10 +239,8 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
   TRY(const std::string reference, api::form_reference(call.body));
-  if (const auto waits = check_waits_for_paper(call.services, id); !waits) {
-    return api::log_refusal(call.services, call.member, "claim supplement", id.hex(),
-                            waits.error());
-  }
+  const api::StaffAction action{call, "claim supplement", id.hex()};
+  TRY(action.step(check_waits_for_paper(call.services, id)));
 
   contracts::RecordsRegister record;
   record.record = {crypto::random_id<RecordId>(), 1};
@@ -261,8 +259,7 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   content.note =
       crypto::commit(crypto::domain::kSalted, call.services.keys.salt_of("claim-form", request),
                      as_bytes(reference));
-  TRY(api::log_action(call.services, call.member, "claim supplement", contracts::id_cast<Hash>(id),
-                      api::logged_form(reference)));
+  TRY(action.log(api::logged_form(reference)));
   TRY(const std::vector<OperationOutcome> outcomes,
       call.services.submitter.submit_and_wait(
           call.services.gateway_key(),
@@ -270,8 +267,7 @@ Result<std::string> supplement_claim(const ApiCall& call) {
            contracts::make_operation(content, request)}));
   for (const auto& outcome : outcomes) {
     if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
-      return api::log_refusal(call.services, call.member, "claim supplement",
-                              contracts::id_cast<Hash>(id), receipt_error(outcome.receipt));
+      return action.log_refusal(receipt_error(outcome.receipt));
     }
   }
   json out = api::write_fields(outcomes.back(), watch.ms());

@@ -136,17 +136,15 @@ Result<std::string> read_one_time_code(const json& object) {
   return std::move(code.symbols);
 }
 
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, std::string about, const ShownForm& evidence,
-                        bool person_signs) {
+Result<void> StaffAction::log_form(const ShownForm& evidence, bool person_signs) const {
   const std::string& paper = evidence.kept.form.reference;
   std::string kind = person_signs             ? "the person's own key"
                      : !evidence.code.empty() ? "one-time code"
                                               : "";
   if (!paper.empty()) kind += (kind.empty() ? "form " : ", form ") + paper;
-  return services.access.staff_log().add({services.clock(), member.member.id, std::move(action),
-                                          std::move(about), std::move(kind),
-                                          commitment_of(evidence.kept)});
+  return call.services.access.staff_log().add({call.services.clock(), call.member.member.id, name,
+                                               about, std::move(kind),
+                                               commitment_of(evidence.kept)});
 }
 
 Result<void> log_action(const Services& services, const contracts::MemberState& member,
@@ -161,13 +159,11 @@ Result<void> log_action(const Services& services, const contracts::MemberState& 
   return services.access.staff_log().add(entry);
 }
 
-Error log_refusal(const Services& services, const contracts::MemberState& member,
-                  const std::string& action, const Hash& about, const Error& error) {
-  return log_refusal(services, member, action, about.hex(), error);
+Result<void> StaffAction::log(std::string evidence) const {
+  return log_action(call.services, call.member, name, about, std::move(evidence));
 }
 
-Error log_refusal(const Services& services, const contracts::MemberState& member,
-                  const std::string& action, const std::string& about, const Error& error) {
+Error StaffAction::log_refusal(const Error& error) const {
   constexpr std::array kRefusals = {Errc::rejected,  Errc::not_authorized, Errc::bad_argument,
                                     Errc::not_found, Errc::already_exists, Errc::request_conflict};
   const auto code = refusal_code(error);
@@ -176,19 +172,12 @@ Error log_refusal(const Services& services, const contracts::MemberState& member
   if (!is_refused) return error;  // it may still be carried out
   const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
                                 : errc_name(error.code));
-  const auto kept =
-      log_action(services, member, action, about, std::string(StaffEntry::kRefused) + reason);
+  const auto kept = log(std::string(StaffEntry::kRefused) + reason);
   return kept ? error : kept.error();
 }
 
-Result<OperationOutcome> send_logged(const ApiCall& call, const std::string& action,
-                                     const std::string& about, ledger::Operation operation) {
-  auto outcome = send(call.services, std::move(operation));
-  if (!outcome) return log_refusal(call.services, call.member, action, about, outcome.error());
-  return outcome;
-}
-
-Result<RequestEvidence> take_evidence(const ApiCall& call, const Hash& about, std::string action) {
+Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& about) {
+  const ApiCall& call = action.call;
   RequestEvidence out;
   TRY(std::string reference, form_reference(call.body));
   TRY(out.person_signs, flag_or(call.body, "person_signs", false));
@@ -205,8 +194,7 @@ Result<RequestEvidence> take_evidence(const ApiCall& call, const Hash& about, st
   call.services.forms.keep(out.kept);
   out.forms = shown(out.kept);
   out.forms.forms.front().code = std::move(code);
-  TRY(log_action(call.services, call.member, std::move(action), about.hex(),
-                 out.forms.forms.front(), out.person_signs));
+  TRY(action.log_form(out.forms.forms.front(), out.person_signs));
   return out;
 }
 

@@ -43,26 +43,30 @@ struct ConsentRequest {
 Result<ConsentRequest> read_consent(const Services& services, const json& body,
                                     const RequestId& request, const PublicKey& taken_by);
 
-/// Adds to the staff log who acted for a person, and on what evidence. `action`: the command.
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, std::string about, const ShownForm& evidence,
-                        bool person_signs = false);
-
-/// The same for an action without a form, such as a decision on a claim.
+/// Adds to the staff log what a member did without a form. `action`: the command.
 Result<void> log_action(const Services& services, const contracts::MemberState& member,
                         std::string action, const Hash& about, std::string evidence = {});
 Result<void> log_action(const Services& services, const contracts::MemberState& member,
                         std::string action, std::string about, std::string evidence);
 
-/// Adds to the staff log that the action before was refused, if that is certain. Returns the error.
-Error log_refusal(const Services& services, const contracts::MemberState& member,
-                  const std::string& action, const Hash& about, const Error& error);
-Error log_refusal(const Services& services, const contracts::MemberState& member,
-                  const std::string& action, const std::string& about, const Error& error);
+/// What the caller does, as the staff log names it.
+struct StaffAction {
+  const ApiCall& call;
+  std::string name;  ///< the command, such as "consent revoke"
+  std::string about;
 
-/// send() for an action that is in the staff log, which also gets its refusal.
-Result<OperationOutcome> send_logged(const ApiCall& call, const std::string& action,
-                                     const std::string& about, ledger::Operation operation);
+  Result<void> log(std::string evidence = {}) const;
+  /// The same for an action in a person's name, with the evidence that the person wants it.
+  Result<void> log_form(const ShownForm& evidence, bool person_signs = false) const;
+  /// Logs that the action was refused, if that is certain. Returns the error.
+  Error log_refusal(const Error& error) const;
+  /// Passes on the result of a step of the action, and logs its refusal.
+  template <typename T>
+  Result<T> step(Result<T> result) const {
+    if (!result) return log_refusal(result.error());
+    return result;
+  }
+};
 
 /// The evidence for a request of a person about a consent or claim that exists.
 struct RequestEvidence {
@@ -70,33 +74,33 @@ struct RequestEvidence {
   ShownForms forms;  ///< the same with the code
   bool person_signs = false;
 };
-/// Reads "form", "code" and "person_signs", and stores the form and who acted. `action`: the
-/// command, such as "consent revoke". Returns: Errc::bad_argument if there is no evidence.
-Result<RequestEvidence> take_evidence(const ApiCall& call, const Hash& about, std::string action);
+/// Reads "form", "code" and "person_signs", and stores the form and who acted. Returns:
+/// Errc::bad_argument if there is no evidence.
+Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& about);
 
 /// Writes such a request with the signature of an attestor, or returns it for the person's own
 /// signature. `about`: the consent or claim. `content`: everything but the evidence.
 /// `needs_attestor` is false if the chain lets this institution decide alone.
 template <typename Content>
 Result<std::string> write_request(const ApiCall& call, Content content, const Hash& about,
-                                  const std::string& action, bool needs_attestor = true) {
+                                  const std::string& command, bool needs_attestor = true) {
   const Services& services = call.services;
   const Stopwatch watch;
   TRY(const RequestId id, request_id(call, call.body));
   TRY(std::optional<Written<Content>> written, written_before<Content>(services, id));
   if (!written) {
-    TRY(const RequestEvidence evidence, take_evidence(call, about, action));
+    const StaffAction action{call, command, about.hex()};
+    TRY(const RequestEvidence evidence, take_evidence(action, about));
     content.evidence = commitment_of(evidence.kept.forms.front());
     ledger::Operation operation = contracts::make_operation(content, id);
-    if (evidence.person_signs) return to_sign(call, services, operation).dump();
+    if (evidence.person_signs) return to_sign(call, operation).dump();
     const bool has_code = !evidence.forms.forms.front().code.empty();
     if (needs_attestor || has_code) {
-      const auto cosignature = call.node.attestation.attest(operation, evidence.forms);
-      if (!cosignature)
-        return log_refusal(services, call.member, action, about, cosignature.error());
-      operation.cosignatures.push_back(*cosignature);
+      TRY(const auto cosignature,
+          action.step(call.node.attestation.attest(operation, evidence.forms)));
+      operation.cosignatures.push_back(cosignature);
     }
-    TRY(auto outcome, send_logged(call, action, about.hex(), std::move(operation)));
+    TRY(auto outcome, action.step(send(services, std::move(operation))));
     written = {std::move(outcome), std::move(content), /*repeated=*/false};
   }
   json out = write_fields(*written, watch.ms());

@@ -90,17 +90,12 @@ Result<std::string> give_consent(const ApiCall& call) {
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
     TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
-    const std::string about = request.terms.id.hex();
-    TRY(api::log_action(call.services, call.member, "consent give", about,
-                        request.forms.forms.front(), person_signs));
-    if (person_signs) return api::to_sign(call, call.services, operation).dump();
+    const api::StaffAction action{call, "consent give", request.terms.id.hex()};
+    TRY(action.log_form(request.forms.forms.front(), person_signs));
+    if (person_signs) return api::to_sign(call, operation).dump();
     TRY(const bool attest, api::flag_or(call.body, "attest", false));
-    auto attested = attest_consent(call.node.attestation, request, attest, operation);
-    if (!attested) {
-      return api::log_refusal(call.services, call.member, "consent give", about, attested.error());
-    }
-    reason = *std::move(attested);
-    TRY(auto outcome, api::send_logged(call, "consent give", about, std::move(operation)));
+    TRY(reason, action.step(attest_consent(call.node.attestation, request, attest, operation)));
+    TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
   const auto given = contracts::find_event<contracts::ConsentGiven>(written->outcome.receipt);

@@ -113,22 +113,16 @@ Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
   visit.language = *known;
   TRY(visit.form, api::form_reference(call.body));
   visit.member = call.member;
-  const Hash about = contracts::id_cast<Hash>(visit.claim);
-  visit.log = [&] {
-    return api::log_action(services_, call.member, "letter deliver", about,
-                           api::logged_form(visit.form));
-  };
+  const api::StaffAction action{call, "letter deliver", visit.claim.hex()};
+  visit.log = [&] { return action.log(api::logged_form(visit.form)); };
   visit.record = [&] { return services_.access.record_letter(call.member, visit.claim); };
-  const auto letter = counter_.hand_over(visit);
-  if (!letter) {
-    return api::log_refusal(services_, call.member, "letter deliver", about, letter.error());
-  }
+  TRY(const LetterAnswer letter, action.step(counter_.hand_over(visit)));
   return json{{"claim", visit.claim.hex()},
-              {"decision", letter->number},
+              {"decision", letter.number},
               {"language", language},
-              {"letter", letter->text},
-              {"more", letter->more},
-              {"height", letter->height.value},
+              {"letter", letter.text},
+              {"more", letter.more},
+              {"height", letter.height.value},
               {"request_id", visit.request.hex()}}
       .dump();
 }

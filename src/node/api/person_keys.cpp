@@ -53,24 +53,24 @@ Result<ledger::Operation> read_operation(const json& body, const RequestId& id) 
 }
 
 /// The action and its object as the staff log got them when the operation was prepared.
-std::pair<std::string, std::string> staff_entry_of(const ledger::Operation& operation) {
+api::StaffAction action_of(const ApiCall& call, const ledger::Operation& operation) {
   using contracts::content_of;
   if (const auto one = content_of<contracts::ConsentGive>(operation)) {
-    return {"consent give", one->terms.id.hex()};
+    return {call, "consent give", one->terms.id.hex()};
   }
   if (const auto one = content_of<contracts::ConsentRevoke>(operation)) {
-    return {"consent revoke", one->consent.hex()};
+    return {call, "consent revoke", one->consent.hex()};
   }
   if (const auto one = content_of<ConsentRegisterKey>(operation)) {
-    return {"consent register-key", one->key ? one->key->hex() : ""};
+    return {call, "consent register-key", one->key ? one->key->hex() : ""};
   }
   if (const auto one = content_of<contracts::ClaimsWithdraw>(operation)) {
-    return {"claim withdraw", one->claim.hex()};
+    return {call, "claim withdraw", one->claim.hex()};
   }
   if (const auto one = content_of<contracts::ClaimsRequestReview>(operation)) {
-    return {"claim request-review", one->claim.hex()};
+    return {call, "claim request-review", one->claim.hex()};
   }
-  return {"consent confirm", ""};
+  return {call, "consent confirm", ""};
 }
 
 Result<std::string> register_person_key(const ApiCall& call) {
@@ -91,24 +91,21 @@ Result<std::string> register_person_key(const ApiCall& call) {
   ledger::Operation operation = contracts::make_operation(content, id);
   ShownForms asked = shown(forms);
   TRY(asked.forms.front().code, api::read_one_time_code(call.body));
+  AttestationClient& client = call.node.attestation;
   const bool is_own_counter =
-      asked.forms.front().code.empty() && call.node.attestation.attestor().may_attest_for(audience);
+      asked.forms.front().code.empty() && client.attestor().may_attest_for(audience);
   if (is_own_counter && reference.empty()) {
     return api::bad_body(
         "'form' is missing: the number of the paper, scan or recording on which the person asked "
         "for the key (--form)");
   }
-  TRY(api::log_action(call.services, call.member, "consent register-key", content.key->hex(),
-                      asked.forms.front()));
-  const auto cosignature = is_own_counter
-                               ? call.node.attestation.attestor().sign_own(operation, asked)
-                               : call.node.attestation.ask(operation, asked);
-  if (!cosignature) {
-    return api::log_refusal(call.services, call.member, "consent register-key", content.key->hex(),
-                            cosignature.error());
-  }
-  operation.cosignatures.push_back(*cosignature);
-  return api::to_sign(call, call.services, operation).dump();
+  const api::StaffAction action{call, "consent register-key", content.key->hex()};
+  TRY(action.log_form(asked.forms.front()));
+  TRY(const auto cosignature,
+      action.step(is_own_counter ? client.attestor().sign_own(operation, asked)
+                                 : client.ask(operation, asked)));
+  operation.cosignatures.push_back(cosignature);
+  return api::to_sign(call, operation).dump();
 }
 
 Result<std::string> send_cosigned(const ApiCall& call) {
@@ -124,8 +121,8 @@ Result<std::string> send_cosigned(const ApiCall& call) {
                 "this request id was used for another operation, which remains valid");
   }
   if (!repeated) {
-    const auto [action, about] = staff_entry_of(operation);
-    TRY(auto outcome, api::send_logged(call, action, about, std::move(operation)));
+    const api::StaffAction action = action_of(call, operation);
+    TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     earlier = {std::move(outcome), ledger::Operation{}};
   }
   const OperationOutcome& outcome = earlier->outcome;

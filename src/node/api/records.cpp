@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <memory>
 #include <mutex>
-#include <set>
 
 #include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
@@ -15,6 +14,7 @@
 #include "crypto/random.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/base/attested_consents.h"
 #include "node/claims/claim_index.h"
@@ -48,7 +48,8 @@ struct NamedRecord {
 };
 
 /// Reads the record and its version; without a version, the newest.
-Result<NamedRecord> read_ref(const Services& services, const ApiCall& call, const json& body) {
+Result<NamedRecord> read_ref(const ApiCall& call) {
+  const Services& services = call.services;
   NamedRecord out;
   TRY(out.record.record, api::id_from<RecordId>(call.path[2], "the record"));
   const auto record = contracts::find_record(services.state(), out.record.record);
@@ -60,7 +61,7 @@ Result<NamedRecord> read_ref(const Services& services, const ApiCall& call, cons
     out.record = claim_state->payload;
     newest = claim_state->payload.version;
   }
-  TRY(const std::uint64_t version, api::number_or(body, "version", newest, 1, UINT32_MAX));
+  TRY(const std::uint64_t version, api::number_or(call.body, "version", newest, 1, UINT32_MAX));
   out.record.version = static_cast<std::uint32_t>(version);
   return out;
 }
@@ -207,8 +208,7 @@ json access_fields(const api::Written<Content>& written, std::uint64_t certified
   out["version"] = written.content.record.version;
   const auto denied = contracts::find_event<contracts::Denied>(written.outcome.receipt);
   if (!denied) return out;
-  out["outcome"] = "denied";
-  out["code"] = std::string(contracts::code_name(denied->code));
+  api::add_denial(out, denied->code);
   if (denied->code == static_cast<std::uint16_t>(contracts::Code::not_a_holder)) {
     out["advice"] = "this vault does not hold that record; ask its custodian with a request";
   }
@@ -242,8 +242,7 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
       api::one_of<contracts::RecordClass>(api::text_or(body, "class", "document"), "class"));
   TRY(const std::uint64_t level, api::number_or(body, "level", 3, 1, 5));
   content.level = static_cast<contracts::Level>(level);
-  TRY(const std::string encoded, api::text(body, "content_base64"));
-  TRY(const Bytes plain, crypto::base64_decode(encoded));
+  TRY(const Bytes plain, api::base64_member(body, "content_base64"));
   TRY(const vault::SealedRecord sealed, vault::seal_record(content.record, plain));
   TRY(services.records.put(sealed));
   content.commitment = sealed.commitment;
@@ -255,13 +254,12 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
 /// A commitment to the patient's registration that the reader names; zeros if none is named. The
 /// staff log keeps the registration, and whether a stay with this number was reported: a patient
 /// who is still here has none yet.
-Result<Hash> read_registration(const ApiCall& call, const json& body, const RecordId& record,
-                               const RequestId& id) {
+Result<Hash> read_registration(const ApiCall& call, const RecordId& record, const RequestId& id) {
   const Services& services = call.services;
   const DischargeReporter& discharges = call.node.discharges;
   const contracts::MemberState& member = call.member;
   constexpr std::size_t kRegistrationBytesMax = 128;
-  const std::string registration = api::text_or(body, "registration", "");
+  const std::string registration = api::text_or(call.body, "registration", "");
   if (registration.empty()) return Hash{};
   if (registration.size() > kRegistrationBytesMax) {
     return api::bad_body("'registration' may have 128 bytes at most");
@@ -279,13 +277,8 @@ Result<Hash> read_registration(const ApiCall& call, const json& body, const Reco
   if (patient && kept && !person_of_record(services, record, *kept)) (void)call.node.index.wait();
   const auto owner = patient && kept ? person_of_record(services, record, *kept) : std::nullopt;
   if (owner && *owner != *patient) {
-    TRY(services.access.staff_log().add(
-        {services.clock(),
-         member.member.id,
-         "record read",
-         record.hex(),
-         std::string(StaffEntry::kRefused) + "registration of another person",
-         {}}));
+    TRY(api::log_action(services, member, "record read", record.hex(),
+                        std::string(StaffEntry::kRefused) + "registration of another person"));
     return api::bad_body("'registration' is the stay of another person than the record");
   }
   const Commitment out = crypto::commit(
@@ -313,8 +306,7 @@ Result<std::string> put_record(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const std::string person, api::person_number(call.services, call.body));
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(std::optional<api::Written<contracts::RecordsRegister>> written,
-      api::written_before<contracts::RecordsRegister>(call.services, id));
+  TRY(auto written, api::written_before<contracts::RecordsRegister>(call.services, id));
   if (!written) {
     TRY(written, register_record(call.services, call.body, person, id));
   }
@@ -329,11 +321,10 @@ Result<std::string> read_record(const ApiCall& call) {
   const Stopwatch watch;
   contracts::RecordsRead content;
   TRY(content.purpose, read_purpose(call.body));
-  TRY(const NamedRecord named, read_ref(call.services, call, call.body));
+  TRY(const NamedRecord named, read_ref(call));
   content.record = named.record;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const std::optional<api::Written<contracts::RecordsRead>> before,
-      api::written_before<contracts::RecordsRead>(call.services, id));
+  TRY(const auto before, api::written_before<contracts::RecordsRead>(call.services, id));
   if (before) {
     TRY(check_same_member(*before, call.member));
     json out = access_fields(*before, watch.ms());
@@ -359,7 +350,7 @@ Result<std::string> read_record(const ApiCall& call) {
     content.basis = {contracts::BasisKind::claim,
                      contracts::id_cast<Hash>(claim.value_or(ClaimId{}))};
   } else if (is_own) {
-    TRY(const Hash registration, read_registration(call, call.body, content.record.record, id));
+    TRY(const Hash registration, read_registration(call, content.record.record, id));
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
@@ -406,7 +397,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   }
   contracts::RecordsRequest content;
   TRY(content.purpose, read_purpose(call.body));
-  TRY(const NamedRecord named, read_ref(call.services, call, call.body));
+  TRY(const NamedRecord named, read_ref(call));
   content.record = named.record;
   TRY(content.basis, basis_of(call, named, content.purpose, contracts::is_readable));
   TRY(const std::string advice,
@@ -416,8 +407,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   content.originator = {call.services.self, call.member.member.id,
                         contracts::SignedBy::institution};
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const api::Written<contracts::RecordsRequest> written,
-      api::write_once(call.services, content, id));
+  TRY(const auto written, api::write_once(call.services, content, id));
   TRY(check_same_member(written, call.member));
   json out = access_fields(written, watch.ms());
   if (!advice.empty()) out["advice"] = advice;

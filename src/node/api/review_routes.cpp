@@ -18,9 +18,8 @@ namespace {
 using api::json;
 
 /// Reads the caller's own signature on a decision.
-Result<ledger::Cosignature> approval_of(const ApiCall& call, const json& body, const char* name) {
-  TRY(const std::string encoded, api::text(body, name));
-  TRY(const Bytes bytes, from_hex(encoded));
+Result<ledger::Cosignature> approval_of(const ApiCall& call, const char* name) {
+  TRY(const Bytes bytes, api::hex_member(call.body, name));
   TRY(ledger::Cosignature out, decode<ledger::Cosignature>(bytes));
   if (out.key != call.member.member.signing_key ||
       out.capacity != ledger::Capacity::second_approver) {
@@ -35,8 +34,7 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
   TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
   Proposal proposal;
   if (call.body.contains("content_hash")) {
-    TRY(const std::string name, api::text(call.body, "content_hash"));
-    TRY(const Hash content_hash, api::id_from<Hash>(name, "'content_hash'"));
+    TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
     TRY(proposal, adjudicator.proposed(id, content_hash, call.member));
   } else {
     TRY(const contracts::Ruling ruling, read_ruling(call.body));
@@ -44,8 +42,7 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
   }
   json out = decision_json(proposal.decision);
   out["claim"] = id.hex();
-  out["access_height"] =
-      adjudicator.services().access.access_height(id, call.member.member.id).value;
+  out["access_height"] = call.services.access.access_height(id, call.member.member.id).value;
   out["content"] = to_hex(proposal.content);
   out["content_hash"] = proposal.content_hash.hex();
   out["kind"] = static_cast<std::uint16_t>(contracts::ClaimsDecide::kKind);
@@ -56,9 +53,8 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
   out["persons_needed"] = proposal.persons_needed;
   out["explanation_zh"] = proposal.explanation_zh;
   out["explanation_en"] = proposal.explanation_en;
-  const Services& services = adjudicator.services();
-  const auto claim = contracts::find_claim(services.state(), id);
-  TRY(const auto note, services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
   if (note) out["policy_note"] = note->reason;
   if (with_bill) {
     out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(proposal.bill));
@@ -70,44 +66,35 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
 
 Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
   const Stopwatch watch;
-  TRY(const std::string name, api::text(call.body, "content_hash"));
-  TRY(const Hash content_hash, api::id_from<Hash>(name, "'content_hash'"));
-  TRY(const ledger::Cosignature cosignature, approval_of(call, call.body, "cosignature"));
+  TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
+  TRY(const ledger::Cosignature cosignature, approval_of(call, "cosignature"));
   std::optional<ledger::Cosignature> alone;
   if (call.body.contains("cosignature_alone")) {
-    TRY(alone, approval_of(call, call.body, "cosignature_alone"));
+    TRY(alone, approval_of(call, "cosignature_alone"));
   }
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   // The insurer's auditors see this entry also if the chain never gets a decision.
-  const Hash about = contracts::id_cast<Hash>(id);
-  TRY(api::log_action(adjudicator.services(), call.member, "claim review", about));
-  const auto approval = adjudicator.approve(id, content_hash, cosignature, alone);
-  if (!approval) {
-    return api::log_refusal(adjudicator.services(), call.member, "claim review", about,
-                            approval.error());
+  const api::StaffAction action{call, "claim review", id.hex()};
+  TRY(action.log());
+  TRY(const auto approval, action.step(adjudicator.approve(id, content_hash, cosignature, alone)));
+  if (approval.needs_person) return json{{"outcome", "another_person_must_sign"}}.dump();
+  if (!approval.outcome) {
+    return json{{"outcome", "signed"}, {"waits_for", approval.waits_for}}.dump();
   }
-  if (approval->needs_person) return json{{"outcome", "another_person_must_sign"}}.dump();
-  if (!approval->outcome) {
-    return json{{"outcome", "signed"}, {"waits_for", approval->waits_for}}.dump();
-  }
-  json out = api::write_fields(*approval->outcome, watch.ms());
+  json out = api::write_fields(*approval.outcome, watch.ms());
   out["outcome"] = "decided";
   return out.dump();
 }
 
 Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(api::log_action(adjudicator.services(), call.member, "claim to-person",
-                      contracts::id_cast<Hash>(id)));
-  const auto outcome = adjudicator.pass_to_person(id, call.member);
-  if (!outcome) {
-    return api::log_refusal(adjudicator.services(), call.member, "claim to-person", id.hex(),
-                            outcome.error());
-  }
+  const api::StaffAction action{call, "claim to-person", id.hex()};
+  TRY(action.log());
+  TRY(const OperationOutcome outcome, action.step(adjudicator.pass_to_person(id, call.member)));
   return json{{"claim", id.hex()},
               {"state", "in_review"},
-              {"height", outcome->height.value},
-              {"request_id", outcome->request_id.hex()}}
+              {"height", outcome.height.value},
+              {"request_id", outcome.request_id.hex()}}
       .dump();
 }
 
