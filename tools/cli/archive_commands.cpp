@@ -4,7 +4,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
-#include <functional>
 
 #include "cli/commands.h"
 #include "cli/output.h"
@@ -86,9 +85,8 @@ void add_archive_list(CLI::App& group, Context& context) {
   command->footer(
       "The hash covers the whole content and is the same on every node: compare it with another\n"
       "institution's.\n\nExample:\n  baolian archive list demo-network/nodes/bureau/data/archive");
-  auto directory = std::make_shared<std::string>();
-  command->add_option("directory", *directory, "a node's archive directory, or a copy of it")
-      ->required();
+  const auto directory =
+      add_required(*command, "directory", "a node's archive directory, or a copy of it");
   command->callback([directory, &context] { show(context, list(*directory), print_archives); });
 }
 
@@ -100,12 +98,12 @@ struct VerifyArguments {
   bool skip_signatures = false;
 };
 
-struct Verified {
+struct VerifiedArchive {
   ledger::AuditReport report;
   std::optional<ledger::ArchiveAnswer> answer;
 };
 
-Result<Verified> verify(const VerifyArguments& arguments) {
+Result<VerifiedArchive> verify(const VerifyArguments& arguments) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(arguments.file, error)) {
     return fail(Errc::not_found, "there is no file " + arguments.file);
@@ -118,13 +116,13 @@ Result<Verified> verify(const VerifyArguments& arguments) {
                                         arguments.skip_signatures
                                             ? ledger::TransactionSignatures::skipped
                                             : ledger::TransactionSignatures::verified};
-  Verified out;
+  VerifiedArchive out;
   out.answer = ledger::check_archive(arguments.file, config, ledger::ArchiveProof::certificate, {},
                                      out.report);
   return out;
 }
 
-json to_json(const Verified& verified) {
+json to_json(const VerifiedArchive& verified) {
   const ledger::AuditReport& report = verified.report;
   json findings = json::array();
   for (const auto& finding : report.findings()) {
@@ -151,21 +149,20 @@ json to_json(const Verified& verified) {
 
 void print_verified(const json& answer) {
   for (const auto& finding : answer["findings"]) {
-    fmt::print("FAIL height {} {}: {}\n", text_at(finding, "height"), text_at(finding, "place"),
-               text_at(finding, "what"));
+    print_filled(finding, "FAIL height {height} {place}: {what}\n");
   }
   if (!answer.value("whole", false)) {
-    fmt::print("NOT VERIFIED: {} found; first bad height {}\n", number_at(answer, "damages"),
-               text_at(answer, "first_bad_height"));
+    print_filled(answer, "NOT VERIFIED: {damages:d} found; first bad height {first_bad_height}\n");
     return;
   }
-  fmt::print("heights     {} to {}\n", number_at(answer, "first"), number_at(answer, "last"));
-  fmt::print("content     {} transactions, {} operations, {} bytes\n",
-             number_at(answer, "transactions"), number_at(answer, "operations"),
-             number_at(answer, "bytes"));
-  fmt::print("hash        {}\n", text_at(answer, "hash"));
-  fmt::print("proved by   the certificate of height {}, whose validators follow from the genesis\n",
-             number_at(answer, "certified"));
+  print_filled(answer, "heights     {first:d} to {last:d}\n");
+  print_filled(
+      answer,
+      "content     {transactions:d} transactions, {operations:d} operations, {bytes:d} bytes\n");
+  print_filled(answer, "hash        {hash}\n");
+  print_filled(answer,
+               "proved by   the certificate of height {certified:d}, whose validators follow from "
+               "the genesis\n");
   fmt::print("VERIFIED\n");
 }
 
@@ -348,15 +345,13 @@ void add_show(CLI::App& group, Context& context) {
       "  baolian archive show blocks-0000000001-0000010000.blk --height 17\n"
       "  baolian archive show FILE --transaction 5f0c… --genesis genesis.json\n"
       "  baolian --json archive show FILE --id RECORD --kind records.read");
-  auto arguments = std::make_shared<ShowArguments>();
+  auto* arguments = add_action<ShowArguments>(*command, context, show_blocks, print_blocks);
   command->add_option("file", arguments->file, "the .blk file")->required();
   command->add_option("--height", arguments->height, "one block, with its header");
   command->add_option("--transaction", arguments->transaction, "the operations of a transaction");
   command->add_option("--id", arguments->id, "operations that name this id (hexadecimal)");
   command->add_option("--kind", arguments->kind, "only operations of this kind");
   command->add_option("--genesis", arguments->genesis, "for the institutions' names");
-  command->callback(
-      [arguments, &context] { show(context, show_blocks(*arguments), print_blocks); });
 }
 
 }  // namespace

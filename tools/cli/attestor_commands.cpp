@@ -169,9 +169,17 @@ class ListImport {
   tools::ProgressBar progress_;
 };
 
-Result<json> take_list(Context& context, const std::string& path, json body) {
+struct AgreedOptions {
+  ScopeOptions scope;
+  std::string file;
+  std::string agreed_on;
+};
+
+Result<json> take_list(Context& context, const AgreedOptions& options) {
+  json body = options.scope.body();
+  if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
   TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(path, std::move(systems)));
+  TRY(PersonFile file, PersonFile::open(options.file, std::move(systems)));
   TRY(ApiClient client, context.connect());
   ListImport list(std::move(client), std::move(body));
   while (true) {
@@ -181,23 +189,19 @@ Result<json> take_list(Context& context, const std::string& path, json body) {
   }
   TRY(list.send());
   json out = list.summary();
-  if (number_at(out, "taken") == 0) {
-    return fail(Errc::bad_argument,
-                path + ": no line names a person" +
-                    (out["lines_refused"].empty()
-                         ? std::string()
-                         : fmt::format("; line {}: {}", number_at(out["lines_refused"][0], "line"),
-                                       text_at(out["lines_refused"][0], "reason"))));
+  if (number_at(out, "taken") > 0) return out;
+  std::string why = options.file + ": no line names a person";
+  if (const json& lines = out["lines_refused"]; !lines.empty()) {
+    why += fmt::format("; line {}: {}", number_at(lines[0], "line"), text_at(lines[0], "reason"));
   }
-  return out;
+  return fail(Errc::bad_argument, why);
 }
 
 void print_taken(const json& answer) {
-  fmt::print("{} persons taken, {} lines refused\n", number_at(answer, "taken"),
-             number_at(answer, "refused"));
+  print_filled(answer, "{taken:d} persons taken, {refused:d} lines refused\n");
   const json& lines = answer["lines_refused"];
   for (std::size_t i = 0; i < lines.size() && i < kRefusalsShown; ++i) {
-    fmt::print("  line {}: {}\n", number_at(lines[i], "line"), text_at(lines[i], "reason"));
+    print_filled(lines[i], "  line {line:d}: {reason}\n");
   }
   if (lines.size() > kRefusalsShown) fmt::print("  ... more with --json\n");
 }
@@ -213,20 +217,10 @@ void add_agreed(CLI::App& group, Context& context) {
       "list; without it, the day on which this bureau first had the person on a list counts.\n\n"
       "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
       "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");
-  struct Options {
-    ScopeOptions scope;
-    std::string file;
-    std::string agreed_on;
-  };
-  auto options = std::make_shared<Options>();
+  auto* options = add_action<AgreedOptions>(*command, context, take_list, print_taken);
   command->add_option("file", options->file, "the list; - = stdin")->required();
   options->scope.add_to(*command);
   command->add_option("--agreed-on", options->agreed_on, "day on which the list was drawn up");
-  command->callback([options, &context] {
-    json body = options->scope.body();
-    if (!options->agreed_on.empty()) body["agreed_on"] = options->agreed_on;
-    show(context, take_list(context, options->file, std::move(body)), print_taken);
-  });
 }
 
 void print_keys(const json& answer) {
@@ -245,8 +239,7 @@ void add_keys(CLI::App& group, Context& context) {
       "such\n"
       "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
       "for.\n\nExample:\n  baolian consent keys");
-  auto all = std::make_shared<bool>(false);
-  keys->add_flag("--all", *all, "also keys that other attestors vouched for");
+  const auto all = add_switch(*keys, "--all", "also keys that other attestors vouched for");
   keys->callback([all, &context] {
     auto client = context.connect();
     if (!client) return context.failed(client.error());
@@ -258,15 +251,11 @@ void add_keys(CLI::App& group, Context& context) {
   remove->footer(
       "The key can no longer sign. Consents that it signed remain until they are revoked\n"
       "(baolian consent list, revoke).\n\nExample:\n  baolian consent remove-key 01a4…");
-  auto key = std::make_shared<std::string>();
-  auto form = std::make_shared<std::string>();
-  remove->add_option("key", *key, "the key, as baolian consent keys shows it")->required();
-  remove->add_option("--form", *form, "number of the paper, scan or recording");
+  const auto key = add_required(*remove, "key", "the key, as baolian consent keys shows it");
+  const auto form = add_optional(*remove, "--form", "number of the paper, scan or recording");
   remove->callback([key, form, &context] {
     show(context, context.post("/v1/person-keys/" + *key + "/remove", {{"form", *form}}),
-         [](const json& answer) {
-           fmt::print("removed, certified at height {}\n", number_at(answer, "height"));
-         });
+         "removed, certified at height {height:d}\n");
   });
 }
 

@@ -206,9 +206,7 @@ Result<json> ask_about_person(Context& context, const PersonOptions& options, co
                                [&](const json& list) { return text_at(list, "kind") != only; }),
                 lists.end());
   }
-  if (!options.query.prove.empty()) {
-    TRY(write_evidence(client, answer, options.query.prove));
-  }
+  TRY(write_evidence(client, answer, options.query.prove));
   return answer;
 }
 
@@ -237,10 +235,10 @@ void add_person(CLI::App& group, Context& context) {
 }
 
 /// Accesses that were not refused. One can follow the end of several consents.
-using Opened = std::set<std::pair<std::uint64_t, std::uint64_t>>;
+using AccessPlaces = std::set<std::pair<std::uint64_t, std::uint64_t>>;
 
 /// A consent that was revoked or expired, with what its grantee accessed afterwards.
-void print_ended_consent(const json& consent, Opened& all) {
+void print_ended_consent(const json& consent, AccessPlaces& all) {
   const bool is_revoked = consent.contains("revoked_ms");
   fmt::print("{}: consent of {} {} {}\n", text_at(consent, "grantee_name"),
              table_time(number_at(consent, "given_ms")), is_revoked ? "revoked" : "expired",
@@ -264,7 +262,7 @@ void print_ended_consent(const json& consent, Opened& all) {
 }
 
 void print_revocations(const json& answer) {
-  Opened found;
+  AccessPlaces found;
   const json expired = answer.value("expired", json::array());
   for (const json& consent : answer["revocations"]) print_ended_consent(consent, found);
   for (const json& consent : expired) print_ended_consent(consent, found);
@@ -304,9 +302,7 @@ Result<json> ask_list(Context& context, const std::string& path, const AuditQuer
   const char* const joint = path.find('?') == std::string::npos ? "?" : "&";
   TRY(json answer,
       client.request_json("GET", path + joint + period_target(period, query.min_height)));
-  if (!query.prove.empty()) {
-    TRY(write_evidence(client, answer, query.prove));
-  }
+  TRY(write_evidence(client, answer, query.prove));
   return answer;
 }
 

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "cli/audit_query.h"
+#include "cli/commands.h"
 #include "cli/opened_claim.h"
 #include "cli/output.h"
 #include "ledger/genesis.h"
@@ -46,13 +47,6 @@ struct Verifier {
   }
 };
 
-Result<Verifier> load_verifier(const Context& context) {
-  Verifier out;
-  TRY(out.genesis, context.genesis());
-  out.chain = ledger::chain_id_of(out.genesis);
-  return out;
-}
-
 /// Asks the node and checks its newest certificate from the genesis on.
 Result<Shown> ask_node(ApiClient& client, const Verifier& verifier, Height height) {
   TRY(const json answer,
@@ -62,8 +56,7 @@ Result<Shown> ask_node(ApiClient& client, const Verifier& verifier, Height heigh
   TRY(const auto certificate,
       ledger::from_json_form<crypto::ExecCertificate>(answer["certificate"]));
   for (const json& link : answer["trail"]) {
-    TRY(auto read, ledger::from_json_form<ledger::EpochTransition>(link));
-    out.trail.push_back(std::move(read));
+    TRY(out.trail.emplace_back(), ledger::from_json_form<ledger::EpochTransition>(link));
   }
   TRY(const crypto::EpochRecord epoch, verifier.epoch_after(out.trail));
   TRY(verifier.check(out.newest, certificate, epoch));
@@ -71,8 +64,7 @@ Result<Shown> ask_node(ApiClient& client, const Verifier& verifier, Height heigh
     TRY(out.then, ledger::from_json_form<Header>(answer["then"]));
   }
   for (const json& hash : answer["history"]) {
-    TRY(const Hash read, Hash::from_hex_text(hash.get<std::string>()));
-    out.history.push_back(read);
+    TRY(out.history.emplace_back(), Hash::from_hex_text(hash.get<std::string>()));
   }
   return out;
 }
@@ -167,7 +159,8 @@ Result<json> compare(Context& context, const std::string& file) {
   TRY(const std::string text, read_json_file(file, node::kCheckpointFileMax));
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(text));
   TRY(const ledger::Checkpoint saved, node::checkpoint_from_json(claim ? claim->evidence : text));
-  TRY(const Verifier verifier, load_verifier(context));
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const Verifier verifier{genesis, ledger::chain_id_of(genesis)};
   TRY(ApiClient client, context.connect());
   Shown shown;
   TRY(const Judged judged, judge(client, verifier, saved, shown));
@@ -216,9 +209,8 @@ void add_checkpoint_command(CLI::App& audit_group, Context& context) {
       "Examples:\n"
       "  baolian --json audit checkpoint > checkpoint.json\n"
       "  baolian audit checkpoint checkpoint.json");
-  auto file = std::make_shared<std::string>();
+  const auto file = add_optional(*command, "file", "a saved checkpoint");
   auto min_height = std::make_shared<std::uint64_t>(0);
-  command->add_option("file", *file, "a saved checkpoint");
   command->add_option("--min-height", *min_height, "wait a little until the node has this one");
   command->callback([file, min_height, &context] {
     if (!file->empty()) return show(context, compare(context, *file), print_compared);

@@ -5,6 +5,7 @@
 
 #include "cli/audit_query.h"
 #include "cli/bill_view.h"
+#include "cli/commands.h"
 #include "cli/member_names.h"
 #include "cli/opened_claim.h"
 #include "cli/output.h"
@@ -133,11 +134,10 @@ void print_decision(const Profile& profile, const json& decision, const std::str
              money(number_at(decision, "billed_fen"), currency), text_at(decision, "withheld"),
              table_time(number_at(decision, "decided_ms")), decided_by(decision, profile, "en"));
   if (const auto ruling = decision.find("ruling"); ruling != decision.end()) {
-    fmt::print("  a person of the insurer ruled: {}, {}\n", text_at(*ruling, "verdict"),
-               text_at(*ruling, "reason"));
+    print_filled(*ruling, "  a person of the insurer ruled: {verdict}, {reason}\n");
   }
   for (const json& reason : decision["reasons"]) {
-    fmt::print("  reason: {} ({})\n", text_at(reason, "code"), number_at(reason, "detail"));
+    print_filled(reason, "  reason: {code} ({detail:d})\n");
   }
   print_lines(decision, currency);
   for (const json& check : decision["checks"]) {
@@ -243,9 +243,8 @@ struct OrderOptions {
 Result<json> request_bill(Context& context, const OrderOptions& options) {
   TRY(const Profile profile, context.profile());
   TRY(const std::unique_ptr<crypto::Signer> signer, context.signer());
-  TRY(ApiClient client, context.connect());
-  TRY(json order, client.request_json("POST", "/v1/audit/claims/" + options.claim + "/order",
-                                      {{"order", options.order}}));
+  TRY(json order,
+      context.post("/v1/audit/claims/" + options.claim + "/order", {{"order", options.order}}));
   if (exact_text_at(order, "order") != options.order) {
     return fail(Errc::bad_argument, "the node prepared a request under another order; not signed");
   }
@@ -280,19 +279,14 @@ void add_request_bill(CLI::App& group, Context& context) {
       "signs with `baolian audit approve FILE` within 24 hours, and the hospital sends the bill.\n"
       "The chain shows that a bill was requested by law; the reference stays with you.\n\n"
       "Example:\n  baolian audit request-bill 41d0aa17 --order 浙0212-2026-0417");
-  auto options = std::make_shared<OrderOptions>();
+  auto* options =
+      add_action<OrderOptions>(*command, context, request_bill,
+                               "signed and written to {file}\n"
+                               "a second person approves until {valid_until_ms:time} with:\n"
+                               "  baolian audit approve {file}\n");
   command->add_option("claim", options->claim, "claim id, or its first digits")->required();
   command->add_option("--order", options->order, "reference of the order")->required();
   command->add_option("--output", options->output, "file for the second person");
-  command->callback([options, &context] {
-    show(context, request_bill(context, *options), [](const json& answer) {
-      fmt::print(
-          "signed and written to {}\na second person approves until {} with:\n"
-          "  baolian audit approve {}\n",
-          text_at(answer, "file"), iso_time(number_at(answer, "valid_until_ms")),
-          text_at(answer, "file"));
-    });
-  });
 }
 
 Result<json> approve(Context& context, const std::string& file) {
@@ -316,11 +310,9 @@ Result<json> approve(Context& context, const std::string& file) {
                        TimeMs{number_at(order, "valid_until_ms")}, profile.chain_id, *signer);
     request["cosignatures"].push_back(to_hex(encode(second)));
   }
-  TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("POST", "/v1/audit/orders",
-                                       {{"request_id", order["request_id"]},
-                                        {"claim", exact_text_at(order, "claim")},
-                                        {"requests", order["requests"]}}));
+  TRY(json answer, context.post("/v1/audit/orders", {{"request_id", order["request_id"]},
+                                                     {"claim", exact_text_at(order, "claim")},
+                                                     {"requests", order["requests"]}}));
   answer["order"] = order["order"];  // compared with the signed content above
   return answer;
 }
@@ -346,8 +338,7 @@ void add_approve(CLI::App& group, Context& context) {
   command->footer(
       "For another member of role lawful_access, compliance or auditor of the same institution.\n\n"
       "Example:\n  baolian audit approve bill-request-41d0aa17c3f2.json");
-  auto file = std::make_shared<std::string>();
-  command->add_option("file", *file, "written by `baolian audit request-bill`")->required();
+  const auto file = add_required(*command, "file", "written by `baolian audit request-bill`");
   command->callback([file, &context] {
     const auto answer = approve(context, *file);
     if (answer) {

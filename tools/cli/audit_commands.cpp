@@ -126,15 +126,11 @@ void add_operation_command(CLI::App& group, Context& context) {
   command->footer(
       "The answer to every write has the height and the leaf.\n\nExample:\n"
       "  baolian audit operation --height 12 --leaf 0 --prove evidence.json");
-  auto query = std::make_shared<OperationQuery>();
+  auto* query = add_action<OperationQuery>(*command, context, prove_operation,
+                                           "evidence written to {evidence}\n");
   command->add_option("--height", query->height, "block height")->required();
   command->add_option("--leaf", query->leaf, "index in the block's operations")->required();
   command->add_option("--prove", query->prove, "write the evidence to this file")->required();
-  command->callback([query, &context] {
-    show(context, prove_operation(context, *query), [](const json& answer) {
-      fmt::print("evidence written to {}\n", text_at(answer, "evidence"));
-    });
-  });
 }
 
 }  // namespace

@@ -69,9 +69,9 @@ Result<json> ask_invoices(Context& context, const InvoiceOptions& options) {
   json invoices = json::array();
   for (const std::string& number : numbers) {
     const bool is_given = numbers.size() == 1 && !context.request_id.empty();
-    TRY(json one, search(client, code, number, options.reason,
-                         is_given ? context.request_id : crypto::random_id<RequestId>().hex()));
-    invoices.push_back(std::move(one));
+    TRY(invoices.emplace_back(),
+        search(client, code, number, options.reason,
+               is_given ? context.request_id : crypto::random_id<RequestId>().hex()));
   }
   json answer = {{"invoices", std::move(invoices)}, {"complete", false}};
   if (!options.prove.empty()) {
@@ -89,13 +89,13 @@ void print_invoices(const json& answer) {
                : others.empty() ? "submitted once"
                                 : "accepted for several stays");
     input::Table table({{"  time (" + zone_text() + ")"}, {"hospital"}, {"outcome"}});
-    table.add_row({"  " + table_time(number_at(one, "reported_ms")), text_at(one, "reporter_name"),
-                   fmt::format("accepted, {} claims", number_at(one, "claims"))});
-    for (const json& other : others) {
-      table.add_row({"  " + table_time(number_at(other, "reported_ms")),
-                     text_at(other, "reporter_name"),
-                     fmt::format("accepted, {} claims", number_at(other, "claims"))});
-    }
+    const auto add_accepted = [&table](const json& report) {
+      table.add_row({"  " + table_time(number_at(report, "reported_ms")),
+                     text_at(report, "reporter_name"),
+                     fmt::format("accepted, {} claims", number_at(report, "claims"))});
+    };
+    add_accepted(one);
+    for (const json& other : others) add_accepted(other);
     for (const json& attempt : refused) {
       table.add_row({"  " + table_time(number_at(attempt, "time_ms")),
                      text_at(attempt, "reporter_name"), "refused: " + text_at(attempt, "code")});
@@ -142,12 +142,11 @@ void add_question(CLI::App& group, Context& context) {
   command->callback([height, leaf, &context] {
     show(context, context.get(fmt::format("/v1/audit/questions/{}/{}", *height, *leaf)),
          [](const json& answer) {
-           fmt::print("time        {}\nmember      {}\n", iso_time(number_at(answer, "time_ms")),
-                      text_at(answer, "member"));
+           print_filled(answer, "time        {time_ms:time}\nmember      {member}\n");
            for (const char* name : {"question", "about", "reason", "salt", "canonical"}) {
              fmt::print("{:<11} {}\n", name, text_at(answer, name));
            }
-           fmt::print("commitment  {}  (on the chain)\n", text_at(answer, "commitment"));
+           print_filled(answer, "commitment  {commitment}  (on the chain)\n");
          });
   });
 }

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "cli/audit_query.h"
+#include "cli/commands.h"
 #include "cli/institutions.h"
 #include "cli/output.h"
 #include "input/table.h"
@@ -160,9 +161,7 @@ Result<json> ask_payouts(Context& context, const PayoutOptions& options) {
   TRY(json answer, is_own && !has_period ? client.request_json("GET", target)
                                          : client.request_list(target, "entries"));
   answer["lists"] = json::array({{{"kind", answer["kind"]}, {"id", answer["id"]}}});
-  if (!options.query.prove.empty()) {
-    TRY(write_evidence(client, answer, options.query.prove));
-  }
+  TRY(write_evidence(client, answer, options.query.prove));
   return answer;
 }
 
@@ -294,8 +293,8 @@ void add_members(CLI::App& group, Context& context) {
       "Members are persons and programs with a key; the chain knows their roles, not their "
       "names.\nThe genesis file lists those of the first day.\n\n"
       "Example:\n  baolian audit members --on 2026-11-22");
-  auto on = std::make_shared<std::string>();
-  command->add_option("--on", *on, "a day of the chain's time zone, or a time; default now");
+  const auto on =
+      add_optional(*command, "--on", "a day of the chain's time zone, or a time; default now");
   command->callback([on, &context] { show(context, ask_members(context, *on), print_members); });
 }
 

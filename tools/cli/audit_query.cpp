@@ -49,6 +49,37 @@ std::string evidence_name(const std::string& file, const json& lists, std::size_
       .string();
 }
 
+/// Of one list, or of the operation that stands in a list's place. The bureau's statement, if the
+/// answer has one for this list, goes into the file.
+Result<std::string> evidence_of_list(ApiClient& client, const json& answer, const json& list) {
+  if (list.contains("height")) {
+    return fetch_evidence(client, fmt::format("height={}&leaf={}", number_at(list, "height"),
+                                              number_at(list, "leaf")));
+  }
+  const json& statement = answer.value("statement", json::object());
+  if (statement.value("id", "") == text_at(list, "id")) {
+    json body = {{"kind", text_at(list, "kind")},
+                 {"id", text_at(list, "id")},
+                 {"from_ms", number_at(answer, "from_ms")},
+                 {"statement", text_at(statement, "canonical")},
+                 {"version", 3}};
+    if (answer.contains("to_ms") && answer["to_ms"].is_number()) body["to_ms"] = answer["to_ms"];
+    auto newest = client.request_text("POST", "/v1/audit/evidence", body.dump());
+    if (newest || newest.error().code != Errc::bad_argument) return newest;
+    body.erase("version");
+    return client.request_text("POST", "/v1/audit/evidence", body.dump());
+  }
+  // A consent that ended in the period was given before it.
+  const bool is_of_consents = text_at(list, "kind") == "consents_of_subject";
+  std::string what =
+      fmt::format("kind={}&id={}&from_ms={}", text_at(list, "kind"), text_at(list, "id"),
+                  is_of_consents ? 0 : number_at(answer, "from_ms"));
+  if (answer.contains("to_ms") && answer["to_ms"].is_number()) {
+    what += fmt::format("&to_ms={}", number_at(answer, "to_ms"));
+  }
+  return fetch_evidence(client, what);
+}
+
 }  // namespace
 
 void add_period_options(CLI::App& command, AuditQuery& query) {
@@ -121,42 +152,8 @@ Result<std::string> fetch_evidence(ApiClient& client, const std::string& what) {
   return client.request_text("GET", "/v1/audit/evidence?version=2&" + what);
 }
 
-namespace {
-
-/// Of one list, or of the operation that stands in a list's place. The bureau's statement, if the
-/// answer has one for this list, goes into the file.
-Result<std::string> evidence_of_list(ApiClient& client, const json& answer, const json& list) {
-  if (list.contains("height")) {
-    return fetch_evidence(client, fmt::format("height={}&leaf={}", number_at(list, "height"),
-                                              number_at(list, "leaf")));
-  }
-  const json& statement = answer.value("statement", json::object());
-  if (statement.value("id", "") == text_at(list, "id")) {
-    json body = {{"kind", text_at(list, "kind")},
-                 {"id", text_at(list, "id")},
-                 {"from_ms", number_at(answer, "from_ms")},
-                 {"statement", text_at(statement, "canonical")},
-                 {"version", 3}};
-    if (answer.contains("to_ms") && answer["to_ms"].is_number()) body["to_ms"] = answer["to_ms"];
-    auto newest = client.request_text("POST", "/v1/audit/evidence", body.dump());
-    if (newest || newest.error().code != Errc::bad_argument) return newest;
-    body.erase("version");
-    return client.request_text("POST", "/v1/audit/evidence", body.dump());
-  }
-  // A consent that ended in the period was given before it.
-  const bool is_of_consents = text_at(list, "kind") == "consents_of_subject";
-  std::string what =
-      fmt::format("kind={}&id={}&from_ms={}", text_at(list, "kind"), text_at(list, "id"),
-                  is_of_consents ? 0 : number_at(answer, "from_ms"));
-  if (answer.contains("to_ms") && answer["to_ms"].is_number()) {
-    what += fmt::format("&to_ms={}", number_at(answer, "to_ms"));
-  }
-  return fetch_evidence(client, what);
-}
-
-}  // namespace
-
 Result<void> write_evidence(ApiClient& client, json& answer, const std::string& file) {
+  if (file.empty()) return ok();
   const json lists = answer.value("lists", json::array());
   if (lists.empty()) {
     return fail(Errc::not_found, "there is no list to prove: nothing was ever entered");
@@ -211,10 +208,9 @@ void print_evidence(const Context& context, const json& answer) {
 void print_recorded(const json& answer) {
   const json recorded = answer.value("recorded", json());
   if (!recorded.is_object()) return;
-  fmt::print(
-      "recorded: the chain shows that you asked (height {}), but not about whom; your institution "
-      "keeps the question\n",
-      number_at(recorded, "height"));
+  print_filled(recorded,
+               "recorded: the chain shows that you asked (height {height:d}), but not about whom; "
+               "your institution keeps the question\n");
 }
 
 void print_lost(const json& answer) {

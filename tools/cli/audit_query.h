@@ -55,7 +55,7 @@ std::string counted(std::size_t count, const char* one, const char* many);
 Result<std::string> fetch_evidence(ApiClient& client, const std::string& what);
 /// Evidence of every list that the answer names under "lists", for its period: one list goes to
 /// `file`, several go to one file each beside it. An entry with "height" and "leaf" is an operation
-/// instead of a list. Their names stand in the answer's "evidence".
+/// instead of a list. Their names stand in the answer's "evidence". No `file`: nothing is done.
 Result<void> write_evidence(ApiClient& client, nlohmann::json& answer, const std::string& file);
 /// Which files were written, and how to check them.
 void print_evidence(const Context& context, const nlohmann::json& answer);

@@ -6,11 +6,23 @@
 
 #include "core/codec.h"
 #include "input/table.h"
+#include "progress_bar.h"
 
 namespace baolian::cli {
 
 using ledger::AuditReport;
 using nlohmann::json;
+
+AuditReport::Progress progress_bar(const Context& context) {
+  if (context.json || !tools::ProgressBar::is_wanted()) return {};
+  return [](std::string_view what, std::uint64_t done, std::uint64_t total) {
+    tools::ProgressBar().show(what, done, total);
+  };
+}
+
+void clear_bar(const Context& context) {
+  if (progress_bar(context)) tools::ProgressBar().clear();
+}
 
 json height_or_null(const std::optional<Height>& height) {
   return height ? json(height->value) : json(nullptr);

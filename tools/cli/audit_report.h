@@ -4,9 +4,14 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "cli/client.h"
 #include "ledger/audit/report.h"
 
 namespace baolian::cli {
+
+/// Draws a progress bar; empty where nobody would see one.
+ledger::AuditReport::Progress progress_bar(const Context& context);
+void clear_bar(const Context& context);
 
 nlohmann::json height_or_null(const std::optional<Height>& height);
 nlohmann::json checks_json(const ledger::AuditReport& report);

@@ -45,10 +45,9 @@ void add_staff_command(CLI::App& group, Context& context) {
       "Questions by auditing roles are on the chain:\n"
       "baolian audit log --kind reads_by_institution.\n\n"
       "Example:\n  baolian audit staff --from 2026-12-01 --to 2026-12-31");
-  auto query = std::make_shared<AuditQuery>();
+  auto* query = add_action<AuditQuery>(*command, context, ask_staff, print_staff);
   command->add_option("--from", query->from, "first civil day");
   command->add_option("--to", query->to, "last civil day, included");
-  command->callback([query, &context] { show(context, ask_staff(context, *query), print_staff); });
 }
 
 }  // namespace baolian::cli

@@ -9,7 +9,6 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "node/maintenance/restore.h"
-#include "progress_bar.h"
 
 namespace baolian::cli {
 namespace {
@@ -40,17 +39,12 @@ std::string size_text(std::uint64_t bytes) {
   return fmt::format("{:.1f} MiB", static_cast<double>(bytes) / (1024 * 1024));
 }
 
-/// A bar for `what`, or nothing where nobody would see one.
-node::BackupProgress bar_of(const Context& context, tools::ProgressBar& bar, const char* what) {
-  if (context.json || !tools::ProgressBar::is_wanted()) return {};
-  return [&bar, what](std::uint64_t done, std::uint64_t total) {
+node::BackupProgress bar_of_files(const Context& context) {
+  if (!progress_bar(context)) return {};
+  return [bar = progress_bar(context)](std::uint64_t done, std::uint64_t total) {
     constexpr std::uint64_t kEach = 100;
-    if (done % kEach == 0) bar.show(what, done, total);
+    if (done % kEach == 0) bar("files", done, total);
   };
-}
-
-void clear_bar(const Context& context, tools::ProgressBar& bar) {
-  if (!context.json && tools::ProgressBar::is_wanted()) bar.clear();
 }
 
 void run_backup(Context& context, const BackupArguments& arguments) {
@@ -63,9 +57,8 @@ void run_backup(Context& context, const BackupArguments& arguments) {
   options.has_passphrase = arguments.with_passphrase;
   options.has_archive = !arguments.without_archive;
   options.reuses_earlier = !arguments.full;
-  tools::ProgressBar bar;
-  const auto done = node::make_backup(options, bar_of(context, bar, "files"));
-  clear_bar(context, bar);
+  const auto done = node::make_backup(options, bar_of_files(context));
+  clear_bar(context);
   if (!done) return context.failed(done.error());
   if (context.json) {
     const json answer = {{"backup", done->path},
@@ -136,7 +129,10 @@ void print_next_steps(const node::RestoreSummary& summary, const RestoreArgument
 }
 
 void show_restored(Context& context, const RestoreArguments& arguments,
-                   const node::RestoreSummary& summary) {
+                   const Result<node::RestoreSummary>& done) {
+  clear_bar(context);
+  if (!done) return context.failed(done.error());
+  const node::RestoreSummary& summary = *done;
   if (!summary.damaged.empty()) context.exit = Exit::invalid;
   if (context.json) return fmt::print("{}\n", summary_json(summary).dump(1));
   fmt::print("restored {} files, {}, of the backup of {} from {}\n", summary.files,
@@ -149,26 +145,6 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   fmt::print(
       "- A hospital reports the stays since that backup again.\n"
       "- One-time codes are not restored: persons who lost theirs get new ones.\n");
-}
-
-void run_restore_all(Context& context, const RestoreArguments& arguments) {
-  tools::ProgressBar bar;
-  const auto done = node::restore_node(arguments.backup, {arguments.to, arguments.data},
-                                       bar_of(context, bar, "files"));
-  clear_bar(context, bar);
-  if (!done) return context.failed(done.error());
-  show_restored(context, arguments, *done);
-}
-
-void run_restore_missing(Context& context, const RestoreArguments& arguments) {
-  const auto config = node::load_config(arguments.config);
-  if (!config) return context.failed(config.error());
-  tools::ProgressBar bar;
-  const auto done = node::restore_missing(arguments.backup, *config, arguments.folders,
-                                          bar_of(context, bar, "files"));
-  clear_bar(context, bar);
-  if (!done) return context.failed(done.error());
-  show_restored(context, arguments, *done);
 }
 
 /// The passphrase that was named, or the one in the backup.
@@ -184,16 +160,9 @@ Result<std::optional<crypto::Secret>> passphrase_of(const RestoreArguments& argu
 void run_check(Context& context, const RestoreArguments& arguments) {
   const auto passphrase = passphrase_of(arguments);
   if (!passphrase) return context.failed(passphrase.error());
-  tools::ProgressBar bar;
-  AuditReport::Progress progress;
-  if (!context.json && tools::ProgressBar::is_wanted()) {
-    progress = [&bar](std::string_view check, std::uint64_t done, std::uint64_t total) {
-      bar.show(check, done, total);
-    };
-  }
-  AuditReport report(std::move(progress));
+  AuditReport report(progress_bar(context));
   const auto info = node::check_backup(arguments.backup, *passphrase, report);
-  clear_bar(context, bar);
+  clear_bar(context);
   if (!info) return context.failed(info.error());
   const bool is_whole = report.damage_count() == 0;
   if (!is_whole) context.exit = Exit::invalid;
@@ -232,8 +201,15 @@ void run_restore(Context& context, const RestoreArguments& arguments) {
     return;
   }
   if (arguments.check) return run_check(context, arguments);
-  if (arguments.missing) return run_restore_missing(context, arguments);
-  run_restore_all(context, arguments);
+  const node::BackupProgress bar = bar_of_files(context);
+  if (!arguments.missing) {
+    return show_restored(context, arguments,
+                         node::restore_node(arguments.backup, {arguments.to, arguments.data}, bar));
+  }
+  const auto config = node::load_config(arguments.config);
+  if (!config) return context.failed(config.error());
+  show_restored(context, arguments,
+                node::restore_missing(arguments.backup, *config, arguments.folders, bar));
 }
 
 void add_backup(CLI::App& app, Context& context) {

@@ -1,7 +1,5 @@
 #include "cli/bill_view.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 

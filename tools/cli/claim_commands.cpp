@@ -23,7 +23,8 @@ void print_claims(const json& answer) {
 }
 
 /// `limit`: only the newest so many; 0: all, whose pages are in the order of ids.
-Result<json> list_claims(ApiClient& client, const std::string& state, std::size_t limit) {
+Result<json> list_claims(Context& context, const std::string& state, std::size_t limit) {
+  TRY(ApiClient client, context.connect());
   std::string target =
       limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
   if (!state.empty()) target += "&state=" + state;
@@ -63,12 +64,6 @@ void print_timeline(const json& answer) {
   print_gaps({{"missing", number_at(answer, "first_index_here")}});
 }
 
-/// The bill comes to the insurer's vault after the filing; until then the hospital is asked.
-Result<bool> is_not_here(ApiClient& client, const std::string& claim) {
-  TRY(const json shown, client.request_json("GET", "/v1/claims/" + claim));
-  return shown.value("state", "") == "filed";
-}
-
 void add_bill(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("bill", "The hospital's bill of a claim, as tables");
   command->footer(
@@ -86,13 +81,12 @@ void add_bill(CLI::App& group, Context& context) {
   command->add_option("--output", options->output, "write the stored bytes to this file");
   command->add_option("--language", options->language, "en or zh")
       ->check(CLI::IsMember({"en", "zh"}));
-  command->callback([options, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    const auto request = is_not_here(*client, options->record);
-    if (!request) return context.failed(request.error());
-    options->request = *request;
-    read_record(context, *client, *options);
+  on_run(*command, context, [options, &context]() -> Result<void> {
+    TRY(ApiClient client, context.connect());
+    TRY(const json claim, client.request_json("GET", "/v1/claims/" + options->record));
+    // The bill comes to the insurer's vault after the filing; until then the hospital is asked.
+    options->request = claim.value("state", "") == "filed";
+    return read_record(context, client, *options);
   });
 }
 
@@ -107,14 +101,11 @@ void add_claim_commands(CLI::App& app, Context& context) {
 
   auto* list = group->add_subcommand("list", "All claims, newest last");
   list->footer("Example:\n  baolian claim list --state opened --limit 20");
-  auto state = std::make_shared<std::string>();
-  list->add_option("--state", *state, "only claims in this state");
+  const auto state = add_optional(*list, "--state", "only claims in this state");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the newest so many")->check(CLI::Range(1, 1000));
   list->callback([state, limit, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, list_claims(*client, *state, *limit), print_claims);
+    show(context, list_claims(context, *state, *limit), print_claims);
   });
 
   auto id = std::make_shared<std::string>();

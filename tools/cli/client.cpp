@@ -138,6 +138,12 @@ void learn_from(const net::HttpHeaders& headers) {
   if (behind && behind_because.empty()) behind_because = *behind;
 }
 
+Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
+  TRY(const crypto::Secret seed,
+      read_seed(profile.keystore_file, profile.passphrase_file, "member", "the member key"));
+  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
+}
+
 }  // namespace
 
 /// What a person signs expires by block time, which can be ahead of all clocks.
@@ -247,16 +253,6 @@ Result<Profile> load_profile(const std::string& path) {
   out.passphrase_file = beside(path, passphrase);
   return out;
 }
-
-namespace {
-
-Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
-  TRY(const crypto::Secret seed,
-      read_seed(profile.keystore_file, profile.passphrase_file, "member", "the member key"));
-  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
-}
-
-}  // namespace
 
 Result<std::unique_ptr<crypto::Signer>> Context::signer() const {
   TRY(const Profile from, profile());

@@ -2,7 +2,13 @@
 /// application; what a command does runs as CLI11's callback and sets context.exit.
 #pragma once
 
+#include <functional>
+#include <memory>
+#include <string>
+#include <type_traits>
+
 #include "cli/client.h"
+#include "cli/output.h"
 
 namespace CLI {
 class App;
@@ -13,12 +19,31 @@ namespace baolian::cli {
 /// A command that only has subcommands, one of which must be named.
 CLI::App* add_group(CLI::App& app, const char* name, const char* what);
 
-/// A callback that does `work` and reports the error that it returns.
-template <typename Work>
-auto reporting_errors(Context& context, Work work) {
-  return [&context, work] {
-    if (const Result<void> done = work(); !done) context.failed(done.error());
-  };
+// Single options, for commands without a struct of options. The command's callback must keep the
+// result, which gets the value.
+std::shared_ptr<const std::string> add_required(CLI::App& command, const char* name,
+                                                const char* what);
+std::shared_ptr<const std::string> add_optional(CLI::App& command, const char* name,
+                                                const char* what, const char* initial = "");
+std::shared_ptr<const bool> add_switch(CLI::App& command, const char* name, const char* what);
+
+/// The command does `work` and reports the error that it returns.
+void on_run(CLI::App& command, Context& context, std::function<Result<void>()> work);
+
+/// The command shows the answer of `ask`, which takes the options, or the context and the options.
+/// Returns the options, which live as long as the command.
+template <typename Options, typename Ask, typename Print>
+Options* add_action(CLI::App& command, Context& context, Ask ask, Print people) {
+  const auto options = std::make_shared<Options>();
+  on_run(command, context, [&context, options, ask, people] {
+    if constexpr (std::is_invocable_v<Ask, Options&>) {
+      show(context, ask(*options), people);
+    } else {
+      show(context, ask(context, *options), people);
+    }
+    return ok();
+  });
+  return options.get();
 }
 
 void add_network_commands(CLI::App& app, Context& context);

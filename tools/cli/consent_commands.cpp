@@ -51,10 +51,10 @@ Result<json> give(Context& context, const GiveOptions& options) {
 }
 
 void print_given(const json& answer) {
-  fmt::print("consent {} ({}), certified at height {} after {} ms\n", text_at(answer, "consent"),
-             text_at(answer, "attestation"), number_at(answer, "height"),
-             number_at(answer, "certified_ms"));
-  if (answer.contains("reason")) fmt::print("{}\n", text_at(answer, "reason"));
+  print_filled(answer,
+               "consent {consent} ({attestation}), certified at height {height:d} after "
+               "{certified_ms:d} ms\n");
+  if (answer.contains("reason")) print_filled(answer, "{reason}\n");
 }
 
 void print_consents(const json& answer) {
@@ -87,7 +87,7 @@ void add_give(CLI::App& group, Context& context) {
       "  baolian consent give --person-file child.txt --guardian 999999198001010018 \\\n"
       "    --grantee 3f… --form 2026-0118\n"
       "  baolian consent give --person-file - --grantee 3f… --code-file code.txt");
-  auto options = std::make_shared<GiveOptions>();
+  auto* options = add_action<GiveOptions>(*command, context, give, print_given);
   command->add_option("--person", options->person, "number of the person");
   command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
   command->add_option("--guardian", options->guardian,
@@ -107,7 +107,6 @@ void add_give(CLI::App& group, Context& context) {
   command->add_flag("--attest", options->attest,
                     "ask the bureau's node to vouch for it, where this institution may not");
   command->add_flag("!--no-automatic", options->automatic, "persons only, no programs");
-  command->callback([options, &context] { show(context, give(context, *options), print_given); });
 }
 
 void print_form(const json& answer) {
@@ -120,13 +119,12 @@ void print_form(const json& answer) {
         table_time(number_at(list, "taken_ms")));
   }
   if (answer.contains("agreed_lists")) return;
-  fmt::print("consent     {}\nperson      {}\nform        {}\nsalt        {}\n",
-             text_at(answer, "consent"), text_at(answer, "person"), text_at(answer, "form"),
-             text_at(answer, "salt"));
-  fmt::print("canonical   {}\ncommitment  {}  (on the chain)\n", text_at(answer, "canonical"),
-             text_at(answer, "commitment"));
+  print_filled(answer,
+               "consent     {consent}\nperson      {person}\nform        {form}\n"
+               "salt        {salt}\n");
+  print_filled(answer, "canonical   {canonical}\ncommitment  {commitment}  (on the chain)\n");
   if (!answer.contains("taken_by")) return;
-  fmt::print("taken by    {}\n", text_at(answer, "taken_by"));
+  print_filled(answer, "taken by    {taken_by}\n");
 }
 
 void add_form(CLI::App& group, Context& context) {
@@ -138,10 +136,14 @@ void add_form(CLI::App& group, Context& context) {
       "For a revocation, a withdrawal or a review give its commitment, which --json audit staff\n"
       "shows.\n\nExample:\n"
       "  baolian consent form 5f3c…");
-  auto id = std::make_shared<std::string>();
-  command->add_option("consent", *id, "consent id")->required();
+  const auto id = add_required(*command, "consent", "consent id");
   command->callback(
       [id, &context] { show(context, context.get("/v1/consents/" + *id + "/form"), print_form); });
+}
+
+Result<json> new_key(const KeyOptions& key) {
+  TRY(const PublicKey made, new_person_key(key.file, key.passphrase_file));
+  return json{{"key", made.hex()}, {"file", key.file}};
 }
 
 void add_new_key(CLI::App& group, Context& context) {
@@ -150,16 +152,29 @@ void add_new_key(CLI::App& group, Context& context) {
       "One key for each institution that is to read, or one for all who treat: the same key\n"
       "twice would show that two pseudonyms are one person.\n\nExample:\n"
       "  baolian consent new-key wang.key --key-passphrase-file wang.passphrase");
-  auto key = std::make_shared<KeyOptions>();
+  auto* key = add_action<KeyOptions>(*command, context, new_key, "key {key} in {file}\n");
   command->add_option("file", key->file, "the new file")->required();
   command->add_option("--key-passphrase-file", key->passphrase_file, "seals it")->required();
-  command->callback([key, &context] {
-    const auto made = new_person_key(key->file, key->passphrase_file);
-    if (!made) return context.failed(made.error());
-    show(context, json{{"key", made->hex()}, {"file", key->file}}, [](const json& answer) {
-      fmt::print("key {} in {}\n", text_at(answer, "key"), text_at(answer, "file"));
-    });
-  });
+}
+
+struct RegisterKeyOptions {
+  std::string person;
+  std::string audience = "care";
+  std::string form;
+  std::string code_file;
+  KeyOptions key;
+};
+
+Result<json> register_key(Context& context, const RegisterKeyOptions& options) {
+  TRY(const PersonKey key, PersonKey::load(options.key.file, options.key.passphrase_file));
+  json body = {{"person", {{"value", options.person}}},
+               {"audience", options.audience},
+               {"form", options.form},
+               {"key", key.public_key().hex()}};
+  if (!options.code_file.empty()) {
+    TRY(body["code"], read_one_code(options.code_file));
+  }
+  return send_for_person(context, "/v1/person-keys", body, options.key);
 }
 
 void add_register_key(CLI::App& group, Context& context) {
@@ -170,14 +185,8 @@ void add_register_key(CLI::App& group, Context& context) {
       "the person's signature alone attests consents for this audience.\n\nExample:\n"
       "  baolian consent register-key --person 999999198001010018 --person-key wang.key \\\n"
       "    --key-passphrase-file wang.passphrase --form 2026-0117");
-  struct Options {
-    std::string person;
-    std::string audience = "care";
-    std::string form;
-    std::string code_file;
-    KeyOptions key;
-  };
-  auto options = std::make_shared<Options>();
+  auto* options = add_action<RegisterKeyOptions>(*command, context, register_key,
+                                                 "registered, certified at height {height:d}\n");
   command->add_option("--person", options->person, "number of the person")->required();
   command->add_option("--audience", options->audience, "care, or the id of an insurer");
   command->add_option("--form", options->form, "number of the paper, scan or recording");
@@ -185,23 +194,6 @@ void add_register_key(CLI::App& group, Context& context) {
                       "file with a code of baolian consent authorize --register-key; - = stdin");
   options->key.add_to(*command, "--person-key");
   command->get_option("--person-key")->required();
-  command->callback([options, &context] {
-    const auto key = PersonKey::load(options->key.file, options->key.passphrase_file);
-    if (!key) return context.failed(key.error());
-    json body = {{"person", {{"value", options->person}}},
-                 {"audience", options->audience},
-                 {"form", options->form},
-                 {"key", key->public_key().hex()}};
-    if (!options->code_file.empty()) {
-      const auto code = read_one_code(options->code_file);
-      if (!code) return context.failed(code.error());
-      body["code"] = *code;
-    }
-    show(context, send_for_person(context, "/v1/person-keys", body, options->key),
-         [](const json& answer) {
-           fmt::print("registered, certified at height {}\n", number_at(answer, "height"));
-         });
-  });
 }
 
 }  // namespace
@@ -221,22 +213,18 @@ void add_consent_commands(CLI::App& app, Context& context) {
       "there. Elsewhere the person shows a one-time code or signs with an own key.\n\nExamples:\n"
       "  baolian consent revoke 5f3c… --form 2026-0119\n"
       "  baolian consent revoke 5f3c… --code-file code.txt");
-  auto id = std::make_shared<std::string>();
-  revoke->add_option("consent", *id, "consent id")->required();
+  const auto id = add_required(*revoke, "consent", "consent id");
   auto evidence = std::make_shared<RequestOptions>();
   evidence->add_to(*revoke, "--form");
   revoke->callback([id, evidence, &context] {
     show(context,
          send_request(context, "/v1/consents/" + *id + "/revoke", "consent", *id, *evidence),
-         [](const json& answer) {
-           fmt::print("revoked, certified at height {}\n", number_at(answer, "height"));
-         });
+         "revoked, certified at height {height:d}\n");
   });
 
   auto* list = group->add_subcommand("list", "Consents of a person");
   list->footer("Example:\n  baolian consent list --person 999999198001010018");
-  auto person = std::make_shared<std::string>();
-  list->add_option("--person", *person, "number of the person")->required();
+  const auto person = add_required(*list, "--person", "number of the person");
   list->callback([person, &context] {
     show(context, context.post("/v1/consents/query", {{"person", {{"value", *person}}}}),
          print_consents);

@@ -25,8 +25,7 @@ bool was_denied(const json& answer) { return answer.value("outcome", "") == "den
 
 void print_denial(const json& answer) {
   if (!was_denied(answer)) return;
-  fmt::print("denied ({}), recorded at height {}\n", text_at(answer, "code"),
-             number_at(answer, "access_height"));
+  print_filled(answer, "denied ({code}), recorded at height {access_height:d}\n");
 }
 
 std::string payment_in_chinese(const std::string& state) {
@@ -37,7 +36,7 @@ std::string payment_in_chinese(const std::string& state) {
 
 /// The texts themselves say outcome and sums.
 void print_in_chinese(const Profile& profile, const json& answer) {
-  fmt::print("理赔编号：{}\n", text_at(answer, "claim"));
+  print_filled(answer, "理赔编号：{claim}\n");
   for (const auto& decision : answer["decisions"]) {
     fmt::print("\n第 {} 次决定，{}，{}\n", number_at(decision, "number"),
                table_time(number_at(decision, "decided_ms")), decided_by(decision, profile, "zh"));
@@ -48,13 +47,13 @@ void print_in_chinese(const Profile& profile, const json& answer) {
                  text_at(*payment, "reference"));
     }
   }
-  if (answer.contains("waits_for")) fmt::print("\n正在等待：{}\n", text_at(answer, "waits_for"));
+  if (answer.contains("waits_for")) print_filled(answer, "\n正在等待：{waits_for}\n");
 }
 
 void print_explanation(const Profile& profile, const json& answer, const std::string& language) {
   if (language == "zh") return print_in_chinese(profile, answer);
   const std::string currency = answer.value("currency", "CNY");
-  fmt::print("claim {}: {}\n", text_at(answer, "claim"), text_at(answer, "state"));
+  print_filled(answer, "claim {claim}: {state}\n");
   print_denial(answer);
   for (const auto& decision : answer["decisions"]) {
     fmt::print("\ndecision {}: {}\ndecided {} {}\n", number_at(decision, "number"),
@@ -69,11 +68,10 @@ void print_explanation(const Profile& profile, const json& answer, const std::st
     const std::string text = decision.value("explanation_" + language, "");
     fmt::print("{}", text.empty() ? "its openings are not at this node\n" : text);
     if (const auto payment = decision.find("payment"); payment != decision.end()) {
-      fmt::print("payment: {} {} {}\n", text_at(*payment, "state"), text_at(*payment, "reference"),
-                 text_at(*payment, "reason"));
+      print_filled(*payment, "payment: {state} {reference} {reason}\n");
     }
   }
-  if (answer.contains("waits_for")) fmt::print("\nwaits for: {}\n", text_at(answer, "waits_for"));
+  if (answer.contains("waits_for")) print_filled(answer, "\nwaits for: {waits_for}\n");
 }
 
 /// A denied access sets the exit code.
@@ -90,9 +88,8 @@ void add_explain(CLI::App& group, Context& context) {
   command->footer(
       "For the insurer's adjusters and auditors. The access is recorded in your name.\n\nExample:\n"
       "  baolian claim explain 41d0… --language zh");
-  auto id = std::make_shared<std::string>();
+  const auto id = add_required(*command, "claim", "claim id");
   auto language = std::make_shared<std::string>("en");
-  command->add_option("claim", *id, "claim id")->required();
   command->add_option("--language", *language, "zh or en")->check(CLI::IsMember({"zh", "en"}));
   command->callback([id, language, &context] {
     show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), *language);
@@ -101,6 +98,9 @@ void add_explain(CLI::App& group, Context& context) {
 
 Result<json> supplement(Context& context, const std::string& claim, const std::string& file,
                         const std::string& paper) {
+  if (file.empty() == paper.empty()) {
+    return fail(Errc::bad_argument, "name --facts FILE or --paper FILE");
+  }
   Bytes content;
   if (!file.empty()) {
     // Amounts are in the chain's currency, which its genesis names.
@@ -129,21 +129,13 @@ void add_supplement(CLI::App& group, Context& context) {
       "institution's vault.\n\n"
       "Examples:\n  baolian claim supplement 41d0… --facts classes.json\n"
       "  baolian claim supplement 41d0… --paper receipt.pdf");
-  auto id = std::make_shared<std::string>();
-  auto file = std::make_shared<std::string>();
-  auto paper = std::make_shared<std::string>();
-  command->add_option("claim", *id, "claim id")->required();
-  auto* facts = command->add_option("--facts", *file, "facts for the engine (JSON)");
-  auto* document = command->add_option("--paper", *paper, "a document for people");
-  facts->excludes(document);
+  const auto id = add_required(*command, "claim", "claim id");
+  const auto file = add_optional(*command, "--facts", "facts for the engine (JSON)");
+  const auto paper = add_optional(*command, "--paper", "a document for people");
+  command->get_option("--facts")->excludes("--paper");
   command->callback([id, file, paper, &context] {
-    if (file->empty() == paper->empty()) {
-      return context.failed(fail(Errc::bad_argument, "name --facts FILE or --paper FILE"));
-    }
-    show(context, supplement(context, *id, *file, *paper), [](const json& answer) {
-      fmt::print("record {} brought, certified at height {}\n", text_at(answer, "record"),
-                 number_at(answer, "height"));
-    });
+    show(context, supplement(context, *id, *file, *paper),
+         "record {record} brought, certified at height {height:d}\n");
   });
 }
 
@@ -157,15 +149,13 @@ void add_for_person(CLI::App& group, Context& context, const char* name, const c
       "  baolian claim {0} 41d0… --reference 复核申请-0007\n"
       "  baolian claim {0} 41d0… --code-file code.txt",
       name));
-  auto id = std::make_shared<std::string>();
-  command->add_option("claim", *id, "claim id")->required();
+  const auto id = add_required(*command, "claim", "claim id");
   auto evidence = std::make_shared<RequestOptions>();
   evidence->add_to(*command, "--reference");
   command->callback([id, evidence, path, &context] {
     const std::string target = fmt::format("/v1/claims/{}/{}", *id, path);
-    show(context, send_request(context, target, "claim", *id, *evidence), [](const json& answer) {
-      fmt::print("recorded, certified at height {}\n", number_at(answer, "height"));
-    });
+    show(context, send_request(context, target, "claim", *id, *evidence),
+         "recorded, certified at height {height:d}\n");
   });
 }
 
@@ -275,10 +265,8 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
       "--open opens the bill (a recorded reading) and every commitment of the decision, runs the\n"
       "engine on the same inputs and compares to the last minor unit.\n\n"
       "Example:\n  baolian audit payout 41d0… --open");
-  auto id = std::make_shared<std::string>();
-  auto open = std::make_shared<bool>(false);
-  command->add_option("claim", *id, "claim id")->required();
-  command->add_flag("--open", *open, "open the amounts: for auditors of the insurer");
+  const auto id = add_required(*command, "claim", "claim id");
+  const auto open = add_switch(*command, "--open", "open the amounts: for auditors of the insurer");
   command->callback([id, open, &context] {
     if (!*open) {
       return show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), "en");

@@ -193,20 +193,20 @@ void print_discharges(const json& answer) {
       fmt::print("  corrected: the earlier report and its claims are void\n");
     }
     for (const auto& claim : discharge.value("claims", json::array())) {
-      fmt::print("  claim {} at {}\n", text_at(claim, "claim"), text_at(claim, "insurer_name"));
+      print_filled(claim, "  claim {claim} at {insurer_name}\n");
     }
     for (const auto& problem : discharge.value("problems", json::array())) {
       fmt::print("  problem: {}\n", input::printable(problem.get<std::string>()));
     }
     if (discharge.value("outcome", "") == "rejected") {
-      fmt::print("  rejected: {}\n", text_at(discharge, "code"));
+      print_filled(discharge, "  rejected: {code}\n");
       const std::string message = discharge.value("message", "");
       if (!message.empty()) fmt::print("  {}\n", message);
     }
   }
   const auto& skipped = answer.value("skipped", json::array());
   for (const auto& stay : skipped) {
-    fmt::print("{}  not reported: {}\n", text_at(stay, "encounter"), text_at(stay, "message"));
+    print_filled(stay, "{encounter}  not reported: {message}\n");
   }
   for (const auto& what : answer.value("passed_over", json::array())) {
     fmt::print("note: {}\n", input::printable(what.get<std::string>()));

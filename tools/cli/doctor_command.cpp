@@ -35,27 +35,22 @@ struct Finding {
 
 /// The profile, its keys and its chain: what can be examined without the node.
 Finding examine_profile(const Profile& profile) {
-  Finding out{"keys", "", ""};
   struct stat status {};
   if (::stat(profile.passphrase_file.c_str(), &status) == 0 &&
       (status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
-    out.found = "other users may have access to " + profile.passphrase_file;
-    out.advice = "run chmod 600 on this file";
-    return out;
+    return {"keys", "other users may have access to " + profile.passphrase_file,
+            "run chmod 600 on this file"};
   }
   const auto genesis = read_genesis(profile.genesis_file);
   if (!genesis) {
-    out.found = genesis.error().context;
-    out.advice = "copy the chain's genesis file to " + profile.genesis_file;
-    return out;
+    return {"keys", genesis.error().context,
+            "copy the chain's genesis file to " + profile.genesis_file};
   }
   if (ledger::chain_id_of(*genesis) != profile.chain_id) {
-    out.found = "the profile is of another chain than " + profile.genesis_file;
-    out.advice = "use the genesis file and the profile of one chain";
-    return out;
+    return {"keys", "the profile is of another chain than " + profile.genesis_file,
+            "use the genesis file and the profile of one chain"};
   }
-  out.found = "the profile, its keystore and the genesis file belong together";
-  return out;
+  return {"keys", "the profile, its keystore and the genesis file belong together", ""};
 }
 
 Finding examine_connection(const Error& error, const Profile& profile) {
@@ -325,7 +320,7 @@ std::vector<Finding> examine(const Context& context) {
   return out;
 }
 
-void print_findings(const std::vector<Finding>& findings) {
+void print_examined(const std::vector<Finding>& findings) {
   for (const Finding& one : findings) {
     fmt::print("{}  {:<12} {}\n", one.is_well() ? "ok     " : "PROBLEM", one.subject, one.found);
     if (!one.is_well()) fmt::print("{:<21} -> {}\n", "", one.advice);
@@ -353,12 +348,11 @@ void add_doctor_command(CLI::App& node_group, Context& context) {
       "Example:\n  baolian --profile demo-network/profiles/hospital-a-system.json node doctor");
   doctor->callback([&context] {
     const std::vector<Finding> findings = examine(context);
-    bool is_well = true;
-    for (const Finding& one : findings) is_well = is_well && one.is_well();
+    const bool is_well = std::ranges::all_of(findings, &Finding::is_well);
     if (context.json) {
       print_json(findings, is_well);
     } else {
-      print_findings(findings);
+      print_examined(findings);
     }
     if (!is_well) context.exit = Exit::failed;
   });

@@ -20,7 +20,8 @@ using nlohmann::json;
 constexpr std::size_t kPlanBytesMax = 1024 * 1024;
 
 struct Arguments {
-  std::vector<std::string> files;
+  std::vector<std::string> reports;
+  std::string file;  ///< the plan or the block
   std::string config;
   std::string output;
   std::string keystore;
@@ -63,17 +64,16 @@ json describe(const node::PlanFile& plan, const std::string& file) {
 
 Result<json> plan(const Arguments& arguments) {
   std::vector<node::SignedReport> reports;
-  for (const std::string& file : arguments.files) {
-    TRY(node::SignedReport one, read_form<node::SignedReport>(file, kPlanBytesMax));
-    reports.push_back(std::move(one));
+  for (const std::string& file : arguments.reports) {
+    TRY(reports.emplace_back(), read_form<node::SignedReport>(file, kPlanBytesMax));
   }
   TRY(const node::PlanFile made, node::make_plan(std::move(reports)));
   TRY(write_form(arguments.output, made));
   return describe(made, arguments.output);
 }
 
-Result<json> approve(const Context& context, const Arguments& arguments) {
-  const std::string& file = arguments.files.front();
+Result<json> approve_plan(const Context& context, const Arguments& arguments) {
+  const std::string& file = arguments.file;
   TRY(node::PlanFile found, read_form<node::PlanFile>(file, kPlanBytesMax));
   TRY(node::check_plan(found));
   TRY(const Profile profile, context.profile());
@@ -98,8 +98,7 @@ json describe(const node::EmergencyBlock& block, const std::string& file) {
 Result<json> make_block(const Arguments& arguments) {
   TRY(const node::Config config, node::load_config(arguments.config));
   TRY(const crypto::Secret passphrase, passphrase_of(config, arguments));
-  TRY(const node::PlanFile found,
-      read_form<node::PlanFile>(arguments.files.front(), kPlanBytesMax));
+  TRY(const node::PlanFile found, read_form<node::PlanFile>(arguments.file, kPlanBytesMax));
   // The key signs one block only, so that one must not get lost.
   const std::string probe = arguments.output + ".probe";
   TRY(files::replace_file(probe, {}));
@@ -111,7 +110,7 @@ Result<json> make_block(const Arguments& arguments) {
 }
 
 Result<json> sign(const Arguments& arguments) {
-  const std::string& file = arguments.files.front();
+  const std::string& file = arguments.file;
   TRY(node::EmergencyBlock block, read_block_file(file));
   node::Config config;
   if (!arguments.config.empty()) {
@@ -128,19 +127,19 @@ Result<json> sign(const Arguments& arguments) {
 }
 
 Result<json> install(const Arguments& arguments) {
-  TRY(const node::EmergencyBlock block, read_block_file(arguments.files.front()));
+  TRY(const node::EmergencyBlock block, read_block_file(arguments.file));
   TRY(const node::Config config, node::load_config(arguments.config));
   TRY(const Height height, node::install_emergency_block_on_disk(config, block));
   return json{{"height", height.value}};
 }
 
 void print_plan(const json& answer) {
-  fmt::print("{} ends epoch {} with block {}. These validators go on:\n", text_at(answer, "file"),
-             number_at(answer, "epoch"), number_at(answer, "height"));
+  print_filled(answer,
+               "{file} ends epoch {epoch:d} with block {height:d}. These validators go on:\n");
   for (const json& one : answer.at("survivors")) {
-    fmt::print("  {} (has block {})\n", text_at(one, "institution"), number_at(one, "height"));
+    print_filled(one, "  {institution} (has block {height:d})\n");
   }
-  fmt::print("signed by {} security administrators\n", number_at(answer, "signatures"));
+  print_filled(answer, "signed by {signatures:d} security administrators\n");
 }
 
 void print_block(const json& answer) {
@@ -149,9 +148,7 @@ void print_block(const json& answer) {
              number_at(answer, "signatures"), number_at(answer, "needed"));
 }
 
-using Shared = std::shared_ptr<Arguments>;
-
-void add_config(CLI::App& command, const Shared& arguments, bool is_required = true) {
+void add_config(CLI::App& command, Arguments* arguments, bool is_required = true) {
   auto* option = command.add_option("--config", arguments->config, "node.toml of the stopped node");
   if (is_required) option->required();
   command.add_option("--passphrase-file", arguments->passphrase_file,
@@ -159,81 +156,61 @@ void add_config(CLI::App& command, const Shared& arguments, bool is_required = t
 }
 
 void add_plan_commands(CLI::App& group, Context& context) {
-  const auto reporting = std::make_shared<Arguments>();
   auto* one = group.add_subcommand(
       "report", "End this validator's votes in this epoch and report its newest block");
+  auto* reporting = add_action<Arguments>(*one, context, report,
+                                          "{file}: newest block {height:d}. This node votes again "
+                                          "after 'baolian emergency install'.\n");
   add_config(*one, reporting);
   one->add_option("-o,--output", reporting->output, "the report")->required();
   one->footer(
       "Stop the node first. Run this on every validator that is left.\nExample:\n"
       "  baolian emergency report --config /etc/baolian/node.toml -o hospital-a.report");
-  one->callback([&context, reporting] {
-    show(context, report(*reporting), [](const json& answer) {
-      fmt::print("{}: newest block {}. This node votes again after 'baolian emergency install'.\n",
-                 text_at(answer, "file"), number_at(answer, "height"));
-    });
-  });
 
-  const auto planning = std::make_shared<Arguments>();
   auto* two = group.add_subcommand("plan", "Make the plan from the reports of all survivors");
-  two->add_option("reports", planning->files, "files of 'emergency report'")->required();
+  auto* planning = add_action<Arguments>(*two, context, plan, print_plan);
+  two->add_option("reports", planning->reports, "files of 'emergency report'")->required();
   two->add_option("-o,--output", planning->output, "the plan")->required();
   two->footer("Example:\n  baolian emergency plan hospital-a.report insurer-a.report -o plan.json");
-  two->callback([&context, planning] { show(context, plan(*planning), print_plan); });
 
-  const auto approving = std::make_shared<Arguments>();
-  approving->files.resize(1);
   auto* three = group.add_subcommand("approve", "Sign the plan, as security administrator");
-  three->add_option("plan", approving->files.front(), "collects the signatures; pass it on")
-      ->required();
+  auto* approving = add_action<Arguments>(*three, context, approve_plan, print_plan);
+  three->add_option("plan", approving->file, "collects the signatures; pass it on")->required();
   three->footer(
       "More than two thirds of the institutions with a validator must sign. A key signs "
       "one plan\nan epoch.\nExample:\n"
       "  baolian --profile hospital-a-security.json emergency approve plan.json");
-  three->callback(
-      [&context, approving] { show(context, approve(context, *approving), print_plan); });
 }
 
 void add_block_commands(CLI::App& group, Context& context) {
-  const auto making = std::make_shared<Arguments>();
-  making->files.resize(1);
   auto* one = group.add_subcommand(
       "block", "Make the plan's block, on the survivor that has the newest block");
-  one->add_option("plan", making->files.front(), "the plan with its signatures")->required();
+  auto* making = add_action<Arguments>(*one, context, make_block, print_block);
+  one->add_option("plan", making->file, "the plan with its signatures")->required();
   add_config(*one, making);
   one->add_option("-o,--output", making->output, "the block")->required();
   one->footer(
       "Example:\n  baolian emergency block plan.json --config /etc/baolian/node.toml "
       "-o plan.block");
-  one->callback([&context, making] { show(context, make_block(*making), print_block); });
 
-  const auto signing = std::make_shared<Arguments>();
-  signing->files.resize(1);
   auto* two = group.add_subcommand("sign", "Sign the block with a validator's key");
-  two->add_option("block", signing->files.front(), "collects the signatures; pass it on")
-      ->required();
+  auto* signing = add_action<Arguments>(*two, context, sign, print_block);
+  two->add_option("block", signing->file, "collects the signatures; pass it on")->required();
   add_config(*two, signing, false);
   two->add_option("--keystore", signing->keystore, "keystore of a lost validator, from its backup");
   two->footer(
       "Survivors sign with --config. For lost validators, their institutions use backups.\n"
       "Example:\n  baolian emergency sign plan.block --keystore backup/node.keystore "
       "--passphrase-file pass");
-  two->callback([&context, signing] { show(context, sign(*signing), print_block); });
 
-  const auto installing = std::make_shared<Arguments>();
-  installing->files.resize(1);
   auto* three = group.add_subcommand("install", "Add the block to a survivor's chain");
-  three->add_option("block", installing->files.front(), "the block with all signatures")
-      ->required();
+  auto* installing = add_action<Arguments>(
+      *three, context, install, "the chain ends with block {height:d} now; start the node\n");
+  three->add_option("block", installing->file, "the block with all signatures")->required();
   add_config(*three, installing);
   three->footer(
       "Then start the node. Observers get the block from it.\nExample:\n"
       "  baolian emergency install plan.block --config /etc/baolian/node.toml");
-  three->callback([&context, installing] {
-    show(context, install(*installing), [](const json& answer) {
-      fmt::print("the chain ends with block {} now; start the node\n", number_at(answer, "height"));
-    });
-  });
 }
 
 }  // namespace

@@ -71,13 +71,11 @@ json genesis_json(const ledger::Genesis& genesis) {
 }
 
 void print_genesis(const json& shown) {
-  fmt::print("{}\nfingerprint {}\nchain       {}\n", text_at(shown, "name"),
-             text_at(shown, "fingerprint"), text_at(shown, "chain_id"));
+  print_filled(shown, "{name}\nfingerprint {fingerprint}\nchain       {chain_id}\n");
   fmt::print("created     {}\ncurrency    {}\ndays        {}\n",
              iso_time(number_at(shown, "created")), text_at(shown, "currency"),
              zone_text(shown["utc_offset_minutes"].get<int>()));
-  fmt::print("rules       version {}\nconsensus   {}\n\n", number_at(shown, "protocol_version"),
-             text_at(shown, "trust"));
+  print_filled(shown, "rules       version {protocol_version:d}\nconsensus   {trust}\n\n");
   input::Table table({{"institution"}, {"kinds"}, {"region"}, {"node"}, {"role"}});
   for (const json& one : shown["institutions"]) {
     for (const json& node : one["nodes"]) {
@@ -100,14 +98,12 @@ void print_genesis(const json& shown) {
 Result<json> build(const BuildOptions& options) {
   std::vector<node::InstitutionCard> cards;
   for (const std::string& path : options.cards) {
-    TRY(node::InstitutionCard card, load_card(path));
-    cards.push_back(std::move(card));
+    TRY(cards.emplace_back(), load_card(path));
   }
   node::GenesisTerms terms = options.terms;
   TRY(terms.consensus, parse_consensus(options.consensus));
   for (const std::string& text : options.parameters) {
-    TRY(const crypto::Parameter parameter, parse_parameter(text));
-    terms.parameters.push_back(parameter);
+    TRY(terms.parameters.emplace_back(), parse_parameter(text));
   }
   TRY(const ledger::Genesis genesis, node::build_genesis(std::move(cards), terms));
   TRY(write_text_file(options.output, ledger::genesis_to_json(genesis)));
@@ -146,10 +142,9 @@ void add_build_command(CLI::App& group, Context& context) {
   command->callback([options, &context] {
     show(context, build(*options), [](const json& built) {
       print_genesis(built);
-      fmt::print(
-          "\nwritten to {}. Compare the fingerprint with every institution by telephone, then\n"
-          "run `baolian genesis adopt`.\n",
-          text_at(built, "genesis"));
+      print_filled(built,
+                   "\nwritten to {genesis}. Compare the fingerprint with every institution by "
+                   "telephone, then\nrun `baolian genesis adopt`.\n");
     });
   });
 }
@@ -159,8 +154,7 @@ void add_build_command(CLI::App& group, Context& context) {
 void add_genesis_show_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("show", "Describe a genesis in words, with its fingerprint");
   command->footer("Example:\n  baolian genesis show genesis.json");
-  auto file = std::make_shared<std::string>();
-  command->add_option("file", *file, "genesis file")->required();
+  const auto file = add_required(*command, "file", "genesis file");
   command->callback([file, &context] {
     const auto genesis = node::load_genesis(*file);
     if (!genesis) return context.failed(genesis.error());
@@ -183,15 +177,11 @@ void add_adopt_command(CLI::App& group, Context& context) {
       "Copies the genesis and completes the profiles of the institution's persons. The node can\n"
       "then start.\n\n"
       "Example:\n  baolian genesis adopt genesis.json hospital-a");
-  auto file = std::make_shared<std::string>();
-  auto directory = std::make_shared<std::string>();
-  command->add_option("file", *file, "genesis file")->required();
-  command->add_option("directory", *directory, "directory of the institution")->required();
+  const auto file = add_required(*command, "file", "genesis file");
+  const auto directory = add_required(*command, "directory", "directory of the institution");
   command->callback([file, directory, &context] {
-    show(context, adopt(*file, *directory), [](const json& adopted) {
-      fmt::print("{} belongs to the chain {}\nfingerprint {}\n", text_at(adopted, "directory"),
-                 text_at(adopted, "name"), text_at(adopted, "fingerprint"));
-    });
+    show(context, adopt(*file, *directory),
+         "{directory} belongs to the chain {name}\nfingerprint {fingerprint}\n");
   });
 }
 

@@ -18,8 +18,8 @@ namespace {
 
 using nlohmann::json;
 
-void print_proposals(const GovernanceView& view) {
-  const json proposals = view.answer.value("proposals", json::array());
+void print_proposals(const json& answer) {
+  const json proposals = answer.value("proposals", json::array());
   if (proposals.empty()) return fmt::print("there are no proposals\n");
   input::Table table({{"proposal"},
                       {"by"},
@@ -32,14 +32,14 @@ void print_proposals(const GovernanceView& view) {
     // The number that is needed today says nothing about an earlier vote.
     std::string approvals = std::to_string(one["approvals"].size());
     if (text_at(one, "outcome") == "open") {
-      approvals += fmt::format(" of {}", number_at(view.answer, "approvals_needed"));
+      approvals += fmt::format(" of {}", number_at(answer, "approvals_needed"));
     }
     table.add_row({short_id(one["proposal"]), text_at(one, "by_name"), text_at(one, "outcome"),
                    approvals, fmt::format("{}", one["rejections"].size()),
                    table_time(number_at(one, "expires_ms")), text_at(one, "reason")});
   }
   fmt::print("{}", table.text());
-  if (const std::uint64_t more = number_at(view.answer, "proposals_left_out")) {
+  if (const std::uint64_t more = number_at(answer, "proposals_left_out")) {
     fmt::print("{} older proposals are not shown\n", more);
   }
 }
@@ -65,9 +65,8 @@ Result<void> show_proposal(Context& context, const std::string& text) {
   }
   TRY(const auto changes, changes_of(proposal));
   fmt::print("proposal    {}\n", id.hex());
-  fmt::print("by          {}, {}\n", text_at(proposal, "by_name"),
-             iso_time(number_at(proposal, "proposed_ms")));
-  fmt::print("reason      {}\n", text_at(proposal, "reason"));
+  print_filled(proposal, "by          {by_name}, {proposed_ms:time}\n");
+  print_filled(proposal, "reason      {reason}\n");
   const std::string expired = exact_text_at(proposal, "expired_because");
   fmt::print("state       {}{}\n", text_at(proposal, "outcome"),
              expired.empty() ? "" : ": " + expired + "; propose it again");
@@ -221,7 +220,7 @@ Result<void> propose(Context& context, const ProposalOptions& options, bool is_c
   TRY(check_changes(context, content.changes, view, is_confirmed));
   show(context, send_signed(context, content), [&](const json& answer) {
     print_changes(content.changes, view);
-    fmt::print("proposed in block {}. See 'baolian gov list'.\n", number_at(answer, "height"));
+    print_filled(answer, "proposed in block {height:d}. See 'baolian gov list'.\n");
   });
   return ok();
 }
@@ -257,30 +256,31 @@ void add_votes(CLI::App& group, Context& context) {
     }
     command->footer(fmt::format(
         "Example:\n  baolian --profile profiles/hospital-a-security.json gov {} 3f2a91", name));
-    command->callback(reporting_errors(
-        context, [&context, id, confirm, how] { return vote(context, *id, how, *confirm); }));
+    on_run(*command, context,
+           [&context, id, confirm, how] { return vote(context, *id, how, *confirm); });
   };
   add("approve", "Vote for a proposal, as security administrator", Vote::approve);
   add("reject", "Vote against a proposal, as security administrator", Vote::reject);
   add("withdraw", "Take back a proposal of your own institution", Vote::withdraw);
 }
 
+Result<json> write_card(const Context& context, const std::string& file) {
+  TRY(auto client, context.connect());
+  TRY(const auto card, client.request_text("GET", "/v1/network/card"));
+  TRY(write_text_file(file, card));
+  return json{{"file", file}};
+}
+
 void add_network_card(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("network")->add_subcommand(
       "card", "Write the present nodes with proofs, for a node that joins or was away for long");
-  auto file = std::make_shared<std::string>();
+  auto* file = add_action<std::string>(*command, context, write_card, [](const json& answer) {
+    fmt::print("written to {}\n", exact_text_at(answer, "file"));
+  });
   command->add_option("file", *file, "where to write it")->required();
   command->footer(
       "The node reads it if its configuration has network_card = \"FILE\".\n"
       "Example:\n  baolian --profile profiles/hospital-a-system.json network card network.json");
-  command->callback(reporting_errors(context, [&context, file]() -> Result<void> {
-    TRY(auto client, context.connect());
-    TRY(const auto card, client.request_text("GET", "/v1/network/card"));
-    TRY(write_text_file(*file, card));
-    show(context, json{{"file", *file}},
-         [&](const json&) { fmt::print("written to {}\n", *file); });
-    return ok();
-  }));
 }
 
 }  // namespace
@@ -288,16 +288,10 @@ void add_network_card(CLI::App& app, Context& context) {
 void add_governance_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "gov", "Propose and vote on institutions, nodes and parameters");
   auto* list = group->add_subcommand("list", "Proposals and their votes");
-  list->callback([&context] {
-    const auto view = read_governance(context);
-    if (!view) return context.failed(view.error());
-    show(context, view->answer, [&](const json&) { print_proposals(*view); });
-  });
+  list->callback([&context] { show(context, context.get("/v1/governance"), print_proposals); });
   auto* show_one = group->add_subcommand("show", "What a proposal changes, in words");
-  auto id = std::make_shared<std::string>();
-  show_one->add_option("proposal", *id, "its id or the first digits of it")->required();
-  show_one->callback(
-      reporting_errors(context, [&context, id] { return show_proposal(context, *id); }));
+  const auto id = add_required(*show_one, "proposal", "its id or the first digits of it");
+  on_run(*show_one, context, [&context, id] { return show_proposal(context, *id); });
   auto* nodes = group->add_subcommand("nodes", "Nodes and institutions of the network");
   nodes->callback([&context] { show(context, context.get("/v1/governance"), print_nodes); });
   auto* parameters = group->add_subcommand(
@@ -311,10 +305,9 @@ void add_governance_commands(CLI::App& app, Context& context) {
   auto* command = group->add_subcommand(
       "propose", "Propose changes, as security administrator; this is also your vote for them");
   auto options = add_proposal_options(*command);
-  auto confirm = std::make_shared<bool>(false);
-  command->add_flag("--confirm", *confirm, "also if the network would stand still");
-  command->callback(reporting_errors(
-      context, [&context, options, confirm] { return propose(context, *options, *confirm); }));
+  const auto confirm = add_switch(*command, "--confirm", "also if the network would stand still");
+  on_run(*command, context,
+         [&context, options, confirm] { return propose(context, *options, *confirm); });
   add_votes(*group, context);
   add_node_renewal(*group, context);
   add_version_switch(*group, context);

@@ -17,6 +17,15 @@ namespace {
 using contracts::GovernanceChanges;
 using nlohmann::json;
 
+/// The row of the list `rows` whose member `name` is this id.
+const json* row_of(const json& answer, const char* rows, const char* name, const std::string& id) {
+  if (!answer.contains(rows)) return nullptr;
+  for (const json& row : answer[rows]) {
+    if (exact_text_at(row, name) == id) return &row;
+  }
+  return nullptr;
+}
+
 /// The one row whose `name` begins with the text.
 Result<std::string> find_unique(const json& rows, const char* name, const std::string& text,
                                 const char* what) {
@@ -46,18 +55,9 @@ std::string parameter_words(const crypto::Parameter& one) {
 
 std::string short_key(const PublicKey& key) { return key.hex().substr(2, 12); }
 
-std::string address_of(const PublicKey& node, const GovernanceView& view) {
-  for (const json& row : view.answer.value("nodes", json::array())) {
-    if (exact_text_at(row, "node") == node.hex()) return exact_text_at(row, "address");
-  }
-  return "";
-}
-
 std::string owner_of(const PublicKey& node, const GovernanceView& view) {
-  for (const json& row : view.answer.value("nodes", json::array())) {
-    if (exact_text_at(row, "node") == node.hex()) return text_at(row, "institution_name");
-  }
-  return "unknown";
+  const json* const row = view.node(node);
+  return row != nullptr ? text_at(*row, "institution_name") : "unknown";
 }
 
 void add_node_words(const contracts::GovernanceChanges& changes, const GovernanceView& view,
@@ -95,6 +95,54 @@ std::string standing_words(contracts::Standing standing) {
   return "";
 }
 
+bool is_of_kind(const json& institution, const char* kind) {
+  const json kinds = institution.value("kinds", json::array());
+  return std::find(kinds.begin(), kinds.end(), kind) != kinds.end();
+}
+
+bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView& view) {
+  const json rows = view.answer.value("institutions", json::array());
+  return std::any_of(rows.begin(), rows.end(), [&](const json& row) {
+    const auto is_removed = [&](const auto& one) {
+      return one.standing == contracts::Standing::removed &&
+             one.id.hex() == exact_text_at(row, "institution");
+    };
+    return is_of_kind(row, "regulator") && exact_text_at(row, "standing") != "removed" &&
+           std::none_of(changes.standings.begin(), changes.standings.end(), is_removed);
+  });
+}
+
+/// The chain accepts them, because it tells institutions and nodes apart by their keys.
+std::vector<std::string> names_and_addresses_in_use(const GovernanceChanges& changes,
+                                                    const GovernanceView& view) {
+  std::vector<std::string> out;
+  const auto check_name = [&](const InstitutionId& id, const std::string& name) {
+    for (const json& row : view.answer.value("institutions", json::array())) {
+      if (exact_text_at(row, "name") != name || exact_text_at(row, "institution") == id.hex()) {
+        continue;
+      }
+      out.push_back(fmt::format("institution {} is called {} already; lists would show both alike",
+                                short_id(row["institution"]), text_at(row, "name")));
+    }
+  };
+  const auto check_address = [&](const std::string& address, const std::optional<PublicKey>& own) {
+    for (const json& row : view.answer.value("nodes", json::array())) {
+      const bool is_own = own && exact_text_at(row, "node") == own->hex();
+      if (is_own || address.empty() || exact_text_at(row, "address") != address) continue;
+      out.push_back(fmt::format("a node of {} is reached at {} already",
+                                text_at(row, "institution_name"), text_at(row, "address")));
+    }
+  };
+  for (const auto& one : changes.added) {
+    check_name(one.id, one.name);
+    for (const ledger::Node& node : one.nodes) check_address(node.address, std::nullopt);
+  }
+  for (const auto& one : changes.changed) check_name(one.id, one.name);
+  for (const auto& one : changes.nodes_added) check_address(one.node.address, one.replaces);
+  for (const auto& one : changes.nodes_changed) check_address(one.address, one.node);
+  return out;
+}
+
 }  // namespace
 
 Result<GovernanceView> read_governance(const Context& context) {
@@ -102,11 +150,21 @@ Result<GovernanceView> read_governance(const Context& context) {
   return GovernanceView{std::move(answer)};
 }
 
+const json* GovernanceView::institution(const InstitutionId& id) const {
+  return row_of(answer, "institutions", "institution", id.hex());
+}
+
+const json* GovernanceView::node(const PublicKey& key) const {
+  return row_of(answer, "nodes", "node", key.hex());
+}
+
+const json* GovernanceView::proposal(const ProposalId& id) const {
+  return row_of(answer, "proposals", "proposal", id.hex());
+}
+
 std::string GovernanceView::institution_name(const InstitutionId& id) const {
-  for (const json& row : answer.value("institutions", json::array())) {
-    if (exact_text_at(row, "institution") == id.hex()) return text_at(row, "name");
-  }
-  return id.hex().substr(0, 12);
+  const json* const row = institution(id);
+  return row != nullptr ? text_at(*row, "name") : id.hex().substr(0, 12);
 }
 
 Result<InstitutionId> GovernanceView::find_institution(const std::string& text) const {
@@ -144,15 +202,6 @@ Result<ProposalId> GovernanceView::find_proposal(const std::string& text) const 
   return ProposalId::from_hex_text(id);
 }
 
-const json* GovernanceView::proposal(const ProposalId& id) const {
-  const auto rows = answer.find("proposals");
-  if (rows == answer.end()) return nullptr;
-  for (const json& row : *rows) {
-    if (exact_text_at(row, "proposal") == id.hex()) return &row;
-  }
-  return nullptr;
-}
-
 crypto::EpochRecord GovernanceView::epoch() const {
   crypto::EpochRecord out;
   out.protocol_version = static_cast<std::uint16_t>(number_at(answer, "protocol_version"));
@@ -164,11 +213,11 @@ crypto::EpochRecord GovernanceView::epoch() const {
   return out;
 }
 
-std::vector<PublicKey> GovernanceView::successors(const PublicKey& node) const {
+std::vector<PublicKey> GovernanceView::successors(const PublicKey& validator) const {
   std::vector<PublicKey> out;
   for (const json& row : answer.value("nodes", json::array())) {
     const auto key = PublicKey::from_hex_text(exact_text_at(row, "node"));
-    if (key && row.value("replaces", "") == node.hex()) out.push_back(*key);
+    if (key && row.value("replaces", "") == validator.hex()) out.push_back(*key);
   }
   return out;
 }
@@ -214,63 +263,12 @@ std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
   return out;
 }
 
-namespace {
-
-bool is_regulator(const json& institution) {
-  const json kinds = institution.value("kinds", json::array());
-  return std::find(kinds.begin(), kinds.end(), "regulator") != kinds.end();
-}
-
-bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView& view) {
-  const json rows = view.answer.value("institutions", json::array());
-  return std::any_of(rows.begin(), rows.end(), [&](const json& row) {
-    const auto is_removed = [&](const auto& one) {
-      return one.standing == contracts::Standing::removed &&
-             one.id.hex() == exact_text_at(row, "institution");
-    };
-    return is_regulator(row) && exact_text_at(row, "standing") != "removed" &&
-           std::none_of(changes.standings.begin(), changes.standings.end(), is_removed);
-  });
-}
-
-/// The chain accepts them, because it tells institutions and nodes apart by their keys.
-std::vector<std::string> names_and_addresses_in_use(const GovernanceChanges& changes,
-                                                    const GovernanceView& view) {
-  std::vector<std::string> out;
-  const auto check_name = [&](const InstitutionId& id, const std::string& name) {
-    for (const json& row : view.answer.value("institutions", json::array())) {
-      if (exact_text_at(row, "name") != name || exact_text_at(row, "institution") == id.hex()) {
-        continue;
-      }
-      out.push_back(fmt::format("institution {} is called {} already; lists would show both alike",
-                                short_id(row["institution"]), text_at(row, "name")));
-    }
-  };
-  const auto check_address = [&](const std::string& address, const std::optional<PublicKey>& own) {
-    for (const json& row : view.answer.value("nodes", json::array())) {
-      const bool is_own = own && exact_text_at(row, "node") == own->hex();
-      if (is_own || address.empty() || exact_text_at(row, "address") != address) continue;
-      out.push_back(fmt::format("a node of {} is reached at {} already",
-                                text_at(row, "institution_name"), text_at(row, "address")));
-    }
-  };
-  for (const auto& one : changes.added) {
-    check_name(one.id, one.name);
-    for (const ledger::Node& node : one.nodes) check_address(node.address, std::nullopt);
-  }
-  for (const auto& one : changes.changed) check_name(one.id, one.name);
-  for (const auto& one : changes.nodes_added) check_address(one.node.address, one.replaces);
-  for (const auto& one : changes.nodes_changed) check_address(one.address, one.node);
-  return out;
-}
-
-}  // namespace
-
 std::vector<std::string> side_effects(const contracts::GovernanceChanges& changes,
                                       const GovernanceView& view) {
   std::vector<std::string> out = names_and_addresses_in_use(changes, view);
   for (const auto& one : changes.nodes_added) {
-    const std::string present = one.replaces ? address_of(*one.replaces, view) : "";
+    const json* const replaced = one.replaces ? view.node(*one.replaces) : nullptr;
+    const std::string present = replaced != nullptr ? exact_text_at(*replaced, "address") : "";
     if (present.empty() || present == one.node.address) continue;
     out.push_back(fmt::format("node {} is reached at {}, the one in its place will be at {}",
                               short_key(*one.replaces), present, one.node.address));
@@ -290,32 +288,30 @@ std::vector<std::string> side_effects(const contracts::GovernanceChanges& change
     }
   }
   for (const auto& one : changes.standings) {
-    if (contracts::may_act(one.standing)) continue;
-    for (const json& row : view.answer.value("institutions", json::array())) {
-      if (exact_text_at(row, "institution") != one.id.hex()) continue;
-      const json kinds = row.value("kinds", json::array());
-      if (std::find(kinds.begin(), kinds.end(), "hospital") != kinds.end()) {
-        out.push_back(fmt::format(
-            "only {} knows whose bills without a claim are. Its auditor cannot answer questions "
-            "about them afterwards: let him run 'baolian audit person' for open ones before",
-            text_at(row, "name")));
-      }
-      if (one.standing != contracts::Standing::removed) continue;
-      if (is_regulator(row) && !has_regulator_after(changes, view)) {
-        out.push_back(fmt::format(
-            "{} is the last regulator. No claim is decided until another one has joined",
-            text_at(row, "name")));
-      }
-      const std::uint64_t claims = number_at(row, "open_claims");
-      const std::uint64_t letters = number_at(row, "waiting_letters");
-      const std::uint64_t policies = number_at(row, "policies_in_force");
-      if (claims + letters + policies == 0) continue;
+    const json* const found = view.institution(one.id);
+    if (contracts::may_act(one.standing) || found == nullptr) continue;
+    const json& row = *found;
+    if (is_of_kind(row, "hospital")) {
       out.push_back(fmt::format(
-          "{} has open claims: {}, letters to hand over: {}, policies in force: {}. Once it is "
-          "removed, nobody can decide or pay its claims, hand over its letters or ask it for a "
-          "review",
-          text_at(row, "name"), claims, letters, policies));
+          "only {} knows whose bills without a claim are. Its auditor cannot answer questions "
+          "about them afterwards: let him run 'baolian audit person' for open ones before",
+          text_at(row, "name")));
     }
+    if (one.standing != contracts::Standing::removed) continue;
+    if (is_of_kind(row, "regulator") && !has_regulator_after(changes, view)) {
+      out.push_back(
+          fmt::format("{} is the last regulator. No claim is decided until another one has joined",
+                      text_at(row, "name")));
+    }
+    const std::uint64_t claims = number_at(row, "open_claims");
+    const std::uint64_t letters = number_at(row, "waiting_letters");
+    const std::uint64_t policies = number_at(row, "policies_in_force");
+    if (claims + letters + policies == 0) continue;
+    out.push_back(fmt::format(
+        "{} has open claims: {}, letters to hand over: {}, policies in force: {}. Once it is "
+        "removed, nobody can decide or pay its claims, hand over its letters or ask it for a "
+        "review",
+        text_at(row, "name"), claims, letters, policies));
   }
   return out;
 }
@@ -381,7 +377,7 @@ Strength strength_of(const contracts::GovernanceChanges& changes, const Governan
     for (const ledger::Node& node : one.nodes) joining += node.votes ? 1U : 0U;
   }
   Strength out;
-  out.is_raft = exact_text_at(view.answer, "consensus") == "raft";
+  if (exact_text_at(view.answer, "consensus") == "raft") out.kind = crypto::ConsensusKind::raft;
   out.before = present.size();
   out.after = next.size() + joining;
   out.connected_after = static_cast<std::size_t>(std::count_if(
@@ -391,7 +387,6 @@ Strength strength_of(const contracts::GovernanceChanges& changes, const Governan
 }
 
 std::string Strength::text() const {
-  const auto kind = is_raft ? crypto::ConsensusKind::raft : crypto::ConsensusKind::pbft;
   const auto failures = [&](std::size_t count) {
     return count == 0 ? std::size_t{0} : crypto::Quorum{count}.crashed_max(kind);
   };
@@ -402,7 +397,6 @@ std::string Strength::text() const {
 }
 
 bool Strength::loses_quorum() const {
-  const auto kind = is_raft ? crypto::ConsensusKind::raft : crypto::ConsensusKind::pbft;
   return after == 0 || connected_after < crypto::Quorum{after}.quorum(kind);
 }
 

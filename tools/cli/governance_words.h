@@ -16,6 +16,10 @@ namespace baolian::cli {
 struct GovernanceView {
   nlohmann::json answer;
 
+  /// The row of one of them; nullptr if there is none.
+  const nlohmann::json* institution(const InstitutionId& id) const;
+  const nlohmann::json* node(const PublicKey& key) const;
+  const nlohmann::json* proposal(const ProposalId& id) const;
   /// Name of an institution, or the first digits of its id.
   std::string institution_name(const InstitutionId& id) const;
   /// Finds an institution by its id, the beginning of its id, or its name.
@@ -25,12 +29,11 @@ struct GovernanceView {
   Result<PublicKey> find_node(const std::string& text) const;
   /// Finds a proposal by its id or the beginning of it.
   Result<ProposalId> find_proposal(const std::string& text) const;
-  const nlohmann::json* proposal(const ProposalId& id) const;
   /// The protocol version, and the parameters to which the next change applies: those of a pending
   /// epoch, if there is one. Nothing else is filled in.
   crypto::EpochRecord epoch() const;
   /// Nodes that take this validator's place once they have all blocks.
-  std::vector<PublicKey> successors(const PublicKey& node) const;
+  std::vector<PublicKey> successors(const PublicKey& validator) const;
 };
 
 Result<GovernanceView> read_governance(const Context& context);
@@ -52,7 +55,7 @@ struct Strength {
   std::size_t before = 0;
   std::size_t after = 0;
   std::size_t connected_after = 0;
-  bool is_raft = false;
+  crypto::ConsensusKind kind = crypto::ConsensusKind::pbft;
 
   std::string text() const;
   /// Whether the connected validators could not agree after the change.

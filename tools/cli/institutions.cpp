@@ -1,6 +1,5 @@
 #include "cli/institutions.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
 
@@ -35,8 +34,7 @@ std::set<InstitutionId> with_short_name(const Profile& own, const std::string& t
 Result<InstitutionId> find_institution(const Context& context, const std::string& text) {
   if (const auto id = InstitutionId::from_hex_text(text)) return *id;
   TRY(const Profile own, context.profile());
-  TRY(ApiClient client, context.connect());
-  TRY(const nlohmann::json chain, client.request_json("GET", "/v1/governance"));
+  TRY(const nlohmann::json chain, context.get("/v1/governance"));
   std::set<InstitutionId> found;
   std::string names;
   for (const auto& row : chain.value("institutions", nlohmann::json::array())) {

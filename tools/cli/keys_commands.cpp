@@ -77,12 +77,11 @@ Result<json> new_keys(const KeysNewOptions& options) {
 }
 
 void print_new_keys(const json& made) {
-  fmt::print(
-      "keys of     {}, region {}\nmesh        {}\nAPI         {}\ncard        {}\n"
-      "fingerprint {}\n\n"
-      "Send the card to the other institutions. Everything else in this directory is secret.\n",
-      text_at(made, "name"), text_at(made, "region"), text_at(made, "mesh"), text_at(made, "api"),
-      text_at(made, "card"), text_at(made, "fingerprint"));
+  print_filled(
+      made,
+      "keys of     {name}, region {region}\nmesh        {mesh}\nAPI         {api}\n"
+      "card        {card}\nfingerprint {fingerprint}\n\n"
+      "Send the card to the other institutions. Everything else in this directory is secret.\n");
 }
 
 void add_new_options(CLI::App& command, KeysNewOptions& options) {
@@ -139,9 +138,8 @@ void add_new_command(CLI::App& group, Context& context) {
       "    --kind medical_insurance+regulator --host node.bureau.example --listen 192.0.2.14\n"
       "  baolian keys new hospital-c --short-name hospital-c --name 'Third Hospital' \\\n"
       "    --kind hospital --host 192.0.2.15 --joins genesis.json");
-  auto options = std::make_shared<KeysNewOptions>();
+  auto* options = add_action<KeysNewOptions>(*command, context, new_keys, print_new_keys);
   add_new_options(*command, *options);
-  command->callback([options, &context] { show(context, new_keys(*options), print_new_keys); });
 }
 
 // ------------------------------------------------------------------ keys show
@@ -233,15 +231,14 @@ void print_keys_file(const json& shown) {
     }
     return;
   }
-  fmt::print("{}  ({}, region {})\n", text_at(shown, "name"), text_at(shown, "kinds"),
-             text_at(shown, "region"));
-  fmt::print("fingerprint {}\ninstitution {}\nmade        {}\n", text_at(shown, "fingerprint"),
-             text_at(shown, "institution"), iso_time(number_at(shown, "created")));
+  print_filled(shown, "{name}  ({kinds}, region {region})\n");
+  print_filled(
+      shown, "fingerprint {fingerprint}\ninstitution {institution}\nmade        {created:time}\n");
   for (const json& one : shown["nodes"]) {
     fmt::print("node        {}, {}\n", text_at(one, "address"),
                one["votes"].get<bool>() ? "validator" : "observer");
   }
-  fmt::print("API         {}\n", text_at(shown, "api"));
+  print_filled(shown, "API         {api}\n");
   fmt::print("created the pseudonym keys: {}\n\n", listed(shown["created_keys"], "none"));
   input::Table table({{"member"}, {"kind"}, {"roles"}});
   for (const json& member : shown["members"]) {
@@ -258,10 +255,9 @@ void add_show_command(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian keys show hospital-a.card.json\n"
       "  baolian keys show nodes/hospital-a/node.keystore");
-  auto file = std::make_shared<std::string>();
-  auto passphrase = std::make_shared<std::string>();
-  command->add_option("file", *file, "card or keystore")->required();
-  command->add_option("--passphrase-file", *passphrase, "of a keystore; default: beside it");
+  const auto file = add_required(*command, "file", "card or keystore");
+  const auto passphrase =
+      add_optional(*command, "--passphrase-file", "of a keystore; default: beside it");
   command->callback([file, passphrase, &context] {
     show(context, show_keys_file(*file, *passphrase), print_keys_file);
   });
@@ -292,17 +288,13 @@ void add_passphrase_command(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian keys passphrase nodes/hospital-a/node.keystore\n"
       "  baolian keys passphrase profiles/hospital-a-doctor.keystore --new-passphrase-file my.txt");
-  auto options = std::make_shared<PassphraseOptions>();
+  auto* options = add_action<PassphraseOptions>(
+      *command, context, change_passphrase,
+      "{keystore} now opens with the passphrase in {passphrase_file}\n");
   command->add_option("keystore", options->keystore, "keystore of a node or person")->required();
   command->add_option("--passphrase-file", options->current,
                       "file with the current passphrase; default: beside the keystore");
   command->add_option("--new-passphrase-file", options->next, "file with the new passphrase");
-  command->callback([options, &context] {
-    show(context, change_passphrase(*options), [](const json& changed) {
-      fmt::print("{} now opens with the passphrase in {}\n", text_at(changed, "keystore"),
-                 text_at(changed, "passphrase_file"));
-    });
-  });
 }
 
 // ------------------------------------------------------------------ keys pass, keys accept
@@ -346,8 +338,7 @@ Result<OwnNode> open_own_node(const KeysPassOptions& options) {
   const std::string own = own_card_path(options.config, out.config.name);
   if (std::filesystem::exists(own, error)) cards.push_back(own);
   for (const std::string& path : cards) {
-    TRY(node::InstitutionCard card, load_card(path));
-    out.joined.push_back(std::move(card));
+    TRY(out.joined.emplace_back(), load_card(path));
   }
   TRY(out.genesis, node::load_genesis(out.config.genesis_file));
   TRY(out.passphrase, passphrase_file.empty() ? read_node_passphrase(out.config)
@@ -472,8 +463,7 @@ void add_accept_command(CLI::App& group, Context& context) {
       "  baolian keys accept hospital-a-to-hospital-b.keys.json --config "
       "nodes/hospital-b/node.toml");
   auto options = std::make_shared<KeysPassOptions>();
-  auto file = std::make_shared<std::string>();
-  command->add_option("file", *file, "file that `keys pass` wrote")->required();
+  const auto file = add_required(*command, "file", "file that `keys pass` wrote");
   add_own_node_options(*command, *options);
   command->callback(
       [file, options, &context] { show(context, accept_file(*file, *options), print_accepted); });

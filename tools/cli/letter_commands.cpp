@@ -81,8 +81,7 @@ void add_letter_list(CLI::App& group, Context& context) {
       "read from stdin and "
       "does not appear in the process list.\n\n"
       "Examples:\n  baolian letter list\n  baolian letter list --person -");
-  auto person = std::make_shared<std::string>();
-  command->add_option("--person", *person, "the person's number, or -");
+  const auto person = add_optional(*command, "--person", "the person's number, or -");
   command->callback([person, &context] {
     if (person->empty()) return show(context, waiting_letters(context), print_waiting);
     show(context, letters_of(context, *person), print_found);
@@ -123,7 +122,7 @@ Result<json> deliver(Context& context, const DeliverOptions& options) {
 
 void print_letter(const json& answer) {
   if (answer.contains("file")) {
-    fmt::print("written to {}\n", text_at(answer, "file"));
+    print_filled(answer, "written to {file}\n");
   } else {
     print_printable(answer.value("letter", ""));
   }
@@ -143,7 +142,7 @@ void add_deliver(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian letter deliver 41d0… --reference 领取单-0012\n"
       "  baolian letter deliver 41d0… --language en --output letter.txt");
-  auto options = std::make_shared<DeliverOptions>();
+  auto* options = add_action<DeliverOptions>(*command, context, deliver, print_letter);
   command->add_option("claim", options->claim, "claim id")->required();
   command->add_option("--decision", options->decision,
                       "number of the decision; default: the first letter that waits");
@@ -152,8 +151,6 @@ void add_deliver(CLI::App& group, Context& context) {
   command->add_option("--reference", options->reference,
                       "number of the paper on which the person signed for the letter");
   command->add_option("--output", options->output, "a new file, readable by you only");
-  command->callback(
-      [options, &context] { show(context, deliver(context, *options), print_letter); });
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 /// API of the profile's node, or works on files alone (network init, discharge --dry-run, verify).
 #include <CLI/CLI.hpp>
 #include <cstdio>
-#include <cstdlib>
 
 #include "cli/commands.h"
 #include "cli/output.h"
@@ -10,10 +9,6 @@
 #include "crypto/random.h"
 #include "node/base/version.h"
 #include "protect_process.h"
-
-CLI::App* baolian::cli::add_group(CLI::App& app, const char* name, const char* what) {
-  return app.add_subcommand(name, what)->require_subcommand(1);
-}
 
 namespace {
 

@@ -17,8 +17,9 @@ namespace {
 using nlohmann::json;
 
 constexpr std::uint64_t kMemberDayMs = 24ULL * 3'600'000;
+constexpr const char* kDoneText = "done in block {height:d}\n";
 
-void print_members(const json& answer) {
+void print_own_members(const json& answer) {
   input::Table table({{"member"},
                       {"name"},
                       {"kind"},
@@ -37,8 +38,7 @@ void print_members(const json& answer) {
 /// With the names that this computer knows; programs have that of their software.
 Result<json> read_members(const Context& context) {
   TRY(const Profile profile, context.profile());
-  TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("GET", "/v1/members"));
+  TRY(json answer, context.get("/v1/members"));
   const auto names = member_names(profile);
   for (json& row : answer["members"]) {
     const auto known = names.find(exact_text_at(row, "member"));
@@ -74,16 +74,40 @@ Result<ledger::Role> read_role(const std::string& text) {
   return fail(Errc::bad_argument, "no role is called '" + text + "'; the roles are " + known);
 }
 
+struct NewMemberOptions {
+  NewMember member;
+  std::vector<std::string> roles;
+  std::string responsible;
+  std::uint32_t days = 0;
+};
+
+Result<json> new_member(const Context& context, const NewMemberOptions& options) {
+  TRY(const auto profile, context.profile());
+  NewMember wanted = options.member;
+  for (const std::string& text : options.roles) {
+    TRY(wanted.roles.emplace_back(), read_role(text));
+  }
+  if (!wanted.software.empty()) {
+    wanted.kind = ledger::MemberKind::system;
+    TRY(const auto members, read_members(context));
+    TRY(wanted.responsible, find_member(members, options.responsible));
+  }
+  constexpr TimeMs kNoEnd{253'402'300'799'000};  // 9999-12-31
+  wanted.valid_to = options.days == 0 ? kNoEnd : now_ms() + options.days * kMemberDayMs;
+  TRY(const auto request, make_member(profile, wanted));
+  name_member(profile, request.member.id, name_of_request(wanted.files));
+  return json{{"member", request.member.id.hex()},
+              {"request", wanted.files + ".request.json"},
+              {"profile", wanted.files + ".json"}};
+}
+
 void add_new(CLI::App& group, Context& context) {
-  struct Options {
-    NewMember member;
-    std::vector<std::string> roles;
-    std::string responsible;
-    std::uint32_t days = 0;
-  };
-  auto options = std::make_shared<Options>();
   auto* command = group.add_subcommand(
       "new", "Make the keys and the profile of a person or program, and a request to enrol them");
+  auto* options = add_action<NewMemberOptions>(
+      *command, context, new_member,
+      "{profile}: keys and profile\n"
+      "{request}: give it to the security administrator, who runs 'baolian member enrol'\n");
   command->add_option("files", options->member.files, "path without ending")->required();
   command->add_option("--role", options->roles, "what the member may do")->required();
   command->add_option("--program", options->member.software,
@@ -95,61 +119,28 @@ void add_new(CLI::App& group, Context& context) {
       "Examples:\n"
       "  baolian --profile doctor-1.json member new doctor-2 --role clinician\n"
       "  baolian --profile security.json member enrol doctor-2.request.json");
-  command->callback(reporting_errors(context, [&context, options]() -> Result<void> {
-    TRY(const auto profile, context.profile());
-    NewMember& wanted = options->member;
-    for (const std::string& text : options->roles) {
-      TRY(const auto role, read_role(text));
-      wanted.roles.push_back(role);
-    }
-    if (!wanted.software.empty()) {
-      wanted.kind = ledger::MemberKind::system;
-      TRY(const auto members, read_members(context));
-      TRY(wanted.responsible, find_member(members, options->responsible));
-    }
-    constexpr TimeMs kNoEnd{253'402'300'799'000};  // 9999-12-31
-    wanted.valid_to = options->days == 0 ? kNoEnd : now_ms() + options->days * kMemberDayMs;
-    TRY(const auto request, make_member(profile, wanted));
-    name_member(profile, request.member.id, name_of_request(wanted.files));
-    show(context,
-         json{{"member", request.member.id.hex()},
-              {"request", wanted.files + ".request.json"},
-              {"profile", wanted.files + ".json"}},
-         [&](const json& answer) {
-           fmt::print(
-               "{}: keys and profile\n{}: give it to the security administrator, who runs "
-               "'baolian member enrol'\n",
-               text_at(answer, "profile"), text_at(answer, "request"));
-         });
-    return ok();
-  }));
 }
 
-void print_done(const json& answer) {
-  fmt::print("done in block {}\n", number_at(answer, "height"));
+Result<json> enrol_member(const Context& context, const std::string& file,
+                          const std::string& name) {
+  TRY(const MemberRequest request, read_member_request(file));
+  TRY(const Profile profile, context.profile());
+  TRY(json answer, send_signed(context, contracts::MembershipEnrolMember{{}, request.member}));
+  answer["member"] = request.member.id.hex();
+  for (const ledger::Role role : request.member.roles) {
+    answer["roles"].push_back(std::string(enum_name(role)));
+  }
+  name_member(profile, request.member.id, name.empty() ? name_of_request(file) : name);
+  return answer;
 }
 
 void add_enrol(CLI::App& group, Context& context) {
-  auto file = std::make_shared<std::string>();
-  auto name = std::make_shared<std::string>();
   auto* command = group.add_subcommand("enrol", "Add a member, as security administrator");
-  command->add_option("request", *file, "by 'baolian member new'")->required();
-  command->add_option("--name", *name,
-                      "for 'member list' on this computer; default: the name of the file");
+  const auto file = add_required(*command, "request", "by 'baolian member new'");
+  const auto name = add_optional(
+      *command, "--name", "for 'member list' on this computer; default: the name of the file");
   command->callback([&context, file, name] {
-    const auto request = read_member_request(*file);
-    if (!request) return context.failed(request.error());
-    const auto profile = context.profile();
-    if (!profile) return context.failed(profile.error());
-    auto answer = send_signed(context, contracts::MembershipEnrolMember{{}, request->member});
-    if (answer) {
-      (*answer)["member"] = request->member.id.hex();
-      for (const ledger::Role role : request->member.roles) {
-        (*answer)["roles"].push_back(std::string(enum_name(role)));
-      }
-      name_member(*profile, request->member.id, name->empty() ? name_of_request(*file) : *name);
-    }
-    show(context, answer, [](const json& done) {
+    show(context, enrol_member(context, *file, *name), [](const json& done) {
       fmt::print("member {} is enrolled in block {} as {}\n", short_id(done["member"]),
                  number_at(done, "height"), listed(done["roles"]));
     });
@@ -188,21 +179,20 @@ Result<void> check_suspension(const json& answer, const MemberId& member, bool i
 }
 
 void add_suspend(CLI::App& group, Context& context) {
-  auto id = std::make_shared<std::string>();
-  auto is_confirmed = std::make_shared<bool>(false);
   auto* command = group.add_subcommand(
       "suspend",
       "End a membership at once, as security administrator: of a person who leaves, or "
       "whose keys were lost or stolen");
-  command->add_option("member", *id, "its name or the first digits of its id")->required();
-  command->add_flag("--confirm", *is_confirmed, "also if no administrator remains after a year");
-  command->callback(reporting_errors(context, [&context, id, is_confirmed]() -> Result<void> {
+  const auto id = add_required(*command, "member", "its name or the first digits of its id");
+  const auto is_confirmed =
+      add_switch(*command, "--confirm", "also if no administrator remains after a year");
+  on_run(*command, context, [&context, id, is_confirmed]() -> Result<void> {
     TRY(const auto members, read_members(context));
     TRY(const auto member, find_member(members, *id));
     TRY(check_suspension(members, member, *is_confirmed));
-    show(context, send_signed(context, contracts::MembershipSuspendMember{{}, member}), print_done);
+    show(context, send_signed(context, contracts::MembershipSuspendMember{{}, member}), kDoneText);
     return ok();
-  }));
+  });
 }
 
 /// Says nothing if the node does not answer.
@@ -215,6 +205,21 @@ void warn_if_not_rotated(const Context& context, const Profile& profile) {
              "warning: the chain does not have the new keys yet, so the node refuses you until "
              "'member rotate-key' has run. The old keys are in {}.old\n",
              profile.keystore_file);
+}
+
+Result<json> request_new_keys(const Context& context, const std::string& file) {
+  TRY(const Profile profile, context.profile());
+  if (file.empty()) return fail(Errc::bad_argument, "name a file with --request");
+  TRY(const MemberRequest request, make_next_keys(profile));
+  TRY(write_member_request(file, request));
+  return json{{"request", file}};
+}
+
+Result<json> use_new_keys(const Context& context) {
+  TRY(const Profile profile, context.profile());
+  TRY(take_next_keystore(profile.keystore_file));
+  warn_if_not_rotated(context, profile);
+  return json{{"keystore", profile.keystore_file}};
 }
 
 void add_new_keys(CLI::App& group, Context& context) {
@@ -230,36 +235,18 @@ void add_new_keys(CLI::App& group, Context& context) {
       "  baolian --profile security.json member rotate-key doctor-1.keys.json\n"
       "  baolian --profile doctor-1.json member new-keys --finish");
   command->callback([&context, file, finish] {
-    const auto profile = context.profile();
-    if (!profile) return context.failed(profile.error());
-    if (*finish) {
-      const auto taken = take_next_keystore(profile->keystore_file);
-      if (!taken) return context.failed(taken.error());
-      warn_if_not_rotated(context, *profile);
-      return show(context, json{{"keystore", profile->keystore_file}},
-                  [](const json&) { fmt::print("the new keys are in use\n"); });
-    }
-    if (file->empty()) {
-      return context.failed(fail(Errc::bad_argument, "name a file with --request"));
-    }
-    const auto request = make_next_keys(*profile);
-    if (!request) return context.failed(request.error());
-    const auto written = write_member_request(*file, *request);
-    if (!written) return context.failed(written.error());
-    show(context, json{{"request", *file}}, [](const json& answer) {
-      fmt::print("{}: give it to the security administrator\n", text_at(answer, "request"));
-    });
+    if (*finish) return show(context, use_new_keys(context), "the new keys are in use\n");
+    show(context, request_new_keys(context, *file),
+         "{request}: give it to the security administrator\n");
   });
 }
 
 void add_rotate(CLI::App& group, Context& context) {
-  auto file = std::make_shared<std::string>();
-  auto stolen = std::make_shared<bool>(false);
   auto* command =
       group.add_subcommand("rotate-key", "Replace the keys of a member, as security administrator");
-  command->add_option("request", *file, "by 'baolian member new-keys'")->required();
-  command->add_flag("--stolen", *stolen,
-                    "the old key ends at once; otherwise it is valid for ten minutes more");
+  const auto file = add_required(*command, "request", "by 'baolian member new-keys'");
+  const auto stolen = add_switch(
+      *command, "--stolen", "the old key ends at once; otherwise it is valid for ten minutes more");
   command->callback([&context, file, stolen] {
     const auto request = read_member_request(*file);
     if (!request) return context.failed(request.error());
@@ -268,7 +255,7 @@ void add_rotate(CLI::App& group, Context& context) {
          send_signed(context,
                      contracts::MembershipRotateKey{
                          {}, member.id, member.signing_key, member.encryption_key, *stolen}),
-         print_done);
+         kDoneText);
   });
 }
 
@@ -277,7 +264,7 @@ void add_rotate(CLI::App& group, Context& context) {
 void add_member_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "member", "Persons and programs of your institution");
   auto* list = group->add_subcommand("list", "Members with roles and validity");
-  list->callback([&context] { show(context, read_members(context), print_members); });
+  list->callback([&context] { show(context, read_members(context), print_own_members); });
   add_new(*group, context);
   add_enrol(*group, context);
   add_suspend(*group, context);

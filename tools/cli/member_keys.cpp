@@ -86,11 +86,11 @@ Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted) 
   return out;
 }
 
-Result<crypto::Keystore> copy_keystore(const crypto::Keystore& old, const ChangeEntry& change) {
+Result<crypto::Keystore> with_new_seeds(const crypto::Keystore& old,
+                                        bool (*is_renewed)(const std::string& name)) {
   crypto::Keystore out;
   for (const auto& entry : old.entries()) {
-    std::optional<crypto::Secret> next = change(entry.name);
-    TRY(out.add(entry.name, next ? *std::move(next) : entry.secret.clone()));
+    TRY(out.add(entry.name, is_renewed(entry.name) ? crypto::new_seed() : entry.secret.clone()));
   }
   return out;
 }
@@ -118,10 +118,8 @@ Result<crypto::Keystore> next_keystore(const Profile& profile) {
   TRY(const crypto::Keystore old, old_keystore(profile));
   TRY(const crypto::Secret passphrase, read_passphrase_file(profile.passphrase_file));
   if (std::filesystem::exists(file, error)) return crypto::Keystore::load(file, passphrase);
-  TRY(crypto::Keystore next,
-      copy_keystore(old, [](const std::string& name) -> std::optional<crypto::Secret> {
-        const bool is_renewed = name == "member" || name == "encryption";
-        return is_renewed ? std::optional(crypto::new_seed()) : std::nullopt;
+  TRY(crypto::Keystore next, with_new_seeds(old, [](const std::string& name) {
+        return name == "member" || name == "encryption";
       }));
   TRY(next.save_new(file, passphrase, old.cost()));
   return next;

@@ -2,7 +2,6 @@
 /// beside the old one (FILE.next) until the chain knows its keys.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -28,9 +27,9 @@ Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted);
 /// Makes new keys for the profile's own member and writes KEYSTORE.next.
 Result<MemberRequest> make_next_keys(const Profile& profile);
 
-/// Copies a keystore; `change` returns the new secret of an entry, or nothing to keep it.
-using ChangeEntry = std::function<std::optional<crypto::Secret>(const std::string& name)>;
-Result<crypto::Keystore> copy_keystore(const crypto::Keystore& old, const ChangeEntry& change);
+/// A copy of a keystore with new seeds in the entries whose names `is_renewed` accepts.
+Result<crypto::Keystore> with_new_seeds(const crypto::Keystore& old,
+                                        bool (*is_renewed)(const std::string& name));
 
 /// The passphrase file that belongs to a keystore: NAME.passphrase, or `passphrase` beside it.
 std::string passphrase_beside(const std::string& keystore);

@@ -51,38 +51,6 @@ Result<node::InstitutionPlan> parse_institution(const std::string& text) {
   return plan;
 }
 
-Result<node::NetworkFiles> init(const InitOptions& options) {
-  node::NetworkPlan plan = node::demo_plan(options.directory);
-  plan.currency = options.currency;
-  plan.utc_offset_minutes = options.utc_offset_minutes;
-  plan.base_port = options.base_port;
-  plan.protocol_version = options.protocol_version;
-  TRY(plan.consensus, parse_consensus(options.consensus));
-  if (!options.chain_name.empty()) plan.chain_name = options.chain_name;
-  plan.keystore_cost = options.test_cost          ? crypto::Keystore::Cost::test
-                       : options.interactive_cost ? crypto::Keystore::Cost::interactive
-                                                  : crypto::Keystore::Cost::moderate;
-  if (!options.institutions.empty()) {
-    plan.institutions.clear();
-    for (const auto& text : options.institutions) {
-      TRY(node::InstitutionPlan institution, parse_institution(text));
-      plan.institutions.push_back(std::move(institution));
-    }
-  }
-  plan.person_id_systems = options.person_id_systems;
-  for (const auto& text : options.parameters) {
-    TRY(const crypto::Parameter parameter, parse_parameter(text));
-    plan.parameters.push_back(parameter);
-  }
-  for (node::InstitutionPlan& institution : plan.institutions) {
-    const auto& kinds = institution.kinds;
-    const bool is_hospital =
-        std::find(kinds.begin(), kinds.end(), ledger::InstitutionKind::hospital) != kinds.end();
-    if (is_hospital) institution.departments = options.departments;
-  }
-  return node::init_network(plan);
-}
-
 nlohmann::json to_json(const node::NetworkFiles& files) {
   nlohmann::json nodes = nlohmann::json::array();
   for (const auto& node : files.nodes) {
@@ -100,9 +68,39 @@ nlohmann::json to_json(const node::NetworkFiles& files) {
           {"profiles", files.profiles}};
 }
 
-void print_people(const nlohmann::json& files) {
-  fmt::print("chain {}\ngenesis {}\n{}\n\n", text_at(files, "chain_id"), text_at(files, "genesis"),
-             text_at(files, "trust"));
+Result<nlohmann::json> init(const InitOptions& options) {
+  node::NetworkPlan plan = node::demo_plan(options.directory);
+  plan.currency = options.currency;
+  plan.utc_offset_minutes = options.utc_offset_minutes;
+  plan.base_port = options.base_port;
+  plan.protocol_version = options.protocol_version;
+  TRY(plan.consensus, parse_consensus(options.consensus));
+  if (!options.chain_name.empty()) plan.chain_name = options.chain_name;
+  plan.keystore_cost = options.test_cost          ? crypto::Keystore::Cost::test
+                       : options.interactive_cost ? crypto::Keystore::Cost::interactive
+                                                  : crypto::Keystore::Cost::moderate;
+  if (!options.institutions.empty()) {
+    plan.institutions.clear();
+    for (const auto& text : options.institutions) {
+      TRY(plan.institutions.emplace_back(), parse_institution(text));
+    }
+  }
+  plan.person_id_systems = options.person_id_systems;
+  for (const auto& text : options.parameters) {
+    TRY(plan.parameters.emplace_back(), parse_parameter(text));
+  }
+  for (node::InstitutionPlan& institution : plan.institutions) {
+    const auto& kinds = institution.kinds;
+    const bool is_hospital =
+        std::find(kinds.begin(), kinds.end(), ledger::InstitutionKind::hospital) != kinds.end();
+    if (is_hospital) institution.departments = options.departments;
+  }
+  TRY(const node::NetworkFiles files, node::init_network(plan));
+  return to_json(files);
+}
+
+void print_network(const nlohmann::json& files) {
+  print_filled(files, "chain {chain_id}\ngenesis {genesis}\n{trust}\n\n");
   input::Table table({{"node"}, {"institution"}, {"role"}, {"API"}, {"start with"}});
   for (const auto& node : files["nodes"]) {
     table.add_row({text_at(node, "slug"), text_at(node, "name"),
@@ -137,7 +135,7 @@ void add_network_commands(CLI::App& app, Context& context) {
       "    --institution 'hospital-a:First Hospital:hospital:vote' \\\n"
       "    --institution 'insurer-a:Harbour Life:insurer:vote' \\\n"
       "    --institution 'bureau:Bureau:medical_insurance+regulator:observe'");
-  auto options = std::make_shared<InitOptions>();
+  auto* options = add_action<InitOptions>(*command, context, init, print_network);
   command->add_option("directory", options->directory, "new directory")->required();
   command->add_option("--currency", options->currency, "ISO 4217 code of the chain");
   command->add_option("--utc-offset", options->utc_offset_minutes, kUtcOffsetHelp);
@@ -164,11 +162,6 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_flag("--test-keystores", options->test_cost,
                     "passphrases that protect nothing, for automated tests; baolian 0.1.0 at "
                     "90ad32a cannot open them");
-  command->callback([options, &context] {
-    auto files = init(*options);
-    if (!files) return context.failed(files.error());
-    show(context, to_json(*files), print_people);
-  });
 }
 
 }  // namespace baolian::cli

@@ -74,37 +74,34 @@ void print_health(const nlohmann::json& status) {
            text.starts_with("removed");
   });
   if (status.value("ready", true) || is_told) return;
-  fmt::print("warning: not ready: {}; {}\n", text_at(status, "message"),
-             text_at(status, "what_to_do"));
+  print_filled(status, "warning: not ready: {message}; {what_to_do}\n");
 }
 
 void print_status(const nlohmann::json& status) {
-  fmt::print("{}  ({}, {})\n", text_at(status, "institution_name"), text_at(status, "name"),
-             text_at(status, "role"));
-  fmt::print("chain       {}\n", text_at(status, "chain_id"));
-  fmt::print("height      {} executed, {} certified\n", number_at(status, "height"),
-             number_at(status, "certified_height"));
+  print_filled(status, "{institution_name}  ({name}, {role})\n");
+  print_filled(status, "chain       {chain_id}\n");
+  print_filled(status, "height      {height:d} executed, {certified_height:d} certified\n");
   if (number_at(status, "base_height") > 0) {
-    fmt::print("began with  a snapshot of block {}; older entries are not here\n",
-               number_at(status, "base_height"));
+    print_filled(status,
+                 "began with  a snapshot of block {base_height:d}; older entries are not here\n");
   }
   const auto transfer = status.find("snapshot_transfer");
   if (transfer != status.end() && transfer->is_object()) {
-    fmt::print("joining     snapshot of block {}: {} of {} chunks from {} peers\n",
-               number_at(*transfer, "height"), number_at(*transfer, "chunks"),
-               number_at(*transfer, "chunks_total"), number_at(*transfer, "sources"));
+    print_filled(*transfer,
+                 "joining     snapshot of block {height:d}: {chunks:d} of {chunks_total:d} chunks "
+                 "from {sources:d} peers\n");
   }
   if (number_at(status, "blocks_behind") > 0) {
-    fmt::print("behind      {} blocks\n", number_at(status, "blocks_behind"));
+    print_filled(status, "behind      {blocks_behind:d} blocks\n");
   }
-  fmt::print("consensus   {}\n", text_at(status, "trust"));
+  print_filled(status, "consensus   {trust}\n");
   fmt::print("{}\n", agreement_line(status));
   if (status.contains("validators_voting")) {  // programs of 91201db do not count them
-    fmt::print("votes       {} of {} validators vote, {} are needed: {} more may fail\n",
-               number_at(status, "validators_voting"), number_at(status, "validators"),
-               number_at(status, "quorum"), number_at(status, "reserve"));
+    print_filled(status,
+                 "votes       {validators_voting:d} of {validators:d} validators vote, {quorum:d} "
+                 "are needed: {reserve:d} more may fail\n");
   }
-  fmt::print("state root  {}\n\n", text_at(status, "state_root"));
+  print_filled(status, "state root  {state_root}\n\n");
   print_peers(status);
   print_health(status);
   for (const auto& warning : status.value("warnings", nlohmann::json::array())) {

@@ -82,11 +82,9 @@ std::string old_key_name(const crypto::Keystore& keystore) {
 /// New keys of the programs. Deliveries that are under way are sealed to the old encryption key, so
 /// the keystore keeps it.
 Result<crypto::Keystore> with_new_programs(const crypto::Keystore& old) {
-  const auto change = [&](const std::string& name) -> std::optional<crypto::Secret> {
-    const bool is_renewed = name == key_name::kVaultEncryption || name.starts_with("member/");
-    return is_renewed ? std::optional(crypto::new_seed()) : std::nullopt;
-  };
-  TRY(crypto::Keystore out, copy_keystore(old, change));
+  TRY(crypto::Keystore out, with_new_seeds(old, [](const std::string& name) {
+        return name == key_name::kVaultEncryption || name.starts_with("member/");
+      }));
   TRY(const crypto::Secret* replaced, old.require(key_name::kVaultEncryption));
   TRY(out.add(old_key_name(old), replaced->clone()));
   if (old.find(key_name::kFoundingGateway) == nullptr) {
@@ -132,8 +130,7 @@ Result<json> renew_programs(const Context& context, const std::string& config_fi
     return fail(Errc::already_exists, "a new key of the node is under way (" + node.next_file() +
                                           "): finish that first with 'baolian gov renew-node'");
   }
-  TRY(ApiClient client, context.connect());
-  TRY(const json members, client.request_json("GET", "/v1/members"));
+  TRY(const json members, context.get("/v1/members"));
   if (!node.next) {
     TRY(node.next, with_new_programs(node.keystore));
     TRY(missing_rotations(node.keystore, *node.next, members));
@@ -150,13 +147,6 @@ Result<json> renew_programs(const Context& context, const std::string& config_fi
 }
 
 // ------------------------------------------------------------------ gov renew-node
-
-const json* find_node(const GovernanceView& view, const PublicKey& key) {
-  for (const json& row : view.answer.at("nodes")) {
-    if (exact_text_at(row, "node") == key.hex()) return &row;
-  }
-  return nullptr;
-}
 
 bool has_connection(const GovernanceView& view, const PublicKey& own) {
   const json& nodes = view.answer.at("nodes");
@@ -214,11 +204,9 @@ Result<void> check_others(const Context& context, bool is_confirmed,
 /// Makes KEYSTORE.next with new keys of the node, unless there is one.
 Result<void> make_next(NodeKeystore& node) {
   if (node.next) return ok();
-  const auto change = [](const std::string& name) -> std::optional<crypto::Secret> {
-    const bool is_renewed = name == key_name::kConsensus || name == key_name::kTls;
-    return is_renewed ? std::optional(crypto::new_seed()) : std::nullopt;
-  };
-  TRY(node.next, copy_keystore(node.keystore, change));
+  TRY(node.next, with_new_seeds(node.keystore, [](const std::string& name) {
+        return name == key_name::kConsensus || name == key_name::kTls;
+      }));
   return node.next->save_new(node.next_file(), node.passphrase, node.keystore.cost());
 }
 
@@ -266,7 +254,7 @@ Result<json> write_proposal(const RenewalOptions& options) {
 /// Sends the proposal for the keys in node.next.
 Result<json> propose_node(const Context& context, const NodeKeystore& node,
                           const GovernanceView& view, const RenewalOptions& options) {
-  const json* const row = find_node(view, node_key(node.keystore));
+  const json* const row = view.node(node_key(node.keystore));
   if (row == nullptr) return fail(Errc::not_found, "the keystore's node is not in the network");
   TRY(contracts::NodeAddition addition,
       next_node(node, exact_text_at(*row, "address"),
@@ -313,7 +301,7 @@ Result<json> renew_node(const Context& context, const RenewalOptions& options) {
   TRY(NodeKeystore node, open_node(options.config));
   TRY(const GovernanceView view, read_governance(context));
   const PublicKey own = node_key(node.keystore);
-  const json* const own_row = find_node(view, own);
+  const json* const own_row = view.node(own);
   if (!node.next && own_row != nullptr && exact_text_at(*own_row, "duty") == "syncs") {
     return json{{"step", "syncing"}, {"node", own.hex()}};
   }
@@ -326,7 +314,7 @@ Result<json> renew_node(const Context& context, const RenewalOptions& options) {
   // The others end the connections of a replaced observer before it gets the block that says so.
   const bool is_cut_off = own_row != nullptr && exact_text_at(*own_row, "duty") == "observes" &&
                           !has_connection(view, own);
-  if (node.next && (is_cut_off || find_node(view, node_key(*node.next)) != nullptr)) {
+  if (node.next && (is_cut_off || view.node(node_key(*node.next)) != nullptr)) {
     TRY(check_others(context, options.confirm, restart_first(view, node_key(*node.next))));
     TRY(take_next_keystore(node.config.keystore_file));
     return json{{"step", "installed"}, {"keystore", node.config.keystore_file}};
@@ -363,6 +351,11 @@ Result<json> finish_stopped(const RenewalOptions& options) {
   return json{{"step", "installed"}, {"keystore", node.config.keystore_file}};
 }
 
+Result<json> do_step(const Context& context, const RenewalOptions& options) {
+  if (options.finish) return finish_stopped(options);
+  return options.file.empty() ? renew_node(context, options) : write_proposal(options);
+}
+
 void print_step(const json& answer) {
   const std::string step = exact_text_at(answer, "step");
   if (step == "installed") {
@@ -379,14 +372,13 @@ void print_step(const json& answer) {
     return fmt::print("approved; it is applied after another change. Then run this again.\n");
   }
   if (step == "written") {
-    return fmt::print(
-        "written to {}. Another institution sends it: 'gov propose --file FILE --replace NODE', "
-        "where NODE is the node's lost key in 'gov nodes'. When it is approved, run this again "
-        "with --finish --confirm.\n",
-        text_at(answer, "file"));
+    return print_filled(answer,
+                        "written to {file}. Another institution sends it: 'gov propose --file FILE "
+                        "--replace NODE', where NODE is the node's lost key in 'gov nodes'. When "
+                        "it is approved, run this again with --finish --confirm.\n");
   }
   if (step == "proposed") {
-    fmt::print("proposed in block {}. ", number_at(answer, "height"));
+    print_filled(answer, "proposed in block {height:d}. ");
   } else {
     fmt::print("{} of {} institutions have approved proposal {}: {}. ", answer["approvals"].size(),
                number_at(answer, "approvals_needed"), short_id(answer["proposal"]),
@@ -402,16 +394,13 @@ void add_program_renewal(CLI::App& member_group, Context& context) {
       "renew-programs",
       "New keys for the programs of the institution's node, as security "
       "administrator on the node's machine");
-  auto config = std::make_shared<std::string>();
-  command->add_option("--config", *config, "the node's configuration")->required();
+  const auto config = add_required(*command, "--config", "the node's configuration");
   command->footer(
       "Restart the node at once: claims wait until then. The old keys end after ten minutes.\n"
       "Example:\n  baolian --profile security.json member renew-programs --config node.toml");
   command->callback([&context, config] {
-    show(context, renew_programs(context, *config), [](const json& answer) {
-      fmt::print("{} keys are new. Restart the node now: claims wait until then.\n",
-                 number_at(answer, "renewed"));
-    });
+    show(context, renew_programs(context, *config),
+         "{renewed:d} keys are new. Restart the node now: claims wait until then.\n");
   });
 }
 
@@ -420,7 +409,7 @@ void add_node_renewal(CLI::App& governance_group, Context& context) {
       "renew-node",
       "A new consensus and TLS key for the institution's node: after a lost disk, "
       "after a theft, or as a routine");
-  auto options = std::make_shared<RenewalOptions>();
+  auto* options = add_action<RenewalOptions>(*command, context, do_step, print_step);
   command->add_option("--config", options->config, "the node's configuration")->required();
   command->add_option("--reason", options->reason, "why, for the other institutions");
   command->add_flag("--validator", options->is_validator,
@@ -440,13 +429,6 @@ void add_node_renewal(CLI::App& governance_group, Context& context) {
       "The node then observes until it has all blocks, and votes again by itself.\n"
       "Example:\n"
       "  baolian --profile security.json gov renew-node --config node.toml --reason routine");
-  command->callback([&context, options] {
-    show(context,
-         options->finish          ? finish_stopped(*options)
-         : !options->file.empty() ? write_proposal(*options)
-                                  : renew_node(context, *options),
-         print_step);
-  });
 }
 
 }  // namespace baolian::cli

@@ -77,8 +77,7 @@ Result<std::optional<OpenedClaim>> read_opened_claim(const std::string& text) {
   OpenedClaim out;
   out.evidence = exact_text_at(file, "evidence");
   for (const json& one : file.value("decisions", json::array())) {
-    TRY(OpenedDecision decision, read_decision(one));
-    out.decisions.push_back(std::move(decision));
+    TRY(out.decisions.emplace_back(), read_decision(one));
   }
   return std::optional(std::move(out));
 }

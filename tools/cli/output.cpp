@@ -8,6 +8,7 @@
 #include <cstring>
 #include <optional>
 
+#include "core/assert.h"
 #include "fhir/dates.h"
 #include "fhir/money.h"
 #include "input/table.h"
@@ -107,6 +108,26 @@ std::string listed(const nlohmann::json& texts, const char* none) {
 
 std::string money(std::uint64_t minor, const std::string& currency) {
   return fhir::format_money(minor, fhir::currency_minor_digits(currency), currency);
+}
+
+void print_filled(const nlohmann::json& object, std::string_view text) {
+  std::string out;
+  for (auto open = text.find('{'); open != std::string_view::npos; open = text.find('{')) {
+    const std::size_t close = text.find('}', open);
+    ASSERT(close != std::string_view::npos);
+    const std::string_view field = text.substr(open + 1, close - open - 1);
+    const std::string name(field.substr(0, field.find(':')));
+    out += text.substr(0, open);
+    out += field.ends_with(":d")      ? std::to_string(number_at(object, name.c_str()))
+           : field.ends_with(":time") ? iso_time(number_at(object, name.c_str()))
+                                      : text_at(object, name.c_str());
+    text.remove_prefix(close + 1);
+  }
+  fmt::print("{}{}", out, text);
+}
+
+void show(Context& context, const Result<nlohmann::json>& answer, const char* text) {
+  show(context, answer, [text](const nlohmann::json& shown) { print_filled(shown, text); });
 }
 
 void print_printable(std::string_view text) {

@@ -51,6 +51,9 @@ std::string listed_names(const std::vector<E>& values, const char* between = ", 
 }
 /// An amount in minor units, with the currency's usual digits.
 std::string money(std::uint64_t minor, const std::string& currency);
+/// Prints a text with members of `object` in it: "{name}" is text_at(), "{name:d}" is number_at()
+/// and "{name:time}" is the iso_time() of that number.
+void print_filled(const nlohmann::json& object, std::string_view text);
 /// Prints the lines of another system's text without its control characters.
 void print_printable(std::string_view text);
 
@@ -75,5 +78,7 @@ void show(Context& context, const Result<nlohmann::json>& answer, Print people) 
     people(*answer);
   }
 }
+/// The same with a text for print_filled().
+void show(Context& context, const Result<nlohmann::json>& answer, const char* text);
 
 }  // namespace baolian::cli

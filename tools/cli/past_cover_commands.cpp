@@ -41,8 +41,7 @@ Result<json> prepare(Context& context, EnrolOptions& options, const std::string&
   if (options.persons.size() > EnrolOptions::kPersonsOfCall) {
     return fail(Errc::bad_argument, "an officer signs at most 1,000 persons at once");
   }
-  TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("POST", "/v1/policies/past", options.body(0)));
+  TRY(json answer, context.post("/v1/policies/past", options.body(0)));
   TRY(write_whole(output, answer));
   return json{{"file", output}, {"persons", answer["persons"]}};
 }
@@ -61,13 +60,12 @@ Result<std::string> sign_enrolment(const Context& context, const json& file,
   return to_hex(encode(cosignature));
 }
 
-Result<json> approve(Context& context, const std::string& path) {
+Result<json> approve_enrolment(Context& context, const std::string& path) {
   TRY(json file, read_enrolment_file(path));
-  TRY(ApiClient client, context.connect());
-  TRY(json checked, client.request_json("POST", "/v1/policies/past/check",
-                                        {{"institution", file["institution"]},
-                                         {"content_base64", file["content_base64"]},
-                                         {"forms_base64", file["forms_base64"]}}));
+  TRY(json checked,
+      context.post("/v1/policies/past/check", {{"institution", file["institution"]},
+                                               {"content_base64", file["content_base64"]},
+                                               {"forms_base64", file["forms_base64"]}}));
   TRY(file["cosignature"], sign_enrolment(context, file, number_at(checked, "signature_ms")));
   TRY(write_whole(path, file));
   checked["file"] = path;
@@ -87,7 +85,7 @@ Result<json> send_approved(Context& context, const std::string& path) {
                                                  {"cosignature", file["cosignature"]}});
 }
 
-void print_approved(const json& answer) {
+void print_signed(const json& answer) {
   input::Table table({{"person"}, {"from"}, {"to"}});
   for (const json& line : answer["lines"]) {
     table.add_row({text_at(line, "person"), text_at(line, "from"), text_at(line, "to")});
@@ -106,14 +104,12 @@ void add_prepare(CLI::App& group, Context& context) {
       "Example:\n  baolian policy enrol-past --product 9a… --person-file persons.csv \\\n"
       "    --from 2026-01-01 --to 2026-12-31 --output past.json");
   auto options = std::make_shared<EnrolOptions>();
-  auto output = std::make_shared<std::string>();
   options->add_to(*command);
-  command->add_option("--output", *output, "the file to write")->required();
+  const auto output = add_required(*command, "--output", "the file to write");
   command->callback([options, output, &context] {
-    show(context, prepare(context, *options, *output), [](const json& answer) {
-      fmt::print("{} persons in {}; next: baolian policy approve, by an officer of the bureau\n",
-                 number_at(answer, "persons"), text_at(answer, "file"));
-    });
+    show(context, prepare(context, *options, *output),
+         "{persons:d} persons in {file}; next: baolian policy approve, by an officer of the "
+         "bureau\n");
   });
 }
 
@@ -127,14 +123,13 @@ void add_past_cover_commands(CLI::App& policy_group, Context& context) {
       "For an officer of the bureau: his node opens the forms and shows whom he signs for, then "
       "the\n"
       "file gets his own signature.\n\nExample:\n  baolian policy approve past.json");
-  auto file = std::make_shared<std::string>();
-  sign->add_option("file", *file, "written by baolian policy enrol-past")->required();
-  sign->callback([file, &context] { show(context, approve(context, *file), print_approved); });
+  const auto file = add_required(*sign, "file", "written by baolian policy enrol-past");
+  sign->callback(
+      [file, &context] { show(context, approve_enrolment(context, *file), print_signed); });
 
   auto* send = policy_group.add_subcommand("send", "Send an enrolment that an officer signed");
   send->footer("Example:\n  baolian policy send past.json");
-  auto signed_file = std::make_shared<std::string>();
-  send->add_option("file", *signed_file, "signed with baolian policy approve")->required();
+  const auto signed_file = add_required(*send, "file", "signed with baolian policy approve");
   send->callback([signed_file, &context] {
     show(context, send_approved(context, *signed_file), [](const json& answer) {
       fmt::print("{} policies, certified at height {}\n", answer["policies"].size(),

@@ -221,14 +221,11 @@ void add_confirm(CLI::App& group, Context& context) {
       "Evidence may have come after the enrolment: a code, or the bureau's list. Without policies\n"
       "all of this insurer's are asked about whose consent has no effect.\n\nExamples:\n"
       "  baolian policy confirm\n  baolian policy confirm 7c1e… --codes codes.csv");
-  auto options = std::make_shared<ConfirmOptions>();
+  auto* options = add_action<ConfirmOptions>(
+      *command, context, confirm, [](const json& answer) { print_states(answer["lines"]); });
   command->add_option("policy", options->policies, "policy ids");
   command->add_option("--codes", options->codes_file,
                       "file of one-time codes, lines of person number and code; - = stdin");
-  command->callback([options, &context] {
-    show(context, confirm(context, *options),
-         [](const json& answer) { print_states(answer["lines"]); });
-  });
 }
 
 void add_register(CLI::App& app, Context& context) {
@@ -239,10 +236,9 @@ void add_register(CLI::App& app, Context& context) {
   command->footer(
       "Claims of such a product are filed and opened, never decided.\n\nExample:\n"
       "  baolian product register --from 2026-01-01 --to 2026-12-31");
-  auto from = std::make_shared<std::string>("2026-01-01");
-  auto to = std::make_shared<std::string>("2026-12-31");
-  command->add_option("--from", *from, "first civil day on which cover may start");
-  command->add_option("--to", *to, "last one");
+  const auto from =
+      add_optional(*command, "--from", "first civil day on which cover may start", "2026-01-01");
+  const auto to = add_optional(*command, "--to", "last one", "2026-12-31");
   command->callback([from, to, &context] {
     const json body = {{"cover_basis", "discharge"},
                        {"per_claim_authorization", false},
@@ -250,10 +246,8 @@ void add_register(CLI::App& app, Context& context) {
                        {"premium_sources", {"cash"}},
                        {"from", *from},
                        {"to", *to}};
-    show(context, context.post("/v1/products", body), [](const json& answer) {
-      fmt::print("product {}, certified at height {}\n", text_at(answer, "product"),
-                 number_at(answer, "height"));
-    });
+    show(context, context.post("/v1/products", body),
+         "product {product}, certified at height {height:d}\n");
   });
 }
 
@@ -278,11 +272,9 @@ void add_policy_commands(CLI::App& app, Context& context) {
       "    --from 2027-01-01 --to 2027-12-31\n"
       "  baolian policy enrol --product 9a… --person-file persons.csv --codes codes.csv \\\n"
       "    --from 2027-01-01 --to 2027-12-31");
-  auto options = std::make_shared<EnrolOptions>();
+  auto* options = add_action<EnrolOptions>(*command, context, enrol, print_enrolled);
   options->add_to(*command);
   command->add_flag("!--no-attest", options->attest, "do not ask an attestor");
-  command->callback(
-      [options, &context] { show(context, enrol(context, *options), print_enrolled); });
 }
 
 }  // namespace baolian::cli

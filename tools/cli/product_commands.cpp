@@ -75,8 +75,7 @@ void add_check(CLI::App& group, Context& context) {
       "Needs no node. Shows whether the product is order-free, the hash of its content as on the\n"
       "chain, and the source of each value.\n\nExample:\n"
       "  baolian product check examples/products/tyynb-2023.json");
-  auto file = std::make_shared<std::string>();
-  command->add_option("file", *file, "product (JSON)")->required();
+  const auto file = add_required(*command, "file", "product (JSON)");
   command->callback([file, &context] { show(context, check(*file), print_checked); });
 }
 
@@ -192,8 +191,7 @@ Result<std::vector<contracts::BillSupplement>> read_supplements(const Product& p
   std::vector<contracts::BillSupplement> out;
   for (const auto& path : options.supplements) {
     TRY(const std::string text, read_text(path, input::kSupplementBytesMax));
-    TRY(auto one, input::read_supplement_json(text, product.minor_digits));
-    out.push_back(std::move(one));
+    TRY(out.emplace_back(), input::read_supplement_json(text, product.minor_digits));
   }
   return out;
 }
@@ -247,17 +245,17 @@ Result<json> explain(const ExplainOptions& options) {
 
 void print_explained(const json& answer) {
   for (const auto& decision : answer["decisions"]) {
-    fmt::print("{}  {}\n", text_at(decision, "encounter"), text_at(decision, "outcome"));
+    print_filled(decision, "{encounter}  {outcome}\n");
     // Names of items come from the bill: no control character of theirs reaches the terminal.
     print_printable(decision["explanation"].get_ref<const std::string&>());
     fmt::print("\n");
   }
   for (const auto& stay : answer["skipped"]) {
-    fmt::print("{}  not read: {}\n", text_at(stay, "encounter"), text_at(stay, "message"));
+    print_filled(stay, "{encounter}  not read: {message}\n");
   }
 }
 
-void add_explain(CLI::App& group, Context& context) {
+void add_product_explain(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("explain", "Decide a FHIR bundle's bills under a product");
   command->footer(
       "Needs no node and changes nothing: what the engine would decide, and why. The policy "
@@ -268,7 +266,7 @@ void add_explain(CLI::App& group, Context& context) {
       "    --bill examples/discharges/published_case.json --language zh\n"
       "  baolian --json product explain tyynb.json --bill stay.json --expense 1=9150.00 \\\n"
       "    --paid 1=630.00");
-  auto options = std::make_shared<ExplainOptions>();
+  auto* options = add_action<ExplainOptions>(*command, context, explain, print_explained);
   command->add_option("file", options->file, "product (JSON)")->required();
   command->add_option("--bill", options->bill, "FHIR R4 bundle (JSON)")->required();
   command->add_option("--map", options->map, "code map (JSON); without it codes are as written");
@@ -283,14 +281,13 @@ void add_explain(CLI::App& group, Context& context) {
                       "be repeated");
   command->add_option("--language", options->language, "of the explanation: zh or en")
       ->check(CLI::IsMember({"zh", "en"}));
-  command->callback([options, &context] { show(context, explain(*options), print_explained); });
 }
 
 }  // namespace
 
 void add_product_commands(CLI::App& product_group, Context& context) {
   add_check(product_group, context);
-  add_explain(product_group, context);
+  add_product_explain(product_group, context);
 }
 
 }  // namespace baolian::cli

@@ -84,8 +84,7 @@ Result<void> change_nodes(const ProposalOptions& options, const GovernanceView& 
     }
   }
   for (const std::string& text : options.remove_node) {
-    TRY(const PublicKey key, view.find_node(text));
-    changes.nodes_removed.push_back(key);
+    TRY(changes.nodes_removed.emplace_back(), view.find_node(text));
   }
   std::sort(changes.nodes_removed.begin(), changes.nodes_removed.end());
   return ok();
@@ -101,10 +100,9 @@ Result<void> change_names(const ProposalOptions& options, const GovernanceView& 
     contracts::InstitutionChange change;
     TRY(change.id, view.find_institution(text.substr(0, split)));
     change.name = text.substr(split + 1);
-    for (const json& row : view.answer.at("institutions")) {
-      if (exact_text_at(row, "institution") != change.id.hex()) continue;
-      change.region = exact_text_at(row, "region");
-      for (const json& kind : row.at("kinds")) {
+    if (const json* const row = view.institution(change.id)) {
+      change.region = exact_text_at(*row, "region");
+      for (const json& kind : row->at("kinds")) {
         const auto known = enum_from_name<ledger::InstitutionKind>(kind.get<std::string>());
         if (known) change.kinds.push_back(*known);
       }

@@ -78,14 +78,10 @@ void add_publish_command(CLI::App& product_group, Context& context) {
       "The hash of the content is written to the chain. The content is public, and other nodes\n"
       "fetch it.\n\nExamples:\n  baolian product publish examples/products/full-indemnity.json\n"
       "  baolian product publish next.json --product 9a… --version-number 2");
-  auto options = std::make_shared<PublishOptions>();
+  auto* options = add_action<PublishOptions>(
+      *command, context, publish_product,
+      "product {product} version {version:d}, certified at height {height:d}\n");
   add_options(*command, *options, "--product");
-  command->callback([options, &context] {
-    show(context, publish_product(context, *options), [](const json& answer) {
-      fmt::print("product {} version {}, certified at height {}\n", text_at(answer, "product"),
-                 number_at(answer, "version"), number_at(answer, "height"));
-    });
-  });
 }
 
 void add_catalog_commands(CLI::App& app, Context& context) {
@@ -94,14 +90,10 @@ void add_catalog_commands(CLI::App& app, Context& context) {
   command->footer(
       "For a bureau, regulator or operator.\n\nExample:\n"
       "  baolian catalog publish examples/catalog/icd10-clinical-to-insurance.json");
-  auto options = std::make_shared<PublishOptions>();
+  auto* options = add_action<PublishOptions>(
+      *command, context, publish_map,
+      "catalogue {catalog} version {version:d}, certified at height {height:d}\n");
   add_options(*command, *options, "--catalog");
-  command->callback([options, &context] {
-    show(context, publish_map(context, *options), [](const json& answer) {
-      fmt::print("catalogue {} version {}, certified at height {}\n", text_at(answer, "catalog"),
-                 number_at(answer, "version"), number_at(answer, "height"));
-    });
-  });
 }
 
 void add_policy_show_command(CLI::App& policy_group, Context& context) {
@@ -109,8 +101,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
   command->footer(
       "Amounts are opened by the insurer's node; the access is recorded in your name.\n\n"
       "Example:\n  baolian policy show 5c…");
-  auto id = std::make_shared<std::string>();
-  command->add_option("policy", *id, "policy id")->required();
+  const auto id = add_required(*command, "policy", "policy id");
   command->callback([id, &context] {
     const auto answer = context.get("/v1/policies/" + *id);
     if (answer && answer->value("outcome", "") == "denied") context.exit = Exit::refused;

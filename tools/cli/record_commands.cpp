@@ -23,7 +23,8 @@ struct PutOptions {
   int level = 3;
 };
 
-Result<json> put(ApiClient& client, const PutOptions& options) {
+Result<json> put(Context& context, const PutOptions& options) {
+  TRY(ApiClient client, context.connect());
   TRY(const std::string content, read_text_file(options.file, kRecordFileMax));
   return client.request_json("POST", "/v1/records",
                              {{"person", {{"value", options.person}}},
@@ -35,23 +36,17 @@ Result<json> put(ApiClient& client, const PutOptions& options) {
 void add_put(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("put", "Seal a document and register it");
   command->footer("Example:\n  baolian record put summary.pdf --person 9999… --class document");
-  auto options = std::make_shared<PutOptions>();
+  auto* options = add_action<PutOptions>(
+      *command, context, put,
+      "record {record} version {version:d}, certified at height {height:d}\n");
   command->add_option("file", options->file, "document")->required()->check(CLI::ExistingFile);
   command->add_option("--person", options->person, "number of the person")->required();
   command->add_option("--class", options->record_class,
                       "administrative, bill, clinical_summary, document, image");
   command->add_option("--level", options->level, "confidentiality, 1 to 5");
-  command->callback([options, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    show(context, put(*client, *options), [](const json& answer) {
-      fmt::print("record {} version {}, certified at height {}\n", text_at(answer, "record"),
-                 number_at(answer, "version"), number_at(answer, "height"));
-    });
-  });
 }
 
-std::shared_ptr<ReadOptions> add_read_options(CLI::App& command) {
+std::shared_ptr<ReadOptions> add_reading(CLI::App& command, Context& context) {
   auto options = std::make_shared<ReadOptions>();
   options->purpose = "TREAT";
   command.add_option("record", options->record, "record id, or a claim id for the claim's bill")
@@ -62,15 +57,11 @@ std::shared_ptr<ReadOptions> add_read_options(CLI::App& command) {
   command.add_option("--output", options->output, "write the content to this file, unchanged");
   command.add_option("--language", options->language, "of a bill's labels: en or zh")
       ->check(CLI::IsMember({"en", "zh"}));
-  return options;
-}
-
-void on_read(CLI::App& command, const std::shared_ptr<ReadOptions>& options, Context& context) {
-  command.callback([options, &context] {
-    auto client = context.connect();
-    if (!client) return context.failed(client.error());
-    read_record(context, *client, *options);
+  on_run(command, context, [options, &context]() -> Result<void> {
+    TRY(ApiClient client, context.connect());
+    return read_record(context, client, *options);
   });
+  return options;
 }
 
 void add_read(CLI::App& group, Context& context) {
@@ -81,13 +72,12 @@ void add_read(CLI::App& group, Context& context) {
       "or a file gets the stored bytes.\n\nExamples:\n"
       "  baolian record read 77aa… --purpose TREAT --registration ZY-2026-0117\n"
       "  baolian record read 77aa… --request --purpose TREAT --output summary.pdf");
-  const auto options = add_read_options(*command);
+  const auto options = add_reading(*command, context);
   auto* request = command->add_flag("--request", options->request, "ask the custodian's vault");
   command
       ->add_option("--registration", options->registration,
                    "number of the patient's stay or registration here, for which you read")
       ->excludes(request);
-  on_read(*command, options, context);
 }
 
 void add_request(CLI::App& group, Context& context) {
@@ -98,9 +88,7 @@ void add_request(CLI::App& group, Context& context) {
       "if the person does not allow programs to read it.\n\nExamples:\n"
       "  baolian record request 77aa… --purpose TREAT --output summary.pdf\n"
       "  baolian record request 41d0… --purpose HPAYMT");
-  const auto options = add_read_options(*command);
-  options->request = true;
-  on_read(*command, options, context);
+  add_reading(*command, context)->request = true;
 }
 
 }  // namespace
@@ -116,8 +104,7 @@ void add_record_commands(CLI::App& app, Context& context) {
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only so many, in the order of their ids")
       ->check(CLI::Range(1, 1000));
-  auto after = std::make_shared<std::string>();
-  list->add_option("--after", *after, "begin after this record id");
+  const auto after = add_optional(*list, "--after", "begin after this record id");
   list->callback([limit, after, &context] {
     std::string target = "/v1/records";
     if (*limit > 0) target += fmt::format("?limit={}", *limit);
@@ -132,7 +119,7 @@ void add_record_commands(CLI::App& app, Context& context) {
       }
       fmt::print("{}", table.text());
       if (answer.value("next", json()).is_string()) {
-        fmt::print("for the next page, add --after {}\n", text_at(answer, "next"));
+        print_filled(answer, "for the next page, add --after {next}\n");
       }
     });
   });

@@ -61,15 +61,8 @@ std::string content_text(const Context& context, BytesView content, const std::s
 
 void print_papers(const json& answer) {
   for (const auto& paper : answer.value("papers", json::array())) {
-    fmt::print("paper brought to the claim: record {}\n", text_at(paper, "record"));
+    print_filled(paper, "paper brought to the claim: record {record}\n");
   }
-}
-
-Result<void> write_output(json& answer, const std::string& file, BytesView content) {
-  TRY(write_text_file(file, as_text(content), Readers::owner));
-  answer["written_to"] = file;
-  answer.erase("content_base64");
-  return ok();
 }
 
 void print_content(const Context& context, const json& answer, BytesView content,
@@ -102,35 +95,36 @@ Result<json> ask(const Context& context, ApiClient& client, const std::string& t
 
 }  // namespace
 
-void read_record(Context& context, ApiClient& client, const ReadOptions& options) {
+Result<void> read_record(Context& context, ApiClient& client, const ReadOptions& options) {
   const std::string target =
       "/v1/records/" + options.record + (options.request ? "/request" : "/read");
   json body = {{"purpose", options.purpose}};
   if (!options.registration.empty()) body["registration"] = options.registration;
-  auto answer = ask(context, client, target, body);
-  if (!answer) return context.failed(answer.error());
-  if (answer->value("outcome", "") == "denied") context.exit = Exit::refused;
-  if (!answer->contains("content_base64")) {
-    return show(context, answer, [](const json& shown) {
+  TRY(json answer, ask(context, client, target, body));
+  if (answer.value("outcome", "") == "denied") context.exit = Exit::refused;
+  if (!answer.contains("content_base64")) {
+    show(context, answer, [](const json& shown) {
       fmt::print("{}", heading(shown));
-      if (shown.contains("advice")) fmt::print("{}\n", text_at(shown, "advice"));
+      if (shown.contains("advice")) print_filled(shown, "{advice}\n");
     });
+    return ok();
   }
-  const auto content = crypto::base64_decode(exact_text_at(*answer, "content_base64"));
-  if (!content) return context.failed(content.error());
+  TRY(const Bytes content, crypto::base64_decode(exact_text_at(answer, "content_base64")));
   if (!options.output.empty()) {
-    if (auto written = write_output(*answer, options.output, *content); !written) {
-      return context.failed(written.error());
-    }
-    return show(context, answer, [](const json& shown) {
+    TRY(write_text_file(options.output, as_text(content), Readers::owner));
+    answer["written_to"] = options.output;
+    answer.erase("content_base64");
+    show(context, answer, [](const json& shown) {
       fmt::print("{}written to {}\n", heading(shown), text_at(shown, "written_to"));
     });
+    return ok();
   }
-  if (const auto bill = context.json ? read_bill(*content) : std::nullopt) {
-    (*answer)["bill"] = bill_json(*bill, bill_money(context));
+  if (const auto bill = context.json ? read_bill(content) : std::nullopt) {
+    answer["bill"] = bill_json(*bill, bill_money(context));
   }
-  show(context, answer,
-       [&](const json& shown) { print_content(context, shown, *content, options); });
+  show(context, std::move(answer),
+       [&](const json& shown) { print_content(context, shown, content, options); });
+  return ok();
 }
 
 }  // namespace baolian::cli

@@ -20,6 +20,6 @@ struct ReadOptions {
 
 /// Reads and prints. The content goes as it is stored to --output, to a pipe and to a file; people
 /// at a terminal get text. A denial sets the exit code `refused`.
-void read_record(Context& context, ApiClient& client, const ReadOptions& options);
+Result<void> read_record(Context& context, ApiClient& client, const ReadOptions& options);
 
 }  // namespace baolian::cli

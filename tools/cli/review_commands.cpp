@@ -184,8 +184,7 @@ void print_preview(const Context& context, const ReviewOptions& options, const j
              number_at(answer, "persons_needed") > 1 ? "Two adjusters" : "One adjuster");
   print_liabilities_left(answer);
   if (answer.contains("policy_note")) {
-    fmt::print("note: staff decides the claims of this policy: {}\n",
-               text_at(answer, "policy_note"));
+    print_filled(answer, "note: staff decides the claims of this policy: {policy_note}\n");
   }
 }
 
@@ -195,7 +194,7 @@ void print_review(const Context& context, const ReviewOptions& options, const js
              exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
   print_liabilities_left(answer);
   if (answer.contains("waits_for")) {
-    fmt::print("signed; it is posted by itself. Waits for: {}\n", text_at(answer, "waits_for"));
+    print_filled(answer, "signed; it is posted by itself. Waits for: {waits_for}\n");
   }
 }
 
@@ -256,16 +255,12 @@ void add_ask_paper(CLI::App& group, Context& context) {
       "you when the paper is there ('claim supplement'), or when its time is over.\n\n"
       "Example:\n"
       "  baolian claim ask-paper 41d0… --reason 请提供出院小结");
-  auto options = std::make_shared<ReviewOptions>();
+  auto* options = add_action<ReviewOptions>(
+      *command, context, review,
+      "asked; the claim waits for the paper, certified at height {height:d}\n");
   options->verdict = kAskPaper;
   command->add_option("claim", options->claim, "claim id")->required();
   command->add_option("--reason", options->reason, "which paper, and what for")->required();
-  command->callback([options, &context] {
-    show(context, review(context, *options), [&](const json& answer) {
-      fmt::print("asked; the claim waits for the paper, certified at height {}\n",
-                 number_at(answer, "height"));
-    });
-  });
 }
 
 void add_to_person(CLI::App& group, Context& context) {
@@ -276,14 +271,10 @@ void add_to_person(CLI::App& group, Context& context) {
       "bill, which is recorded.\n\n"
       "Example:\n"
       "  baolian claim to-person 41d0…");
-  auto id = std::make_shared<std::string>();
-  command->add_option("claim", *id, "claim id")->required();
+  const auto id = add_required(*command, "claim", "claim id");
   command->callback([id, &context] {
     show(context, context.post("/v1/claims/" + *id + "/to-person", json::object()),
-         [](const json& answer) {
-           fmt::print("in review, certified at height {}; decide with: baolian claim review {}\n",
-                      number_at(answer, "height"), text_at(answer, "claim"));
-         });
+         "in review, certified at height {height:d}; decide with: baolian claim review {claim}\n");
   });
 }
 
@@ -322,18 +313,15 @@ void add_cases(CLI::App& group, Context& context) {
       "What was paid stays paid; a review that the person requests can add to it.\n"
       "The letters of the claim are held back until you give --same-person.\n\n"
       "Example:\n  baolian claim close-case 41d0… --same-person --reason 与医院核对，金额无变化");
-  auto is_same = std::make_shared<bool>(false);
-  auto id = std::make_shared<std::string>();
-  auto reason = std::make_shared<std::string>();
-  close->add_option("claim", *id, "claim id")->required();
-  close->add_option("--reason", *reason, "what came of it")->required();
-  close->add_flag("--same-person", *is_same,
-                  "the hospital confirms that the stay is this person's");
+  const auto id = add_required(*close, "claim", "claim id");
+  const auto reason = add_required(*close, "--reason", "what came of it");
+  const auto is_same =
+      add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
   close->callback([id, reason, is_same, &context] {
     json body = {{"reason", *reason}};
     if (*is_same) body["same_person"] = true;  // older nodes refuse the field
     show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
-      fmt::print("case of {} closed\n", text_at(answer, "claim"));
+      print_filled(answer, "case of {claim} closed\n");
       if (!answer.value("same_person", true)) {
         fmt::print(
             "its letters stay held back; repeat this with --same-person if the stay is this "

@@ -33,12 +33,6 @@ Result<node::TransactionOutcome> send_once(ApiClient& client, const std::string&
   return outcomes.outcomes.front();
 }
 
-}  // namespace
-
-RequestId new_request_id() { return crypto::random_id<RequestId>(); }
-
-namespace {
-
 /// Sends an operation that is valid for `life_ms`. Returns nullopt if the chain permits less.
 Result<std::optional<nlohmann::json>> send_signed(const Context& context,
                                                   const ledger::Operation& operation,
@@ -81,6 +75,8 @@ Result<std::optional<nlohmann::json>> send_signed(const Context& context,
 }
 
 }  // namespace
+
+RequestId new_request_id() { return crypto::random_id<RequestId>(); }
 
 Result<nlohmann::json> send_signed(const Context& context, const ledger::Operation& operation) {
   TRY(auto done, send_signed(context, operation, kLifeMs));

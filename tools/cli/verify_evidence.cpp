@@ -419,8 +419,7 @@ void add_verify_command(CLI::App& app, Context& context) {
   command->add_option("--language", options->language, "en or zh; default: that of the locale")
       ->check(CLI::IsMember({"en", "zh"}));
   command->add_option("--output", options->output, "also write a page to print (HTML), all rows");
-  command->callback(
-      reporting_errors(context, [options, &context] { return verify(*options, context); }));
+  on_run(*command, context, [options, &context] { return verify(*options, context); });
 }
 
 }  // namespace baolian::cli

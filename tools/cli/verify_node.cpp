@@ -9,13 +9,11 @@
 
 #include "cli/audit_report.h"
 #include "cli/commands.h"
-#include "cli/output.h"
 #include "crypto/keystore.h"
 #include "input/table.h"
 #include "ledger/genesis.h"
 #include "node/base/config.h"
 #include "node/base/node_keys.h"
-#include "progress_bar.h"
 
 namespace baolian::cli {
 namespace {
@@ -31,20 +29,14 @@ struct VerifyNodeArguments {
   bool skip_signatures = false;
 };
 
-std::optional<std::string> passphrase_file_of(const VerifyNodeArguments& arguments,
-                                              const node::Config& config) {
-  if (!arguments.passphrase_file.empty()) return arguments.passphrase_file;
-  if (!config.passphrase_file.empty()) return config.passphrase_file;
-  return std::nullopt;
-}
-
 /// The node's key-encryption key, where a passphrase is at hand. A keystore that does not open is a
 /// finding and not the end.
 Result<std::optional<crypto::Secret>> load_key(const VerifyNodeArguments& arguments,
                                                const node::Config& config, AuditReport& report) {
-  const auto file = passphrase_file_of(arguments, config);
-  if (!file) return std::optional<crypto::Secret>();
-  TRY(const crypto::Secret passphrase, read_passphrase_file(*file));
+  const std::string& file =
+      arguments.passphrase_file.empty() ? config.passphrase_file : arguments.passphrase_file;
+  if (file.empty()) return std::optional<crypto::Secret>();
+  TRY(const crypto::Secret passphrase, read_passphrase_file(file));
   report.begin("keystore", 1);
   const auto keystore = crypto::Keystore::load(config.keystore_file, passphrase);
   if (!keystore) {
@@ -178,16 +170,8 @@ void print_people(const Verified& verified) {
 }
 
 void run_verify_node(Context& context, const VerifyNodeArguments& arguments) {
-  const bool has_bar = !context.json && tools::ProgressBar::is_wanted();
-  tools::ProgressBar bar;
-  AuditReport::Progress progress;
-  if (has_bar) {
-    progress = [&bar](std::string_view check, std::uint64_t done, std::uint64_t total) {
-      bar.show(check, done, total);
-    };
-  }
-  const auto verified = verify(arguments, std::move(progress));
-  if (has_bar) bar.clear();
+  const auto verified = verify(arguments, progress_bar(context));
+  clear_bar(context);
   if (!verified) return context.failed(verified.error());
   if (verified->report.damage_count() > 0) {
     context.exit = Exit::invalid;

@@ -1,5 +1,3 @@
-#include <fmt/format.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
@@ -49,8 +47,7 @@ bool has_vote(const json& governance, const InstitutionId& institution) {
 }
 
 Result<json> sign_or_send(const Context& context, const std::string& file) {
-  TRY(ApiClient client, context.connect());
-  TRY(const json governance, client.request_json("GET", "/v1/governance"));
+  TRY(const json governance, context.get("/v1/governance"));
   if (number_at(governance, "protocol_version") >= 2) {
     return fail(Errc::already_exists, "the network has protocol version 2 already");
   }
@@ -91,10 +88,9 @@ Result<json> sign_or_send(const Context& context, const std::string& file) {
 }  // namespace
 
 void add_version_switch(CLI::App& governance_group, Context& context) {
-  auto file = std::make_shared<std::string>();
   auto* command = governance_group.add_subcommand(
       "upgrade", "Sign the step from protocol version 1 to 2, as security administrator");
-  command->add_option("file", *file, "collects the signatures; pass it on")->required();
+  const auto file = add_required(*command, "file", "collects the signatures; pass it on");
   command->footer(
       "Every institution signs the same file. The last signature that is needed sends it. First\n"
       "update the programs of all nodes: an older program cannot follow, and an updated node "
@@ -104,11 +100,11 @@ void add_version_switch(CLI::App& governance_group, Context& context) {
   command->callback([&context, file] {
     show(context, sign_or_send(context, *file), [](const json& answer) {
       if (answer.contains("height")) {
-        fmt::print("sent: version 2 begins shortly after block {}\n", number_at(answer, "height"));
+        print_filled(answer, "sent: version 2 begins shortly after block {height:d}\n");
       } else {
-        fmt::print("{} of {} signatures; pass {} on to the next institution\n",
-                   number_at(answer, "signatures"), number_at(answer, "needed"),
-                   text_at(answer, "file"));
+        print_filled(
+            answer,
+            "{signatures:d} of {needed:d} signatures; pass {file} on to the next institution\n");
       }
     });
   });
