@@ -203,6 +203,7 @@ void add_trace_options(CLI::App& app, RunOptions& run, Words& words) {
 void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
   auto* flag = app.add_flag("--claims", words.plays_claims,
                             "claims between parties of which some misbehave, on five nodes");
+  flag->excludes("--bug")->excludes("--stop-at-first");
   app.add_option("--strategy", words.strategy, "with --claims: how they misbehave; default: drawn")
       ->needs(flag)
       ->check([](const std::string& name) {

@@ -280,7 +280,7 @@ std::string describe(const Swarm& swarm) {
   add("ops<=", swarm.work.operations_max, "");
   if (swarm.work.goes_on) out += " goes-on";
   for (std::size_t i = 0; i < swarm.nodes.size(); ++i) {
-    if (swarm.nodes[i].message_ms > 0) add("slow=n", i, "");
+    if (swarm.nodes[i].message_ms > 0) out += " slow=n" + std::to_string(i);
   }
   for (const ByzantineRole& role : swarm.byzantine) {
     out += " byzantine=n" + std::to_string(role.endpoint) + ":" + std::string(enum_name(role.kind));

@@ -10,6 +10,8 @@
 #include <cstdio>
 #include <vector>
 
+#include "core/assert.h"
+
 namespace baolian::sim_program {
 namespace {
 
@@ -85,7 +87,7 @@ TwinsTotals play_in_children(const sim::TwinsConfig& config, const RunOptions& o
   std::vector<Child> children;
   for (std::uint64_t job = 0; job < options.jobs; ++job) {
     int ends[2] = {-1, -1};
-    if (::pipe(ends) != 0) break;
+    ASSERT(::pipe(ends) == 0);
     const pid_t process = ::fork();
     if (process == 0) {
       const TwinsTotals totals =
