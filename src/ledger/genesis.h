@@ -76,6 +76,7 @@ struct Member {
       FIELD(responsible, "systems: the person who answers for it"),
   };
 };
+bool has_role(const Member& member, Role role);
 
 struct Node {
   PublicKey consensus_key;

@@ -17,6 +17,7 @@
 #include "node/audit/person_accesses.h"
 #include "node/claims/claim_index.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/records/record_access.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {

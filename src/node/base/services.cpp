@@ -24,10 +24,6 @@ bool is_regulator(const ledger::Institution& institution) {
 
 namespace {
 
-bool has_role(const ledger::Member& member, ledger::Role role) {
-  return std::find(member.roles.begin(), member.roles.end(), role) != member.roles.end();
-}
-
 /// The member whose key a regulator's node uses to open escrows; nullptr if there is none.
 const ledger::Member* escrow_agent_of(const ledger::Institution& institution) {
   if (!is_regulator(institution)) return nullptr;

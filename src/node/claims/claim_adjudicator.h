@@ -69,7 +69,6 @@ class ClaimAdjudicator {
   ClaimAdjudicator(const Services& services, const Stores& stores, std::size_t threads);
   ~ClaimAdjudicator();
   void stop();
-  const Services& services() const { return services_; }
 
   // Attempts of the steps `decide` and `post_signed`. Each ends with ClaimWork::end().
   /// Queues a claim for a decision.

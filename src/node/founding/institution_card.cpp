@@ -147,10 +147,6 @@ bool has_kind(const ledger::Institution& institution, InstitutionKind kind) {
   return std::ranges::find(institution.kinds, kind) != institution.kinds.end();
 }
 
-bool has_role(const ledger::Member& member, Role role) {
-  return std::ranges::find(member.roles, role) != member.roles.end();
-}
-
 bool is_short_name(std::string_view text) {
   return !text.empty() && text.size() <= 32 &&
          text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;

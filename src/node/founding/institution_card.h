@@ -86,6 +86,5 @@ Result<void> check_node_address(std::string_view address);
 /// Whether the text is 1 to 32 of a-z, 0-9 and -.
 bool is_short_name(std::string_view text);
 bool has_kind(const ledger::Institution& institution, ledger::InstitutionKind kind);
-bool has_role(const ledger::Member& member, ledger::Role role);
 
 }  // namespace baolian::node

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
-#include "node/founding/institution_card.h"
 
 namespace baolian::node {
 

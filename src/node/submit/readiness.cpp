@@ -11,7 +11,7 @@ constexpr std::uint64_t kWithoutAnswerMs = 60'000;
 /// chain for this long without a connection, the link is broken.
 constexpr std::uint64_t kBrokenLinkMs = 5 * 60'000;
 /// A node under load is less behind than this; one that is catching up is further behind.
-constexpr std::uint64_t kHeightsBehindMax = 64;
+constexpr std::uint64_t kReadyBehindMax = 64;
 
 /// Whether the span has passed. Also true if the clock was set back after `since`.
 bool has_passed(TimeMs since, std::uint64_t span_ms, TimeMs now) {
@@ -94,7 +94,7 @@ void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs n
   const auto found = peers_.find(from);
   if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
   found->second.has_answered = true;
-  if (answer->height.value + kHeightsBehindMax >= here.value) found->second.ready_at = now;
+  if (answer->height.value + kReadyBehindMax >= here.value) found->second.ready_at = now;
 }
 
 }  // namespace baolian::node
