@@ -32,7 +32,7 @@ add_library(baolian_fuzz_parts STATIC
   ${source}/consensus/records.cpp ${source}/ledger/files/archive_frame.cpp
   ${source}/net/frame_queue.cpp ${source}/net/hello.cpp ${source}/net/http_target.cpp
   ${source}/replica/log/wal_format.cpp)
-target_link_libraries(baolian_fuzz_parts PUBLIC baolian::core baolian::crypto PRIVATE baolian_options)
+target_link_libraries(baolian_fuzz_parts PUBLIC baolian::core baolian::crypto PRIVATE fmt::fmt baolian_options)
 baolian_unity(baolian_fuzz_parts)
 
 baolian_fuzz(consensus_messages SOURCES consensus_messages_fuzz.cpp LINK baolian_fuzz_parts)
