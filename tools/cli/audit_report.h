@@ -9,7 +9,8 @@
 
 namespace baolian::cli {
 
-/// Draws a progress bar; empty where nobody would see one.
+/// Returns a callback that draws a progress bar. The callback is empty with --json or without a
+/// terminal.
 ledger::AuditReport::Progress progress_bar(const Context& context);
 void clear_bar(const Context& context);
 

@@ -290,7 +290,10 @@ void add_warnings(const json& status, std::vector<Finding>& out) {
 
 /// The node's own verdict, so that the doctor never passes a node that /readyz refuses.
 Finding examine_readiness(const json& status) {
-  const bool is_ready = status.value("ready", true);
+  if (!status.contains("ready")) {
+    return {"claims", "the node's program is older and does not say whether it is ready", ""};
+  }
+  const bool is_ready = status.value("ready", false);
   return {"claims", is_ready ? "a claim can be filed here now" : text_at(status, "message"),
           is_ready ? "" : text_at(status, "what_to_do")};
 }
