@@ -115,6 +115,14 @@ void EventDispatcher::on_message(const InstitutionId& from, Bytes message) {
   wake_.notify_one();
 }
 
+void EventDispatcher::wake() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_woken_ = true;
+  }
+  wake_.notify_one();
+}
+
 void EventDispatcher::run(Height known_certified) {
   {
     std::unique_lock lock(mutex_);
@@ -130,9 +138,10 @@ void EventDispatcher::run(Height known_certified) {
   std::unique_lock lock(mutex_);
   while (!stopping_) {
     wake_.wait_for(lock, kResendEvery, [&] {
-      return stopping_ || has_more || certified_ > claims_.done || !messages_.empty();
+      return stopping_ || has_more || is_woken_ || certified_ > claims_.done || !messages_.empty();
     });
     if (stopping_) break;
+    is_woken_ = false;
     const Height target = certified_;
     lock.unlock();
     has_more = take_turn(target);

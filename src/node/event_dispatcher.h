@@ -72,6 +72,8 @@ class EventDispatcher {
   void on_certified(Height height);
   /// A message of class `sync` from another institution's node. Mesh thread; does not block.
   void on_message(const InstitutionId& from, Bytes message);
+  /// A part has work that came with no block and no message. Any thread.
+  void wake();
 
  private:
   using Steady = std::chrono::steady_clock;
@@ -112,6 +114,7 @@ class EventDispatcher {
   std::condition_variable wake_;
   Height certified_;
   FairQueue<InstitutionId, Bytes> messages_;
+  bool is_woken_ = false;
   bool stopping_ = false;
   // Only for the thread. Events about access to records come first: others wait for them. All other
   // events wait in `events_`, by the hospital whose claim they are about.

@@ -107,7 +107,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<DeliveryReceiver> receiver;
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
-  ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }};
+  const std::function<void()> wake = [this] { dispatcher->wake(); };
+  ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }, wake};
   ClaimIndex index{services};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
@@ -153,7 +154,8 @@ Result<void> InstitutionParts::State::open_claims() {
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
   };
-  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock, {.is_owed = is_owed}));
+  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock,
+                                    {.is_owed = is_owed, .on_answer = wake}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services, ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work},
       kAdjudicationThreads);
@@ -224,6 +226,7 @@ void InstitutionParts::stop() {
   state_->letters->stop();
   state_->claims->stop();
   state_->dispatcher->stop();
+  state_->payment_service->stop();
 }
 
 void InstitutionParts::on_certified(Height height) { state_->dispatcher->on_certified(height); }

@@ -14,7 +14,9 @@ struct Worker {
   TimeMs now{1'000'000};
   std::optional<TimeMs> hospital_since = TimeMs{1};
   InstitutionId hospital = numbered<InstitutionId>(1);
-  ClaimWork work{[this] { return now; }, [this](const InstitutionId&) { return hospital_since; }};
+  std::size_t wakes = 0;
+  ClaimWork work{[this] { return now; }, [this](const InstitutionId&) { return hospital_since; },
+                 [this] { ++wakes; }};
   ClaimId claim = numbered<ClaimId>(1);
   std::vector<Step> steps = {{.kind = StepKind::decide, .when_back = hospital}};
 
@@ -42,6 +44,15 @@ TEST_CASE("a step has one attempt at a time, and pauses that double", "[node][st
   }
   CHECK(worker.work.note_of(worker.claim)->attempts == 3);
   CHECK(worker.work.note_of(worker.claim)->reason == "busy: not now");
+}
+
+TEST_CASE("the end of an attempt wakes the thread that begins the next step", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  CHECK(worker.wakes == 0);
+  worker.work.end({worker.claim, StepKind::decide}, ok());
+  CHECK(worker.wakes == 1);
+  CHECK(worker.work.take_due() == worker.claim);
 }
 
 TEST_CASE("a step that is owed again begins anew", "[node][steps]") {

@@ -81,7 +81,10 @@ struct Insurer {
 
   void restart() {
     outbox.reset();
-    outbox = PaymentOutbox::open(*store, *service, [this] { return now; }, {}).value();
+    const PaymentOutbox::Config config{.on_answer = [this] { ++wakes; }};
+    outbox = PaymentOutbox::open(
+                 *store, *service, [this] { return now; }, config)
+                 .value();
   }
   void work() {
     outbox->work(now, [this](const PaymentOrder& order) { announced.push_back(order); });
@@ -99,6 +102,7 @@ struct Insurer {
   PaymentService* service;
   TimeMs now = kStart;
   std::vector<PaymentOrder> announced;
+  std::size_t wakes = 0;
   std::unique_ptr<PaymentOutbox> outbox;
 };
 
@@ -125,6 +129,19 @@ TEST_CASE("payment: ordered, paid, announced, posted", "[payment]") {
   CHECK(insurer.outbox->newest({}, TimeMs{UINT64_MAX}, 10)->orders.size() == 1);
   insurer.work_at(7'200'000);
   CHECK(bank.instructions == 1);
+  CHECK(insurer.announced.size() == 1);
+}
+
+TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {
+  ScriptedBank bank;
+  bank.choose = [] { return Next::answer_late; };
+  Insurer insurer(bank);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  insurer.work();
+  CHECK(insurer.wakes == 0);
+  bank.answer_late();
+  CHECK(insurer.wakes == 1);
+  insurer.work();
   CHECK(insurer.announced.size() == 1);
 }
 

@@ -38,11 +38,17 @@ class ClaimWork {
  public:
   /// As Readiness::since().
   using ReadySince = std::function<std::optional<TimeMs>(const InstitutionId&)>;
-  ClaimWork(std::function<TimeMs()> clock, ReadySince ready_since)
-      : clock_(std::move(clock)), ready_since_(std::move(ready_since)) {}
+  /// `on_due` wakes the thread that calls take_due().
+  ClaimWork(std::function<TimeMs()> clock, ReadySince ready_since, std::function<void()> on_due)
+      : clock_(std::move(clock)),
+        ready_since_(std::move(ready_since)),
+        on_due_(std::move(on_due)) {}
 
   /// Something changed that no event shows.
-  void look_at(const ClaimId& claim) { looks_.add(claim, TimeMs{1}); }
+  void look_at(const ClaimId& claim) {
+    looks_.add(claim, TimeMs{1});
+    on_due_();
+  }
   /// The same, before all other looks: a bulk can make thousands of claims due.
   void look_first(const ClaimId& claim) { looks_.add(claim, TimeMs{0}); }
   /// For thousands of claims at once. Their steps would overload a node that was away for days, and
@@ -90,6 +96,7 @@ class ClaimWork {
 
   const std::function<TimeMs()> clock_;
   const ReadySince ready_since_;
+  const std::function<void()> on_due_;
   Schedule<ClaimId> looks_;
   mutable Mutex mutex_;
   std::map<ClaimId, std::map<Key, Attempts>> open_ GUARDED_BY(mutex_);

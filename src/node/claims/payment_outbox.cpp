@@ -164,11 +164,13 @@ void PaymentOutbox::send_due(TimeMs now) {
     }
   }
   for (const auto& instruction : due) {
-    service_.instruct(instruction,
-                      [inbox = inbox_, decision = instruction.decision](PaymentAnswer answer) {
-                        const std::lock_guard lock(inbox->mutex);
-                        inbox->answers.push_back({decision, std::move(answer)});
-                      });
+    service_.instruct(instruction, [inbox = inbox_, on_answer = config_.on_answer,
+                                    decision = instruction.decision](PaymentAnswer answer) {
+      std::unique_lock lock(inbox->mutex);
+      inbox->answers.push_back({decision, std::move(answer)});
+      lock.unlock();
+      on_answer();
+    });
   }
 }
 

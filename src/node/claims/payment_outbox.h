@@ -41,6 +41,8 @@ class PaymentOutbox {
     /// Whether the payment may be sent now: the node has caught up, the chain has no payment, and
     /// the decision was not voided. Null: always.
     std::function<bool(const PaymentOrder&)> is_owed = nullptr;
+    /// Called on the service's thread when an answer waits for work().
+    std::function<void()> on_answer = [] {};
   };
   using OnPaid = std::function<void(const PaymentOrder&)>;
   using Clock = std::function<TimeMs()>;

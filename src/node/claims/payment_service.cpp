@@ -63,7 +63,7 @@ Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
   return out;
 }
 
-EmbeddedPaymentService::~EmbeddedPaymentService() {
+void EmbeddedPaymentService::stop() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;

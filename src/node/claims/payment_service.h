@@ -70,7 +70,7 @@ struct PaymentFile {
 ///
 /// Bounds:   kWaitingMax instructions and delayed answers; more instructions are dropped.
 /// Threads:  instruct() on any thread; `done` on the service's own, without a lock held.
-/// Lifetime: like a crash, the destructor leaves open instructions unanswered.
+/// Lifetime: like a crash, stop() leaves open instructions unanswered.
 class EmbeddedPaymentService final : public PaymentService {
  public:
   static constexpr std::size_t kWaitingMax = 10'000;
@@ -79,11 +79,12 @@ class EmbeddedPaymentService final : public PaymentService {
   /// Errc::io_failed.
   static Result<std::unique_ptr<EmbeddedPaymentService>> open(std::string directory,
                                                               std::function<TimeMs()> clock);
-  ~EmbeddedPaymentService() override;
+  ~EmbeddedPaymentService() override { stop(); }
   EmbeddedPaymentService(const EmbeddedPaymentService&) = delete;
   EmbeddedPaymentService& operator=(const EmbeddedPaymentService&) = delete;
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
+  void stop();
 
  private:
   using Instant = std::chrono::steady_clock::time_point;
