@@ -7,7 +7,7 @@ import tempfile
 
 FIRST = 9600  # below the ports that the system and `network init` choose at random
 PORTS = 40  # of one network, with those of nodes that join it later
-RANGES = 30  # a test keeps the ranges of all its networks until it ends
+RANGES = 60  # a test keeps the ranges of all its networks until it ends
 held = []  # lock files; the system unlocks them when this process ends
 
 

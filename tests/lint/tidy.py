@@ -31,7 +31,7 @@ LAYERS = {
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
     "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "correspondence", "attestation", "records", "claims",
-             "discharges", "api", "governance", "audit", "maintenance", ""],
+             "discharges", "api", "governance", "audit", "desk", "persons", "administration", "interfaces", "console", "maintenance", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way; src/sim is one program
 

@@ -54,6 +54,18 @@ struct Config {
   /// Empty: letters are only handed over at counters.
   std::vector<std::string> letter_program;
   std::uint64_t letter_program_limit_ms = 60'000;  ///< per letter; then it is killed
+  /// Like `letter_program`, for each notice and each payment order. Empty: the node writes files.
+  std::vector<std::string> notice_program;
+  std::vector<std::string> payment_program;
+  std::uint64_t notice_program_limit_ms = 60'000;
+  std::uint64_t payment_program_limit_ms = 60'000;
+  /// Loopback address of the browser console, without TLS. Empty: none.
+  std::string console_listen;
+  /// The built pages. Empty: share/baolian/console beside the program's folder.
+  std::string console_directory;
+  /// Folder of a test network with whose profiles the console signs in by itself. Empty: none.
+  std::string console_demo;
+  std::uint32_t console_lock_minutes = 15;  ///< without use, until the console locks itself
   /// Set by `baoliand --join`, not by the file: fetch a snapshot even if few blocks are missing.
   bool wants_snapshot = false;
 };
