@@ -35,6 +35,7 @@ struct HttpRequest {
   std::string client;          ///< set by HttpHeaderCheck: whose share the body uses; may be empty
   /// Set by HttpHeaderCheck; exists for as long as the request.
   std::shared_ptr<const void> admission = {};
+  bool is_tls = true;  ///< false: it came over plain HTTP
 };
 
 struct HttpResponse {
