@@ -79,7 +79,7 @@ Result<void> check_items(const ClaimPayload& payload) {
 ///
 /// A person who reviews a bill sees the facts of supplements in it, but no paper. So the program
 /// opens the supplements: an access in the person's name would say that the paper was read.
-Result<void> add_bill(const Services& services, const contracts::MemberState* person,
+Result<void> add_bill(const Services& services, const contracts::MemberState* person, Height look,
                       CaseFile& file) {
   const std::vector<RecordRef>& brought = file.claim.supplements;
   std::vector<RecordRef> records;
@@ -95,7 +95,8 @@ Result<void> add_bill(const Services& services, const contracts::MemberState* pe
   }
   auto facts = services.access.open_claim(file.id, records, /*person=*/nullptr);
   // The chain may refuse the program. Then only the person may look.
-  if (!facts && person != nullptr) facts = services.access.open_claim(file.id, records, person);
+  if (!facts && person != nullptr)
+    facts = services.access.open_claim(file.id, records, person, look);
   if (!facts) return facts.error();
   std::vector<RecordRef> shown = {file.claim.payload};
   file.supplements.resize(brought.size());
@@ -105,7 +106,8 @@ Result<void> add_bill(const Services& services, const contracts::MemberState* pe
     const bool is_shown = person != nullptr && !is_paper(file.supplements[places[i]]);
     if (is_shown) shown.push_back(records[i]);
   }
-  TRY(const std::vector<crypto::Secret> plain, services.access.open_claim(file.id, shown, person));
+  TRY(const std::vector<crypto::Secret> plain,
+      services.access.open_claim(file.id, shown, person, look));
   TRY(file.payload, contracts::decode_bill(plain.front().view()));
   return check_items(file.payload);
 }
@@ -205,7 +207,7 @@ void choose_map(const Services& services, const PublicContents& contents, CaseFi
 }
 
 Result<CaseFile> open_case(const Services& services, const PublicContents& contents,
-                           const ClaimId& id, const contracts::MemberState* person) {
+                           const ClaimId& id, const contracts::MemberState* person, Height look) {
   const ledger::StateReader& state = services.state();
   CaseFile file;
   file.id = id;
@@ -226,7 +228,7 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
     TRY(const auto invoice, require(contracts::find_invoice(state, tag), "an invoice"));
     file.reported.push_back({tag, invoice.reported});
   }
-  TRY(add_bill(services, person, file));
+  TRY(add_bill(services, person, look, file));
   TRY(check_against_chain(services, file));
   return file;
 }

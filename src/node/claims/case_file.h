@@ -54,7 +54,8 @@ bool is_paper(const contracts::BillSupplement& supplement);
 /// Returns: Errc::not_found if a supplement or public content has not arrived; Errc::not_authorized
 /// if the product has no content; the errors of RecordAccess::open_claim().
 Result<CaseFile> open_case(const Services& services, const PublicContents& contents,
-                           const ClaimId& id, const contracts::MemberState* person = nullptr);
+                           const ClaimId& id, const contracts::MemberState* person = nullptr,
+                           Height look = {});
 
 /// Larger supplements have no facts for the engine, which 10,000 lines do not fill. They are
 /// documents for persons, and any institution may bring 64 of them, of up to 64 MB each.

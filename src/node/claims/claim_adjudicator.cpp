@@ -473,11 +473,11 @@ Result<contracts::Accumulators> ClaimAdjudicator::open_accumulators(Draft& draft
 
 Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
-    const contracts::MemberState* person) {
+    const contracts::MemberState* person, Height look) {
   Draft out;
   const auto claim = contracts::find_claim(services_.state(), id);
   TRY(check_maps(services_, contents_, claim ? claim->opened_at : TimeMs{}));
-  TRY(out.file, open_case(services_, contents_, id, person));
+  TRY(out.file, open_case(services_, contents_, id, person, look));
   choose_map(services_, contents_, out.file);
   if (!out.file.differences.empty()) return out;
   claimants_.keep(id, out.file.payload.person.value);
@@ -493,6 +493,23 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   if (out.content.outcome == Outcome::payable) TRY(add_sums(out));
   TRY(seal_escrow(out));
   return out;
+}
+
+Result<void> ClaimAdjudicator::open_sums(CaseLook& look) {
+  TRY(check_reported(look.file));
+  TRY(check_maps(services_, contents_, look.file.claim.opened_at));
+  choose_map(services_, contents_, look.file);
+  Draft drafted;
+  drafted.file = look.file;
+  TRY(open_balances(drafted));
+  TRY(look.accumulators, open_accumulators(drafted));
+  look.standings = drafted.kept.file.standings;
+  contracts::Decision decision =
+      contracts::decide(look.file.input(look.standings, look.accumulators, std::nullopt));
+  look.doubts = decision.reasons;
+  keep_from_program(services_, look.file, decision);
+  look.doubts.insert(look.doubts.end(), decision.reasons.begin(), decision.reasons.end());
+  return ok();
 }
 
 void ClaimAdjudicator::hold_stay(const ClaimId& id, const contracts::ClaimState& claim) const {

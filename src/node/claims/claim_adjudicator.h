@@ -48,7 +48,21 @@ struct Proposal {
   std::string explanation_zh;
   std::string explanation_en;
   std::uint16_t persons_needed = 1;
+  std::vector<BalanceOpening> payouts;  ///< open the content's lines, so a signer can check the sum
 };
+
+/// A claim as an adjuster sees it, with all that is needed to try rulings.
+struct CaseLook {
+  CaseFile file;
+  std::vector<contracts::InvoiceBalance> standings;
+  contracts::Accumulators accumulators;
+  std::vector<contracts::DecisionReason> doubts;    ///< why the program does not decide
+  std::vector<contracts::ReviewDecision> verdicts;  ///< what this adjuster can rule now
+  std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
+};
+
+/// How many adjusters must sign this decision.
+std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision);
 
 /// Result of an adjuster's signature.
 struct Approval {
@@ -78,19 +92,22 @@ class ClaimAdjudicator {
   /// Goes on with the decisions whose hospital has not answered in time. Call it often.
   void end_silence();
 
+  /// Opens a claim in any phase. The access is recorded in the name of `adjuster`; `look` is as in
+  /// RecordAccess::open_claim(). Returns: the errors of open_case().
+  Result<CaseLook> look_at(const ClaimId& id, const contracts::MemberState& adjuster, Height look);
   /// Opens a claim in review and computes the decision for this ruling, without posting it. The
   /// access to the bill is recorded in the name of `adjuster`. Takes some block times. Returns:
   /// Errc::bad_argument if the claim is not in review, or if the ruling would count a bill a second
   /// time that an earlier decision counted; Errc::not_authorized if the adjuster enrolled the
   /// person; the errors of open_case().
   Result<Proposal> propose(const ClaimId& id, const contracts::Ruling& ruling,
-                           const contracts::MemberState& adjuster);
+                           const contracts::MemberState& adjuster, Height look = {});
   /// A proposal that another adjuster is to sign too, as this node computed it: a file that the
   /// first one hands on could say something else. The access to the bill is recorded in the name of
   /// `adjuster`. Returns: Errc::not_found if this node has no such proposal for the claim; the
   /// errors of propose().
   Result<Proposal> proposed(const ClaimId& id, const Hash& content_hash,
-                            const contracts::MemberState& adjuster);
+                            const contracts::MemberState& adjuster, Height look = {});
   /// Stores an adjuster's signatures over a proposal durably. Once there are enough, requests the
   /// countersignature and posts the decision. If the hospital does not answer, this is repeated
   /// later. Returns: Errc::not_found for an unknown proposal; Errc::request_conflict if the state
@@ -163,7 +180,8 @@ class ClaimAdjudicator {
   void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
-                      const contracts::MemberState* person = nullptr);
+                      const contracts::MemberState* person = nullptr, Height look = {});
+  Result<void> open_sums(CaseLook& look);
   Result<void> open_balances(Draft& draft);
   Result<contracts::Accumulators> open_accumulators(Draft& draft) const;
   static Result<void> add_sums(Draft& draft);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "node/base/decision_id.h"
 #include "node/records/record_index.h"
 #include "node/store/tables.h"
 
@@ -10,8 +11,19 @@ namespace baolian::node {
 namespace {
 
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{3};
+constexpr Height kIndexVersion{4};
 constexpr auto kLagMax = std::chrono::seconds(2);
+
+void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {
+  for (const claims::DecisionRow& one : rows.decisions) {
+    if (!one.payable || !one.payable->owes_explanation()) continue;
+    out.insert(
+        row_key(kLettersByDue, {one.payable->explain_due, decision_id(rows.id, one.number)}));
+  }
+  if (rows.claim.phase != contracts::ClaimPhase::waiting_paper) return;
+  const auto asking = static_cast<std::uint16_t>(rows.claim.next_decision - 1);
+  out.insert(row_key(kLettersByDue, {claims::kNever, decision_id(rows.id, asking)}));
+}
 
 std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& rows,
                            const std::vector<claims::Step>& steps) {
@@ -26,7 +38,12 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
   out.insert(row_key(kClaimsByPhase, {claim.phase, id}));
   for (const contracts::ClaimPhase phase : {claim.phase, kAnyPhase}) {
     out.insert(row_key(kClaimsByTime, {phase, {newest_first(claim.filed_at), id}}));
+    for (const InstitutionId& party : {claim.reporter, claim.insurer()}) {
+      if (party == services.self) continue;
+      out.insert(row_key(kClaimsOfParties, {party, {phase, {newest_first(claim.filed_at), id}}}));
+    }
   }
+  if (claim.insurer() == services.self) add_letter_keys(rows, out);
   if (claim.insurer() == services.self) out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;
 }

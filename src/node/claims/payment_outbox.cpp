@@ -178,6 +178,20 @@ std::uint64_t PaymentOutbox::pause_without_answer_ms(std::uint32_t attempts) con
   return std::max(config_.answer_wait_ms, config_.backoff.pause_ms(attempts));
 }
 
+std::size_t PaymentOutbox::send_now() {
+  std::size_t count = 0;
+  std::unique_lock lock(mutex_);
+  for (auto& [decision, order] : open_) {
+    if (is_paid(order)) continue;
+    order.next_attempt = TimeMs{};
+    sends_.add(decision, TimeMs{});
+    ++count;
+  }
+  lock.unlock();
+  config_.on_answer();
+  return count;
+}
+
 Result<void> PaymentOutbox::posted(const Hash& decision) {
   const std::lock_guard lock(mutex_);
   if (store_.has(kPostedPayments, decision)) return ok();

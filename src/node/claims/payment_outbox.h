@@ -61,6 +61,9 @@ class PaymentOutbox {
   /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
   void work(TimeMs now, const OnPaid& on_paid);
 
+  /// Ends the pause of all orders that are not paid. Returns how many they are.
+  std::size_t send_now();
+
   /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
   /// Returns: Errc::not_found; Errc::bad_argument if it is not paid.
   Result<void> posted(const Hash& decision);

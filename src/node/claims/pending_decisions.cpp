@@ -1,5 +1,6 @@
 #include "node/claims/pending_decisions.h"
 
+#include "core/clock.h"
 #include "crypto/hash.h"
 #include "node/base/decision_id.h"
 #include "node/store/tables.h"
@@ -59,7 +60,10 @@ Result<SignedProposal> PendingDecisions::sign(const Hash& name, const ledger::Co
   SignedProposal next = found->second.proposal;
   put_approval(next.approvals, approval, other_keys);
   if (alone) put_approval(next.approvals_alone, *alone, other_keys);
-  store_.put(kSignedProposals, name, next);
+  Changes changes;
+  changes.put(kSignedProposals, name, next);
+  if (found->second.proposal.approvals.empty()) changes.put(kFirstSignatures, name, wall_clock());
+  store_.commit(std::move(changes));
   found->second.proposal = next;
   signed_.emplace(found->second.claim, name);
   return next;
@@ -103,7 +107,10 @@ std::map<Hash, SignedProposal> PendingDecisions::signed_for(const ClaimId& claim
 
 void PendingDecisions::forget(const Hash& name) {
   const std::lock_guard lock(mutex_);
-  store_.erase(kSignedProposals, name);
+  Changes changes;
+  changes.erase(kSignedProposals, name);
+  changes.erase(kFirstSignatures, name);
+  store_.commit(std::move(changes));
   if (const auto entry = proposals_.extract(name)) signed_.erase({entry.mapped().claim, name});
 }
 

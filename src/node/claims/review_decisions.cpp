@@ -70,6 +70,7 @@ Proposal shown_proposal(const Hash& name, const SignedProposal& proposal, const 
   out.explanation_zh = kept.explanation_zh;
   out.explanation_en = kept.explanation_en;
   out.persons_needed = proposal.persons_needed;
+  out.payouts = kept.file.payouts;
   return out;
 }
 
@@ -163,8 +164,39 @@ Result<void> check_decider(const Services& services, const contracts::ClaimState
 
 }  // namespace
 
+std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision) {
+  const auto& person_above = file.product.additions.person_above;
+  const bool is_large = person_above && decision.payable > *person_above;
+  return decision.outcome == Outcome::payable && (file.claim.reviews > 0 || is_large) ? 2 : 1;
+}
+
+Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
+                                           const contracts::MemberState& adjuster, Height look) {
+  using contracts::ReviewDecision;
+  const auto found = contracts::find_claim(services_.state(), id);
+  if (!found || found->insurer() != services_.self) {
+    return fail(Errc::not_found, "this insurer has no such claim");
+  }
+  CaseLook out;
+  TRY(out.file, open_case(services_, contents_, id, &adjuster, look));
+  const contracts::ClaimState& claim = out.file.claim;
+  if (claim.phase != ClaimPhase::in_review) return out;
+  Result<void> ready = check_decider(services_, claim, adjuster.member.signing_key);
+  if (ready) ready = open_sums(out);
+  if (!ready) {
+    out.obstacle = ready.error();
+    return out;
+  }
+  if (check_undecided(services_, id, claim)) out.verdicts.push_back(ReviewDecision::accept);
+  if (check_expressible(services_, claim, {ReviewDecision::ask_paper, ""})) {
+    out.verdicts.push_back(ReviewDecision::ask_paper);
+  }
+  out.verdicts.push_back(ReviewDecision::decline);
+  return out;
+}
+
 Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::Ruling& ruling,
-                                           const contracts::MemberState& adjuster) {
+                                           const contracts::MemberState& adjuster, Height look) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim || claim->insurer() != services_.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
@@ -178,7 +210,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     TRY(check_undecided(services_, id, *claim));
   }
   const PolicyTurn turn(*this, claim->policy);
-  TRY(Draft drafted, draft(id, ruling, &adjuster));
+  TRY(Draft drafted, draft(id, ruling, &adjuster, look));
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
     return fail(Errc::request_conflict, "the claim was decided meanwhile");
   }
@@ -189,11 +221,9 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     return fail(Errc::rejected, "outcome_not_allowed: no ruling makes this bill computable");
   }
   const bool pays = drafted.content.outcome == Outcome::payable;
-  const auto& person_above = drafted.file.product.additions.person_above;
-  const bool is_large = person_above && drafted.decision.payable > *person_above;
   SignedProposal proposal;
   proposal.height = drafted.file.height;
-  proposal.persons_needed = pays && (drafted.file.claim.reviews > 0 || is_large) ? 2 : 1;
+  proposal.persons_needed = persons_needed(drafted.file, drafted.decision);
   proposal.content = drafted.kept.file.content;
   // Adjusters sign both forms now. Without a countersignature they would have to sign again.
   if (pays) TRY(leave_uncountersigned(drafted));
@@ -203,7 +233,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,
-                                            const contracts::MemberState& adjuster) {
+                                            const contracts::MemberState& adjuster, Height look) {
   const auto found = pending_.find(content_hash);
   const auto content = found ? decode<ClaimsDecide>(found->content)
                              : Result<ClaimsDecide>(fail(Errc::not_found, ""));
@@ -213,7 +243,7 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
                 "first adjuster must review it again");
   }
   TRY(const KeptDecision kept, services_.openings.find(content->decision));
-  TRY(CaseFile file, open_case(services_, contents_, id, &adjuster));
+  TRY(CaseFile file, open_case(services_, contents_, id, &adjuster, look));
   TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
   TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
   return shown_proposal(content_hash, *found, file, kept, decision);

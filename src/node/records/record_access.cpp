@@ -21,6 +21,7 @@ constexpr std::ptrdiff_t kEntriesAtOnce = 1'000;  // limit of a transaction
 constexpr std::size_t kLogPage = 1'000;
 /// An adjuster who previews a decision several times within this time looks at the bill once.
 constexpr std::uint64_t kOneLookMs = 10'000;
+constexpr std::uint64_t kNamedLookMs = 15 * 60'000;
 
 /// Auditors and compliance officers may not read bills for the purpose of payment. Their question
 /// is recorded in their name, and the node's program reads the bills for them.
@@ -249,10 +250,10 @@ RecordAccess::Accesses RecordAccess::kept_accesses(const ClaimId& claim, const M
 
 Height RecordAccess::access_height(const ClaimId& claim, const MemberId& member) const {
   Height out;
-  const auto decision = open_decision(claim);
-  if (!decision) return out;
-  for (const auto& [record, operation] : kept_accesses(claim, member, *decision, TimeMs{})) {
-    out = std::max(out, operation.header.height);
+  const std::lock_guard lock(mutex_);
+  for (auto it = kept_.lower_bound(AccessKey{claim, {}, {}});
+       it != kept_.end() && it->first.claim == claim; ++it) {
+    if (it->first.member == member) out = std::max(out, it->second.operation.header.height);
   }
   return out;
 }
@@ -264,8 +265,8 @@ void RecordAccess::keep(const ClaimId& claim, const MemberId& member, std::uint1
     kept_.insert_or_assign(AccessKey{claim, record, member}, KeptAccess{decision, operation});
   }
   if (kept_.size() < forget_at_) return;
-  std::erase_if(kept_, [this](const auto& one) {
-    return open_decision(one.first.claim) != one.second.decision;
+  std::erase_if(kept_, [&](const auto& one) {
+    return one.first.claim != claim && open_decision(one.first.claim) != one.second.decision;
   });
   forget_at_ = std::max<std::size_t>(1'024, 2 * kept_.size());
 }
@@ -308,7 +309,8 @@ TimeMs RecordAccess::consent_end(const ClaimId& id, TimeMs now) const {
 
 Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& claim,
                                                              const std::vector<RecordRef>& records,
-                                                             const contracts::MemberState* person) {
+                                                             const contracts::MemberState* person,
+                                                             Height look) {
   for (const RecordRef& record : records) {
     if (!parts_.records.contains(record)) {
       return fail(Errc::not_found, "a record of the claim has not been received yet");
@@ -317,10 +319,11 @@ Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& clai
   TRY(const MemberId agent, program());
   const MemberId reader = person == nullptr ? agent : person->member.id;
   const TimeMs now = parts_.chain.header(parts_.chain.height())->timestamp;
-  const TimeMs since =
-      person == nullptr
-          ? TimeMs{}
-          : std::max(consent_end(claim, now), TimeMs{now.value - std::min(now.value, kOneLookMs)});
+  // Block time stops while the chain is idle, so the long look ends by the node's clock.
+  const bool goes_on = look.value != 0 && look == access_height(claim, reader);
+  const TimeMs begun{goes_on ? std::max(now, wall_clock()).value - kNamedLookMs
+                             : now.value - std::min(now.value, kOneLookMs)};
+  const TimeMs since = person == nullptr ? TimeMs{} : std::max(consent_end(claim, now), begun);
   // Decisions are numbered from 1, so 0 means that no access may be reused. Each question of an
   // auditor is recorded.
   const bool may_reuse = person == nullptr || !is_overseer(*person);
@@ -331,7 +334,7 @@ Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& clai
                [&](const RecordRef& record) { return !accesses.contains(record); });
   if (!unrecorded.empty()) {
     TRY(record_claim(claim, unrecorded, person, accesses));
-    if (decision != 0) keep(claim, reader, decision, accesses);
+    if (decision != 0 || (person != nullptr && may_reuse)) keep(claim, reader, decision, accesses);
   }
   std::vector<crypto::Secret> out;
   for (const RecordRef& record : records) {

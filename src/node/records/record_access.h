@@ -76,13 +76,15 @@ class RecordAccess {
 
   /// Decrypts records of a claim, in the given order. `person` is the member who reads; nullptr
   /// means the node's own program. The program records one access per record and may use it again
-  /// until the claim is decided, a person for ten seconds of that time. Returns: Errc::not_found
+  /// until the claim is decided, a person for ten seconds of that time. A person who names the
+  /// access_height() as `look` goes on with that look for 15 minutes. Returns: Errc::not_found
   /// if a record has not been received; Errc::rejected if the chain refuses the access.
   Result<std::vector<crypto::Secret>> open_claim(const ClaimId& claim,
                                                  const std::vector<contracts::RecordRef>& records,
-                                                 const contracts::MemberState* person);
+                                                 const contracts::MemberState* person,
+                                                 Height look = {});
 
-  /// Block of the newest access of this member that open_claim() may use again; 0: there is none.
+  /// Block of the access with which this adjuster has just opened the claim; 0: there is none.
   Height access_height(const ClaimId& claim, const MemberId& member) const;
 
   /// Records that a person views facts derived from the bills of these claims, such as decisions

@@ -92,6 +92,8 @@ inline constexpr Table<std::pair<TimeMs, Hash>, CountersignedDecision> kCounters
 /// asked about a decision, by decision_id().
 inline constexpr Table<Hash, SignedProposal> kSignedProposals{16, "signed_proposals"};
 inline constexpr Table<Hash, TimeMs> kAskedReporters{17, "asked_reporters"};
+/// When a signed proposal got its first signature.
+inline constexpr Table<Hash, TimeMs> kFirstSignatures{80, "first_signatures"};
 /// By decision_id(). At the insurer: the commitment of a decision that the hospital did not sign
 /// when it was sent; and decisions whose openings the hospital has confirmed. At the hospital or
 /// the regulator: decisions of the chain whose openings it has checked, so that it may sign late.
@@ -121,6 +123,8 @@ inline constexpr Table<Hash, Notice> kWaitingNotices{29, "waiting_notices"};
 inline constexpr Table<Hash, NoticeReceipt> kNoticeReceipts{30, "notice_receipts"};
 /// Of the letters that wait.
 inline constexpr Table<std::pair<ClaimId, Hash>, Mark> kLettersOfClaims{35, "letters_of_claims"};
+/// Letters that were printed together, by newest_first() of that time.
+inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kPrintedLetters{81, "printed_letters"};
 /// By newest_first() of the time of the order.
 inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kPaymentsByTime{31, "payments_by_time"};
 /// Reverses the order of times, and restores it.
@@ -156,6 +160,12 @@ inline constexpr Table<std::pair<contracts::ClaimPhase, ClaimId>, Mark> kClaimsB
     51, "claims_by_phase"};
 inline constexpr Table<std::pair<contracts::ClaimPhase, std::pair<TimeMs, ClaimId>>, Mark>
     kClaimsByTime{52, "claims_by_time"};
+/// The same by their hospital and by their insurer, if that is another institution.
+inline constexpr Table<
+    std::pair<InstitutionId, std::pair<contracts::ClaimPhase, std::pair<TimeMs, ClaimId>>>, Mark>
+    kClaimsOfParties{82, "claims_of_parties"};
+/// Decisions of this insurer that need a letter, by its deadline and decision_id().
+inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kLettersByDue{83, "letters_by_due"};
 /// An insurer's own claims.
 inline constexpr Table<std::pair<PolicyId, ClaimId>, Mark> kClaimsOfPolicies{53,
                                                                              "claims_of_policies"};
@@ -221,6 +231,8 @@ inline constexpr std::array kTables = {
     info_of(kCountersigned, "", false),
     info_of(kSignedProposals, "pending-decisions", false),
     info_of(kAskedReporters, "pending-decisions", false),
+    info_of(kFirstSignatures, "", false),
+    info_of(kPrintedLetters, "", false),
     info_of(kForms, "consents", true),
     info_of(kFormLines, "consents", true),
     info_of(kCodes, "authorizations", true),
