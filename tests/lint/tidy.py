@@ -23,7 +23,7 @@ LAYERS = {
     "attestation": ["core", "ledger", "contracts", "vault", "fhir"],
     "claims": ["core", "crypto", "ledger", "contracts"],
     "input": ["core", "ledger", "contracts", "vault", "fhir"],
-    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims"],
+    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims", "input"],
     "sim": ["core", "crypto", "consensus", "ledger", "contracts", "vault", "replica", "attestation", "claims"],
 }
 

@@ -145,6 +145,12 @@ constexpr TimeMs day_of_lapse(TimeMs lapses_at) {
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
 inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
 
+/// What the institution calls its members. The chain has no names.
+inline constexpr Table<MemberId, std::string> kMemberNames{95, "member_names"};
+/// Why an attestor did not confirm the consent of a policy: the name of an AttestationState. Not in
+/// kTables, because the attestor can be asked again.
+inline constexpr Table<PolicyId, std::string> kAttestorAnswers{96, "attestor_answers"};
+
 /// When a member was enrolled. The node computes these rows from its blocks.
 inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,
                                                                                  "members_since"};
@@ -250,6 +256,7 @@ inline constexpr std::array kTables = {
     info_of(kStays, "pending", false),
     info_of(kStaysOfPersons, "pending", false),
     info_of(kFiledStays, "pending-filed", false),
+    info_of(kMemberNames, "", false),
     info_of(kMembersSince, "", false),
     info_of(kUnanswered, "", false),
     info_of(kConfirmedDecisions, "", false),
