@@ -172,7 +172,7 @@ inline constexpr Table<
     kClaimsOfParties{82, "claims_of_parties"};
 /// Decisions of this insurer that need a letter, by its deadline and decision_id().
 inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kLettersByDue{83, "letters_by_due"};
-/// An insurer's own claims.
+/// The claims that this institution may see.
 inline constexpr Table<std::pair<PolicyId, ClaimId>, Mark> kClaimsOfPolicies{53,
                                                                              "claims_of_policies"};
 /// The keys that a claim has in these indexes; and the last block that they cover, by their
@@ -193,6 +193,8 @@ inline constexpr Table<std::pair<InstitutionId, RecordId>, Mark> kUnassignedReco
 /// Claims that are withdrawn, void or corrected too late: their report may have been corrected.
 inline constexpr Table<ClaimId, Mark> kIrregularClaims{63, "irregular_claims"};
 inline constexpr Table<Height, Mark> kRecordsIndexed{60, "records_indexed"};
+/// Claims by a payout and stays by their number (records/search_words.h).
+inline constexpr Table<std::pair<Salt, Salt>, Hash> kSearchWords{100, "search_words"};
 
 struct TableInfo {
   std::uint8_t number;
