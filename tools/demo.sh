@@ -2,7 +2,7 @@
 # Shows the whole product on this machine: installs missing libraries, builds the programs, starts two hospitals, two insurers and an
 # observer (regulator and medical-insurance bureau) on loopback, discharges patients, reads records, proves and verifies.
 #
-#   tools/demo.sh                  leaves the network running and says how to query and stop it
+#   tools/demo.sh                  prints the console's address and leaves the network running, with a discharge every few seconds
 #   tools/demo.sh --once           stops it at the end; exit code 0 only if everything held
 #   tools/demo.sh --consensus raft the same under Raft instead of PBFT: it bears crashes, not lies
 #   tools/demo.sh --summary FILE   writes what happened as JSON

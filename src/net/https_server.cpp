@@ -94,6 +94,38 @@ bool is_sendable(const HttpResponse& response) {
 
 }  // namespace
 
+/// A connection with or without TLS, as one type for Beast's operations.
+class ServerStream {
+ public:
+  using executor_type = beast::tcp_stream::executor_type;
+  using Tls = beast::ssl_stream<beast::tcp_stream&>;
+
+  ServerStream(tcp::socket socket, std::optional<asio::ssl::context>& context)
+      : plain_(std::move(socket)) {
+    if (context) tls_.emplace(plain_, *context);
+  }
+
+  executor_type get_executor() { return plain_.get_executor(); }
+  beast::tcp_stream& plain() { return plain_; }
+  Tls* tls() { return tls_ ? &*tls_ : nullptr; }
+
+  template <typename Buffers, typename Done>
+  void async_read_some(const Buffers& buffers, Done&& done) {
+    if (tls_) return tls_->async_read_some(buffers, std::forward<Done>(done));
+    plain_.async_read_some(buffers, std::forward<Done>(done));
+  }
+
+  template <typename Buffers, typename Done>
+  void async_write_some(const Buffers& buffers, Done&& done) {
+    if (tls_) return tls_->async_write_some(buffers, std::forward<Done>(done));
+    plain_.async_write_some(buffers, std::forward<Done>(done));
+  }
+
+ private:
+  beast::tcp_stream plain_;
+  std::optional<Tls> tls_;
+};
+
 // ---------------------------------------------------------------- Responder
 
 struct Responder::Once {
@@ -162,7 +194,7 @@ struct HttpsServer::Core : std::enable_shared_from_this<HttpsServer::Core> {
 class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer::Connection> {
  public:
   Connection(Core& core, std::uint64_t id, tcp::socket socket)
-      : core_(core), id_(id), stream_(std::move(socket), *core.tls) {
+      : core_(core), id_(id), stream_(std::move(socket), core.tls) {
     error_code ec;
     lowest().socket().set_option(tcp::no_delay(true), ec);
     lowest().socket().set_option(asio::socket_base::send_buffer_size(kSendBufferBytes), ec);
@@ -186,18 +218,19 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   }
 
  private:
-  beast::tcp_stream& lowest() { return beast::get_lowest_layer(stream_); }
+  beast::tcp_stream& lowest() { return stream_.plain(); }
 
   void handshake() {
+    if (stream_.tls() == nullptr) return read_header();
     lowest().expires_after(milliseconds(core_.config.handshake_timeout_ms));
-    stream_.async_handshake(asio::ssl::stream_base::server,
-                            [self = shared_from_this()](const error_code& failed) {
-                              if (failed) {
-                                ++self->core_.failed_handshakes;
-                                return self->finish();
-                              }
-                              self->read_header();
-                            });
+    stream_.tls()->async_handshake(asio::ssl::stream_base::server,
+                                   [self = shared_from_this()](const error_code& failed) {
+                                     if (failed) {
+                                       ++self->core_.failed_handshakes;
+                                       return self->finish();
+                                     }
+                                     self->read_header();
+                                   });
   }
 
   void read_header() {
@@ -249,6 +282,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     request_.query = std::move(target->query);
     request_.headers = headers_of(message);
     request_.remote_address = remote_address_;
+    request_.is_tls = stream_.tls() != nullptr;
     return true;
   }
 
@@ -392,8 +426,10 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     const bool has_no_body = answer.status == 204 || answer.status == 304;
     response_.emplace(static_cast<http::status>(answer.status), must_drain_ ? 11 : asked.version());
     response_->set(http::field::date, http_date(std::time(nullptr)));
-    response_->set(http::field::cache_control, "no-store");  // most answers have personal data
     for (const auto& [name, value] : answer.headers) response_->insert(name, value);
+    if (response_->count(http::field::cache_control) == 0) {
+      response_->set(http::field::cache_control, "no-store");  // most answers have personal data
+    }
     if (!has_no_body) response_->set(http::field::content_type, answer.content_type);
     response_->keep_alive(keeps_alive);
     if (!has_no_body) {
@@ -441,8 +477,10 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   }
 
   void shut_down() {
+    if (stream_.tls() == nullptr) return finish();
     lowest().expires_after(milliseconds(kShutdownTimeoutMs));
-    stream_.async_shutdown([self = shared_from_this()](const error_code&) { self->finish(); });
+    stream_.tls()->async_shutdown(
+        [self = shared_from_this()](const error_code&) { self->finish(); });
   }
 
   TransferClock::Limits limits(std::uint32_t stall_ms) const {
@@ -467,7 +505,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
 
   Core& core_;
   const std::uint64_t id_;
-  beast::ssl_stream<beast::tcp_stream> stream_;
+  ServerStream stream_;
   beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   std::optional<http::response<http::empty_body>> continue_;
@@ -490,9 +528,11 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
 // ---------------------------------------------------------------- accepting and stopping
 
 Result<void> HttpsServer::Core::listen() {
-  TRY(SslContextHandle context, https_server_tls_context(config.identity, config.allows_tls12));
-  config.identity = {};
-  tls.emplace(context.release());
+  if (config.uses_tls) {
+    TRY(SslContextHandle context, https_server_tls_context(config.identity, config.allows_tls12));
+    config.identity = {};
+    tls.emplace(context.release());
+  }
   TRY(port, listen_on(acceptor, config.listen_address, config.listen_port));
   return ok();
 }

@@ -18,6 +18,9 @@
 #include "node/base/logging.h"
 #include "node/base/services.h"
 #include "node/base/version.h"
+#include "node/console/console_routes.h"
+#include "node/console/feed.h"
+#include "node/console/site.h"
 #include "node/governance/governance_routes.h"
 #include "node/governance/network_card.h"
 #include "node/institution_parts.h"
@@ -60,7 +63,10 @@ struct Node::State {
   std::unique_ptr<InstitutionParts> institution;
   std::unique_ptr<HistoryExchange> history;
   std::unique_ptr<SubmissionQueue> transactions;
+  std::unique_ptr<Feed> feed;
   std::unique_ptr<Api> api;
+  std::unique_ptr<ConsoleSite> site;
+  std::unique_ptr<net::HttpsServer> console_server;  // null if not configured
   std::unique_ptr<net::HttpsServer> server;
   contracts::NodesAt card;    ///< of network_card or kept_card(); empty if there is none
   std::string waits_because;  ///< why this node only receives blocks; empty: it does not
@@ -95,6 +101,7 @@ struct Node::State {
   net::HttpsServerConfig https_config(const HostPort& listen, net::TlsIdentity identity) const;
   Result<void> open_api();
   Result<void> open_public_api();
+  void open_console();
   void open_metrics();
   void run();
   void follow();
@@ -294,18 +301,37 @@ Result<void> Node::State::open_api() {
   TRY(const crypto::Secret* key, keystore.require(key_name::kHttps));
   TRY(const crypto::Secret* certificate, keystore.require(key_name::kHttpsCertificate));
   TRY(const HostPort listen, parse_host_port(config.api_listen));
-  api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
-                              known_certified, net::certificate_fingerprint(certificate->view()),
-                              institution->routes());
+  const Hash fingerprint = net::certificate_fingerprint(certificate->view());
+  TRY(site, ConsoleSite::open(institution->services(), fingerprint));
+  api = std::make_unique<Api>(
+      institution->services(), institution->api_parts(), *transactions, known_certified,
+      fingerprint, joined({institution->routes(), console_routes(institution->services(), *feed)}));
   net::TlsIdentity identity;
   identity.certificate_der = to_bytes(certificate->view());
   identity.private_key_der = key->clone();
-  TRY(server, net::HttpsServer::start(https_config(listen, std::move(identity)), api->handler()));
+  open_console();
+  TRY(server, net::HttpsServer::start(https_config(listen, std::move(identity)),
+                                      site->handler(Listener::api, api->handler())));
   auto opened = open_public_api();
   if (opened || opened.error().code != Errc::tls_failed) return opened;
   // The validator's vote and the first address do not depend on this certificate.
   monitor->set_problem("public_api_listen", "public_api_listen: " + opened.error().context);
   return ok();
+}
+
+/// A port that is in use must not cost the network a validator.
+void Node::State::open_console() {
+  const auto listen = parse_host_port(config.console_listen);
+  if (!listen) return;  // not configured
+  net::HttpsServerConfig server_config = https_config(*listen, {});
+  server_config.uses_tls = false;
+  auto started = net::HttpsServer::start(std::move(server_config),
+                                         site->handler(Listener::console, api->handler()));
+  if (!started) {
+    return monitor->set_problem("console_listen", "console_listen: " + started.error().context);
+  }
+  console_server = *std::move(started);
+  spdlog::info("console: http://{}:{}/", listen->host, console_server->bound_port());
 }
 
 /// Opens the listener with the institution's own certificate, or opens it again if the certificate
@@ -322,7 +348,8 @@ Result<void> Node::State::open_public_api() {
   net::HttpsServerConfig server_config = https_config(listen, std::move(identity));
   server_config.allows_tls12 = true;  // of Windows before Server 2022, for example
   public_server.reset();              // frees the port
-  TRY(public_server, net::HttpsServer::start(std::move(server_config), api->handler()));
+  TRY(public_server, net::HttpsServer::start(std::move(server_config),
+                                             site->handler(Listener::public_api, api->handler())));
   public_certificate = std::move(certificate);
   monitor->set_certificate(dates);
   spdlog::info("public api: https://{}:{}", listen.host, public_server->bound_port());
@@ -383,10 +410,12 @@ void Node::State::open_metrics() {
 }
 
 void Node::State::run() {
+  feed = std::make_unique<Feed>(institution->services());
   replica->on_certified([this](Height height) {
     submitter->on_certified(height);
     transactions->on_certified(height);
     institution->on_certified(height);
+    feed->on_certified();
   });
   check_programs();
   history = std::make_unique<HistoryExchange>(
@@ -477,10 +506,12 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
 
 void Node::stop() {
   if (state_->stopped.exchange(true)) return;
+  if (state_->feed) state_->feed->stop();  // or the servers would wait for its requests
   // The HTTPS server stops first, so that no new requests arrive. Submitter and DeliveryReceiver
   // follow, because threads wait for their outcomes, which may never come without a quorum. The
   // replica stops last and flushes the chain.
   if (state_->metrics_server) state_->metrics_server->stop();
+  if (state_->console_server) state_->console_server->stop();
   if (state_->public_server) state_->public_server->stop();
   if (state_->server) state_->server->stop();
   if (state_->submitter) state_->submitter->stop();

@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "cli/commands.h"
+#include "cli/feed_commands.h"
 #include "cli/output.h"
 #include "cli/terminal.h"
 #include "crypto/random.h"
@@ -39,6 +40,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_governance_commands(app, context);
   baolian::cli::add_member_commands(app, context);
   baolian::cli::add_node_commands(app, context);
+  baolian::cli::add_feed_commands(app, context);
   baolian::cli::add_backup_commands(app, context);
   baolian::cli::add_emergency_commands(app, context);
   baolian::cli::add_consent_commands(app, context);

@@ -26,6 +26,9 @@ struct InitOptions {
   std::int16_t utc_offset_minutes = ledger::Genesis{}.utc_offset_minutes;
   bool interactive_cost = false;
   bool test_cost = false;
+  bool console = false;
+  bool console_demo = false;
+  std::uint16_t console_port = 0;
 };
 
 /// "slug:name:kind+kind:vote|observe"
@@ -59,6 +62,9 @@ nlohmann::json to_json(const node::NetworkFiles& files) {
                      {"config", node.config_file},
                      {"api", "https://" + node.api_address},
                      {"votes", node.votes}});
+    if (!node.console_address.empty()) {
+      nodes.back()["console"] = "http://" + node.console_address + "/";
+    }
   }
   return {{"genesis", files.genesis_file},
           {"chain_id", files.chain_id_hex},
@@ -72,6 +78,9 @@ Result<nlohmann::json> init(const InitOptions& options) {
   node::NetworkPlan plan = node::demo_plan(options.directory);
   plan.currency = options.currency;
   plan.utc_offset_minutes = options.utc_offset_minutes;
+  plan.has_console = options.console || options.console_demo || options.console_port != 0;
+  plan.is_demonstration = options.console_demo;
+  plan.console_port = options.console_port;
   plan.base_port = options.base_port;
   plan.protocol_version = options.protocol_version;
   TRY(plan.consensus, parse_consensus(options.consensus));
@@ -110,6 +119,9 @@ void print_network(const nlohmann::json& files) {
   fmt::print("{}\n{} profiles for the command line, for example\n  export BAOLIAN_PROFILE={}\n",
              table.text(), files["profiles"].size(),
              files["profiles"].empty() ? "" : files["profiles"][0].get<std::string>());
+  for (const auto& node : files["nodes"]) {
+    if (node.contains("console")) print_filled(node, "console of {slug}: {console}\n");
+  }
 }
 
 }  // namespace
@@ -162,6 +174,14 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_flag("--test-keystores", options->test_cost,
                     "passphrases that protect nothing, for automated tests; baolian 0.1.0 at "
                     "90ad32a cannot open them");
+  command->add_flag("--console", options->console,
+                    "a loopback address for each node's console, and login files in logins/");
+  command->add_option("--console-port", options->console_port,
+                      "--console with ports from this one on");
+  command
+      ->add_flag("--console-demo", options->console_demo,
+                 "--console, and the pages sign in by themselves")
+      ->needs("--test-keystores");
 }
 
 }  // namespace baolian::cli

@@ -86,11 +86,8 @@ def item_of(prototype, sequence, name, amount, catalogue_class, code=None):
     return out
 
 
-def stay(number, person, items, diagnosis=None, example="published_case"):
-    """A stay of `person` with a bill of these (name, amount, class or None, code if not the example's); all paid in cash.
-
-    `number` makes encounter and invoice its own.
-    """
+def copy_for(number: int, person: str, example: str = "published_case") -> dict:
+    """An example as a stay of `person`. `number` makes encounter and invoice its own."""
     bundle = read(example)
     for patient in resources(bundle, "Patient"):
         for identifier in patient["identifier"]:
@@ -100,6 +97,13 @@ def stay(number, person, items, diagnosis=None, example="published_case"):
         encounter["identifier"][0]["value"] = f"ZY-DEMO-{number:05}"
     claim = resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = f"{90000000 + number}"
+    return bundle
+
+
+def stay(number, person, items, diagnosis=None, example="published_case"):
+    """A stay of `person` with a bill of these (name, amount, class or None, code if not the example's); all paid in cash."""
+    bundle = copy_for(number, person, example)
+    claim = resources(bundle, "Claim")[0]
     prototype = claim["item"][0]
     claim["item"] = [item_of(prototype, i + 1, *item) for i, item in enumerate(items)]
     total = round(sum(item[1] for item in items), 2)

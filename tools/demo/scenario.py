@@ -9,16 +9,20 @@ import os
 import pathlib
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import time
 
 import bundles
 from payments import Payments
+from traffic import Traffic
 
 NODES = ["hospital-a", "hospital-b", "insurer-a", "insurer-b", "bureau"]
 # 6,588.60 less 3,800.00 and 200.00 of public payers remains of the invoice; the product pays all of it.
 NO_CONSENT_FEN = 258860
+CONSOLE_PORTS = range(7176, 7181)  # in the order of NODES, so the bureau has 7180
+DISCHARGE_EVERY_S = 3
 
 
 class Failed(Exception):
@@ -28,6 +32,14 @@ class Failed(Exception):
 def expect(condition, what):
     if not condition:
         raise Failed(what)
+
+
+def is_free(port: int) -> bool:
+    try:
+        socket.create_server(("127.0.0.1", port)).close()
+    except OSError:
+        return False
+    return True
 
 
 class Network:
@@ -40,11 +52,24 @@ class Network:
     def pid_file(self):
         return self.directory / "pids"
 
-    def init(self):
+    def init(self, has_fixed_ports: bool) -> str:
+        """Returns the address of the bureau's console."""
         stop_recorded(self.directory)
         if self.directory.exists():
             shutil.rmtree(self.directory)
-        self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus])
+        ports = ["--console-port", str(CONSOLE_PORTS[0])] if has_fixed_ports and all(map(is_free, CONSOLE_PORTS)) else []
+        made = self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus,
+                         "--console-demo", *ports])
+        return json.loads(made.stdout)["nodes"][-1]["console"]
+
+    def has_pages(self) -> bool:
+        return (self.binaries.parent / "share/baolian/console/index.html").exists()
+
+    def start_traffic(self) -> None:
+        command = [sys.executable, __file__, "--network", str(self.directory), "--bin", str(self.binaries), "--traffic"]
+        with open(self.directory / "traffic.log", "wb") as log:
+            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
+        self.pid_file().write_text(f"{process.pid}\n{self.pid_file().read_text()}")
 
     def start(self):
         for node in NODES:
@@ -94,7 +119,8 @@ def stop_recorded(directory):
     stopped = 0
     for line in pids.read_text().split():
         try:
-            if b"baoliand" in pathlib.Path(f"/proc/{line}/cmdline").read_bytes():
+            command = pathlib.Path(f"/proc/{line}/cmdline").read_bytes()
+            if b"baoliand" in command or command.endswith(b"--traffic\0"):
                 os.kill(int(line), signal.SIGTERM)
                 stopped += 1
         except (OSError, ValueError):
@@ -333,6 +359,21 @@ class Story:
         self.payments.notices()
 
 
+def keep_discharging(network: Network) -> int:
+    """Until the network is stopped. A visitor may stop single nodes to see what happens, so a failure ends nothing."""
+    traffic = Traffic(network.ask, network.institution, network.directory)
+    failures = 0
+    while network.pid_file().exists() and failures < 100:
+        try:
+            traffic.discharge()
+            failures = 0
+        except (Failed, ValueError) as error:
+            failures += 1
+            print(error, flush=True)
+        time.sleep(DISCHARGE_EVERY_S)
+    return 0
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--network", required=True)
@@ -340,18 +381,23 @@ def main():
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
     parser.add_argument("--once", action="store_true")
     parser.add_argument("--stop", action="store_true")
+    parser.add_argument("--traffic", action="store_true", help="only report discharges to the running network")
     parser.add_argument("--summary")
     arguments = parser.parse_args()
     if arguments.stop:
         print(f"stopped {stop_recorded(arguments.network)} processes")
         return 0
     network = Network(arguments.network, arguments.bin, arguments.consensus)
+    if arguments.traffic:
+        return keep_discharging(network)
     story = Story(network)
     try:
-        network.init()
+        address = network.init(has_fixed_ports=not arguments.once)
+        console = f"Watch it in a browser: {address}" if network.has_pages() else "No console: it is built only if npm is installed."
         kind = {"pbft": "PBFT", "raft": "Raft"}[arguments.consensus]
         print(f"starting 2 hospitals, 2 insurers (four {kind} validators) and an observer (regulator and bureau) ...")
         network.start()
+        print(f"\n{console}", flush=True)
         story.play()
     except (Failed, OSError, KeyError, subprocess.SubprocessError) as error:
         print(f"\nFAILED: {error}", file=sys.stderr)
@@ -365,7 +411,9 @@ def main():
         network.stop()
         print("\nEverything held.")
     else:
-        print(f"\nEverything held. The network runs on:\n"
+        network.start_traffic()
+        print(f"\nEverything held. The network runs on, with a discharge every few seconds:\n"
+              f"  {console}\n"
               f"  {arguments.bin}/baolian --profile {arguments.network}/profiles/bureau-auditor.json node status\n"
               f"  tools/demo.sh --stop")
     return 0

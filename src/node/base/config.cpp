@@ -12,6 +12,7 @@
 #include <map>
 
 #include "ledger/files/archive.h"
+#include "net/loopback.h"
 
 namespace baolian::node {
 namespace {
@@ -52,6 +53,17 @@ Setter address(std::string& out, bool may_be_empty = false) {
     return (may_be_empty && out.empty()) || parse_host_port(out).has_value();
   };
   return text_setter(take, "must be host:port, for example 127.0.0.1:7100");
+}
+
+Setter loopback_address(std::string& out) {
+  const auto take = [&out](const std::string& value) {
+    out = value;
+    const auto parts = parse_host_port(value);
+    return value.empty() || (parts && net::is_loopback_address(parts->host));
+  };
+  return text_setter(take,
+                     "has no TLS, so it must be a loopback address such as 127.0.0.1:7180; other "
+                     "computers use public_api_listen");
 }
 
 template <typename T>
@@ -158,6 +170,9 @@ Result<void> check_complete(const Config& config) {
   if (config.data_directory.empty()) return bad("data_directory", "is missing");
   if (config.genesis_file.empty()) return bad("genesis", "is missing");
   if (config.keystore_file.empty()) return bad("keystore", "is missing");
+  if (!config.console_demo.empty() && config.console_listen.empty()) {
+    return bad("console_listen", "is missing: console_demo needs it");
+  }
   const bool has_public_api = !config.public_api_listen.empty();
   if (has_public_api && config.public_api_certificate.empty()) {
     return bad("public_api_certificate", "is missing: public_api_listen needs a certificate");
@@ -214,6 +229,10 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
       {"public_api_listen", address(config.public_api_listen, /*may_be_empty=*/true)},
       {"public_api_certificate", path(config.public_api_certificate, directory)},
       {"public_api_key", path(config.public_api_key, directory)},
+      {"console_listen", loopback_address(config.console_listen)},
+      {"console_directory", path(config.console_directory, directory)},
+      {"console_demo", path(config.console_demo, directory)},
+      {"console_lock_minutes", number(config.console_lock_minutes, 1, 480)},
       {"log_level", level(config.log_level)},
       {"log_json", number(config.log_json, 0, 1)},
       {"store_flush_ms", number(config.store_flush_ms, 10, 60'000)},

@@ -92,6 +92,9 @@ Result<void> check_addresses(const Config& config, PortUse use) {
   if (!config.metrics_listen.empty() && config.metrics_listen != Config{}.metrics_listen) {
     TRY(check_address("metrics_listen", config.metrics_listen, use));
   }
+  if (!config.console_listen.empty()) {
+    TRY(check_address("console_listen", config.console_listen, use));
+  }
   if (config.public_api_listen.empty()) return ok();
   return check_address("public_api_listen", config.public_api_listen, use);
 }

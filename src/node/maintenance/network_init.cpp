@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <fstream>
 #include <optional>
 #include <set>
@@ -152,7 +153,10 @@ Result<void> check_plan(const NetworkPlan& plan) {
       return fail(Errc::bad_argument, "two institutions have the short name " + institution.slug);
     }
   }
-  const std::size_t ports = 2 * plan.institutions.size();
+  const std::size_t ports = (plan.has_console ? 3U : 2U) * plan.institutions.size();
+  if (plan.console_port + plan.institutions.size() > 65'535) {
+    return fail(Errc::bad_argument, "the ports from the console port on end above 65535");
+  }
   if (plan.base_port != 0 && plan.base_port + ports > 65'535) {
     return fail(Errc::bad_argument, "the ports from the base port on end above 65535");
   }
@@ -169,6 +173,19 @@ Result<InstitutionKeys> make_keys(const InstitutionPlan& institution, const Netw
   const std::string api = plan.host + ":" + std::to_string(api_port);
   return make_institution_keys(institution, {mesh, api, mesh, api, plan.host},
                                plan.protocol_version);
+}
+
+Result<void> add_consoles(const NetworkPlan& plan, Ports& ports, NetworkFiles& network) {
+  for (NodeFiles& one : network.nodes) {
+    TRY(const std::uint16_t port, ports.take());
+    one.console_address = "127.0.0.1:" + std::to_string(port);
+    TRY(const Bytes config, files::read_file(one.config_file));
+    std::string text(as_text(config));
+    text += "console_listen = \"" + one.console_address + "\"\n";
+    if (plan.is_demonstration) text += "console_demo = \"../..\"\n";
+    TRY(replace_owned_file(one.config_file, text));
+  }
+  return ok();
 }
 
 }  // namespace
@@ -222,6 +239,9 @@ Result<NetworkFiles> init_network(const NetworkPlan& plan) {
       out.profiles.push_back(std::move(profile));
     }
   }
+  Ports console_ports(plan.console_port);
+  if (plan.has_console)
+    TRY(add_consoles(plan, plan.console_port == 0 ? ports : console_ports, out));
   return out;
 }
 

@@ -22,6 +22,9 @@ struct NetworkPlan : GenesisTerms {
   std::uint16_t base_port = 0;  ///< 0: use free ports
   crypto::Keystore::Cost keystore_cost = crypto::Keystore::Cost::moderate;
   std::vector<InstitutionPlan> institutions;
+  bool has_console = false;        ///< each node gets console_listen, each profile a login file
+  bool is_demonstration = false;   ///< each node also gets console_demo
+  std::uint16_t console_port = 0;  ///< of the first node; 0: like the other ports
 };
 
 /// Two hospitals, two insurers, and an observer that is regulator and medical-insurance bureau.
@@ -33,6 +36,7 @@ struct NodeFiles {
   std::string config_file;
   std::string api_address;
   bool votes = false;
+  std::string console_address = {};  ///< empty: none
 };
 struct NetworkFiles {
   std::string genesis_file;
