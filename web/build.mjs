@@ -1,0 +1,51 @@
+// Builds the console: node build.mjs BUILD writes BUILD/share/baolian/console.
+
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { build } from 'esbuild';
+
+const web = dirname(fileURLToPath(import.meta.url));
+const files = new Map();
+
+/** Adds the files of one entry point. Returns their addresses by extension. */
+async function bundle(entry, options = {}) {
+  const { outputFiles } = await build({
+    absWorkingDir: web,
+    entryPoints: [entry],
+    entryNames: '[name]-[hash]',
+    outdir: 'console',
+    write: false,
+    bundle: true,
+    minify: true,
+    charset: 'utf8',
+    format: 'esm',
+    target: ['chrome100', 'firefox114', 'safari15.4'],
+    loader: { '.svg': 'copy' },
+    ...options,
+  });
+  for (const file of outputFiles) files.set(basename(file.path), file.contents);
+  return Object.fromEntries(outputFiles.map(({ path }) => [path.split('.').pop(), `/console/${basename(path)}`]));
+}
+
+if (process.argv.length !== 3) {
+  console.error('usage: node build.mjs BUILD, the folder that contains bin/baoliand');
+  process.exit(2);
+}
+
+const worker = await bundle('src/worker/worker.ts', { inject: ['src/worker/buffer.mjs'] });
+const addresses = {
+  ...(await bundle('src/main.tsx', { define: { WORKER_URL: JSON.stringify(worker.js) } })),
+  ...(await bundle('src/icon.svg')),
+};
+const index = readFileSync(join(web, 'src/index.html'), 'utf8').replace(/\{(\w+)\}/g, (_, type) => addresses[type]);
+files.set('index.html', index);
+
+const out = resolve(process.argv[2], 'share/baolian/console');
+rmSync(out, { recursive: true, force: true });
+mkdirSync(out, { recursive: true });
+for (const [name, content] of files) {
+  writeFileSync(join(out, name), content);
+  writeFileSync(join(out, `${name}.gz`), gzipSync(content));
+}

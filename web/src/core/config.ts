@@ -1,0 +1,22 @@
+import type { LoginFile } from './login_file';
+
+export type DemoLogin = { name: string; roles: string[]; passphrase: string; login: LoginFile };
+
+export type Config = {
+  chain_id: string;
+  chain_name: string;
+  institution: string;
+  institution_name: string;
+  institution_kinds: string[];
+  fingerprint: string;
+  time_zone: string;
+  utc_offset_minutes: number;
+  currency: string;
+  minor_digits: number;
+  version: string;
+  lock_minutes: number;
+  demo?: { logins: DemoLogin[]; nodes: { name: string; institution: string; url: string }[] };
+};
+
+/** /console/config.json. It is filled before the first page is shown. */
+export const config = {} as Config;

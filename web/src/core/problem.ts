@@ -1,0 +1,21 @@
+/** An error with a code: of the node (docs/error-codes.md) or of the console (ui/problem_words.ts). */
+export class Problem extends Error {
+  constructor(
+    readonly code: string,
+    message = '',
+    readonly whatToDo = '',
+    /** Of HTTP; 0 if the node did not answer. */
+    readonly status = 0,
+  ) {
+    super(message);
+  }
+}
+
+/** A fault in the user's input, with a message in the user's language. */
+export const badInput = (message: string) => new Problem('input', message);
+
+export function asProblem(error: unknown): Problem {
+  if (error instanceof Problem) return error;
+  console.error(error);
+  return new Problem('page_failed', error instanceof Error ? error.message : String(error));
+}

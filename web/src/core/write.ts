@@ -1,0 +1,83 @@
+// Writes that are carried out once, however often they are sent (docs/api.md, Writes and retries).
+
+import { useMemo } from 'preact/hooks';
+import { api, type Client, createClient } from './api';
+import { pause } from './clock';
+import type { Call, Send } from './http';
+import { asProblem, type Problem } from './problem';
+import { Store, useStore } from './store';
+
+const REPEAT_MS = 1000;
+
+/** `open`: sent, not confirmed yet. */
+type State = { state: 'idle' | 'sending' | 'open' | 'done' | 'failed'; error?: Problem };
+type Task = (client: Client) => Promise<unknown>;
+export type Write = State & { busy: boolean; run: (task: Task) => Promise<void>; retry: () => void; reset: () => void };
+
+export const randomHex = (bytes: number) =>
+  Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+const isOpen = ({ code }: Problem) => code === 'not_certified' || code === 'offline';
+const needsNewId = ({ status, code, message }: Problem) =>
+  status === 409 || (code === 'timed_out' && message.includes('expired'));
+
+export class Writer extends Store<State> {
+  /** By request, until the task has succeeded. */
+  readonly #ids = new Map<string, string>();
+  #task: Task | undefined;
+
+  constructor(
+    readonly send: Send,
+    readonly repeatMs = REPEAT_MS,
+  ) {
+    super({ state: 'idle' });
+  }
+
+  get busy() {
+    return this.value.state === 'sending' || this.value.state === 'open';
+  }
+
+  /** Does nothing while a task runs, so that a double click writes once. Without a task it repeats the last one. */
+  async run(task = this.#task) {
+    if (this.busy || !task) return;
+    this.#task = task;
+    this.set({ state: 'sending' });
+    try {
+      await task(createClient((call) => (call.method === 'POST' ? this.#post(call) : this.send(call))));
+      this.#ids.clear();
+      this.set({ state: 'done' });
+    } catch (error) {
+      this.set({ state: 'failed', error: asProblem(error) });
+    }
+  }
+
+  async #post(call: Call): Promise<string> {
+    const request = JSON.stringify([call.target, call.body]);
+    const id = this.#ids.get(request) ?? randomHex(16);
+    this.#ids.set(request, id);
+    for (let wasOpen = false; ; wasOpen = true) {
+      try {
+        return await this.send({ ...call, body: { request_id: id, ...call.body } });
+      } catch (error) {
+        const problem = asProblem(error);
+        if (needsNewId(problem)) this.#ids.delete(request);
+        // A node that has just started is busy. That says nothing about what was sent before.
+        if (!isOpen(problem) && !(wasOpen && problem.code === 'busy')) throw problem;
+      }
+      this.set({ state: 'open' });
+      await pause(this.repeatMs);
+    }
+  }
+}
+
+/** The task gets a client whose POSTs have a request id and are repeated until their outcome is known. */
+export function useWrite(client = api): Write {
+  const writer = useMemo(() => new Writer(client.send), [client]);
+  return {
+    ...useStore(writer),
+    busy: writer.busy,
+    run: (task) => writer.run(task),
+    retry: () => void writer.run(),
+    reset: () => void (writer.busy || writer.set({ state: 'idle' })),
+  };
+}

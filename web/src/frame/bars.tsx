@@ -1,0 +1,81 @@
+import {
+  config,
+  count,
+  dayTime,
+  health,
+  listed,
+  lock,
+  Problem,
+  readiness,
+  session,
+  useIdleLock,
+  useStore,
+  wordFor,
+} from '../core';
+import { Brand, canWrite, LanguageSwitch, readinessWords, roleWords } from '../ui';
+import { words } from './words';
+
+export const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
+
+/** Says what is wrong and what still works. */
+export function HealthBar() {
+  const reason = useStore(readiness);
+  const { freshMs, message } = useStore(health);
+  if (reason === 'ok') return null;
+  return (
+    <div class="health-bar" role="alert">
+      <b class="warn">{wordFor(readinessWords, reason)}</b>{' '}
+      {!canWrite(reason) && (reason === 'offline' ? words.worksOffline : words.worksNotReady)}{' '}
+      {freshMs && words.asOf(dayTime(freshMs))}
+      {message && (
+        <p class="small soft" lang="en">
+          {message}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function BlockState() {
+  const isReady = useStore(readiness) === 'ok';
+  const { height } = useStore(health);
+  if (height === undefined) return null;
+  return (
+    <span class={`state small optional ${isReady ? 'soft' : 'warn'}`}>
+      {words.block(count(height))} · {isReady ? words.upToDate : words.notReady}
+    </span>
+  );
+}
+
+function LockButton() {
+  const seconds = useIdleLock(() => lock(new Problem('idle')));
+  return (
+    <button type="button" class="button small" onClick={() => lock()}>
+      {words.lock}
+      <span class={seconds < 60 ? 'bad' : 'soft optional'} aria-hidden="true">
+        {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, '0')}
+      </span>
+    </button>
+  );
+}
+
+export function TopBar() {
+  const member = session.value;
+  return (
+    <header class="bar">
+      {member && (
+        <button type="button" class="button small skip-link" onClick={() => document.querySelector('main')?.focus()}>
+          {words.skip}
+        </button>
+      )}
+      <Brand />
+      <span class="bar-who" title={member?.name}>
+        {config.demo && <span class="chip warn">{words.demonstration}</span>} {config.institution_name}
+        {member && <span class="soft optional"> · {rolesText(member.roles)}</span>}
+      </span>
+      {member && <BlockState />}
+      {member && <LockButton />}
+      <LanguageSwitch />
+    </header>
+  );
+}

@@ -1,0 +1,45 @@
+import { Fragment } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { count, countsChanged, GROUPS, hasRole, isKind, link, type Page, useLoad, useReloadOn } from '../core';
+import * as areas from '../pages';
+import { groupWords, words } from './words';
+
+export const allPages = Object.values<Page[]>(areas).flat();
+export const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
+const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
+
+/** The first entry of the menu. A demonstration begins with the network. */
+export const firstPage = (isDemonstration: boolean) => (isDemonstration ? pagesOf('network') : GROUPS.flatMap(pagesOf))[0];
+
+function Count({ ask }: { ask: () => Promise<number | string> }) {
+  const { data, reload } = useLoad(ask, []);
+  useReloadOn(['stay.', 'claim.', 'letter.', 'deadline.', 'proposal.'], reload);
+  useEffect(() => countsChanged.subscribe(reload), []);
+  return <span class="count">{typeof data === 'number' ? count(data) : data}</span>;
+}
+
+export function Menu({ current }: { current?: Page }) {
+  useEffect(() => {
+    document.querySelector('.tasks [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  }, [current]);
+  return (
+    <nav class="tasks" aria-label={words.menu}>
+      {GROUPS.filter((group) => group === 'checks' || pagesOf(group).length).map((group) => (
+        <Fragment key={group}>
+          {group !== 'work' && <p>{groupWords[group]}</p>}
+          {pagesOf(group).map((page) => (
+            <a key={page.path} href={link(page.path)} aria-current={page === current ? 'page' : undefined}>
+              {page.title()}
+              {page.count && <Count ask={page.count} />}
+            </a>
+          ))}
+          {group === 'checks' && (
+            <a href="/verify" target="_blank" rel="noopener">
+              {words.verify}
+            </a>
+          )}
+        </Fragment>
+      ))}
+    </nav>
+  );
+}

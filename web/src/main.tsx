@@ -1,0 +1,7 @@
+import './ui/base.css';
+import './ui/components.css';
+import './frame/frame.css';
+import { render } from 'preact';
+import { App } from './frame/app';
+
+render(<App />, document.getElementById('app') as HTMLElement);

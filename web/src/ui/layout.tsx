@@ -1,0 +1,60 @@
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { shortId } from '../core';
+import { common } from './words';
+
+type Titled = { title: ComponentChildren; children?: ComponentChildren };
+
+/** The heading of a page. Its children, such as buttons, stand on the right. */
+export function Head({ title, note, children }: Titled & { note?: ComponentChildren }) {
+  return (
+    <div class="head">
+      <h1>{title}</h1>
+      <span class="soft grow">{note}</span>
+      {children}
+    </div>
+  );
+}
+
+export function Panel({ title, aside, padded, children }: Partial<Titled> & { aside?: ComponentChildren; padded?: boolean }) {
+  return (
+    <section class="panel">
+      {title && (
+        <div class="title">
+          <h2>{title}</h2>
+          {aside && <div class="small soft">{aside}</div>}
+        </div>
+      )}
+      {padded ? <div class="padded stack">{children}</div> : children}
+    </section>
+  );
+}
+
+export const Id = ({ of }: { of: string }) => (
+  <span class="mono" title={of}>
+    {shortId(of)}
+  </span>
+);
+
+/** Open while it is rendered. Esc closes it, and the focus returns to where it was. */
+export function Dialog({ title, onClose, wide, children }: Titled & { onClose: () => void; wide?: boolean }) {
+  const ref = useRef<HTMLDialogElement>(null);
+  const id = useId();
+  useLayoutEffect(() => {
+    const dialog = ref.current;
+    dialog?.showModal();
+    dialog?.querySelector<HTMLElement>('input, select, textarea')?.focus();
+    return () => dialog?.close();
+  }, []);
+  return (
+    <dialog ref={ref} class={wide ? 'panel wide' : 'panel'} aria-labelledby={id} onClose={() => ref.current && onClose()}>
+      <div class="title">
+        <h2 id={id}>{title}</h2>
+        <button type="button" class="button small" onClick={onClose}>
+          {common.close}
+        </button>
+      </div>
+      <div class="padded stack">{children}</div>
+    </dialog>
+  );
+}

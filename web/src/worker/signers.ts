@@ -1,0 +1,13 @@
+// Everything that a page can have signed. Each signer is a function (key, input). One that signs an operation first
+// decodes it and compares it with what the user selected.
+
+// Members and votes
+
+// Legal orders
+
+// Decisions
+
+// Insured persons
+
+// Requests
+export * from './request';
