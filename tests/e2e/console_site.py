@@ -59,6 +59,7 @@ def check_configurations(net):
     refuse(config, 'console_demo = "../.."', "console_demo needs it", "--check-config")
     net.run(net.programs.cli, "network", "init", net.root / "real", "--fast-keystores", "--console", "--institution",
             "bureau:Bureau:medical_insurance+regulator:vote")
+    check((net.root / "real/logins/bureau-auditor.login.json").exists(), "login files")
     refuse(net.root / "real/nodes/bureau/node.toml", 'console_demo = "../.."', "--test-keystores")
 
 

@@ -4,6 +4,7 @@
 #include "crypto/keystore.h"
 #include "node/api/api_json.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/founding/login_file.h"
 
 namespace baolian::node {
 namespace {
@@ -33,11 +34,13 @@ Result<json> demonstration_logins(const Services& services) {
     const auto member = member_by_id(services.state(), services.self, id);
     if (!member || member->member.kind != ledger::MemberKind::person) continue;
     TRY(require_test_cost(folder + api::text_or(profile, "keystore", "")));
+    TRY(const std::string login, login_file_text(folder + name + ".json"));
     TRY(const Bytes passphrase,
         files::read_file(folder + api::text_or(profile, "passphrase_file", "")));
     out.push_back({{"name", name.substr(prefix.size())},
                    {"roles", api::enum_list(member->member.roles)},
-                   {"passphrase", as_text(passphrase).substr(0, as_text(passphrase).find('\n'))}});
+                   {"passphrase", as_text(passphrase).substr(0, as_text(passphrase).find('\n'))},
+                   {"login", json::parse(login)}});
   }
   if (out.empty()) return fail(Errc::not_found, "there is no " + folder + prefix + "*.json");
   return out;

@@ -20,6 +20,7 @@
 #include "node/founding/institution_card.h"
 #include "node/founding/institution_directory.h"
 #include "node/founding/key_files.h"
+#include "node/founding/login_file.h"
 #include "node/founding/pseudonym_keys.h"
 #include "vault/subject_keys.h"
 
@@ -184,6 +185,12 @@ Result<void> add_consoles(const NetworkPlan& plan, Ports& ports, NetworkFiles& n
     text += "console_listen = \"" + one.console_address + "\"\n";
     if (plan.is_demonstration) text += "console_demo = \"../..\"\n";
     TRY(replace_owned_file(one.config_file, text));
+  }
+  TRY(make_directories(plan.directory + "/logins"));
+  for (const std::string& profile : network.profiles) {
+    const std::string name = std::filesystem::path(profile).stem();
+    TRY(const std::string login, login_file_text(profile));
+    TRY(write_new_file(plan.directory + "/logins/" + name + ".login.json", login, 0600));
   }
   return ok();
 }
