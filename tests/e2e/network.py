@@ -49,9 +49,9 @@ def wait_for(what, seconds, probe, every=0.1):
 
 
 class Network:
-    def __init__(self, programs, currency="CNY", consensus=None, institutions=(), parameters=(), protocol_version=None):
+    def __init__(self, programs, currency="CNY", consensus=None, institutions=(), parameters=(), protocol_version=None, options=()):
         """`institutions`: as --institution takes them; their short names must then stand in NODES. `parameters`: of the
-        contracts, name=value."""
+        contracts, name=value. `options`: more options of `network init`."""
         self.programs = programs
         self.protocol_version = protocol_version or programs.protocol_version
         self.own_programs = {}  # of nodes that run another baoliand
@@ -64,7 +64,7 @@ class Network:
         self.reached = {}  # node -> the height up to which its answers are known to be complete
         self.run(self.programs.cli, "network", "init", self.directory, "--test-keystores", "--currency", currency,
                  "--consensus", consensus or programs.consensus, "--protocol-version", self.protocol_version,
-                 "--base-port", ports.free_range(),
+                 "--base-port", ports.free_range(), *options,
                  *[part for institution in institutions for part in ("--institution", institution)],
                  *[part for parameter in parameters for part in ("--parameter", parameter)])
         self.genesis = self.directory / "genesis.json"

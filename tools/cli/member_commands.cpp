@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands.h"
+#include "cli/login_file_command.h"
 #include "cli/member_keys.h"
 #include "cli/member_names.h"
 #include "cli/output.h"
@@ -268,6 +269,7 @@ void add_member_commands(CLI::App& app, Context& context) {
   add_new(*group, context);
   add_enrol(*group, context);
   add_suspend(*group, context);
+  add_login_file(*group, context);
   add_new_keys(*group, context);
   add_rotate(*group, context);
   add_program_renewal(*group, context);

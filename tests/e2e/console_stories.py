@@ -1,0 +1,78 @@
+"""The console's stories in Chromium (web/README.md). This script keeps the network, and carries out what the stories ask
+of it: one line of JSON for each call."""
+
+import importlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+
+import network
+
+WEB = pathlib.Path(__file__).resolve().parents[2] / "web"
+
+
+def get(net, profile, target):
+    answer, error = net.questions.ask(net.profile(profile), target)
+    network.check(answer is not None, f"GET {target}: {error}")
+    return answer
+
+
+def publish_example(net, insurer, changes):
+    terms = network.bundles.product("tyynb-demo-2026") | changes
+    if "person_above" in changes:
+        terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
+    return net.publish(terms, insurer)
+
+
+def report_stay(net, hospital, number, person, items, diagnosis):
+    file = net.root / f"story-stay-{number}.json"
+    file.write_text(json.dumps(network.bundles.stay(number, person, items, diagnosis)), encoding="utf-8")
+    return net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
+
+
+def start_stopped(net):
+    stopped = [name for name in network.NODES if name not in net.processes]
+    if stopped:
+        net.start(*stopped)
+        network.wait_for("all nodes are ready", 60, lambda: all(net.status(name)["ready"] for name in network.NODES))
+
+
+def perform(net, name, arguments):
+    module, _, function = name.rpartition(".")
+    try:
+        return {"result": getattr(importlib.import_module(module) if module else network.Network, function)(net, *arguments)}
+    except network.Failed as failed:
+        return {"error": str(failed)}
+
+
+def console_of(net, name):
+    config = (net.directory / "nodes" / name / "node.toml").read_text()
+    return "http://" + re.search(r'^console_listen = "(.*)"', config, re.MULTILINE)[1]
+
+
+def test(make, options):
+    build = pathlib.Path(options.node).resolve().parents[1]
+    chromium = shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium"))
+    if not chromium:
+        print("not run: Chromium is not installed")
+        return network.SKIPPED
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
+    net = make(options=["--console-demo"])
+    start_stopped(net)
+    ours, theirs = socket.socketpair()
+    setting = {"chromium": chromium, "build": str(build), "root": str(net.root), "directory": str(net.directory),
+               "consoles": {name: console_of(net, name) for name in network.NODES}, "socket": theirs.fileno()}
+    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories"], pass_fds=[theirs.fileno()],
+                          env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
+        theirs.close()
+        for line in calls:
+            ours.sendall(json.dumps(perform(net, *json.loads(line)), default=str).encode() + b"\n")
+    return stories.returncode
+
+
+if __name__ == "__main__":
+    network.main(test)

@@ -1,0 +1,32 @@
+// Plays the stories that were imported before this file.
+
+import { browser, findings, net, stories, takePicture } from '.';
+
+async function describeFailure(name: string, error: unknown) {
+  findings.add(error instanceof Error ? (error.stack ?? error.message) : String(error));
+  for (const [index, page] of browser
+    .contexts()
+    .flatMap((context) => context.pages())
+    .entries()) {
+    const alerts = await page.getByRole('alert').allInnerTexts();
+    findings.add(
+      `${page.url()} ${alerts.join(' ')}\n  ${await takePicture(page, `failed-${name.replace(/\W+/g, '-')}-${index}`)}`,
+    );
+  }
+}
+
+const selected = stories.filter(({ name }) => new RegExp(process.env.BAOLIAN_STORY ?? '').test(name));
+let failures = 0;
+for (const { name, play } of selected) {
+  await net.startStopped();
+  findings.clear();
+  const startMs = Date.now();
+  await play().catch((error) => describeFailure(name, error));
+  console.log(`${findings.size ? 'FAILED' : 'ok'} ${((Date.now() - startMs) / 1000).toFixed(1)} s: ${name}`);
+  for (const finding of findings) console.log(`  ${finding}`);
+  if (findings.size) failures += 1;
+  for (const context of browser.contexts()) await context.close();
+}
+await browser.close();
+console.log(`${selected.length} stories, ${failures} failed`);
+process.exit(failures || selected.length === 0 ? 1 : 0);
