@@ -7,7 +7,9 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "node of a network for health-insurance cl
 set(CPACK_PACKAGE_DESCRIPTION
   "Hospitals and insurers run one node each. Together they record medical bills,
 decide insurance claims, and log every access to a medical record. The package
-has the node (baoliand), the command line (baolian) and a systemd service.")
+has the node (baoliand) with its browser console, the command line (baolian)
+and a systemd service.")
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/require_console.cmake)
 set(CPACK_STRIP_FILES ON)
 # Files get their final paths, which the unit needs.
 set(CPACK_SET_DESTDIR ON)

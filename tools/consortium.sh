@@ -37,7 +37,7 @@ fi
 if [[ -z $package ]]; then
   tools/install-packages.sh --test
   cmake --preset release >/dev/null
-  cmake --build --preset release --target baoliand baolian
+  cmake --build --preset release --target baoliand baolian console
   package=build/release/package
   rm -f "$package"/*.deb
   cpack -G DEB --config build/release/CPackConfig.cmake

@@ -45,7 +45,7 @@ mkdir -p build
 cmake --preset release >build/demo-configure.log 2>&1 || { cat build/demo-configure.log >&2; exit 1; }
 
 # On a terminal ninja renews one line; elsewhere each tenth of the work gets one.
-build() { cmake --build --preset release --target baoliand baolian; }
+build() { cmake --build --preset release --target baoliand baolian console; }
 if [[ -t 1 ]]; then
   echo "Building the programs; the first time takes some minutes."
   export NINJA_STATUS="%p "

@@ -10,8 +10,9 @@ lists=("$here/packages-build.txt")
 missing=()
 while read -r package; do
   [[ -z $package || $package == \#* ]] && continue
-  # nodejs may come from another source than Debian's under the same name: any node will do.
+  # Node.js and npm may come from another source than Debian.
   if [[ $package == nodejs ]] && command -v node >/dev/null; then continue; fi
+  if [[ $package == npm ]] && command -v npm >/dev/null; then continue; fi
   status=$(dpkg-query -W -f='${Status}' "$package" 2>/dev/null || true)
   [[ $status == "install ok installed" ]] || missing+=("$package")
 done < <(cat "${lists[@]}")
@@ -30,6 +31,9 @@ elif command -v sudo >/dev/null && sudo -n true 2>/dev/null; then
   as_root=(sudo)
 elif ((${#missing[@]} == 0)); then
   exit 0 # promtool alone: its tests say that they skip
+elif [[ ${1-} != --test && ${missing[*]} == npm ]]; then
+  echo "npm is missing, so the programs are built without the console. As root: apt-get install npm" >&2
+  exit 0
 else
   echo "These Debian packages are missing and need an administrator. Run as root:" >&2
   echo "  apt-get update && apt-get install -y --no-install-recommends ${missing[*]}" >&2

@@ -1,6 +1,6 @@
 // Builds the console: node build.mjs BUILD writes BUILD/share/baolian/console.
 
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -29,6 +29,15 @@ async function bundle(entry, options = {}) {
   return Object.fromEntries(outputFiles.map(({ path }) => [path.split('.').pop(), `/console/${basename(path)}`]));
 }
 
+/** The licenses that come with the libraries in the pages. */
+function licenses() {
+  const { packages } = JSON.parse(readFileSync(join(web, 'package-lock.json'), 'utf8'));
+  return Object.entries(packages)
+    .filter(([path, { dev }]) => !dev && existsSync(join(web, path, 'LICENSE')))
+    .map(([path, { version }]) => `${basename(path)} ${version}\n\n${readFileSync(join(web, path, 'LICENSE'), 'utf8')}`)
+    .join('\n\n');
+}
+
 if (process.argv.length !== 3) {
   console.error('usage: node build.mjs BUILD, the folder that contains bin/baoliand');
   process.exit(2);
@@ -41,6 +50,8 @@ const addresses = {
 };
 const index = readFileSync(join(web, 'src/index.html'), 'utf8').replace(/\{(\w+)\}/g, (_, type) => addresses[type]);
 files.set('index.html', index);
+
+files.set('licenses.txt', licenses());
 
 const out = resolve(process.argv[2], 'share/baolian/console');
 rmSync(out, { recursive: true, force: true });

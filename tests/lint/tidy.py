@@ -182,8 +182,15 @@ def check_layer_table():
             findings.append(f"docs/architecture.md: layers of {folder}: table says {stated}, lint says {allowed}")
 
 
+def check_web_sizes():
+    """Biome checks the rest of web/."""
+    for path in sorted([*(ROOT / "web/src").rglob("*.*"), *(ROOT / "web/tests").rglob("*.*")]):
+        if path.read_bytes().count(b"\n") > 800:
+            finding(path, 801, "more than 800 lines")
+
+
 def check_links():
-    for path in [ROOT / "README.md", ROOT / "CHANGELOG.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("*.md")]:
+    for path in [ROOT / "README.md", ROOT / "web/README.md", ROOT / "CHANGELOG.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("*.md")]:
         if not path.exists():
             findings.append(f"{path.relative_to(ROOT)}: missing")
             continue
@@ -199,6 +206,7 @@ def main():
     for path in sources():
         check_file(path)
     check_folder_sizes()
+    check_web_sizes()
     check_beast()
     check_layer_table()
     check_links()

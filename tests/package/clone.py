@@ -20,6 +20,8 @@ INSTALLED = [
     "lib/systemd/system/baoliand.service",
     "lib/sysusers.d/baolian.conf",
     "lib/tmpfiles.d/baolian.conf",
+    "share/baolian/console/index.html",
+    "share/baolian/console/verify.html",
     "share/man/man1/baolian.1.gz",
     "share/man/man8/baoliand.8.gz",
     "share/bash-completion/completions/baolian",
@@ -53,6 +55,7 @@ def main():
         programs.mkdir(exist_ok=True)
         for name in ("baolian", "baoliand"):
             shutil.copy(options.build / "bin" / name, programs)
+        run("cmake", "--build", clone / "build/release", "--target", "console")
         run("cmake", "--install", clone / "build/release", "--prefix", prefix)
         missing = [name for name in INSTALLED if not (prefix / name).exists()]
         if missing:

@@ -174,7 +174,7 @@ class Trial:
         for line in blocks("Configure the node", "toml")[0].splitlines():
             text, count = re.subn(rf"(?m)^{line.split(' ')[0]} = .*$", line, text)
             check(count == 1, f"a line to change: {line}")
-        config.write_text(text)
+        config.write_text(blocks("Open the console", "toml")[0] + text)
         check(self.do(checks) == "configuration is valid\n", "the configuration is valid")
         self.knows_all_options(re.search(r"(?m)^institution = .*$", text)[0])
 
@@ -215,6 +215,22 @@ class Trial:
             r"LimitNOFILE=65536",
         ):
             check(re.search(rf"(?m)^{line}\b", status), f"{line}: {status}")
+
+    def serves_console(self):
+        """On a machine without Node.js and without a route to another one."""
+        check(not (self.root / "usr/bin/node").exists(), "the package does not need Node.js")
+
+        def get(path):
+            fetch = "import http.client as h, sys; c = h.HTTPConnection('127.0.0.1:7180'); c.request('GET', sys.argv[1])"
+            answer = run("nsenter", "-t", self.machine.first, "-n", sys.executable, "-c",
+                         f"{fetch}; a = c.getresponse(); print(a.status, a.read())", path)
+            check(answer.startswith("200 "), f"{path}: {answer[:300]}")
+            return answer
+
+        named = re.findall(r"/console/[\w.-]+", get("/"))
+        check(any(path.endswith(".js") for path in named), f"the page has a script: {named}")
+        for path in (*named, "/verify", "/console/config.json"):
+            get(path)
 
     def reloads(self):
         before = self.state()["MainPID"]
@@ -315,6 +331,7 @@ def main():
                 trial.founds_network,
                 trial.configures,
                 trial.serves,
+                trial.serves_console,
                 trial.reloads,
                 trial.works,
                 trial.upgrades,

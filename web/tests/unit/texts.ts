@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  amount,
+  config,
+  csvText,
+  dayTime,
+  language,
+  money,
+  Problem,
+  parseAmount,
+  readTextFile,
+  startOfDay,
+} from '../../src/core';
+import { describeProblem } from '../../src/ui/problem_words';
+
+Object.assign(config, { currency: 'CNY', minor_digits: 2, utc_offset_minutes: 480 });
+
+test('sums are shown exactly', () => {
+  assert.deepEqual([0, 5, -228000, Number.MAX_SAFE_INTEGER].map(amount), ['0.00', '0.05', '−2,280.00', '90,071,992,547,409.91']);
+  language.set('zh');
+  assert.equal(money(5943000), '59,430.00 元');
+  language.set('en');
+  assert.equal(money(5943000), 'CNY 59,430.00');
+});
+
+test('typed sums are read exactly or refused', () => {
+  for (const typed of ['1234.1', ' 1,234.10 ', '￥１，２３４。１', '1234.10 元']) assert.equal(parseAmount(typed), 123410, typed);
+  for (const typed of ['', '-1', '1.234', '12,34', '1e3', '9'.repeat(17)]) assert.equal(parseAmount(typed), null, typed);
+});
+
+test("days are those of the chain's time zone", () => {
+  const midnight = Date.parse('2026-12-31T16:00:00Z');
+  assert.equal(startOfDay('2027-01-01'), midnight);
+  assert.deepEqual([midnight - 1, midnight, 2 ** 64].map(dayTime), ['2026-12-31 23:59', '2027-01-01 00:00', '9999-12-31 23:59']);
+});
+
+test('a file has the same text in every ordinary encoding', async () => {
+  const read = (bytes: Uint8Array) =>
+    readTextFile({ name: 'x', size: bytes.length, arrayBuffer: async () => Uint8Array.from(bytes).buffer });
+  const variants = ['保链,1\r\n', '\uFEFF保链,1\n'].flatMap((text) => [
+    Buffer.from(text),
+    Buffer.from(text, 'utf16le'),
+    Buffer.from(text, 'utf16le').swap16(),
+  ]);
+  const gb18030 = Buffer.from('b1a3c1b42c310d', 'hex');
+  for (const bytes of [...variants, gb18030]) assert.equal(await read(bytes), '保链,1\n', bytes.toString('hex'));
+  await assert.rejects(read(Buffer.from('504b0304140000000800', 'hex')), { code: 'file_not_text' });
+  await assert.rejects(read(Buffer.alloc(17 << 20)), { code: 'file_too_large' });
+});
+
+test('a cell of a CSV file stays text', () => {
+  assert.equal(csvText([['=1+1', '-2.50', 'a,"b"', '-2+3']]), `\uFEFF'=1+1,-2.50,"a,""b""",'-2+3\r\n`);
+});
+
+test("an error of the node has a sentence in the user's language", () => {
+  const problem = new Problem('not_found', 'no such claim here', 'check the id', 404);
+  language.set('en');
+  assert.deepEqual(describeProblem(problem), { text: 'No such claim here.', detail: 'Check the id.' });
+  language.set('zh');
+  assert.match(describeProblem(problem).text, /^未找到/);
+  assert.match(describeProblem(problem).detail, /no such claim here/);
+  assert.match(describeProblem(new Problem('of_a_newer_node')).text, /^节点未受理/);
+});
