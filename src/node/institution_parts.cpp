@@ -8,6 +8,7 @@
 
 #include "core/clock.h"
 #include "core/file.h"
+#include "node/administration/routes.h"
 #include "node/api/api_attestation.h"
 #include "node/api/letter_routes.h"
 #include "node/audit/audit_routes.h"
@@ -264,10 +265,12 @@ ApiParts InstitutionParts::api_parts() const {
 
 std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
+  const auto governance = governance_routes(all.services, all.connected);
   return joined({all.attestation_api->routes(), all.attestation_api->enrolment_routes(),
                  all.letter_routes->routes(), review_routes(*all.adjudication),
                  case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
-                 all.audit->routes(), governance_routes(all.services, all.connected)});
+                 all.audit->routes(), governance, administrator_routes(governance),
+                 product_terms_routes(), insured_routes()});
 }
 
 }  // namespace baolian::node

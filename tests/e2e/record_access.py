@@ -212,6 +212,23 @@ def person_routes(world):
     }
 
 
+def administration_routes(world):
+    security = ("insurer-a-security",)
+    member = json.loads(world.net.profile(ADJUSTER).read_text())["member"]
+    return {
+        "GET /v1/products": Line("/v1/products"),
+        "GET /v1/products/*": Line(f"/v1/products/{world.product}"),
+        "GET /v1/products/*/enrolment": Line(f"/v1/products/{world.product}/enrolment"),
+        "POST /v1/products/check": Line("/v1/products/check", {"file_base64": "e30="}),
+        "POST /v1/policies/query": Line("/v1/policies/query", {"person": {"value": PERSON}}),
+        "GET /v1/findings": Line("/v1/findings", profiles=security),
+        "GET /v1/backups": Line("/v1/backups", profiles=security),
+        "GET /v1/governance/*": Line(f"/v1/governance/{'0' * 64}", may_fail=True),
+        "GET /v1/members/*/suspension": Line(f"/v1/members/{member}/suspension", profiles=security),
+        "POST /v1/members/*/name": Line(f"/v1/members/{member}/name", {"name": "desk 1"}, security),
+    }
+
+
 def routes(world):
     """For each route of the API: may its answer hold facts of a person?"""
     settled, review, record, policy = world.settled, world.review, world.record, world.policy
@@ -273,6 +290,7 @@ def routes(world):
         # Called by decide() and withdraw(), which need a signature and a claim of their own.
         "POST /v1/claims/*/decision": None,
         "POST /v1/claims/*/withdraw": None,
+        **administration_routes(world),
         **audit_routes(world),
         **person_routes(world),
     }

@@ -8,6 +8,7 @@
 #include "cli/audit_report.h"
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "node/administration/backup_list.h"
 #include "node/maintenance/restore.h"
 
 namespace baolian::cli {
@@ -47,6 +48,12 @@ node::BackupProgress bar_of_files(const Context& context) {
   };
 }
 
+void warn_if_unlisted(const Result<void>& noted) {
+  if (noted) return;
+  fmt::print(stderr, "warning: the node's list of backups will not show this: {}\n",
+             noted.error().context);
+}
+
 void run_backup(Context& context, const BackupArguments& arguments) {
   const auto config = node::load_config(arguments.config);
   if (!config) return context.failed(config.error());
@@ -60,6 +67,8 @@ void run_backup(Context& context, const BackupArguments& arguments) {
   const auto done = node::make_backup(options, bar_of_files(context));
   clear_bar(context);
   if (!done) return context.failed(done.error());
+  warn_if_unlisted(
+      node::note_backup(config->data_directory, TimeMs{done->finished_ms}, done->bytes));
   if (context.json) {
     const json answer = {{"backup", done->path},
                          {"files", done->files},
@@ -165,6 +174,8 @@ void run_check(Context& context, const RestoreArguments& arguments) {
   clear_bar(context);
   if (!info) return context.failed(info.error());
   const bool is_whole = report.damage_count() == 0;
+  warn_if_unlisted(
+      node::note_backup_check(info->data_directory, TimeMs{info->finished_ms}, is_whole));
   if (!is_whole) context.exit = Exit::invalid;
   if (context.json) {
     const json answer = {{"whole", is_whole},
@@ -245,7 +256,7 @@ void add_restore(CLI::App& app, Context& context) {
       "files");
   auto arguments = std::make_shared<RestoreArguments>();
   command->add_option("backup", arguments->backup, "folder that baolian backup made")->required();
-  command->add_flag("--check", arguments->check, "compare and open all files, write nothing");
+  command->add_flag("--check", arguments->check, "compare and open all files, restore nothing");
   command->add_option("--passphrase-file", arguments->passphrase_file,
                       "with --check: opens the keystore and the encrypted files");
   command->add_option("--to", arguments->to,

@@ -10,8 +10,7 @@
 #include "cli/signed_operation.h"
 #include "contracts/membership/membership.h"
 #include "input/table.h"
-#include "ledger/json.h"
-#include "node/governance/proposal_check.h"
+#include "node/administration/objections.h"
 
 namespace baolian::cli {
 namespace {
@@ -44,15 +43,11 @@ void print_proposals(const json& answer) {
   }
 }
 
-Result<contracts::GovernanceChanges> changes_of(const json& proposal) {
-  return ledger::from_json_form<contracts::GovernanceChanges>(proposal.at("changes"));
-}
-
 void print_changes(const contracts::GovernanceChanges& changes, const GovernanceView& view) {
-  for (const std::string& line : words_of(changes, view)) {
-    fmt::print("  {}\n", input::printable(line));
+  for (const node::Words& line : words_of(changes, view)) {
+    fmt::print("  {}\n", input::printable(line.en));
   }
-  fmt::print("{}\n", strength_of(changes, view).text());
+  fmt::print("{}\n", strength_of(changes, view).text().en);
 }
 
 Result<void> show_proposal(Context& context, const std::string& text) {
@@ -63,7 +58,7 @@ Result<void> show_proposal(Context& context, const std::string& text) {
     std::puts(proposal.dump(1).c_str());
     return ok();
   }
-  TRY(const auto changes, changes_of(proposal));
+  TRY(const auto changes, node::changes_of(proposal));
   fmt::print("proposal    {}\n", id.hex());
   print_filled(proposal, "by          {by_name}, {proposed_ms:time}\n");
   print_filled(proposal, "reason      {reason}\n");
@@ -76,7 +71,7 @@ Result<void> show_proposal(Context& context, const std::string& text) {
              number_at(view.answer, "approvals_needed"), view.answer["voters"].size(),
              iso_time(number_at(proposal, "expires_ms")));
   print_changes(changes, view);
-  for (const std::string& line : side_effects(changes, view)) fmt::print("{}\n", line);
+  for (const node::Words& line : side_effects(changes, view)) fmt::print("{}\n", line.en);
   return ok();
 }
 
@@ -121,97 +116,19 @@ void print_parameters(const json& answer) {
   fmt::print("{}", table.text());
 }
 
-/// The chain makes each successor a validator, also if another one has taken the place.
-Result<void> check_one_successor(const contracts::GovernanceChanges& changes,
-                                 const GovernanceView& view) {
-  for (const auto& one : changes.nodes_added) {
-    if (!one.replaces) continue;
-    for (const json& row : view.answer.value("nodes", json::array())) {
-      const std::string validator = row.value("replaces", "");
-      if (exact_text_at(row, "node") != one.replaces->hex() || validator.empty()) continue;
-      return fail(Errc::bad_argument,
-                  fmt::format("node {0} does not vote yet, so validator {1} would stay. The "
-                              "proposal needs --replace {1} --remove-node {0}",
-                              one.replaces->hex().substr(2, 12), validator.substr(2, 12)));
-    }
-    for (const PublicKey& successor : view.successors(*one.replaces)) {
-      // A late vote finds the proposal's own node here; the chain then says that it is closed.
-      if (successor == one.node.consensus_key) continue;
-      if (std::ranges::find(changes.nodes_removed, successor) != changes.nodes_removed.end())
-        continue;
-      return fail(
-          Errc::bad_argument,
-          fmt::format("node {0} takes this validator's place already, and both new nodes "
-                      "would vote. If its key is lost, the proposal needs --remove-node {0}",
-                      successor.hex().substr(2, 12)));
-    }
-  }
-  return ok();
-}
-
-/// Adds the changes by which an institution can lose its vote.
-void add_losses(contracts::GovernanceChanges& all, const contracts::GovernanceChanges& other) {
-  for (const auto& one : other.standings) {
-    if (!contracts::may_act(one.standing)) all.standings.push_back(one);
-  }
-  for (const auto& one : other.nodes_changed) {
-    if (!one.votes) all.nodes_changed.push_back(one);
-  }
-  for (const PublicKey& one : other.nodes_removed) all.nodes_removed.push_back(one);
-}
-
-/// Proposals may do harm together. Any two that pass have the vote of one honest institution, so it
-/// suffices that each institution compares those that it votes for.
-Result<void> check_with_own_votes(const Context& context,
-                                  const contracts::GovernanceChanges& changes,
-                                  const GovernanceView& view) {
-  TRY(const Profile profile, context.profile());
-  const std::string own = view.institution_name(profile.institution);
-  crypto::EpochRecord epoch = view.epoch();
-  contracts::GovernanceChanges all = changes;
-  for (const json& row : view.answer.value("proposals", json::array())) {
-    const std::string outcome = exact_text_at(row, "outcome");
-    const bool has_own_vote = std::ranges::any_of(row.at("approvals"), [&](const json& name) {
-      return input::printable(name.get<std::string>()) == own;
-    });
-    if (outcome != "approved" && !(outcome == "open" && has_own_vote)) continue;
-    TRY(const contracts::GovernanceChanges other, changes_of(row));
-    if (other == changes) continue;
-    add_losses(all, other);
-    const Result<void> both = has_voter_after(all, view) || !has_voter_after(changes, view)
-                                  ? node::check_together(changes, other, epoch)
-                                  : fail(Errc::bad_argument, "no institution could vote any more");
-    if (!both) {
-      return fail(Errc::bad_argument,
-                  fmt::format("together with proposal {}: {}. Wait until that one is applied, "
-                              "withdrawn or rejected",
-                              short_id(row["proposal"]), both.error().context));
-    }
-  }
-  return ok();
-}
-
 /// Refuses harmful changes, warns of side effects, and asks for a second confirmation if the
 /// validators that are connected now could not go on.
 Result<void> check_changes(const Context& context, const contracts::GovernanceChanges& changes,
                            const GovernanceView& view, bool is_confirmed) {
-  TRY(node::check_proposal(changes, view.epoch()));
-  TRY(check_one_successor(changes, view));
-  TRY(check_with_own_votes(context, changes, view));
-  for (const std::string& line : side_effects(changes, view)) {
-    fmt::print(stderr, "warning: {}\n", line);
+  TRY(const Profile profile, context.profile());
+  const auto objection = node::objection_to_vote(profile.institution, changes, view);
+  for (const node::Words& line : side_effects(changes, view)) {
+    fmt::print(stderr, "warning: {}\n", line.en);
   }
-  if (!has_voter_after(changes, view)) {
-    return fail(Errc::bad_argument,
-                "after this change no institution could vote any more, also not to undo it");
-  }
-  const Strength strength = strength_of(changes, view);
-  if (!strength.loses_quorum() || is_confirmed) return ok();
-  return fail(Errc::bad_argument,
-              fmt::format("after this change {} of {} validators would be connected: the network "
-                          "would stand still until others are back. If you want that, add "
-                          "--confirm",
-                          strength.connected_after, strength.after));
+  if (!objection || (objection->may_confirm && is_confirmed)) return ok();
+  return fail(
+      Errc::bad_argument,
+      objection->why.en + (objection->may_confirm ? ". If you want that, add --confirm" : ""));
 }
 
 Result<void> propose(Context& context, const ProposalOptions& options, bool is_confirmed) {
@@ -231,7 +148,7 @@ Result<void> vote(Context& context, const std::string& text, Vote how, bool is_c
   TRY(const auto view, read_governance(context));
   TRY(const auto id, view.find_proposal(text));
   if (how == Vote::approve) {
-    TRY(const auto changes, changes_of(*view.proposal(id)));
+    TRY(const auto changes, node::changes_of(*view.proposal(id)));
     TRY(check_changes(context, changes, view, is_confirmed));
   }
   const auto answer =

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <cstdio>
 
+#include "cli/administration_commands.h"
 #include "cli/commands.h"
 #include "cli/feed_commands.h"
 #include "cli/output.h"
@@ -46,6 +47,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_consent_commands(app, context);
   baolian::cli::add_record_commands(app, context);
   baolian::cli::add_policy_commands(app, context);
+  baolian::cli::add_administration_commands(app, context);
   baolian::cli::add_discharge_command(app, context);
   baolian::cli::add_claim_commands(app, context);
   baolian::cli::add_payment_commands(app, context);

@@ -11,6 +11,7 @@
 #include "cli/output.h"
 #include "cli/signed_operation.h"
 #include "input/table.h"
+#include "node/administration/objections.h"
 
 namespace baolian::cli {
 namespace {
@@ -36,12 +37,13 @@ void print_own_members(const json& answer) {
   fmt::print("{}", table.text());
 }
 
-/// With the names that this computer knows; programs have that of their software.
+/// With the names that the node or this computer knows; programs have that of their software.
 Result<json> read_members(const Context& context) {
   TRY(const Profile profile, context.profile());
   TRY(json answer, context.get("/v1/members"));
   const auto names = member_names(profile);
   for (json& row : answer["members"]) {
+    if (!exact_text_at(row, "name").empty()) continue;
     const auto known = names.find(exact_text_at(row, "member"));
     row["name"] = known == names.end() ? exact_text_at(row, "software") : known->second;
   }
@@ -148,35 +150,31 @@ void add_enrol(CLI::App& group, Context& context) {
   });
 }
 
-/// Refuses what would lock the institution out for good: no vote can bring an ended member back.
-Result<void> check_suspension(const json& answer, const MemberId& member, bool is_confirmed) {
-  constexpr std::uint64_t kYearMs = 365ULL * 24 * 3600 * 1000;
-  std::uint64_t last_ms = 0;
-  bool is_administrator = false;
-  for (const json& row : answer["members"]) {
-    const bool is_meant = exact_text_at(row, "member") == member.hex();
-    const std::string program = row.value("program", "");
-    if (is_meant && !program.empty()) {
-      return fail(
-          Errc::bad_argument,
-          "this is the program '" + program +
-              "' of your institution's node, which cannot work without it. If its keys were "
-              "stolen: baolian member renew-programs");
-    }
-    const json& roles = row["roles"];
-    if (std::find(roles.begin(), roles.end(), "security_admin") == roles.end()) continue;
-    is_administrator = is_administrator || is_meant;
-    if (!is_meant && row.value("valid", false)) {
-      last_ms = std::max(last_ms, number_at(row, "valid_to_ms"));
-    }
-  }
-  const bool ends_soon = is_administrator && last_ms > 0 && last_ms < now_ms().value + kYearMs;
-  if (!ends_soon || is_confirmed) return ok();
+Result<void> check_suspension(const Context& context, const json& answer, const MemberId& member,
+                              bool is_confirmed) {
+  const auto genesis = context.genesis();
+  const auto objection = node::objection_to_suspension(answer, member, now_ms(),
+                                                       genesis ? genesis->utc_offset_minutes : 0);
+  if (!objection || (objection->may_confirm && is_confirmed)) return ok();
   return fail(Errc::bad_argument,
-              "the membership of the last other security administrator ends at " +
-                  table_time(last_ms) +
-                  ". After that nobody can act for your institution. Enrol another one first, or "
-                  "repeat with --confirm");
+              objection->why.en + (objection->may_confirm ? ", or repeat with --confirm" : ""));
+}
+
+void add_name(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand(
+      "name", "Give a member a name that your node keeps, as security administrator");
+  command->footer(
+      "The console shows it; the chain does not get it.\n\nExample:\n  baolian member name "
+      "3f2a91c4 'Claims desk 2'");
+  const auto id = add_required(*command, "member", "its name or the first digits of its id");
+  const auto name = add_required(*command, "name", "at most 128 bytes");
+  on_run(*command, context, [&context, id, name]() -> Result<void> {
+    TRY(const auto members, read_members(context));
+    TRY(const auto member, find_member(members, *id));
+    show(context, context.post("/v1/members/" + member.hex() + "/name", {{"name", *name}}),
+         "the member is called {name}\n");
+    return ok();
+  });
 }
 
 void add_suspend(CLI::App& group, Context& context) {
@@ -190,7 +188,7 @@ void add_suspend(CLI::App& group, Context& context) {
   on_run(*command, context, [&context, id, is_confirmed]() -> Result<void> {
     TRY(const auto members, read_members(context));
     TRY(const auto member, find_member(members, *id));
-    TRY(check_suspension(members, member, *is_confirmed));
+    TRY(check_suspension(context, members, member, *is_confirmed));
     show(context, send_signed(context, contracts::MembershipSuspendMember{{}, member}), kDoneText);
     return ok();
   });
@@ -268,6 +266,7 @@ void add_member_commands(CLI::App& app, Context& context) {
   list->callback([&context] { show(context, read_members(context), print_own_members); });
   add_new(*group, context);
   add_enrol(*group, context);
+  add_name(*group, context);
   add_suspend(*group, context);
   add_login_file(*group, context);
   add_new_keys(*group, context);

@@ -150,8 +150,8 @@ Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
     const auto states = client_.confirm(open.forms, services_.chain.certified_height());
     for (std::size_t i = 0; i < states.size(); ++i) {
       if (states[i] == AttestationState::confirmed) ++confirmed;
-      out["lines"].push_back(
-          api::state_row(contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
+      out["lines"].push_back(api::note_state(
+          services_, contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
     }
   }
   out["confirmed"] = confirmed;
@@ -233,7 +233,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   json out = api::write_fields(*written, watch.ms());
   const auto states = client_.confirm_sealed(std::move(forms_bytes), written->outcome.height);
   const std::size_t count = written->content.lines.size();
-  api::add_states(out, written->content,
+  api::add_states(services_, out, written->content,
                   states && states->size() == count
                       ? *states
                       : std::vector<AttestationState>(count, AttestationState::not_answered));

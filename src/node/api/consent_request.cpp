@@ -14,6 +14,7 @@
 #include "node/base/refusal.h"
 #include "node/discharges/reported_stays.h"
 #include "node/records/record_access.h"
+#include "node/store/tables.h"
 
 namespace baolian::node::api {
 namespace {
@@ -339,10 +340,13 @@ bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& co
                              [&](const auto& line) { return line.from_day < today; });
 }
 
-json state_row(const PolicyId& policy, AttestationState state) {
+json note_state(const Services& services, const PolicyId& policy, AttestationState state) {
   json out = {{"policy", policy.hex()}, {"state", std::string(enum_name(state))}};
-  if (state != AttestationState::confirmed)
-    out["reason"] = std::string(attestation_sentence(state));
+  if (state == AttestationState::confirmed) return out;
+  out["reason"] = std::string(attestation_sentence(state));
+  Changes reason;
+  reason.put(kAttestorAnswers, policy, std::string(enum_name(state)));
+  services.store.commit_later(std::move(reason));
   return out;
 }
 
@@ -354,11 +358,11 @@ void add_policies(json& out, const contracts::PoliciesEnrol& content) {
   }
 }
 
-void add_states(json& out, const contracts::PoliciesEnrol& content,
+void add_states(const Services& services, json& out, const contracts::PoliciesEnrol& content,
                 const std::vector<AttestationState>& states) {
   out["lines"] = json::array();
   for (std::size_t i = 0; i < states.size() && i < content.lines.size(); ++i) {
-    out["lines"].push_back(state_row(contracts::policy_id(content.lines[i]), states[i]));
+    out["lines"].push_back(note_state(services, contracts::policy_id(content.lines[i]), states[i]));
   }
   const auto is_confirmed = [](auto state) { return state == AttestationState::confirmed; };
   out["attested"] =

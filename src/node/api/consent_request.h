@@ -133,8 +133,9 @@ bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& co
 /// Adds the ids of its "policies" and of their "consents".
 void add_policies(json& out, const contracts::PoliciesEnrol& content);
 /// Adds "lines", a row for each policy, and "attested", whether all policies are confirmed.
-void add_states(json& out, const contracts::PoliciesEnrol& content,
+void add_states(const Services& services, json& out, const contracts::PoliciesEnrol& content,
                 const std::vector<AttestationState>& states);
-json state_row(const PolicyId& policy, AttestationState state);
+/// Also keeps the reason of a refusal, for the overview of a product's enrolment.
+json note_state(const Services& services, const PolicyId& policy, AttestationState state);
 
 }  // namespace baolian::node::api

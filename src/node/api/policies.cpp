@@ -94,7 +94,7 @@ Result<std::string> enrol_persons(const ApiCall& call) {
     if (!forms || forms->forms.size() != content.lines.size()) {
       return fail(Errc::io_failed, "enrolled, but the forms kept here cannot be read");
     }
-    api::add_states(out, content,
+    api::add_states(call.services, out, content,
                     call.node.attestation.confirm(api::shown_enrolment(content, *forms, codes),
                                                   written->outcome.height));
   }

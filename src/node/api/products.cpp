@@ -9,6 +9,7 @@
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/claims/public_contents.h"
+#include "node/claims/publishable.h"
 
 namespace baolian::node {
 
@@ -42,17 +43,8 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call)
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const Bytes bytes, api::base64_member(call.body, "content_base64"));
   TRY(const contracts::Product product, contracts::decode_product(bytes));
-  if (product.additions != contracts::ProductAdditions{} &&
-      !call.services.rules().has_second_formats) {
-    return api::bad_body(
-        "the rules of this chain (protocol version 1) know no product with person_above; publish "
-        "it without");
-  }
   TRY(contracts::check_product(product));
-  if (product.currency != call.services.genesis.currency ||
-      product.minor_digits != call.services.genesis.minor_digits) {
-    return api::bad_body("the product is in another currency than the chain");
-  }
+  TRY(check_fits_chain(call.services, product));
   contracts::ProductRegister content;
   TRY(content.product, api::id_or(call.body, "product", crypto::random_id<ProductId>()));
   TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));

@@ -13,6 +13,7 @@
 #include "ledger/json.h"
 #include "node/api/api_json.h"
 #include "node/governance/network_card.h"
+#include "node/store/tables.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -251,6 +252,7 @@ Result<std::string> own_members(const Services& services) {
                     {"key", member.signing_key.hex()},
                     {"roles", api::enum_list(member.roles)},
                     {"software", member.software},
+                    {"name", services.store.find(kMemberNames, member.id).value_or("")},
                     {"valid_from_ms", member.valid_from.value},
                     {"valid_to_ms", member.valid_to.value},
                     {"valid", state->is_valid_at(services.clock())},

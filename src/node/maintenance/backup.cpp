@@ -18,6 +18,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "ledger/members.h"
+#include "node/administration/backup_list.h"
 #include "node/base/genesis_file.h"
 #include "node/base/start_check.h"
 #include "node/base/version.h"
@@ -60,7 +61,8 @@ bool is_certificate(const fs::path& file) {
 bool never_copied(const std::string& name) {
   return name == "log" || name == "log.key" || name.starts_with("log-of-") ||
          name.starts_with("peers.bin") || name == "snapshots" || name == "reindex.tmp" ||
-         name == "old-files" || name.starts_with("local.") || name.starts_with("store");
+         name == kBackupList || name == "old-files" || name.starts_with("local.") ||
+         name.starts_with("store");
 }
 
 /// 0 to 2 in the order of copying.
@@ -117,6 +119,7 @@ json info_json(const BackupInfo& info) {
           {"institution", info.institution.hex()},
           {"chain_id", info.chain_id.hex()},
           {"program", info.program},
+          {"data_directory", info.data_directory},
           {"started_ms", info.started_ms},
           {"finished_ms", info.finished_ms},
           {"is_validator", info.is_validator},
@@ -152,6 +155,7 @@ class BackupRun {
       fs::remove_all(partial_, ignored);
       return std::move(done).error();
     }
+    summary_.finished_ms = info_.finished_ms;
     summary_.files = info_.files;
     summary_.bytes = info_.bytes;
     return summary_;
@@ -174,6 +178,7 @@ class BackupRun {
     info_.institution = options_.config.institution;
     info_.chain_id = ledger::chain_id_of(genesis);
     info_.program = version_text();
+    if (is_utf8(data.string())) info_.data_directory = fs::absolute(data, error).string();
     info_.started_ms = wall_clock().value;
     const ledger::Members members = ledger::first_members(genesis);
     for (const PublicKey& validator : members.epoch().validators) {
@@ -468,6 +473,7 @@ Result<BackupInfo> read_backup_info(const std::string& backup) {
   out.institution = *institution;
   out.chain_id = *chain;
   out.program = text("program");
+  out.data_directory = text("data_directory");
   out.started_ms = number("started_ms");
   out.finished_ms = number("finished_ms");
   out.is_validator = read.value("is_validator", json(false)) == json(true);

@@ -47,6 +47,7 @@ struct BackupSummary {
   std::uint64_t copied_files = 0;  ///< the others are links to an earlier backup
   std::uint64_t copied_bytes = 0;
   std::string earlier;  ///< name of the earlier backup; empty if there was none
+  std::uint64_t finished_ms = 0;
 };
 
 /// Reports finished files. `total` is the number of the earlier backup, or 0.
@@ -62,6 +63,7 @@ struct BackupInfo {
   InstitutionId institution;
   ChainId chain_id;
   std::string program;
+  std::string data_directory;  ///< of the node; empty in backups of earlier programs
   std::uint64_t started_ms = 0;
   std::uint64_t finished_ms = 0;
   bool is_validator = false;  ///< according to the genesis

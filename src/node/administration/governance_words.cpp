@@ -1,17 +1,18 @@
-#include "cli/governance_words.h"
+#include "node/administration/governance_words.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
-#include "cli/output.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
 #include "crypto/validator_set.h"
 #include "ledger/json.h"
+#include "node/administration/answer_members.h"
 
-namespace baolian::cli {
+namespace baolian::node {
 namespace {
 
 using contracts::GovernanceChanges;
@@ -45,12 +46,24 @@ Result<std::string> find_unique(const json& rows, const char* name, const std::s
   return found;
 }
 
-std::string parameter_words(const crypto::Parameter& one) {
+Words parameter_words(const crypto::Parameter& one) {
   const std::string_view name = enum_name(static_cast<contracts::ParameterId>(one.id));
-  if (!name.empty()) return fmt::format("parameter {} becomes {}", name, one.value);
+  if (!name.empty()) return words("parameter {} becomes {}", "参数 {} 改为 {}", name, one.value);
   const std::string_view operation = contracts::kind_name(one.id % 1000);
-  return fmt::format("parameter {} becomes {}{}", one.id, one.value,
-                     operation.empty() ? "" : fmt::format(" (a weight of {})", operation));
+  return words(
+      "parameter {} becomes {}{}", "参数 {} 改为 {}{}", one.id, one.value,
+      operation.empty() ? Words{} : words(" (a weight of {})", "（{} 的权重）", operation));
+}
+
+Words kind_words(const std::vector<ledger::InstitutionKind>& kinds) {
+  constexpr std::array kChinese = {"", "医院", "保险公司", "药店", "医保局", "监管机构", "运营方"};
+  static_assert(kChinese.size() == enum_names(ledger::InstitutionKind{}).size());
+  Words out;
+  for (const ledger::InstitutionKind kind : kinds) {
+    if (!out.empty()) out = out + Words{", ", "、"};
+    out = out + Words{std::string(enum_name(kind)), kChinese.at(static_cast<std::size_t>(kind))};
+  }
+  return out;
 }
 
 std::string short_key(const PublicKey& key) { return key.hex().substr(2, 12); }
@@ -61,38 +74,46 @@ std::string owner_of(const PublicKey& node, const GovernanceView& view) {
 }
 
 void add_node_words(const contracts::GovernanceChanges& changes, const GovernanceView& view,
-                    std::vector<std::string>& out) {
+                    std::vector<Words>& out) {
   for (const auto& one : changes.nodes_added) {
-    const std::string role = one.node.votes ? "will vote once it has all blocks" : "observes";
-    const std::string instead =
-        one.replaces ? fmt::format(" in place of node {}", short_key(*one.replaces)) : "";
-    out.push_back(fmt::format("{} gets node {} at {}{}; it {}",
-                              view.institution_name(one.institution),
-                              short_key(one.node.consensus_key), one.node.address, instead, role));
+    const Words role = one.node.votes
+                           ? Words{"will vote once it has all blocks", "同步全部区块后参与共识"}
+                           : Words{"observes", "只同步，不参与共识"};
+    const Words instead =
+        one.replaces ? words(" in place of node {}", "，替换节点 {}", short_key(*one.replaces))
+                     : Words{};
+    out.push_back(words("{} gets node {} at {}{}; it {}", "{}新增节点 {}（{}）{}；该节点{}",
+                        view.institution_name(one.institution), short_key(one.node.consensus_key),
+                        one.node.address, instead, role));
   }
   for (const auto& one : changes.nodes_changed) {
-    out.push_back(fmt::format("node {} of {} is reached at {} and {}", short_key(one.node),
-                              owner_of(one.node, view), one.address,
-                              one.votes ? "votes" : "does not vote"));
+    out.push_back(
+        words("node {} of {} is reached at {} and {}", "{1}的节点 {0} 地址为 {2}，{3}",
+              short_key(one.node), owner_of(one.node, view), one.address,
+              one.votes ? Words{"votes", "参与共识"} : Words{"does not vote", "不参与共识"}));
   }
   for (const auto& one : changes.nodes_removed) {
-    out.push_back(
-        fmt::format("node {} of {} leaves the network", short_key(one), owner_of(one, view)));
+    out.push_back(words("node {} of {} leaves the network", "{1}的节点 {0} 退出网络",
+                        short_key(one), owner_of(one, view)));
   }
 }
 
-std::string standing_words(contracts::Standing standing) {
+Words standing_words(contracts::Standing standing) {
   switch (standing) {
     case contracts::Standing::active:
-      return "is active again";
+      return Words{"is active again", "恢复正常"};
     case contracts::Standing::leaving:
-      return "leaves: it sells no new policies and completes its claims";
+      return Words{"leaves: it sells no new policies and completes its claims",
+                   "准备退出：不再承保，办结现有理赔"};
     case contracts::Standing::suspended:
-      return "is suspended: its members cannot sign anything";
+      return Words{"is suspended: its members cannot sign anything",
+                   "被暂停：其成员不能再签署任何操作"};
     case contracts::Standing::removed:
-      return "is removed from the network with its nodes; it keeps the pseudonym keys that it has";
+      return Words{
+          "is removed from the network with its nodes; it keeps the pseudonym keys that it has",
+          "及其节点被移出网络；已持有的假名密钥不会收回"};
   }
-  return "";
+  return {};
 }
 
 bool is_of_kind(const json& institution, const char* kind) {
@@ -113,24 +134,25 @@ bool has_regulator_after(const GovernanceChanges& changes, const GovernanceView&
 }
 
 /// The chain accepts them, because it tells institutions and nodes apart by their keys.
-std::vector<std::string> names_and_addresses_in_use(const GovernanceChanges& changes,
-                                                    const GovernanceView& view) {
-  std::vector<std::string> out;
+std::vector<Words> names_and_addresses_in_use(const GovernanceChanges& changes,
+                                              const GovernanceView& view) {
+  std::vector<Words> out;
   const auto check_name = [&](const InstitutionId& id, const std::string& name) {
     for (const json& row : view.answer.value("institutions", json::array())) {
       if (exact_text_at(row, "name") != name || exact_text_at(row, "institution") == id.hex()) {
         continue;
       }
-      out.push_back(fmt::format("institution {} is called {} already; lists would show both alike",
-                                short_id(row["institution"]), text_at(row, "name")));
+      out.push_back(words("institution {} is called {} already; lists would show both alike",
+                          "机构 {} 已使用名称“{}”，两者在列表中将无法区分",
+                          text_at(row, "institution").substr(0, 12), text_at(row, "name")));
     }
   };
   const auto check_address = [&](const std::string& address, const std::optional<PublicKey>& own) {
     for (const json& row : view.answer.value("nodes", json::array())) {
       const bool is_own = own && exact_text_at(row, "node") == own->hex();
       if (is_own || address.empty() || exact_text_at(row, "address") != address) continue;
-      out.push_back(fmt::format("a node of {} is reached at {} already",
-                                text_at(row, "institution_name"), text_at(row, "address")));
+      out.push_back(words("a node of {} is reached at {} already", "{}的节点已使用地址 {}",
+                          text_at(row, "institution_name"), text_at(row, "address")));
     }
   };
   for (const auto& one : changes.added) {
@@ -144,11 +166,6 @@ std::vector<std::string> names_and_addresses_in_use(const GovernanceChanges& cha
 }
 
 }  // namespace
-
-Result<GovernanceView> read_governance(const Context& context) {
-  TRY(json answer, context.get("/v1/governance"));
-  return GovernanceView{std::move(answer)};
-}
 
 const json* GovernanceView::institution(const InstitutionId& id) const {
   return row_of(answer, "institutions", "institution", id.hex());
@@ -222,56 +239,63 @@ std::vector<PublicKey> GovernanceView::successors(const PublicKey& validator) co
   return out;
 }
 
-std::vector<std::string> words_of(const contracts::GovernanceChanges& changes,
-                                  const GovernanceView& view) {
-  std::vector<std::string> out;
+std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
+                            const GovernanceView& view) {
+  std::vector<Words> out;
   for (const auto& one : changes.added) {
-    out.push_back(fmt::format("{} joins ({}), with {} members", one.name, listed_names(one.kinds),
-                              one.members.size()));
+    out.push_back(words("{} joins ({}), with {} members", "{}（{}）加入网络，成员 {} 名", one.name,
+                        kind_words(one.kinds), one.members.size()));
     for (const ledger::Node& node : one.nodes) {
-      out.push_back(fmt::format("  its node {} at {} {}", short_key(node.consensus_key),
-                                node.address,
-                                node.votes ? "will vote once it has all blocks" : "observes"));
+      out.push_back(words("  its node {} at {} {}", "其节点 {}（{}）{}",
+                          short_key(node.consensus_key), node.address,
+                          node.votes
+                              ? Words{"will vote once it has all blocks", "同步全部区块后参与共识"}
+                              : Words{"observes", "只同步，不参与共识"}));
     }
   }
   for (const auto& one : changes.key_checks) {
     const auto is_new = [&](const auto& added) { return added.id == one.audience; };
     if (std::any_of(changes.added.begin(), changes.added.end(), is_new)) continue;
-    out.push_back(view.institution_name(one.audience) + " gets a pseudonym key, as insurers have");
+    out.push_back(untranslated(view.institution_name(one.audience)) +
+                  Words{" gets a pseudonym key, as insurers have", "获得保险公司专用的假名密钥"});
   }
   for (const auto& one : changes.changed) {
-    out.push_back(fmt::format("{} is now called {} ({}, region {})", view.institution_name(one.id),
-                              one.name, listed_names(one.kinds), one.region));
+    out.push_back(words("{} is now called {} ({}, region {})", "{}更名为{}（{}，地区 {}）",
+                        view.institution_name(one.id), one.name, kind_words(one.kinds),
+                        one.region));
   }
   for (const auto& one : changes.standings) {
-    out.push_back(view.institution_name(one.id) + " " + standing_words(one.standing));
+    out.push_back(
+        words("{} {}", "{}{}", view.institution_name(one.id), standing_words(one.standing)));
   }
   add_node_words(changes, view, out);
   for (const auto& one : changes.member_keys) {
-    out.push_back(fmt::format("member {} of {} gets new keys; the old ones end at once",
-                              one.member.hex().substr(0, 12),
-                              view.institution_name(one.institution)));
+    out.push_back(words("member {} of {} gets new keys; the old ones end at once",
+                        "{1}的成员 {0} 更换密钥，旧密钥立即失效", one.member.hex().substr(0, 12),
+                        view.institution_name(one.institution)));
   }
   for (const auto& one : changes.parameters) out.push_back(parameter_words(one));
   if (!changes.attestor_kinds.empty()) {
-    out.push_back("who may attest consents: " + listed_names(changes.attestor_kinds));
+    out.push_back(Words{"who may attest consents: ", "可见证授权的机构："} +
+                  kind_words(changes.attestor_kinds));
   }
   if (changes.protocol_version != 0) {
-    out.push_back(fmt::format("the rules of protocol version {} apply; every node must have them",
-                              changes.protocol_version));
+    out.push_back(words("the rules of protocol version {} apply; every node must have them",
+                        "启用第 {} 版协议，所有节点须先升级", changes.protocol_version));
   }
   return out;
 }
 
-std::vector<std::string> side_effects(const contracts::GovernanceChanges& changes,
-                                      const GovernanceView& view) {
-  std::vector<std::string> out = names_and_addresses_in_use(changes, view);
+std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
+                                const GovernanceView& view) {
+  std::vector<Words> out = names_and_addresses_in_use(changes, view);
   for (const auto& one : changes.nodes_added) {
     const json* const replaced = one.replaces ? view.node(*one.replaces) : nullptr;
     const std::string present = replaced != nullptr ? exact_text_at(*replaced, "address") : "";
     if (present.empty() || present == one.node.address) continue;
-    out.push_back(fmt::format("node {} is reached at {}, the one in its place will be at {}",
-                              short_key(*one.replaces), present, one.node.address));
+    out.push_back(words("node {} is reached at {}, the one in its place will be at {}",
+                        "节点 {} 的地址是 {}，替换它的节点地址却是 {}", short_key(*one.replaces),
+                        present, one.node.address));
   }
   for (const auto& one : changes.nodes_changed) {
     for (const json& other : view.answer.value("proposals", json::array())) {
@@ -281,9 +305,11 @@ std::vector<std::string> side_effects(const contracts::GovernanceChanges& change
       if (!open) continue;
       for (const auto& added : open->nodes_added) {
         if (added.replaces != one.node || added.node.address == one.address) continue;
-        out.push_back(fmt::format(
+        out.push_back(words(
             "proposal {} gives node {} a new key at {}. When it is applied, move the node again",
-            short_id(other["proposal"]), short_key(one.node), added.node.address));
+            "提案 {} 为节点 {} 更换密钥，地址为 {}。该提案生效后，须"
+            "再次变更地址",
+            text_at(other, "proposal").substr(0, 12), short_key(one.node), added.node.address));
       }
     }
   }
@@ -292,26 +318,33 @@ std::vector<std::string> side_effects(const contracts::GovernanceChanges& change
     if (contracts::may_act(one.standing) || found == nullptr) continue;
     const json& row = *found;
     if (is_of_kind(row, "hospital")) {
-      out.push_back(fmt::format(
+      out.push_back(words(
           "only {} knows whose bills without a claim are. Its auditor cannot answer questions "
           "about them afterwards: let him run 'baolian audit person' for open ones before",
+          "未报案的账单属于谁，只有{}知道。此后其审计员无法再答复相关查"
+          "询，请先办结",
           text_at(row, "name")));
     }
     if (one.standing != contracts::Standing::removed) continue;
     if (is_of_kind(row, "regulator") && !has_regulator_after(changes, view)) {
       out.push_back(
-          fmt::format("{} is the last regulator. No claim is decided until another one has joined",
-                      text_at(row, "name")));
+          words("{} is the last regulator. No claim is decided until another one has joined",
+                "{}是最后一家监管机构。新的监管机构加入前，所有理赔都无法作出"
+                "决定",
+                text_at(row, "name")));
     }
     const std::uint64_t claims = number_at(row, "open_claims");
     const std::uint64_t letters = number_at(row, "waiting_letters");
     const std::uint64_t policies = number_at(row, "policies_in_force");
     if (claims + letters + policies == 0) continue;
-    out.push_back(fmt::format(
-        "{} has open claims: {}, letters to hand over: {}, policies in force: {}. Once it is "
-        "removed, nobody can decide or pay its claims, hand over its letters or ask it for a "
-        "review",
-        text_at(row, "name"), claims, letters, policies));
+    out.push_back(
+        words("{} has open claims: {}, letters to hand over: {}, policies in force: {}. Once it is "
+              "removed, nobody can decide or pay its claims, hand over its letters or ask it for a "
+              "review",
+              "{}尚有未结理赔 {} 件、待送达信函 {} 封、有效保单 {} 份"
+              "。移出后，这些理赔无人审核和赔付，信函无法送达，也无法申请复"
+              "核",
+              text_at(row, "name"), claims, letters, policies));
   }
   return out;
 }
@@ -386,13 +419,15 @@ Strength strength_of(const contracts::GovernanceChanges& changes, const Governan
   return out;
 }
 
-std::string Strength::text() const {
+Words Strength::text() const {
   const auto failures = [&](std::size_t count) {
     return count == 0 ? std::size_t{0} : crypto::Quorum{count}.crashed_max(kind);
   };
-  return fmt::format(
+  return words(
       "validators: {} now, {} afterwards; failures that the network tolerates: {} now, "
       "{} afterwards",
+      "验证节点现有 {} 个，变更后 {} 个；可容忍的故障节点现为 "
+      "{} 个，变更后 {} 个",
       before, after, failures(before), failures(after));
 }
 
@@ -400,4 +435,4 @@ bool Strength::loses_quorum() const {
   return after == 0 || connected_after < crypto::Quorum{after}.quorum(kind);
 }
 
-}  // namespace baolian::cli
+}  // namespace baolian::node

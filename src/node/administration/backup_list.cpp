@@ -1,0 +1,115 @@
+#include "node/administration/backup_list.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <map>
+#include <sstream>
+
+#include "core/clock.h"
+#include "core/file.h"
+#include "node/administration/answer_members.h"
+
+namespace baolian::node {
+namespace {
+
+using nlohmann::json;
+
+std::string backup_list_in(const std::string& data) {
+  return data + "/" + std::string(kBackupList);
+}
+
+/// The node's user controls this directory, so root must not follow its links to other files.
+Result<void> append_backup(const std::string& data, const ListedBackup& backup) {
+  const std::string path = backup_list_in(data);
+  const auto failed = [&] { return fail(Errc::io_failed, path + ": " + std::strerror(errno)); };
+  const files::Descriptor file(::open(
+      path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600));
+  struct stat own {};
+  struct stat directory {};
+  if (!file.is_open() || ::fstat(file.value(), &own) != 0 ||
+      ::stat(data.c_str(), &directory) != 0) {
+    return failed();
+  }
+  if (!S_ISREG(own.st_mode) || own.st_nlink != 1) {
+    return fail(Errc::io_failed, path + " is a link or no file; remove it");
+  }
+  if (own.st_uid != directory.st_uid &&
+      ::fchown(file.value(), directory.st_uid, directory.st_gid) != 0) {
+    return failed();
+  }
+  json row = {{"time_ms", backup.time_ms.value},
+              {"size_bytes", backup.size_bytes},
+              {"damaged", backup.damaged}};
+  if (backup.checked_ms) row["checked_ms"] = backup.checked_ms->value;
+  // The line break comes first, to end a line that a crash cut off.
+  if (!files::write_all(file.value(), as_bytes("\n" + row.dump())) || ::fsync(file.value()) != 0) {
+    return failed();
+  }
+  return files::sync_directory(data);
+}
+
+}  // namespace
+
+Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_directory) {
+  std::vector<ListedBackup> out;
+  const auto bytes = files::read_file(backup_list_in(data_directory));
+  if (!bytes && bytes.error().code == Errc::not_found) return out;
+  if (!bytes) return bytes.error();
+  std::map<TimeMs, ListedBackup, std::greater<>> newest;
+  std::istringstream lines{std::string(as_text(*bytes))};
+  for (std::string line; std::getline(lines, line);) {
+    const json row = json::parse(line, nullptr, /*allow_exceptions=*/false);
+    if (!row.is_object()) continue;
+    ListedBackup one{TimeMs{number_at(row, "time_ms")},
+                     number_at(row, "size_bytes"),
+                     {},
+                     row.value("damaged", json()) == json(true)};
+    if (row.contains("checked_ms")) one.checked_ms = TimeMs{number_at(row, "checked_ms")};
+    newest[one.time_ms] = one;
+  }
+  for (const auto& one : newest) out.push_back(one.second);
+  return out;
+}
+
+Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes) {
+  return append_backup(data_directory, {made, bytes, {}, false});
+}
+
+Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole) {
+  if (data_directory.empty()) return ok();
+  TRY(const auto backups, read_backup_list(data_directory));
+  const auto found = std::ranges::find(backups, made, &ListedBackup::time_ms);
+  if (found == backups.end()) return ok();
+  return append_backup(data_directory, {made, found->size_bytes, wall_clock(), !is_whole});
+}
+
+Finding examine_backups(const std::string& data_directory, TimeMs now) {
+  constexpr std::uint64_t kHoursMax = 26;  // a daily backup, and the time that it takes
+  const Words daily{"run 'baolian backup' on the node's host, at least once a day",
+                    "请在节点主机上运行 baolian backup，每天至少一次"};
+  const auto backups = read_backup_list(data_directory);
+  if (!backups) {
+    return {"backup",
+            untranslated(backups.error().context),
+            {"let the node's user read this file", "请让节点的系统用户能读取此文件"}};
+  }
+  if (backups->empty()) return {"backup", {"no backup is known", "没有备份记录"}, daily};
+  const ListedBackup& last = backups->front();
+  if (last.damaged) {
+    return {"backup",
+            {"the newest backup is damaged", "最近一次备份已损坏"},
+            {"run 'baolian backup --full' now", "请立即运行 baolian backup --full"}};
+  }
+  const std::uint64_t hours = (std::max(now, last.time_ms).value - last.time_ms.value) / 3'600'000;
+  const Words found =
+      hours == 0 ? Words{"the newest backup is less than an hour old", "一小时内已备份"}
+                 : words("the newest backup is {} h old", "最近一次备份在 {} 小时前", hours);
+  return {"backup", found, hours < kHoursMax ? Words{} : daily};
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,43 @@
+/// Which backups of a node were made and checked.
+///
+/// Persistence: a file in the data directory with one JSON object a line; a later line of a backup
+/// replaces the earlier one. Commands only append to it, so they need no lock and no running node.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/ids.h"
+#include "core/result.h"
+#include "node/administration/examination.h"
+
+namespace baolian::node {
+
+inline constexpr std::string_view kBackupList = "backups.jsonl";
+
+struct ListedBackup {
+  TimeMs time_ms;
+  std::uint64_t size_bytes = 0;
+  std::optional<TimeMs> checked_ms;
+  bool damaged = false;
+
+  FIELDS(ListedBackup){
+      FIELD(time_ms, "when it was complete"),
+      FIELD(size_bytes, "of all its files"),
+      FIELD(checked_ms, "its last check"),
+      FIELD(damaged, "whether that check found damage"),
+  };
+};
+
+/// The newest first. Returns: Errc::io_failed.
+Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_directory);
+/// The file belongs to the owner of the directory, also if root calls. Returns: Errc::io_failed.
+Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes);
+/// Does nothing if the list there lacks the backup, as on another machine.
+Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole);
+
+Finding examine_backups(const std::string& data_directory, TimeMs now);
+
+}  // namespace baolian::node

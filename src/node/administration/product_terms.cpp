@@ -1,0 +1,326 @@
+// Published products, and the check of a product's file before it is published.
+#include "contracts/adjudication/explain.h"
+#include "contracts/calendar.h"
+#include "crypto/base64.h"
+#include "fhir/fhir.h"
+#include "input/product_json.h"
+#include "node/administration/payout_curve.h"
+#include "node/administration/routes.h"
+#include "node/api/api_answer.h"
+#include "node/api/api_json.h"
+#include "node/api/resources.h"
+#include "node/claims/public_contents.h"
+#include "node/claims/publishable.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::Language;
+using contracts::Product;
+
+constexpr std::uint32_t kVersionsListed = 100;
+constexpr std::uint32_t kTrialStaysMax = 100;
+constexpr std::uint32_t kProductTextMax = 8 << 20;
+
+struct PublishedVersion {
+  std::uint32_t version = 0;
+  std::optional<contracts::BothLanguages> name;
+  std::string from;
+  std::string to;
+  Hash content;
+  TimeMs published_ms;
+  std::vector<contracts::PremiumSource> premium_sources;
+
+  FIELDS(PublishedVersion){
+      FIELD(version, "from 1"),
+      FIELD(name, "null without content, or while this node fetches it"),
+      FIELD(from, at_most(16), "first day on which cover may start"),
+      FIELD(to, at_most(16), "last one"),
+      FIELD(content, "hash of the terms; zeros = none"),
+      FIELD(published_ms, "block time"),
+      FIELD(premium_sources, at_most(3), "how premiums may be paid"),
+  };
+};
+
+struct PublishedProduct {
+  ProductId product;
+  InstitutionId publisher;
+  std::string publisher_name;
+  std::vector<PublishedVersion> versions;
+
+  FIELDS(PublishedProduct){
+      FIELD(product, "its id"),
+      FIELD(publisher, "the insurer"),
+      FIELD(publisher_name, at_most(128), "its name"),
+      FIELD(versions, at_most(kVersionsListed), "the newest first"),
+  };
+};
+
+struct PublishedProducts {
+  std::vector<PublishedProduct> products;
+  std::optional<ProductId> next;
+
+  FIELDS(PublishedProducts){
+      FIELD(products, at_most(api::kPageMax), "in the order of their ids"),
+      FIELD(next, "for `after`; null at the end"),
+  };
+};
+
+struct ProductValues {
+  contracts::BothLanguages name;
+  std::string from;
+  std::string to;
+  contracts::CoverBasis cover_basis{};
+  contracts::ClaimAuthorization authorization{};
+  std::vector<contracts::PremiumSource> premium_sources;
+  std::uint16_t waiting_days = 0;
+  std::uint64_t total_limit = 0;
+  std::vector<contracts::DeductibleGroup> groups;
+  std::vector<contracts::Liability> liabilities;
+  std::vector<contracts::CodeRange> excluded_diagnoses;
+
+  FIELDS(ProductValues){
+      FIELD(name, "for people"),
+      FIELD(from, at_most(16), "first day on which cover may start"),
+      FIELD(to, at_most(16), "last one"),
+      FIELD(cover_basis, "which date must be covered"),
+      FIELD(authorization, "consent per claim or standing"),
+      FIELD(premium_sources, at_most(3), "how premiums may be paid"),
+      FIELD(waiting_days, "from the first day of a policy"),
+      FIELD(total_limit, "of a policy year, minor units"),
+      FIELD(groups, at_most(16), "deductibles and tiers"),
+      FIELD(liabilities, at_most(32), "by number"),
+      FIELD(excluded_diagnoses, at_most(256), "a person decides on a bill with one of these"),
+  };
+};
+
+struct ProductTerms {
+  std::string file;
+  ProductValues values;
+  std::optional<std::uint64_t> person_above_fen;
+  bool order_free = false;
+  std::vector<PayoutCurve> curves;
+
+  FIELDS(ProductTerms){
+      FIELD(file, at_most(kProductTextMax), "the text of the product's file"),
+      FIELD(values, "its main values, with integers in place of decimal texts"),
+      FIELD(person_above_fen, "two persons decide on a payout above it"),
+      FIELD(order_free, "whether the year's sum is independent of the order of bills"),
+      FIELD(curves, at_most(32), "of each liability"),
+  };
+};
+
+struct ShownProduct {
+  PublishedProduct published;
+  std::uint32_t version = 0;
+  std::optional<ProductTerms> terms;
+
+  FIELDS(ShownProduct){
+      FIELD(published, "as in the list"),
+      FIELD(version, "of the terms"),
+      FIELD(terms, "null for a product without content"),
+  };
+};
+
+struct TriedStay {
+  std::string stay;
+  contracts::Outcome outcome{};
+  std::uint64_t billed_fen = 0;
+  std::uint64_t payable_fen = 0;
+  std::string explanation_zh;
+  std::string explanation_en;
+
+  FIELDS(TriedStay){
+      FIELD(stay, at_most(256), "its number"),
+      FIELD(outcome, "of the engine"),
+      FIELD(billed_fen, "sum of its invoices"),
+      FIELD(payable_fen, "after the earlier stays of the file"),
+      FIELD(explanation_zh, at_most(kProductTextMax), "as in the letter"),
+      FIELD(explanation_en, at_most(kProductTextMax), "the same in English"),
+  };
+};
+
+struct FileFault {
+  std::string of;
+  std::string message;
+
+  FIELDS(FileFault){
+      FIELD(of, at_most(8), "file or bill"),
+      FIELD(message, at_most(4096), "with the place"),
+  };
+};
+
+struct CheckedProduct {
+  std::vector<FileFault> errors;
+  std::string content_base64;
+  std::optional<ProductTerms> terms;
+  std::vector<TriedStay> stays;
+
+  FIELDS(CheckedProduct){
+      FIELD(errors, at_most(kTrialStaysMax), "the first of the file, or those of the bill"),
+      FIELD(content_base64, at_most(kProductTextMax), "for POST /v1/products; empty if wrong"),
+      FIELD(terms, "null if the file is wrong"),
+      FIELD(stays, at_most(kTrialStaysMax), "of the bill, in one policy year"),
+  };
+};
+
+ProductTerms terms_of(const Product& product) {
+  const ProductValues values{product.name,
+                             contracts::civil_date_text(product.from_day),
+                             contracts::civil_date_text(product.to_day),
+                             product.cover_basis,
+                             product.authorization,
+                             product.premium_sources,
+                             product.waiting_days,
+                             product.total_limit,
+                             product.groups,
+                             product.liabilities,
+                             product.excluded_diagnoses};
+  return {input::write_product_json(product), values, product.additions.person_above,
+          contracts::is_order_free(product), payout_curves(product)};
+}
+
+PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
+  const ledger::StateReader& state = call.services.state();
+  std::uint32_t version = 0;
+  while (contracts::find_product(state, id, version + 1)) ++version;
+  PublishedProduct out{id, {}, {}, {}};
+  for (; version > 0 && out.versions.size() < kVersionsListed; --version) {
+    const auto row = contracts::find_product(state, id, version);
+    const auto content = call.node.contents.product(row->content);
+    out.publisher = row->insurer;
+    out.versions.push_back({version, content ? std::optional(content->name) : std::nullopt,
+                            contracts::civil_date_text(row->from_day),
+                            contracts::civil_date_text(row->to_day), row->content,
+                            row->registered_at, row->premium_sources});
+  }
+  out.publisher_name = institution_name(state, out.publisher);
+  return out;
+}
+
+Result<PublishedProducts> list_products(const ApiCall& call) {
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(ProductId last, api::query_after<ProductId>(call.http));
+  const Bytes prefix = contracts::keys::products();
+  PublishedProducts out;
+  while (true) {
+    const auto rows =
+        call.services.state().scan(prefix, contracts::keys::product(last, UINT32_MAX), 1);
+    if (rows.empty()) return out;
+    if (out.products.size() == limit) break;
+    last = ProductId::from(BytesView(rows.front().key).subspan(prefix.size(), ProductId::kSize));
+    out.products.push_back(published_product(call, last));
+  }
+  out.next = last;
+  return out;
+}
+
+Result<ShownProduct> show_product(const ApiCall& call) {
+  TRY(const ProductId id, api::id_from<ProductId>(call.path[2], "the product"));
+  ShownProduct out{published_product(call, id), 0, {}};
+  if (out.published.versions.empty()) return fail(Errc::not_found, "no such product");
+  const std::uint32_t newest = out.published.versions.front().version;
+  TRY(const std::uint64_t version, api::query_number(call.http, "version", newest));
+  if (version == 0 || version > newest) {
+    return fail(Errc::not_found, "the product has the versions 1 to " + std::to_string(newest));
+  }
+  out.version = static_cast<std::uint32_t>(version);
+  const Hash content = contracts::find_product(call.services.state(), id, out.version)->content;
+  if (content.is_zero()) return out;
+  if (!call.node.contents.contains(content)) {
+    return fail(Errc::not_found, "this node has not got the terms from their publisher yet");
+  }
+  TRY(const Product product, call.node.contents.product(content));
+  out.terms = terms_of(product);
+  return out;
+}
+
+/// The policy covers the product's days, and no other insurer has paid.
+Result<void> try_bill(const ledger::Genesis& genesis, const Product& product, BytesView bill,
+                      CheckedProduct& out) {
+  TRY(const fhir::DischargeFile file,
+      fhir::read_discharges(as_text(bill), {.person_id_systems = genesis.person_id_systems,
+                                            .currency = product.currency,
+                                            .minor_digits = product.minor_digits,
+                                            .utc_offset_minutes = genesis.utc_offset_minutes}));
+  const std::size_t count = file.discharges.size() + file.skipped.size();
+  if (count == 0 || count > kTrialStaysMax) {
+    return api::bad_body("a sample has 1 to 100 finished stays, this one " + std::to_string(count));
+  }
+  for (const auto& stay : file.skipped) {
+    out.errors.push_back({"bill", stay.encounter_number + ": " + stay.error.context});
+  }
+  contracts::Accumulators year;
+  for (const fhir::Discharge& discharge : file.discharges) {
+    const auto& payload = discharge.payload;
+    contracts::DecisionInput facts{.product = product,
+                                   .policy = {product.from_day, product.to_day},
+                                   .accumulators = year,
+                                   .payload = payload,
+                                   .supplements = {},
+                                   .invoices = {},
+                                   .ruling = {}};
+    for (const auto& invoice : payload.invoices) {
+      const auto balance = contracts::initial_balance(invoice);
+      facts.invoices.push_back({balance ? *balance : 0});
+    }
+    const contracts::Decision decision = contracts::decide(facts);
+    year = decision.after;
+    out.stays.push_back({payload.encounter_number, decision.outcome, decision.billed,
+                         decision.payable,
+                         contracts::explain(product, payload, decision, Language::zh),
+                         contracts::explain(product, payload, decision, Language::en)});
+  }
+  return ok();
+}
+
+Result<Product> publishable_product(const Services& services, BytesView file) {
+  TRY(Product product, input::read_product_json(as_text(file)));
+  TRY(check_fits_chain(services, product));
+  return product;
+}
+
+Result<CheckedProduct> check_product_file(const ApiCall& call) {
+  TRY(const Bytes file, api::base64_member(call.body, "file_base64"));
+  CheckedProduct out;
+  const auto product = publishable_product(call.services, file);
+  if (!product) {
+    out.errors.push_back({"file", product.error().context});
+    return out;
+  }
+  out.content_base64 = crypto::base64_encode(contracts::encode_product(*product));
+  out.terms = terms_of(*product);
+  if (!call.body.contains("bill_base64")) return out;
+  TRY(const Bytes bill, api::base64_member(call.body, "bill_base64"));
+  if (const auto tried = try_bill(call.services.genesis, *product, bill, out); !tried) {
+    out.errors.push_back({"bill", tried.error().context});
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<ApiRoute> product_terms_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/products",
+       .summary = "The products of all insurers with their versions.",
+       .roles = kAnyMember,
+       .parameters = {{"limit", Field::count}, {"after"}},
+       .handler = api::answer(list_products)},
+      {.method = "POST",
+       .path = "/v1/products/check",
+       .summary = "Checks a product's file and tries it on a sample bill. Stores nothing.",
+       .roles = kAnyMember,
+       .members = {required({"file_base64"}), {"bill_base64"}},
+       .handler = api::answer(check_product_file)},
+      {.method = "GET",
+       .path = "/v1/products/*",
+       .summary = "The terms of a product with its payout curves.",
+       .roles = kAnyMember,
+       .parameters = {{"version", Field::count}},
+       .handler = api::answer(show_product)},
+  };
+}
+
+}  // namespace baolian::node
