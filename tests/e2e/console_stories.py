@@ -28,6 +28,10 @@ def publish_example(net, insurer, changes):
     return net.publish(terms, insurer)
 
 
+def sample_stay(_net, person, items):
+    return network.bundles.stay(1, person, items, None)
+
+
 def report_stay(net, hospital, number, person, items, diagnosis):
     file = net.root / f"story-stay-{number}.json"
     file.write_text(json.dumps(network.bundles.stay(number, person, items, diagnosis)), encoding="utf-8")

@@ -27,6 +27,10 @@ export const money = (fen: number | bigint) =>
 /** Typed text without the full-width digits and letters of Chinese input methods. */
 export const normalized = (typed: string) => typed.normalize('NFKC').trim();
 
+/** Whether one of the texts contains what was typed into a search field. */
+export const fits = (search: string, ...texts: (string | undefined)[]) =>
+  texts.some((text = '') => normalized(text).toLowerCase().includes(search.toLowerCase()));
+
 /** The fen of a typed sum. Null if it is none, or if it is more precise than the currency. */
 export function parseAmount(typed: string): number | null {
   const match = /^¥?\s*(\d+|\d{1,3}(?:,\d{3})+)(?:[.。](\d*))?\s*元?$/.exec(normalized(typed));

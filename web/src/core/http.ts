@@ -37,7 +37,7 @@ export async function exchange(call: Call, key?: KeyWorker): Promise<{ status: n
   }
 }
 
-function problemOf(status: number, text: string): Problem {
+export function problemOf(status: number, text: string): Problem {
   try {
     const { code = 'http_status', message, what_to_do } = JSON.parse(text);
     return new Problem(code, message, what_to_do, status);

@@ -30,6 +30,20 @@ export function Panel({ title, aside, padded, children }: Partial<Titled> & { as
   );
 }
 
+/** Names with their values. A row without a value is left out. */
+export const Facts = ({ rows }: { rows: (readonly [name: string, value: ComponentChildren])[] }) => (
+  <dl class="named-values">
+    {rows
+      .filter(([, value]) => value)
+      .map(([name, value]) => (
+        <div>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+  </dl>
+);
+
 export const Id = ({ of }: { of: string }) => (
   <span class="mono" title={of}>
     {shortId(of)}

@@ -47,11 +47,11 @@ export class Key {
     return toHex(sodium.crypto_sign_detached(Buffer.concat(parts), this.#privateKey));
   }
 
-  /** An encoded Cosignature for an operation that this node's institution sends. */
-  cosign(operation: Operation, capacity: Capacity, notAfterMs: number, nonce = 0n): string {
+  /** An encoded Cosignature for an operation that the institution `sender` sends. */
+  cosign(operation: Operation, capacity: Capacity, notAfterMs: number, nonce = 0n, sender = this.node.institution): string {
     const fields = { capacity, key: this.publicKey, nonce, not_after: BigInt(notAfterMs) };
     const hash = sha256('operation', encode(u16, operation.kind), fromHex(operation.content));
-    const body = encode(CosignBody, { ...fields, sender_institution: this.node.institution, operation_hash: toHex(hash) });
+    const body = encode(CosignBody, { ...fields, sender_institution: sender, operation_hash: toHex(hash) });
     return toHex(encode(Cosignature, { ...fields, signature: this.sign('cosign', sha256(body)) }));
   }
 

@@ -2,6 +2,8 @@
 // decodes it and compares it with what the user selected.
 
 // Members and votes
+export * from './membership';
+export * from './past_cover';
 
 // Legal orders
 

@@ -65,5 +65,11 @@ export async function signIn(profile: string, address = '', given?: Page): Promi
   return page;
 }
 
+/** Presses a button that saves a file. Returns the file's path. */
+export async function saveBy(page: Page, button: string): Promise<string> {
+  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return saved.path();
+}
+
 export const see = (page: Page, text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor();
 export const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();

@@ -1,0 +1,15 @@
+import type { Page } from '../../core';
+import { Members } from './members';
+import { NodeState } from './node';
+import { countOpenVotes, Votes } from './votes';
+import { words } from './words';
+import './administration.css';
+
+const group = 'administration';
+const roles = ['system_admin', 'security_admin', 'audit_admin'];
+
+export const administrationPages: Page[] = [
+  { path: 'node', title: () => words.node, component: NodeState, group, roles },
+  { path: 'votes', title: () => words.votes, component: Votes, group, roles, count: countOpenVotes },
+  { path: 'members', title: () => words.members, component: Members, group, roles },
+];

@@ -1,0 +1,129 @@
+import {
+  api,
+  config,
+  count,
+  dayTime,
+  download,
+  type GetAnswer,
+  now,
+  timeOfDay,
+  today,
+  useLoad,
+  usePages,
+  wordFor,
+} from '../../core';
+import { Head, Loaded, Notice, Panel, Table } from '../../ui';
+import { said, useRefresh } from './parts';
+import { subjectWords, words } from './words';
+
+const MIB = 1 << 20;
+
+type Finding = GetAnswer<'/v1/findings'>['findings'][number];
+
+async function examine() {
+  const [{ findings }, status] = await Promise.all([api.get('/v1/findings'), api.get('/v1/status')]);
+  return { time_ms: now(), findings, status };
+}
+
+function Verdict({ findings }: { findings: Finding[] }) {
+  const problems = findings.filter(({ advice }) => advice.en);
+  const [first] = problems;
+  return (
+    <Notice tone={first ? 'warn' : 'ok'}>
+      <p class="verdict">{first ? words.problems(problems.length) : words.allWell}</p>
+      {first && <p>{words.foundAndAdvice(said(first.found), said(first.advice))}</p>}
+    </Notice>
+  );
+}
+
+const Findings = ({ findings }: { findings: Finding[] }) => (
+  <ul class="findings">
+    {findings.map(({ subject, found, advice }) => (
+      <li>
+        <b>{wordFor(subjectWords, subject)}</b>
+        <span class={`state ${advice.en ? 'warn' : 'soft'}`}>{advice.en ? words.problem : words.well}</span>
+        <div>
+          <p>{said(found)}</p>
+          {advice.en && <p class="warn">{said(advice)}</p>}
+        </div>
+      </li>
+    ))}
+  </ul>
+);
+
+const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
+  <Table
+    rows={peers}
+    rowKey={(peer) => peer.address}
+    empty={words.noPeers}
+    columns={[
+      { title: words.institution, cell: (peer) => peer.name },
+      { title: words.duty, cell: (peer) => (peer.validator ? words.validator : words.observer) },
+      {
+        title: words.state,
+        cell: ({ answers }) => <span class={`chip ${answers ? 'ok' : 'bad'}`}>{answers ? words.answers : words.silent}</span>,
+      },
+      { title: words.block, class: 'num', cell: ({ height }) => (height == null ? '–' : count(height)) },
+    ]}
+  />
+);
+
+export function NodeState() {
+  const node = useLoad(examine, []);
+  const backups = usePages(async ({ after, limit }) => {
+    const page = await api.get('/v1/backups', { query: { limit, after: after ? Number(after) : undefined } });
+    return { rows: page.backups, next: page.next?.toString() };
+  }, []);
+  useRefresh(node.reload);
+  useRefresh(backups.reload);
+  const save = () => download(`baolian-report-${today()}.json`, JSON.stringify({ ...node.data, backups: backups.data }, null, 1));
+  return (
+    <div class="administration stack">
+      <Head title={words.node} note={node.data && words.examined(config.chain_name, timeOfDay(node.data.time_ms))}>
+        <button type="button" class="button" disabled={!node.data} onClick={save}>
+          {words.saveReport}
+        </button>
+      </Head>
+      <Loaded of={node}>
+        {({ findings, status }) => (
+          <>
+            <Verdict findings={findings} />
+            <div class="beside">
+              <Panel title={words.checks}>
+                <Findings findings={findings} />
+              </Panel>
+              <div class="stack">
+                <Panel title={subjectWords.peers}>
+                  <Peers peers={status.peers} />
+                </Panel>
+                <Panel title={words.backups}>
+                  <Table
+                    rows={backups}
+                    rowKey={(row) => row.time_ms}
+                    empty={words.noBackups}
+                    columns={[
+                      { title: words.made, cell: (row) => dayTime(row.time_ms) },
+                      { title: words.size, class: 'num', cell: (row) => `${(row.size_bytes / MIB).toFixed(1)} MiB` },
+                      {
+                        title: words.check,
+                        cell: ({ checked_ms, damaged }) =>
+                          checked_ms ? (
+                            <span class={damaged ? 'bad' : 'ok'}>
+                              {damaged ? words.damaged : words.whole} · {dayTime(checked_ms)}
+                            </span>
+                          ) : (
+                            words.unchecked
+                          ),
+                      },
+                    ]}
+                  />
+                </Panel>
+              </div>
+            </div>
+            <p class="small soft">{words.aboutReport}</p>
+          </>
+        )}
+      </Loaded>
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+import { useEffect } from 'preact/hooks';
+import { language } from '../../core';
+import { Checkbox, Notice } from '../../ui';
+import { words } from './words';
+
+const REFRESH_MS = 5000;
+
+type Sentence = { zh: string; en: string };
+type Objection = { why: Sentence; may_confirm: boolean } | null | undefined;
+
+/** A sentence that the node shares with the command line. */
+export const said = (sentence: Sentence) =>
+  sentence[language.value].trim().replace(/^[a-z](?=[a-z]*[ :;])/, (first) => first.toUpperCase());
+
+/** For what changes without an event in the feed. */
+export function useRefresh(reload: () => void) {
+  useEffect(() => {
+    const timer = setInterval(reload, REFRESH_MS);
+    return () => clearInterval(timer);
+  }, []);
+}
+
+export const forbids = (objection: Objection, isConfirmed: boolean) =>
+  Boolean(objection && !(objection.may_confirm && isConfirmed));
+
+export function ObjectionNote({ of, ...box }: { of: Objection; value: boolean; onChange: (isConfirmed: boolean) => void }) {
+  if (!of) return null;
+  return (
+    <Notice tone="bad">
+      <p>{said(of.why)}</p>
+      {of.may_confirm && <Checkbox label={words.nevertheless} {...box} />}
+    </Notice>
+  );
+}

@@ -1,0 +1,152 @@
+import { count, defineWords, plural } from '../../core';
+
+export const enrolWords = defineWords({
+  enrolment: ['参保', 'Enrolment'],
+  noProduct: ['本机构还没有产品。请先在“产品”中发布。', 'Your institution has no product yet. Publish one under Products.'],
+  personNumber: ['身份证号', "Person's number"],
+  from: ['起保日期', 'First day of cover'],
+  to: ['终保日期', 'Last day of cover'],
+  premiumClass: ['参保人群', 'Class'],
+  adult: ['成年人', 'adult'],
+  minor: ['未成年人', 'minor'],
+  code: ['一次性授权码（选填）', 'One-time code (optional)'],
+  aboutCode: ['已在医保局同意名单中的，无需填写。', "Not needed for a person on the bureau's list."],
+  aboutConsent: [
+    '参保人授权本公司为理赔查阅账单、病历摘要和相关材料，至保障期满后两年。保单生成后不能撤销。',
+    'The consent lets you read bills, summaries and papers for claims, until two years after the cover. A policy cannot be taken back.',
+  ],
+  enrol: ['确认参保', 'Enrol'],
+  prepare: ['生成追溯参保文件', 'Save a file for the bureau'],
+  prepared: (person: string) => [
+    `${person} 尚未参保。文件已保存，请交医保局签字后在下方提交。`,
+    `${person} is not enrolled yet. Have the bureau sign the saved file, then send it below.`,
+  ],
+  enrolledWithConsent: (person: string) => [
+    `${person} 已参保，授权已生效。`,
+    `${person} is enrolled, and the consent has effect.`,
+  ],
+  enrolledWithout: (person: string, why: string) => [
+    `${person} 已参保，但授权尚未生效：${why}。`,
+    `${person} is enrolled, but the consent has no effect yet. ${why}.`,
+  ],
+  enrolledAlready: [
+    '此人在该期间已有本产品的保单，未重复参保。',
+    'This person has a policy of this product for these days already. No second one was made.',
+  ],
+  allPolicies: ['保单数', 'Policies'],
+  today: ['今日参保', 'Enrolled today'],
+  withEffect: ['授权有效', 'Consent has effect'],
+  withoutEffect: ['授权未生效或已失效', 'Without effect'],
+  openConsents: ['待处理的授权', 'Consents without effect'],
+  noOpenConsents: ['没有待处理的授权。', 'No consent waits for anything.'],
+  reason: ['原因', 'Reason'],
+  whatToDo: ['处理办法', 'What to do'],
+  askAgain: ['重新申请确认', 'Ask the attestor again'],
+  confirmedNow: (n: number) => [
+    `本公司各产品共新确认 ${count(n)} 份授权。`,
+    `Confirmed now, in all your products: ${plural(n, 'consent')}.`,
+  ],
+  stillOpen: ['仍未获确认，原因见上。', 'Still not confirmed, for the reason above.'],
+  byDay: ['每日参保', 'Enrolled a day'],
+  day: ['日期', 'Day'],
+  enrolled: ['参保', 'Enrolled'],
+  confirmed: ['授权已确认', 'Confirmed'],
+  nobody: ['还没有人参保。办理后按日列出。', 'Nobody is enrolled yet. Each day with enrolments appears here.'],
+  getCode: [
+    '请本人或监护人到窗口领取授权码，在“保单查询”中填入。',
+    'The person or guardian gets a one-time code at a counter. Enter it under Policies.',
+  ],
+  consentAgain: ['须由本人到窗口重新授权。', 'The person can give a new consent at a counter.'],
+  tryLater: ['请稍后重新申请确认。', 'Ask the attestor again later.'],
+
+  pastCover: ['追溯参保', 'Past cover'],
+  aboutPastCover: [
+    '起保日期早于今天的，先在上方生成文件，经医保局签字后在此提交。',
+    'If cover starts before today, the form above saves a file. An officer of the bureau signs it, and you send it here.',
+  ],
+  sendSigned: ['提交已签字的文件', 'Send a signed file'],
+  noCoverFile: (name: string) => [
+    `${name} 不是本链的追溯参保文件，或已损坏。请重新选择。`,
+    `${name} is no file of past cover for this chain, or it is damaged. Select another one.`,
+  ],
+  notSigned: [
+    '该文件还没有医保局的签字。请选择医保局返回的文件。',
+    'No officer has signed this file. Select the one that the bureau returned.',
+  ],
+  sent: (all: number, confirmed: number) => [
+    `${all} 人已参保，其中 ${confirmed} 人授权已生效。`,
+    `${plural(all, 'person')} enrolled; consents with effect: ${confirmed}.`,
+  ],
+  openCover: ['打开保险公司的文件', "Open an insurer's file"],
+  noCover: [
+    '起保日期早于办理日的保单须经您签字。请打开保险公司送来的文件。',
+    'Cover that starts in the past needs your signature. Open the file that the insurer sent.',
+  ],
+  aboutApproval: [
+    '签字后，起保日以来已发生的住院也可申请理赔。',
+    'With your signature, stays since the first day of cover can lead to claims.',
+  ],
+  signCover: (n: number) => [`签字：同意 ${n} 人追溯参保`, `Sign: allow past cover for ${plural(n, 'person')}`],
+  coverSigned: (hours: number) => [
+    `已签字并保存文件。请交回保险公司，在 ${hours} 小时内提交。`,
+    `Signed and saved. Return the file to the insurer, who sends it within ${plural(hours, 'hour')}.`,
+  ],
+
+  policies: ['保单查询', 'Policies'],
+  askForPerson: [
+    '输入身份证号，查询此人在本公司的保单。每次查询都会以您的名义留痕。',
+    "Enter a person's number to see their policies with you. Each question is recorded in your name.",
+  ],
+  noPolicies: ['此人在本公司没有保单。可在“参保”中办理。', 'This person has no policy with you. Enrolment makes one.'],
+  recordedIn: (height: number) => [`本次查询已记入区块 ${count(height)}`, `Recorded in block ${count(height)}`],
+  recordedHere: ['本次查询已记入本机构的操作日志', "Recorded in your institution's staff log"],
+  policy: ['保单号', 'Policy'],
+  cover: ['保障期', 'Cover'],
+  consent: ['参保时的授权', 'Consent at enrolment'],
+  inForce: ['保障中', 'in force'],
+  notBegun: ['待起保', 'not begun'],
+  over: ['已到期', 'ended'],
+  lapsed: ['已失效', 'lapsed'],
+  refunded: ['已退保', 'refunded'],
+  manualReview: ['人工审核', 'Manual review'],
+  allClaims: ['全部理赔', 'of all claims'],
+  showSums: ['查看金额', 'Show amounts'],
+  sumsRefused: (code: string) => [
+    `访问被拒绝并已留痕（${code}）。请交由理赔员查看。`,
+    `The access was refused and recorded (${code}). Ask an adjuster.`,
+  ],
+  paid: ['累计赔付', 'Paid so far'],
+  limitLeft: ['剩余限额', 'Left of the limit'],
+  paidUnder: (name: string) => [`已赔：${name}`, `Paid: ${name}`],
+  expenseUnder: (name: string) => [`累计费用：${name}`, `Expenses: ${name}`],
+});
+
+export const consentWords = defineWords({
+  confirmed: ['已生效', 'Has effect'],
+  revoked: ['本人已撤销', 'Revoked'],
+  not_asked: ['尚未确认', 'Not confirmed yet'],
+  no_evidence: ['没有本人同意的凭证', 'No evidence that the person agreed'],
+  beyond_evidence: ['超出本人同意的范围或期限', 'The person agreed to less, or for a shorter time'],
+  revoked_since: ['本人同意后又已撤销', 'The person has revoked since agreeing'],
+  needs_guardian: ['未满 18 周岁，须监护人同意', 'A guardian must agree'],
+  no_person_number: ['身份证号无效', "The person's number is not valid"],
+  form_differs: ['授权书与授权内容不符', 'Form and consent differ'],
+  consent_unknown: ['见证机构未查到该授权', 'The attestor does not know the consent'],
+  consent_over: ['授权已到期', 'The consent has ended'],
+  code_wrong: ['授权码不正确', 'The code is wrong'],
+  code_used: ['授权码已使用', 'The code was used before'],
+  code_expired: ['授权码已过期', 'The code has expired'],
+  codes_blocked: ['输错次数过多，暂时锁定', 'Too many wrong codes'],
+  not_answered: ['见证机构未答复', 'The attestor did not answer'],
+  not_written: ['确认结果未能上链', 'The confirmation did not reach the chain'],
+});
+
+/** Asking the attestor again changes nothing. */
+export const isFinal = (state: string) =>
+  ['confirmed', 'revoked', 'consent_over', 'form_differs', 'no_person_number'].includes(state);
+
+export function consentAdvice(state: string) {
+  if (isFinal(state)) return enrolWords.consentAgain;
+  const passes = ['not_asked', 'not_answered', 'not_written', 'consent_unknown', 'codes_blocked'].includes(state);
+  return passes ? enrolWords.tryLater : enrolWords.getCode;
+}

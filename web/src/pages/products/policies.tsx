@@ -1,0 +1,148 @@
+import { useState } from 'preact/hooks';
+import { api, hasRole, link, listed, money, normalized, type PostAnswer, today, useLoad, useWrite, wordFor } from '../../core';
+import { Empty, Facts, Form, Head, Id, Loaded, Notice, Panel, SearchField, TextField, WriteButton, WriteState } from '../../ui';
+import { mayWrite, nameOf } from './data';
+import { consentAdvice, consentWords, isFinal, enrolWords as words } from './enrol_words';
+import { words as termWords } from './words';
+
+/** In the id of a sum: it is the payout of a liability, not the expense of a group. */
+const LIABILITY_BIT = 0x8000;
+
+type Policy = PostAnswer<'/v1/policies/query'>['policies'][number];
+
+function Sums({ policy }: { policy: Policy }) {
+  const loaded = useLoad(async () => {
+    const { terms } = await api.get('/v1/products/{id}', {
+      path: { id: policy.product },
+      query: { version: policy.product_version },
+    });
+    return { values: terms?.values, sums: await api.get('/v1/policies/{id}', { path: { id: policy.policy } }) };
+  }, []);
+  const titleOf = (id: number) => {
+    const isPayout = id & LIABILITY_BIT;
+    const meant = loaded.data?.values?.liabilities.filter((one) => (isPayout ? one.id + LIABILITY_BIT : one.group) === id) ?? [];
+    return (isPayout ? words.paidUnder : words.expenseUnder)(listed(meant.map(({ name }) => nameOf(name))));
+  };
+  return (
+    <Loaded of={loaded}>
+      {({ values, sums }) =>
+        sums.outcome === 'denied' ? (
+          <Notice tone="bad">{words.sumsRefused(sums.code ?? '')}</Notice>
+        ) : (
+          <>
+            <Facts
+              rows={[
+                [words.paid, sums.paid_fen != null && <b>{money(sums.paid_fen)}</b>],
+                [words.limitLeft, values && sums.paid_fen != null && money(values.total_limit - sums.paid_fen)],
+                ...(sums.accumulators ?? []).map(({ id, amount_fen }) => [titleOf(id), money(amount_fen)] as const),
+              ]}
+            />
+            {sums.access_height != null && <p class="small soft">{words.recordedIn(sums.access_height)}</p>}
+          </>
+        )
+      }
+    </Loaded>
+  );
+}
+
+function Confirm({ policy, person, onAnswer }: { policy: string; person: string; onAnswer: (state: string) => void }) {
+  const [code, setCode] = useState('');
+  const write = useWrite();
+  const ask = () =>
+    write.run(async (client) => {
+      const codes = normalized(code) ? [{ person: { value: person }, code: normalized(code) }] : [];
+      const { lines } = await client.post('/v1/policies/confirm', { body: { policies: [policy], codes } });
+      onAnswer(lines[0]?.state ?? 'not_answered');
+    });
+  return (
+    <>
+      <Form class="fields" onSubmit={ask}>
+        <TextField label={words.code} value={code} onChange={setCode} />
+        <WriteButton write={write}>{words.askAgain}</WriteButton>
+      </Form>
+      {write.state === 'done' ? <Notice tone="warn">{words.stillOpen}</Notice> : <WriteState write={write} />}
+    </>
+  );
+}
+
+function coverState({ state, from, to }: Policy) {
+  if (state !== 'active') return state;
+  if (to < today()) return 'over';
+  return from > today() ? 'notBegun' : 'inForce';
+}
+
+function PolicyCard({ policy, person }: { policy: Policy; person: string }) {
+  const [consent, setConsent] = useState(policy.consent);
+  const [showsSums, setShowsSums] = useState(false);
+  const state = coverState(policy);
+  return (
+    <Panel
+      title={nameOf(policy.product_name)}
+      aside={<span class={`chip ${state === 'inForce' ? 'ok' : ''}`}>{words[state]}</span>}
+      padded
+    >
+      <Facts
+        rows={[
+          [words.policy, <Id of={policy.policy} />],
+          [
+            termWords.terms,
+            <a href={link(`products/${policy.product}`, { version: policy.product_version })}>
+              {termWords.versionNumber(policy.product_version)}
+            </a>,
+          ],
+          [words.cover, `${policy.from} – ${policy.to}`],
+          [words.consent, <span class={consent === 'confirmed' ? 'ok' : 'warn'}>{wordFor(consentWords, consent)}</span>],
+          [words.manualReview, policy.manual_review && words.allClaims],
+        ]}
+      />
+      {consent !== 'confirmed' && <p class="small soft">{consentAdvice(consent)}</p>}
+      {mayWrite() && !isFinal(consent) && <Confirm policy={policy.policy} person={person} onAnswer={setConsent} />}
+      {showsSums && <Sums policy={policy} />}
+      <div class="row">
+        {!showsSums && (
+          <button type="button" class="button" onClick={() => setShowsSums(true)}>
+            {words.showSums}
+          </button>
+        )}
+        {hasRole('claims_adjuster', 'compliance') && (
+          <a class="button" href={link('manual-review', { policy: policy.policy })}>
+            {words.manualReview}
+          </a>
+        )}
+      </div>
+    </Panel>
+  );
+}
+
+export function Policies() {
+  const [person, setPerson] = useState({ value: '' });
+  const found = useLoad(person.value ? () => api.post('/v1/policies/query', { body: { person } }) : null, [person]);
+  const height = found.data?.access_height;
+  return (
+    <div class="products stack">
+      <Head title={words.policies} note={found.data && (height ? words.recordedIn(height) : words.recordedHere)}>
+        <SearchField label={words.personNumber} onSearch={(value) => setPerson({ value })} />
+      </Head>
+      {!person.value && (
+        <Panel>
+          <Empty>{words.askForPerson}</Empty>
+        </Panel>
+      )}
+      <Loaded of={found}>
+        {({ policies }) =>
+          policies.length ? (
+            <div class="policies">
+              {policies.map((policy) => (
+                <PolicyCard key={policy.policy} policy={policy} person={person.value} />
+              ))}
+            </div>
+          ) : (
+            <Panel>
+              <Empty>{words.noPolicies}</Empty>
+            </Panel>
+          )
+        }
+      </Loaded>
+    </div>
+  );
+}

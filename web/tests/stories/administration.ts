@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { check, expectError, type Json, net, press, saveBy, see, setting, signIn, story } from '../harness';
+
+const SECURITY = 'hospital-a-security';
+
+story('an administrator sees that a backup is missing, and then that it was made', async () => {
+  const page = await signIn('hospital-a-system', '#/node');
+  await see(page, 'No backup is known');
+  await net.cli(SECURITY, 'backup', '--config', `${setting.directory}/nodes/hospital-a/node.toml`, '--to', `${net.root}/backups`);
+  await check(page, 'node');
+  await see(page, 'Not checked');
+  const report = JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8'));
+  assert.deepEqual([report.backups.length, report.status.peers.length], [1, 4]);
+});
+
+story('administrators read a proposal with its warning, vote and withdraw', async () => {
+  await net.cli(
+    'insurer-a-security',
+    'gov',
+    'propose',
+    '--suspend',
+    await net.institution('hospital-b'),
+    '--reason',
+    '密钥泄露应急演练',
+  );
+  const page = await signIn(SECURITY, '#/votes');
+  await see(page, 'Its auditor cannot answer');
+  await check(page, 'votes');
+  // The node gets the vote, but its answer is lost. The page must send the same transaction again.
+  expectError(page, /ERR_FAILED/);
+  await page.route('**/v1/transactions', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await press(page, 'Approve');
+  await press(page, 'Sign: approve');
+  await see(page, 'Sent, not confirmed yet');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  for (const [who, vote] of [
+    ['hospital-b', 'reject'],
+    ['insurer-a', 'withdraw'],
+  ] as const) {
+    await signIn(`${who}-security`, '#/votes', page);
+    await press(page, new RegExp(`^${vote}$`, 'i'));
+    await press(page, `Sign: ${vote}`);
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  }
+  const [{ approvals, rejections, outcome }] = (await net.cli('insurer-a-security', 'gov', 'list')).proposals;
+  assert.deepEqual([approvals.length, rejections.length, outcome], [2, 1, 'withdrawn']);
+});
+
+story('an administrator enrols a member, replaces its keys and suspends it', async () => {
+  const files = `${setting.directory}/profiles/hospital-a-ward`;
+  const { member, request, profile } = await net.cli(SECURITY, 'member', 'new', files, '--role', 'clinician');
+  const onChain = async () => (await net.get(SECURITY, '/v1/members')).members.find((one: Json) => one.member === member);
+  const page = await signIn(SECURITY, '#/members');
+  const open = (file: string) => page.getByLabel('Open a request file').setInputFiles(file);
+  await open(profile);
+  await see(page, 'is no request file');
+  await open(request);
+  await page.getByRole('dialog').getByLabel('Name').fill('骨科病区');
+  await press(page, 'Sign: enrol');
+  await see(page, 'The member can sign in now');
+  await check(page, 'members');
+  await net.cli('hospital-a-ward', 'member', 'new-keys', '--request', `${files}.keys.json`);
+  await open(`${files}.keys.json`);
+  await press(page, 'Sign: replace the keys');
+  await see(page, 'The keys are replaced');
+  assert.equal((await onChain()).key, JSON.parse(readFileSync(`${files}.keys.json`, 'utf8')).member.signing_key);
+  await page.getByRole('row', { name: 'gateway' }).first().click();
+  await see(page, 'cannot work without it');
+  await press(page, 'Close');
+  for (const [row, outcome] of [
+    ['security administrator', 'This is the last security'],
+    ['骨科病区', 'The member is suspended'],
+  ] as const) {
+    await page.getByRole('row', { name: row }).click();
+    await page.getByLabel('End this membership').check();
+    await press(page, 'Sign: suspend');
+    await see(page, outcome);
+    await page.keyboard.press('Escape');
+  }
+  assert.ok((await onChain()).valid_to_ms < Date.now() + 60_000);
+});
