@@ -101,7 +101,7 @@ export function Table<T>({ columns, rowKey, onOpen, rowClass, ...source }: Table
       class={rowClass?.(row)}
       data-row
       tabIndex={onOpen ? 0 : -1}
-      onClick={(event) => open(event, row)}
+      onClick={onOpen && ((event) => open(event, row))}
       onKeyDown={(event) => event.key === 'Enter' && open(event, row)}
     >
       {columns.map((column) => (

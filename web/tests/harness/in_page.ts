@@ -37,7 +37,9 @@ export function overflowingTexts(): string[] {
     if (style.textOverflow === 'ellipsis' || (style.overflowX === 'auto' && !box.matches('dialog, .scrolls'))) return false;
     const { left, right, bottom } = box.getBoundingClientRect();
     const isCut = style.overflowY === 'hidden' && text.top < bottom && text.bottom > bottom + text.height / 3;
-    const isBox = style.display !== 'inline' && style.display !== 'contents';
+    // The labels of a chart stand in the padding of the box around it, and are compared with that box.
+    const isPlot = box instanceof SVGElement && style.overflow === 'visible';
+    const isBox = !isPlot && style.display !== 'inline' && style.display !== 'contents';
     if (isBox && (isCut || text.left < left - SLACK_PX || text.right > right + SLACK_PX)) return true;
     return leavesBox(text, /absolute|fixed/.test(style.position) ? document.documentElement : box.parentElement);
   };
