@@ -204,6 +204,13 @@ def person_routes(world):
         "POST /v1/letters/query": Line("/v1/letters/query", person, (ADJUSTER, REGISTRAR)),
         "POST /v1/claims/*/letter": Line(f"/v1/claims/{world.settled}/letter", {"form": "2026-0117"},
                                              (ADJUSTER, REGISTRAR, OFFICER), facts("amount")),
+        "GET /v1/mailings": Line("/v1/mailings"),
+        "POST /v1/mailings": Line("/v1/mailings", {"letters": [{"claim": world.settled, "decision": 1}]},
+                                  (ADJUSTER, "insurer-a-registrar"), facts("amount")),
+        "POST /v1/claims/*/options": Line(f"/v1/claims/{world.settled}/options", {}, shows=facts("amount", "item")),
+        "GET /v1/proposals": Line("/v1/proposals"),
+        "POST /v1/proposals/*": None,  # as POST /v1/claims/*/proposal; called by desk_requests.py
+        "POST /v1/payments/send": Line("/v1/payments/send", {}),
         "GET /v1/cases": Line("/v1/cases"),
         "POST /v1/claims/*/close-case": Line(f"/v1/claims/{world.settled}/close-case", {"reason": REASON}, may_fail=True),
         "GET /v1/manual-reviews": Line("/v1/manual-reviews"),

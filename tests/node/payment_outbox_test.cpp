@@ -214,6 +214,21 @@ TEST_CASE("payment: an answer to an instruction of before the restart finds nobo
   bank.answer_late();
 }
 
+TEST_CASE("payment: staff can end the pause after a refusal", "[payment]") {
+  ScriptedBank bank;
+  bank.choose = [] { return Next::refuse; };
+  Insurer insurer(bank);
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  insurer.work_at(0);
+  insurer.work_at(1);
+  bank.choose = [] { return Next::answer; };
+  CHECK(insurer.outbox->send_now() == 1);
+  insurer.work_at(2);
+  insurer.work_at(3);
+  CHECK(bank.payments.size() == 1);
+  CHECK(insurer.outbox->send_now() == 0);
+}
+
 TEST_CASE("payment: a late refusal does not undo a payment, a payment ends a refusal",
           "[payment]") {
   ScriptedBank bank;

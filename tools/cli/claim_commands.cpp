@@ -4,6 +4,7 @@
 
 #include "cli/audit_query.h"
 #include "cli/commands.h"
+#include "cli/institutions.h"
 #include "cli/output.h"
 #include "cli/record_reading.h"
 #include "input/table.h"
@@ -22,12 +23,44 @@ void print_claims(const json& answer) {
   fmt::print("{}", table.text());
 }
 
-/// `limit`: only the newest so many; 0: all, whose pages are in the order of ids.
-Result<json> list_claims(Context& context, const std::string& state, std::size_t limit) {
+struct ClaimListOptions {
+  std::string state;
+  std::string hospital;
+  std::string insurer;
+  std::string from;
+  std::string to;
+  std::string due_by;
+  std::size_t limit = 0;  ///< only the newest so many; 0: all
+};
+
+Result<std::string> claim_filter(const Context& context, const ClaimListOptions& options) {
+  std::string out = options.state.empty() ? "" : "&state=" + options.state;
+  for (const auto& [name, text] :
+       {std::pair("reporter", options.hospital), std::pair("insurer", options.insurer)}) {
+    if (text.empty()) continue;
+    TRY(const InstitutionId id, find_institution(context, text));
+    out += fmt::format("&{}={}", name, id.hex());
+  }
+  if (!options.from.empty()) {
+    TRY(const std::uint64_t ms, parse_time(options.from));
+    out += fmt::format("&filed_from_ms={}", ms);
+  }
+  for (const auto& [name, text] :
+       {std::pair("filed_to_ms", options.to), std::pair("due_before_ms", options.due_by)}) {
+    if (text.empty()) continue;
+    TRY(const std::uint64_t ms, parse_end_time(text));
+    out += fmt::format("&{}={}", name, ms);
+  }
+  return out;
+}
+
+Result<json> list_claims(Context& context, const ClaimListOptions& options) {
+  const std::size_t limit = options.limit;
+  TRY(const std::string filter, claim_filter(context, options));
   TRY(ApiClient client, context.connect());
   std::string target =
       limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
-  if (!state.empty()) target += "&state=" + state;
+  target += filter;
   TRY(json out,
       limit == 0 ? client.request_list(target, "claims") : client.request_json("GET", target));
   std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
@@ -101,12 +134,14 @@ void add_claim_commands(CLI::App& app, Context& context) {
 
   auto* list = group->add_subcommand("list", "All claims, newest last");
   list->footer("Example:\n  baolian claim list --state opened --limit 20");
-  const auto state = add_optional(*list, "--state", "only claims in this state");
-  auto limit = std::make_shared<std::size_t>(0);
-  list->add_option("--limit", *limit, "only the newest so many")->check(CLI::Range(1, 1000));
-  list->callback([state, limit, &context] {
-    show(context, list_claims(context, *state, *limit), print_claims);
-  });
+  auto* filter = add_action<ClaimListOptions>(*list, context, list_claims, print_claims);
+  list->add_option("--state", filter->state, "only claims in this state");
+  list->add_option("--hospital", filter->hospital, "name or id of the hospital that reported");
+  list->add_option("--insurer", filter->insurer, "name or id of the insurer");
+  list->add_option("--from", filter->from, "first day on which a claim was filed");
+  list->add_option("--to", filter->to, "last day, included");
+  list->add_option("--due-by", filter->due_by, "only claims with a deadline up to this day");
+  list->add_option("--limit", filter->limit, "only the newest so many")->check(CLI::Range(1, 1000));
 
   auto id = std::make_shared<std::string>();
   auto* one = group->add_subcommand("show", "One claim with all its fields");

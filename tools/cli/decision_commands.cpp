@@ -240,13 +240,15 @@ void add_payment_commands(CLI::App& app, Context& context) {
   auto limit = std::make_shared<std::uint32_t>(1'000);
   list->add_option("--limit", *limit, "with amounts: the newest so many, 1000 if not given")
       ->check(CLI::PositiveNumber);
-  list->callback([amounts, flag, period, limit, &context] {
+  const auto state = add_optional(*list, "--state", "only ordered, refused, paid or posted");
+  list->callback([amounts, flag, period, limit, state, &context] {
     const auto times = read_period(*period);
     if (!times) return context.failed(times.error());
     auto client = context.connect();
     if (!client) return context.failed(client.error());
     const bool with_amounts = flag->count() > 0 ? *amounts : context.json;
     std::string target = fmt::format("/v1/payments?amounts={:d}", with_amounts);
+    if (!state->empty()) target += "&state=" + *state;
     if (!period->from.empty()) target += fmt::format("&from_ms={}", times->from_ms);
     if (!period->to.empty()) target += fmt::format("&to_ms={}", times->to_ms);
     const std::string newest = with_amounts ? fmt::format("&limit={}", *limit) : "";

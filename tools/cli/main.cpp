@@ -5,6 +5,7 @@
 
 #include "cli/administration_commands.h"
 #include "cli/commands.h"
+#include "cli/desk_commands.h"
 #include "cli/feed_commands.h"
 #include "cli/output.h"
 #include "cli/terminal.h"
@@ -52,6 +53,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_claim_commands(app, context);
   baolian::cli::add_payment_commands(app, context);
   baolian::cli::add_letter_commands(app, context);
+  baolian::cli::add_desk_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
   baolian::cli::add_audit_commands(app, context);
   baolian::cli::add_verify_command(app, context);

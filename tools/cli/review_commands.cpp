@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <charconv>
+#include <filesystem>
 
 #include "cli/bill_view.h"
 #include "cli/commands.h"
@@ -115,6 +116,14 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
   if (options.proposal.empty()) {
     TRY(const json body, ruling_body(options, bill_money(context)));
     return client.request_json("POST", "/v1/claims/" + options.claim + "/proposal", body);
+  }
+  if (!std::filesystem::exists(options.proposal) && options.proposal.size() >= 8) {
+    TRY(const json waiting, client.request_list("/v1/proposals", "proposals"));
+    for (const json& one : waiting["proposals"]) {
+      const std::string hash = exact_text_at(one, "content_hash");
+      if (!hash.starts_with(options.proposal)) continue;
+      return client.request_json("POST", "/v1/proposals/" + hash, {{"with_bill", true}});
+    }
   }
   TRY(const std::string text, read_json_file(options.proposal, kProposalBytesMax));
   const json proposal = json::parse(text, nullptr, false);
@@ -236,7 +245,8 @@ void add_review(CLI::App& group, Context& context) {
       ->check(CLI::IsMember({"accept", "decline"}));
   command->add_option("--reason", options->reason, "in words; the person will read it");
   add_entries(*command, *options);
-  command->add_option("--proposal", options->proposal, "JSON answer of the first signer");
+  command->add_option("--proposal", options->proposal,
+                      "its id from 'claim proposals', or the JSON answer of the first signer");
   command->add_option("--language", options->language, "en or zh")
       ->check(CLI::IsMember({"en", "zh"}));
   command->add_flag("--preview", options->is_preview, "show the decision and sign nothing");
@@ -281,6 +291,9 @@ void add_to_person(CLI::App& group, Context& context) {
 std::string case_text(const std::string& name, bool is_signed) {
   if (name == "bill_corrected") return "the hospital corrected the bill after the decision";
   if (is_signed) return "signed; waits for the hospital";
+  if (name == "second_signature") return "waits for a second signature: see 'claim proposals'";
+  if (name == "waits_for_colleague") return "you signed; waits for another adjuster";
+  if (name == "paper_arrived") return "the paper has arrived: decide";
   if (name == "review_requested") return "the person asked for a review: two adjusters";
   return "decide";
 }
@@ -289,7 +302,7 @@ void print_cases(const json& answer) {
   input::Table table({{"claim"}, {"what to do"}, {"due"}, {"product"}, {"reported by"}});
   for (const auto& one : answer["cases"]) {
     table.add_row({text_at(one, "claim"),
-                   case_text(text_at(one, "case"), one.value("signed", false)),
+                   case_text(one.value("work", text_at(one, "case")), one.value("signed", false)),
                    one.contains("due_ms") ? iso_time(number_at(one, "due_ms")) : "-",
                    text_at(one, "product_name"), text_at(one, "reporter_name")});
   }

@@ -6,6 +6,7 @@
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
+#include "node/api/ruling_json.h"
 #include "node/claims/claim_index.h"
 #include "node/claims/claim_work.h"
 #include "node/claims/pending_decisions.h"
@@ -41,12 +42,28 @@ const char* case_name(const claims::Step& step, const ClaimState& claim) {
   return claim.reviews > 0 ? "review_requested" : "decision";
 }
 
-std::string product_name(const Staff& staff, const ClaimState& claim) {
+/// What the case asks of this member now.
+const char* work_name(const Staff& staff, const claims::Step& step, const claims::ClaimRows& rows,
+                      const MemberId& member) {
+  if (step.kind == claims::StepKind::check_correction) return case_name(step, rows.claim);
+  const char* signed_work = nullptr;
+  for (const auto& [name, proposal] : open_proposals(staff.pending, rows.id, rows.claim)) {
+    if (proposal.is_approved()) return "waits_for_hospital";
+    const bool is_own = std::ranges::count(signers_of(staff.services, proposal), member) > 0;
+    if (!is_own) signed_work = "second_signature";
+    if (signed_work == nullptr) signed_work = "waits_for_colleague";
+  }
+  if (signed_work != nullptr) return signed_work;
+  const bool has_paper = rows.claim.reviews == 0 && !rows.claim.supplements.empty();
+  return has_paper ? "paper_arrived" : case_name(step, rows.claim);
+}
+
+contracts::BothLanguages product_name(const Staff& staff, const ClaimState& claim) {
   const auto state =
       contracts::find_product(staff.services.state(), claim.product, claim.product_version);
   const auto product = state ? staff.contents.product(state->content)
                              : Result<contracts::Product>(fail(Errc::not_found, "no such product"));
-  return product ? product->name.zh : "";
+  return product ? product->name : contracts::BothLanguages();
 }
 
 /// A cursor is the deadline and the claim, as "MS.ID".
@@ -70,19 +87,21 @@ Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
   TRY(call.node.index.wait());
   json out = {{"cases", json::array()}, {"next", nullptr}};
   std::set<ClaimId> listed;  // the index can change meanwhile
-  std::map<std::pair<ProductId, std::uint32_t>, std::string> products;
+  std::map<std::pair<ProductId, std::uint32_t>, contracts::BothLanguages> products;
   TRY(services.store.find_key(kCases, after, [&](const CaseKey& key) {
     const auto rows = claims::read_claim(services.state(), services.epoch(), key.second);
     if (!rows || !listed.insert(rows->id).second) return false;
     const ClaimState& claim = rows->claim;
-    std::string& product = products[{claim.product, claim.product_version}];
-    if (product.empty()) product = product_name(staff, claim);
+    contracts::BothLanguages& product = products[{claim.product, claim.product_version}];
+    if (product.zh.empty()) product = product_name(staff, claim);
     for (const claims::Step& step : cases_of(staff, *rows)) {
       json row = {{"claim", rows->id.hex()},
                   {"case", case_name(step, claim)},
                   {"state", std::string(enum_name(claim.phase))},
                   {"signed", !staff.pending.approved_for(rows->id, claim.next_decision).empty()},
-                  {"product_name", product},
+                  {"work", work_name(staff, step, *rows, call.member.member.id)},
+                  {"product_name", product.zh},
+                  {"product_name_en", product.en},
                   {"reporter_name", institution_name(services.state(), claim.reporter)},
                   {"filed_ms", claim.filed_at.value}};
       if (step.due != claims::kNever) row["due_ms"] = step.due.value;
@@ -135,16 +154,19 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 
-Result<std::string> list_policies(const Staff& staff, const ApiCall& /*call*/) {
+Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
+  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", SIZE_MAX));
+  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
   json out = json::array();
-  TRY(const auto held, staff.services.store.scan(kHeldPolicies, std::nullopt, SIZE_MAX));
+  TRY(const auto held, staff.services.store.scan(kHeldPolicies, after, limit));
   for (const auto& [policy, note] : held) {
     out.push_back({{"policy", policy.hex()},
                    {"reason", note.reason},
                    {"listed_by", note.by.hex()},
                    {"since_ms", note.since.value}});
   }
-  return json{{"policies", std::move(out)}}.dump();
+  const json next = held.size() == limit ? json(held.back().key.hex()) : json();
+  return json{{"policies", std::move(out)}, {"next", next}}.dump();
 }
 
 /// Reads the policies of the request; all must belong to this insurer.
@@ -206,6 +228,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .path = "/v1/manual-reviews",
        .summary = "The policies whose claims only adjusters decide.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
+       .parameters = {{"limit", Field::count}, {"after"}},
        .handler = std::bind_front(list_policies, staff)},
       {.method = "POST",
        .path = "/v1/manual-reviews",

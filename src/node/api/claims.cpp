@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <thread>
 
 #include "contracts/operations.h"
@@ -108,44 +109,112 @@ Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) 
                       "the claim does not wait for a paper; nothing was stored");
 }
 
-/// Visits the claims of this phase after `after`, until `visit` returns true. They come in the
-/// order of their ids, or the newest first.
-Result<void> find_listed(const Services& services, ClaimPhase phase, bool is_newest_first,
-                         const ClaimId& after, const std::function<bool(const ClaimId&)>& visit) {
+/// Which claims a list has. An institution of zeros stands for any.
+struct ClaimFilter {
+  ClaimPhase phase = kAnyPhase;
+  InstitutionId reporter;
+  InstitutionId insurer;
+  TimeMs filed_from;
+  TimeMs filed_to;  ///< not included
+  std::optional<TimeMs> due_before;
+  bool is_newest_first = false;
+
+  bool takes(const contracts::ClaimState& claim) const {
+    const bool is_due =
+        !due_before || (claim.due_kind != contracts::DeadlineKind::none && claim.due < *due_before);
+    return (phase == kAnyPhase || phase == claim.phase) &&
+           (reporter.is_zero() || reporter == claim.reporter) &&
+           (insurer.is_zero() || insurer == claim.insurer()) && claim.filed_at < filed_to && is_due;
+  }
+};
+
+Result<ClaimFilter> read_claim_filter(const net::HttpRequest& http) {
+  ClaimFilter out;
+  const json query = http.query;
+  if (query.contains("state")) {
+    TRY(out.phase, api::one_of<ClaimPhase>(http.query.at("state"), "state"));
+  }
+  TRY(out.reporter, api::id_or(query, "reporter", InstitutionId()));
+  TRY(out.insurer, api::id_or(query, "insurer", InstitutionId()));
+  TRY(out.filed_from.value, api::query_number(http, "filed_from_ms", 0));
+  TRY(out.filed_to.value, api::query_number(http, "filed_to_ms", UINT64_MAX));
+  if (query.contains("due_before_ms")) {
+    TRY(const std::uint64_t due, api::query_number(http, "due_before_ms", 0));
+    out.due_before = TimeMs{due};
+  }
+  TRY(const std::uint64_t newest, api::query_number(http, "newest", 0));
+  out.is_newest_first = newest == 1;
+  for (const char* name :
+       {"reporter", "insurer", "filed_from_ms", "filed_to_ms", "due_before_ms"}) {
+    out.is_newest_first = out.is_newest_first || query.contains(name);
+  }
+  return out;
+}
+
+/// Visits the claims that an index has for the filter after `after`, until `visit` returns true.
+/// They come in the order of their ids, or the newest first.
+Result<void> find_listed(const Services& services, const ClaimFilter& filter, const ClaimId& after,
+                         const std::function<bool(const ClaimId&)>& visit) {
   const LocalStore& store = services.store;
-  if (!is_newest_first && phase == kAnyPhase) return store.find_key(kIndexedClaims, after, visit);
-  if (!is_newest_first) {
+  const ClaimPhase phase = filter.phase;
+  if (!filter.is_newest_first && phase == kAnyPhase)
+    return store.find_key(kIndexedClaims, after, visit);
+  if (!filter.is_newest_first) {
     return store.find_key(kClaimsByPhase, std::pair(phase, after),
                           [&](const auto& key) { return key.first != phase || visit(key.second); });
   }
   const auto last = contracts::find_claim(services.state(), after);
   if (!last && !after.is_zero()) return fail(Errc::bad_argument, "'after' names no claim");
-  const std::pair place(last ? newest_first(last->filed_at) : TimeMs{}, after);
-  return store.find_key(kClaimsByTime, std::pair(phase, place), [&](const auto& key) {
-    return key.first != phase || visit(key.second.second);
-  });
+  const std::pair place(phase,
+                        std::pair(newest_first(last ? last->filed_at : filter.filed_to), after));
+  const auto ends = [&](const auto& key) {
+    return key.first != phase || newest_first(key.second.first) < filter.filed_from ||
+           visit(key.second.second);
+  };
+  for (const InstitutionId& party : {filter.reporter, filter.insurer}) {
+    if (party.is_zero() || party == services.self) continue;
+    return store.find_key(kClaimsOfParties, std::pair(party, place),
+                          [&](const auto& key) { return key.first != party || ends(key.second); });
+  }
+  return store.find_key(kClaimsByTime, place, ends);
+}
+
+/// Only open claims have deadlines, so a filter by deadline reads the indexes of their phases.
+std::vector<ClaimPhase> phases_to_read(const ClaimFilter& filter) {
+  const std::vector<ClaimPhase> open = {ClaimPhase::filed,         ClaimPhase::opened,
+                                        ClaimPhase::waiting_paper, ClaimPhase::in_review,
+                                        ClaimPhase::decided,       ClaimPhase::paid};
+  if (filter.due_before && filter.phase == kAnyPhase) return open;
+  if (filter.due_before && std::ranges::count(open, filter.phase) == 0) return {};
+  return {filter.phase};
 }
 
 Result<std::string> list_claims(const ApiCall& call) {
   TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const std::uint64_t newest, api::query_number(call.http, "newest", 0));
-  ClaimPhase phase = kAnyPhase;
-  if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
-    TRY(phase, api::one_of<ClaimPhase>(state->second, "state"));
-  }
+  TRY(ClaimFilter filter, read_claim_filter(call.http));
   TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
   TRY(call.node.index.wait());
+  std::map<std::pair<TimeMs, ClaimId>, contracts::ClaimState> found;
+  for (const ClaimPhase phase : phases_to_read(filter)) {
+    filter.phase = phase;
+    const std::size_t full = found.size() + limit;
+    TRY(find_listed(call.services, filter, after, [&](const ClaimId& id) {
+      const auto claim = contracts::find_claim(call.services.state(), id);
+      if (claim && may_see(call.services, *claim) && filter.takes(*claim)) {
+        found.emplace(
+            std::pair(filter.is_newest_first ? newest_first(claim->filed_at) : TimeMs{}, id),
+            *claim);
+      }
+      return found.size() >= full;
+    }));
+  }
   json claims = json::array();
   json next = nullptr;
-  TRY(find_listed(call.services, phase, newest == 1, after, [&](const ClaimId& id) {
-    const auto claim = contracts::find_claim(call.services.state(), id);
-    const bool is_wanted =
-        claim && may_see(call.services, *claim) && (phase == kAnyPhase || phase == claim->phase);
-    if (!is_wanted || limit == 0) return limit == 0;
-    claims.push_back(claim_json(call.services.state(), id, *claim));
-    if (claims.size() == limit) next = id.hex();
-    return claims.size() == limit;
-  }));
+  for (const auto& [place, claim] : found) {
+    if (claims.size() == limit) break;
+    claims.push_back(claim_json(call.services.state(), place.second, claim));
+    if (claims.size() == limit) next = place.second.hex();
+  }
   std::sort(claims.begin(), claims.end(), [](const json& a, const json& b) {
     return a["filed_ms"].get<std::uint64_t>() < b["filed_ms"].get<std::uint64_t>();
   });
@@ -338,7 +407,15 @@ std::vector<ApiRoute> claim_routes() {
        .path = "/v1/claims",
        .summary = "The claims that this institution may see.",
        .roles = kAnyMember,
-       .parameters = {{"state"}, {"limit", Field::count}, {"after"}, {"newest", Field::flag}},
+       .parameters = {{"state"},
+                      {"limit", Field::count},
+                      {"after"},
+                      {"newest", Field::flag},
+                      {"reporter"},
+                      {"insurer"},
+                      {"filed_from_ms", Field::number},
+                      {"filed_to_ms", Field::number},
+                      {"due_before_ms", Field::number}},
        .handler = list_claims},
       {.method = "GET",
        .path = "/v1/claims/*",

@@ -1,7 +1,9 @@
+#include <algorithm>
 #include <set>
 
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
 #include "node/claims/payment_outbox.h"
@@ -13,12 +15,43 @@ using api::json;
 
 namespace {
 
+/// As PaymentOutbox::newest(), of a state before `posted`. These orders are all in memory.
+PaymentOutbox::Page newest_open(const PaymentOutbox& outbox, PaymentState state, TimeMs from,
+                                TimeMs to, std::size_t limit) {
+  PaymentOutbox::Page out{outbox.open_orders()};
+  std::erase_if(out.orders, [&](const PaymentOrder& one) {
+    return one.state != state || one.ordered_at < from || one.ordered_at >= to;
+  });
+  std::sort(out.orders.begin(), out.orders.end(), [](const PaymentOrder& a, const PaymentOrder& b) {
+    return a.ordered_at < b.ordered_at;
+  });
+  if (out.orders.size() <= limit) return out;
+  const TimeMs oldest = out.orders[out.orders.size() - limit].ordered_at;
+  out.has_older = std::erase_if(out.orders, [&](const PaymentOrder& one) {
+                    return one.ordered_at < oldest;
+                  }) > 0;
+  return out;
+}
+
 Result<std::string> list_payments(const ApiCall& call) {
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
   TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
   TRY(const std::uint64_t to_ms, api::query_number(call.http, "to_ms", UINT64_MAX));
+  TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
   TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
-  TRY(const auto page, call.node.payments.newest(TimeMs{from_ms}, TimeMs{to_ms}, limit));
+  std::optional<PaymentState> state;
+  if (call.http.query.contains("state")) {
+    TRY(state, api::one_of<PaymentState>(call.http.query.at("state"), "state"));
+  }
+  const TimeMs to{std::min(to_ms, after)};
+  PaymentOutbox::Page page;
+  if (state && state != PaymentState::posted) {
+    page = newest_open(call.node.payments, *state, TimeMs{from_ms}, to, limit);
+  } else {
+    TRY(page, call.node.payments.newest(TimeMs{from_ms}, to, limit));
+  }
+  const json next = page.has_older ? json(page.orders.front().ordered_at.value) : json();
+  std::erase_if(page.orders, [&](const PaymentOrder& one) { return state && one.state != state; });
   const std::vector<PaymentOrder>& orders = page.orders;
   ClaimView view;
   if (with_amounts == 1 && !orders.empty()) {
@@ -31,10 +64,15 @@ Result<std::string> list_payments(const ApiCall& call) {
   for (const auto& order : orders) {
     payments.push_back(payment_json(order, with_amounts == 1 && view.shows(order.claim)));
   }
-  json out = {{"payments", payments}, {"older_to_ms", nullptr}};
-  if (page.has_older) out["older_to_ms"] = orders.front().ordered_at.value;
+  json out = {{"payments", payments}, {"older_to_ms", next}, {"next", next}};
   if (view.height.value > 0) out["access_height"] = view.height.value;
   return out.dump();
+}
+
+Result<std::string> send_payments(const ApiCall& call) {
+  const api::StaffAction action{call, "payment send", ""};
+  TRY(action.log());
+  return json{{"sent", call.node.payments.send_now()}}.dump();
 }
 
 }  // namespace
@@ -45,10 +83,17 @@ std::vector<ApiRoute> payment_routes() {
        .path = "/v1/payments",
        .summary = "Payment orders of this insurer.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
-       .parameters =
-           api::window_fields() + Fields{{"amounts", Field::flag}, {"limit", Field::count}},
+       .parameters = api::window_fields() + Fields{{"amounts", Field::flag},
+                                                   {"limit", Field::count},
+                                                   {"after", Field::number},
+                                                   {"state"}},
        .records_access = true,
        .handler = list_payments},
+      {.method = "POST",
+       .path = "/v1/payments/send",
+       .summary = "Sends all payment orders that are not paid to the payment service now.",
+       .roles = {Role::claims_adjuster},
+       .handler = send_payments},
   };
 }
 

@@ -31,37 +31,16 @@ Result<ledger::Cosignature> approval_of(const ApiCall& call, const char* name) {
 
 Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
+  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
   Proposal proposal;
   if (call.body.contains("content_hash")) {
     TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
-    TRY(proposal, adjudicator.proposed(id, content_hash, call.member));
+    TRY(proposal, adjudicator.proposed(id, content_hash, call.member, Height{access}));
   } else {
     TRY(const contracts::Ruling ruling, read_ruling(call.body));
-    TRY(proposal, adjudicator.propose(id, ruling, call.member));
+    TRY(proposal, adjudicator.propose(id, ruling, call.member, Height{access}));
   }
-  json out = decision_json(proposal.decision);
-  out["claim"] = id.hex();
-  out["access_height"] = call.services.access.access_height(id, call.member.member.id).value;
-  out["content"] = to_hex(proposal.content);
-  out["content_hash"] = proposal.content_hash.hex();
-  out["kind"] = static_cast<std::uint16_t>(contracts::ClaimsDecide::kKind);
-  if (proposal.content_alone != proposal.content) {
-    out["content_alone"] = to_hex(proposal.content_alone);
-  }
-  out["due_ms"] = proposal.due.value;
-  out["persons_needed"] = proposal.persons_needed;
-  out["explanation_zh"] = proposal.explanation_zh;
-  out["explanation_en"] = proposal.explanation_en;
-  const auto claim = contracts::find_claim(call.services.state(), id);
-  TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
-  if (note) out["policy_note"] = note->reason;
-  if (with_bill) {
-    out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(proposal.bill));
-    out["papers"] = json::array();
-    for (const auto& paper : proposal.papers) out["papers"].push_back(paper.record.hex());
-  }
-  return out.dump();
+  return proposal_answer(call, id, proposal);
 }
 
 Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
@@ -100,21 +79,65 @@ Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall&
 
 }  // namespace
 
+Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
+                                    const Proposal& proposal) {
+  TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
+  json out = decision_json(proposal.decision);
+  out["claim"] = id.hex();
+  out["access_height"] = call.services.access.access_height(id, call.member.member.id).value;
+  out["content"] = to_hex(proposal.content);
+  out["content_hash"] = proposal.content_hash.hex();
+  out["kind"] = static_cast<std::uint16_t>(contracts::ClaimsDecide::kKind);
+  if (proposal.content_alone != proposal.content) {
+    out["content_alone"] = to_hex(proposal.content_alone);
+  }
+  out["payouts"] = json::array();
+  for (const BalanceOpening& one : proposal.payouts) {
+    out["payouts"].push_back({{"amount_fen", one.amount}, {"blinding", one.blinding.hex()}});
+  }
+  out["due_ms"] = proposal.due.value;
+  out["persons_needed"] = proposal.persons_needed;
+  out["explanation_zh"] = proposal.explanation_zh;
+  out["explanation_en"] = proposal.explanation_en;
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
+  if (note) out["policy_note"] = note->reason;
+  if (with_bill) {
+    out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(proposal.bill));
+    out["papers"] = json::array();
+    for (const auto& paper : proposal.papers) out["papers"].push_back(paper.record.hex());
+  }
+  return out.dump();
+}
+
+std::map<Hash, SignedProposal> open_proposals(const PendingDecisions& pending, const ClaimId& id,
+                                              const contracts::ClaimState& claim) {
+  if (claim.phase != contracts::ClaimPhase::in_review) return {};
+  std::map<Hash, SignedProposal> out = pending.signed_for(id);
+  std::erase_if(out, [&](const auto& one) {
+    const auto content = decode<contracts::ClaimsDecide>(one.second.content);
+    return !content || content->number != claim.next_decision;
+  });
+  return out;
+}
+
+std::vector<MemberId> signers_of(const Services& services, const SignedProposal& proposal) {
+  std::vector<MemberId> out;
+  for (const ledger::Cosignature& one : proposal.approvals) {
+    if (const auto signer = member_of_key(services.state(), one.key))
+      out.push_back(signer->member.id);
+  }
+  return out;
+}
+
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
   return {
       {.method = "POST",
        .path = "/v1/claims/*/proposal",
        .summary = "The decision that would follow from a ruling.",
        .roles = {Role::claims_adjuster},
-       .members = {{"content_hash"},
-                   {"verdict"},
-                   {"reason"},
-                   {"with_bill", Field::flag},
-                   {"item_classes", Field::objects, {{"item", Field::number}, {"class"}}},
-                   {"refused_items", Field::objects, {{"item", Field::number}, {"reason"}}},
-                   {"expenses",
-                    Field::objects,
-                    {{"liability", Field::number}, {"amount_fen", Field::number}}}},
+       .members = ruling_fields() +
+                  Fields{{"content_hash"}, {"with_bill", Field::flag}, {"access", Field::number}},
        .records_access = true,
        .handler = std::bind_front(propose, std::ref(adjudicator))},
       {.method = "POST",

@@ -57,6 +57,15 @@ Result<RulingEntries> read_entries(const json& body) {
 
 }  // namespace
 
+Fields ruling_fields() {
+  return {
+      {"verdict"},
+      {"reason"},
+      {"item_classes", Field::objects, {{"item", Field::number}, {"class"}}},
+      {"refused_items", Field::objects, {{"item", Field::number}, {"reason"}}},
+      {"expenses", Field::objects, {{"liability", Field::number}, {"amount_fen", Field::number}}}};
+}
+
 Result<contracts::Ruling> read_ruling(const json& body) {
   contracts::Ruling out;
   const auto verdict = enum_from_name<contracts::ReviewDecision>(api::text_or(body, "verdict", ""));

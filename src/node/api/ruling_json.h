@@ -1,16 +1,30 @@
-/// Reads an adjuster's ruling on a claim from an API request.
+/// An adjuster's ruling in a request, and the proposals that follow from rulings.
 #pragma once
 
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 
 #include "contracts/adjudication/bill.h"
+#include "node/api/api_route.h"
+#include "node/claims/pending_decisions.h"
 
 namespace baolian::node {
 
+struct Proposal;
+
+Fields ruling_fields();
 /// Reads {"verdict", "reason"} and the optional entries "item_classes" [{"item", "class"}],
 /// "refused_items" [{"item", "reason"}] and "expenses" [{"liability", "amount_fen"}]. Items count
 /// from 0. Requires: the route declares the entries as lists of objects.
 /// Returns: Errc::bad_argument with the wrong member.
 Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
+
+// In review_routes.cpp.
+Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
+                                    const Proposal& proposal);
+/// The signed proposals for the decision that the claim waits for, by content hash.
+std::map<Hash, SignedProposal> open_proposals(const PendingDecisions& pending, const ClaimId& id,
+                                              const contracts::ClaimState& claim);
+std::vector<MemberId> signers_of(const Services& services, const SignedProposal& proposal);
 
 }  // namespace baolian::node

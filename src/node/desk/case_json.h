@@ -1,0 +1,21 @@
+/// An opened claim as JSON. All of it may be shown only after a recorded access.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "node/claims/case_file.h"
+
+namespace baolian::node::desk {
+
+/// The bill with the lines and classes of its supplements.
+nlohmann::json bill_json(const CaseFile& file);
+nlohmann::json terms_json(const contracts::Product& product);
+/// As POST /v1/claims/{id}/proposal takes it.
+nlohmann::json ruling_json(const contracts::Ruling& ruling);
+/// Expense and payout by liability.
+nlohmann::json lines_json(const contracts::Decision& decision);
+/// What a decision pays, and who bears the rest of the bill. `input`: from which it was made.
+nlohmann::json payout_json(const contracts::DecisionInput& input,
+                           const contracts::Decision& decision);
+
+}  // namespace baolian::node::desk

@@ -1,0 +1,149 @@
+#include "node/desk/claim_questions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace baolian::node::desk {
+namespace {
+
+using contracts::AssembledBill;
+using contracts::CatalogueClass;
+using contracts::DecisionInput;
+using contracts::Liability;
+using contracts::ReasonCode;
+
+/// More items without a class are one question.
+constexpr std::size_t kClassQuestionsMax = 4;
+
+/// A bill with its product's codes in the form that the rules compare.
+struct Compared {
+  explicit Compared(const DecisionInput& published)
+      : product(published.product.with_comparable_codes(published.engine)),
+        input(contracts::with_product(published, product)),
+        bill(contracts::assemble(input)) {}
+  Compared(const Compared&) = delete;
+  Compared& operator=(const Compared&) = delete;
+
+  const contracts::Product product;
+  const DecisionInput input;
+  const AssembledBill bill;
+};
+
+std::vector<std::uint16_t> items_that_may_belong(const Liability& liability,
+                                                 const AssembledBill& bill) {
+  std::vector<std::uint16_t> out;
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    contracts::BillItem one = bill.items[i];
+    if (one.catalogue_class == CatalogueClass::unknown) one.catalogue_class = CatalogueClass::c;
+    if (contracts::is_eligible(liability, one)) out.push_back(static_cast<std::uint16_t>(i));
+  }
+  return out;
+}
+
+/// Sorts the entries and keeps the first one of each number.
+template <typename Entry>
+void keep_first(std::vector<Entry>& entries, std::uint16_t Entry::*number) {
+  std::stable_sort(entries.begin(), entries.end(),
+                   [&](const Entry& a, const Entry& b) { return a.*number < b.*number; });
+  const auto is_same = [&](const Entry& a, const Entry& b) { return a.*number == b.*number; };
+  entries.erase(std::unique(entries.begin(), entries.end(), is_same), entries.end());
+}
+
+/// Sets the expenses from `first` on to what other payers left of their liabilities' items.
+void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& ruling) {
+  input.ruling = ruling;
+  if (first == ruling.entries.expenses.size() || !contracts::check_ruling(input)) return;
+  const Compared compared(input);
+  contracts::Findings unused;
+  const auto dates = contracts::check_dates(compared.input, compared.bill, unused);
+  const auto by_liability = contracts::expenses(compared.input, compared.bill, dates);
+  for (std::size_t i = first; i < ruling.entries.expenses.size(); ++i) {
+    contracts::RecognizedExpense& expense = ruling.entries.expenses[i];
+    for (const contracts::Expense& one : by_liability[expense.liability - 1U]) {
+      expense.amount = contracts::add_limited(expense.amount, one.counted);
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<contracts::DecisionReason> all_doubts(const DecisionInput& input) {
+  const Compared compared(input);
+  if (!contracts::amounts_computable(compared.input, compared.bill)) return {};
+  contracts::Findings found;
+  contracts::check_amounts(compared.input, compared.bill, found);
+  contracts::check_codes(compared.input, compared.bill, found);
+  contracts::check_enrolment(compared.input, found);
+  contracts::check_returns(compared.input, compared.bill, found);
+  found.papers.insert(found.papers.end(), found.persons.begin(), found.persons.end());
+  return found.papers;
+}
+
+std::vector<Question> questions_about(const DecisionInput& input) {
+  const Compared compared(input);
+  std::vector<Question> out;
+  const auto doubts = all_doubts(input);
+  const auto unknown = static_cast<std::size_t>(
+      std::ranges::count(doubts, ReasonCode::class_unknown, &contracts::DecisionReason::code));
+  for (const auto& doubt : doubts) {
+    if (doubt.code != ReasonCode::class_unknown) continue;
+    if (out.empty() || unknown <= kClassQuestionsMax) {
+      out.push_back({Topic::item_class, {Choice::a, Choice::b, Choice::c, Choice::refuse}});
+    }
+    out.back().items.push_back(static_cast<std::uint16_t>(doubt.detail));
+  }
+  for (const auto& doubt : doubts) {
+    if (doubt.code != ReasonCode::liability_by_person) continue;
+    const Liability& liability = *compared.product.find_liability(doubt.detail);
+    out.push_back({Topic::liability,
+                   {Choice::belongs, Choice::accept, Choice::refuse},
+                   items_that_may_belong(liability, compared.bill),
+                   liability.id});
+  }
+  if (out.empty()) out.emplace_back();
+  return out;
+}
+
+contracts::Ruling with_answers(const DecisionInput& input, contracts::Ruling entered,
+                               const std::vector<Question>& questions,
+                               const std::vector<Choice>& answers) {
+  contracts::RulingEntries& entries = entered.entries;
+  const std::size_t own_expenses = entries.expenses.size();
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    const Question& question = questions[i];
+    const auto item_class = enum_from_name<CatalogueClass>(enum_name(answers[i]));
+    for (const std::uint16_t item : question.items) {
+      if (item_class) entries.item_classes.push_back({item, *item_class});
+      if (answers[i] == Choice::refuse) entries.refused_items.push_back({item, "不予赔付"});
+    }
+    const bool is_entered = std::ranges::count(entries.expenses, question.liability,
+                                               &contracts::RecognizedExpense::liability) > 0;
+    if (answers[i] == Choice::belongs && !is_entered)
+      entries.expenses.push_back({question.liability, 0});
+  }
+  keep_first(entries.item_classes, &contracts::ItemClass::item);
+  keep_first(entries.refused_items, &contracts::RefusedItem::item);
+  count_expenses(input, own_expenses, entered);
+  std::sort(entries.expenses.begin(), entries.expenses.end());
+  return entered;
+}
+
+std::vector<std::uint16_t> liabilities_of_items(const DecisionInput& input) {
+  const Compared compared(input);
+  const auto owner_of = [&](const contracts::BillItem& one) -> std::uint16_t {
+    for (const auto decider : {contracts::Decider::person, contracts::Decider::engine}) {
+      for (const Liability& liability : compared.product.liabilities) {
+        const bool counts =
+            liability.decider == decider && contracts::is_computed(input, liability);
+        if (counts && !one.is_refused && contracts::is_eligible(liability, one))
+          return liability.id;
+      }
+    }
+    return 0;
+  };
+  std::vector<std::uint16_t> out;
+  for (const contracts::BillItem& one : compared.bill.items) out.push_back(owner_of(one));
+  return out;
+}
+
+}  // namespace baolian::node::desk

@@ -1,0 +1,309 @@
+#include <algorithm>
+#include <set>
+
+#include "contracts/calendar.h"
+#include "contracts/parameters.h"
+#include "ledger/field_limits.h"
+#include "node/api/api_json.h"
+#include "node/api/decision_json.h"
+#include "node/api/resources.h"
+#include "node/api/ruling_json.h"
+#include "node/claims/claim_adjudicator.h"
+#include "node/correspondence/corrected_cases.h"
+#include "node/correspondence/letter_text.h"
+#include "node/desk/case_json.h"
+#include "node/desk/claim_questions.h"
+#include "node/desk/desk_routes.h"
+#include "node/records/record_access.h"
+#include "node/store/commitment_openings.h"
+#include "node/store/staff_note.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+using contracts::DecisionInput;
+using contracts::Language;
+using contracts::ReviewDecision;
+using contracts::Ruling;
+
+DecisionInput input_of(const CaseLook& look, std::optional<Ruling> ruling = std::nullopt) {
+  return look.file.input(look.standings, look.accumulators, std::move(ruling));
+}
+
+Result<contracts::Decision> try_ruling(const DecisionInput& input) {
+  TRY(ledger::check_field_limits(input.ruling->entries));
+  TRY(contracts::check_ruling(input));
+  contracts::Decision out = contracts::decide(input);
+  if (out.outcome != contracts::Outcome::needs_person) return out;
+  return api::bad_body("an amount of this bill is beyond what the program computes; decline it");
+}
+
+/// The letter that the person gets if the decision is made now.
+void add_letter_preview(const Services& services, const CaseFile& file,
+                        const contracts::Decision& decision, const std::optional<Ruling>& ruling,
+                        json& out) {
+  using contracts::ParameterId;
+  const auto day_after = [&](std::uint64_t ms) {
+    return contracts::civil_day(services.clock() + ms, services.genesis.utc_offset_minutes);
+  };
+  LetterFacts facts;
+  facts.claim = file.id;
+  facts.person = file.payload.person.value;
+  facts.insurer = institution_name(services.state(), services.self);
+  facts.day = day_after(0);
+  if (decision.outcome == contracts::Outcome::needs_paper) {
+    facts.paper_day =
+        day_after(contracts::parameter(services.epoch(), ParameterId::person_paper_ms));
+  }
+  facts.review_ms = contracts::parameter(services.epoch(), ParameterId::second_review_ms);
+  facts.counters = service_counters(services, file.claim.reporter, services.self);
+  const auto [zh, en] = explanations(services, file, file.claim.next_decision, decision, ruling);
+  out["letter_zh"] = letter_text(facts, zh, Language::zh);
+  out["letter_en"] = letter_text(facts, en, Language::en);
+  out["persons_needed"] = persons_needed(file, decision);
+}
+
+Result<std::vector<desk::Choice>> read_answers(const json& body,
+                                               const std::vector<desk::Question>& questions) {
+  const json& given = api::list_member(body, "answers");
+  std::vector<desk::Choice> out(questions.size(), desk::Choice::open);
+  if (given.size() > out.size())
+    return api::bad_body("'answers' has more entries than the claim has questions");
+  for (std::size_t i = 0; i < given.size(); ++i) {
+    TRY(out[i], api::one_of<desk::Choice>(given[i].get<std::string>(), "answers"));
+    if (out[i] != desk::Choice::open && std::ranges::count(questions[i].choices, out[i]) == 0) {
+      return api::bad_body("answer " + std::to_string(i + 1) + " is no choice of its question");
+    }
+  }
+  return out;
+}
+
+/// Each choice is computed with the answers to the other questions. One that the rules refuse is
+/// left out.
+json question_json(const CaseLook& look, const Ruling& entered,
+                   const std::vector<desk::Question>& questions, std::vector<desk::Choice> answers,
+                   std::size_t index) {
+  const desk::Question& question = questions[index];
+  json choices = json::array();
+  for (const desk::Choice choice : question.choices) {
+    answers[index] = choice;
+    const Ruling ruling = desk::with_answers(input_of(look), entered, questions, answers);
+    const auto decision = try_ruling(input_of(look, ruling));
+    if (!decision) continue;
+    choices.push_back({{"choice", enum_name(choice)},
+                       {"ruling", desk::ruling_json(ruling)},
+                       {"payable_fen", decision->payable},
+                       {"lines", desk::lines_json(*decision)}});
+  }
+  return {{"what", enum_name(question.topic)},
+          {"items", question.items},
+          {"liability", question.liability},
+          {"choices", choices}};
+}
+
+/// Adds the questions, and the payout of what the adjuster has selected.
+Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruling& asked,
+                           json& out) {
+  const auto may = [&](ReviewDecision verdict) {
+    return std::ranges::count(look.verdicts, verdict) > 0;
+  };
+  Ruling selected{asked.verdict, asked.reason};
+  bool is_complete = may(asked.verdict);
+  if (may(ReviewDecision::accept)) {
+    const Ruling entered{ReviewDecision::accept, asked.reason, asked.entries};
+    const auto questions = call.services.rules().has_second_formats
+                               ? desk::questions_about(input_of(look))
+                               : std::vector<desk::Question>(1);
+    TRY(const std::vector<desk::Choice> answers, read_answers(call.body, questions));
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+      out["questions"].push_back(question_json(look, entered, questions, answers, i));
+    }
+    if (asked.verdict == ReviewDecision::accept) {
+      selected = desk::with_answers(input_of(look), entered, questions, answers);
+      TRY(contracts::check_ruling(input_of(look, selected)));
+      is_complete = std::ranges::count(answers, desk::Choice::open) == 0;
+    }
+  }
+  if (!is_complete) return ok();
+  const DecisionInput input = input_of(look, selected);
+  TRY(const contracts::Decision decision, try_ruling(input));
+  out["selected"] = desk::payout_json(input, decision);
+  add_letter_preview(call.services, look.file, decision, selected, out["selected"]);
+  return ok();
+}
+
+json doubts_json(const CaseLook& look) {
+  json out = json::array();
+  if (look.verdicts.empty()) return out;
+  std::set<contracts::DecisionReason> doubts(look.doubts.begin(), look.doubts.end());
+  for (const auto& one : desk::all_doubts(input_of(look))) doubts.insert(one);
+  for (const contracts::DecisionReason& one : doubts) {
+    const auto in = [&](Language language) {
+      return contracts::reason_text(look.file.product, look.file.payload, one, language);
+    };
+    out.push_back({{"code", enum_name(one.code)},
+                   {"text_zh", in(Language::zh)},
+                   {"text_en", in(Language::en)}});
+  }
+  return out;
+}
+
+/// The decisions on the chain whose openings this node has.
+json earlier_decisions(const ApiCall& call, const CaseFile& file) {
+  json out = json::array();
+  const auto posted = decisions_of(call.services.chain, file.id);
+  if (!posted) return out;
+  for (const PostedDecision& one : *posted) {
+    const auto kept = call.services.openings.find(one.content.decision);
+    if (!kept) continue;
+    const auto decision = decode<contracts::Decision>(kept->file.decision);
+    if (!decision) continue;
+    json row = desk::payout_json(
+        file.input(kept->file.standings, {}, kept->file.ruling, decision->engine), *decision);
+    add_deciders(row, one);
+    row["number"] = one.content.number;
+    row["explanation_zh"] = kept->explanation_zh;
+    row["explanation_en"] = kept->explanation_en;
+    out.push_back(std::move(row));
+  }
+  return out;
+}
+
+json signatures_json(const Services& services, const Hash& name, const SignedProposal& proposal) {
+  json signers = json::array();
+  for (const MemberId& one : signers_of(services, proposal)) signers.push_back(one.hex());
+  const std::optional<TimeMs> at = services.store.find(kFirstSignatures, name);
+  return {{"content_hash", name.hex()},
+          {"signed_by", signers},
+          {"signed_ms", at ? json(at->value) : json()}};
+}
+
+Result<json> signed_proposals(const Services& services, const PendingDecisions& pending,
+                              const CaseFile& file) {
+  json out = json::array();
+  for (const auto& [name, proposal] : open_proposals(pending, file.id, file.claim)) {
+    TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
+    TRY(const KeptDecision kept, services.openings.find(content.decision));
+    TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+    json row = desk::payout_json(file.input(kept.file.standings, {}, kept.file.ruling), decision);
+    add_letter_preview(services, file, decision, kept.file.ruling, row);
+    row.update(signatures_json(services, name, proposal));
+    out.push_back(std::move(row));
+  }
+  return out;
+}
+
+/// What the insurer's staff has noted or must read.
+void add_staff_facts(const Services& services, const CaseFile& file, json& out) {
+  out["papers"] = json::array();
+  for (std::size_t i = 0; i < file.supplements.size(); ++i) {
+    if (is_paper(file.supplements[i]))
+      out["papers"].push_back(file.claim.supplements[i].record.hex());
+  }
+  if (const auto note = services.store.find(kHeldPolicies, file.claim.policy))
+    out["policy_note"] = note->reason;
+  if (contracts::is_over(file.claim.phase) ||
+      !is_corrected_too_late(services.state(), file.claim.encounter))
+    return;
+  const char* closed = are_letters_held(services, file.id) ? "letters_held" : "same_person";
+  out["correction"] = is_case_closed(services, file.id) ? closed : "open";
+}
+
+Result<std::string> show_options(const PendingDecisions& pending, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
+  json body = {{"verdict", "accept"}, {"reason", "…"}};
+  body.update(call.body);
+  TRY(const Ruling asked, read_ruling(body));
+  TRY(const CaseLook look, call.node.adjudication.look_at(id, call.member, Height{access}));
+  const CaseFile& file = look.file;
+  const auto& person_above = file.product.additions.person_above;
+  json out = {{"claim", id.hex()},
+              {"state", enum_name(file.claim.phase)},
+              {"access_height", services.access.access_height(id, call.member.member.id).value},
+              {"reported_ms", file.encounter.reported_at.value},
+              {"review_requested", file.claim.reviews > 0},
+              {"product", desk::terms_json(file.product)},
+              {"person_above_fen", person_above ? json(*person_above) : json()},
+              {"bill", desk::bill_json(file)},
+              {"doubts", doubts_json(look)},
+              {"verdicts", api::enum_list(look.verdicts)},
+              {"questions", json::array()},
+              {"decisions", earlier_decisions(call, file)}};
+  if (look.obstacle)
+    out["obstacle"] = {{"code", errc_name(look.obstacle->code)},
+                       {"message", look.obstacle->context}};
+  add_staff_facts(services, file, out);
+  TRY(out["proposals"], signed_proposals(services, pending, file));
+  TRY(add_questions(call, look, asked, out));
+  return out.dump();
+}
+
+Result<std::string> list_proposals(const PendingDecisions& pending, const ApiCall& call) {
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
+  json out = {{"proposals", json::array()}, {"next", nullptr}};
+  const std::set<ClaimId> signed_claims = pending.signed_claims();
+  for (auto id = signed_claims.upper_bound(after); id != signed_claims.end(); ++id) {
+    const auto claim = contracts::find_claim(call.services.state(), *id);
+    if (!claim) continue;
+    for (const auto& [name, proposal] : open_proposals(pending, *id, *claim)) {
+      if (proposal.is_approved()) continue;
+      json row = signatures_json(call.services, name, proposal);
+      row["claim"] = id->hex();
+      row["due_ms"] = claim->due.value;
+      out["proposals"].push_back(std::move(row));
+    }
+    if (out["proposals"].size() < limit) continue;
+    out["next"] = id->hex();
+    break;
+  }
+  return out.dump();
+}
+
+Result<std::string> show_signed(const PendingDecisions& pending, const ApiCall& call) {
+  TRY(const Hash name, api::id_from<Hash>(call.path[2], "the proposal"));
+  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
+  const auto found = pending.find(name);
+  if (!found) {
+    return fail(Errc::not_found,
+                "no such proposal is open: the claim was decided, or its adjuster signed another "
+                "verdict; open the claim again");
+  }
+  TRY(const auto content, decode<contracts::ClaimsDecide>(found->content));
+  TRY(const Proposal proposal,
+      call.node.adjudication.proposed(content.claim, name, call.member, Height{access}));
+  return proposal_answer(call, content.claim, proposal);
+}
+
+}  // namespace
+
+std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
+  return {
+      {.method = "POST",
+       .path = "/v1/claims/*/options",
+       .summary = "The bill of a claim, its open questions, and the payout of each answer.",
+       .roles = {Role::claims_adjuster},
+       .members = ruling_fields() + Fields{{"answers", Field::texts}, {"access", Field::number}},
+       .records_access = true,
+       .handler = std::bind_front(show_options, std::cref(pending))},
+      {.method = "GET",
+       .path = "/v1/proposals",
+       .summary = "The decisions that wait for a second signature.",
+       .roles = {Role::claims_adjuster},
+       .parameters = {{"limit", Field::count}, {"after"}},
+       .handler = std::bind_front(list_proposals, std::cref(pending))},
+      {.method = "POST",
+       .path = "/v1/proposals/*",
+       .summary = "The decision that another adjuster has signed.",
+       .roles = {Role::claims_adjuster},
+       .members = {{"with_bill", Field::flag}, {"access", Field::number}},
+       .records_access = true,
+       .handler = std::bind_front(show_signed, std::cref(pending))},
+  };
+}
+
+}  // namespace baolian::node

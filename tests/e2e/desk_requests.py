@@ -1,0 +1,136 @@
+"""The requests behind the claims desk: options with one recorded look, the second signature, filters, mailings, payments."""
+
+import time
+
+import insured_stays
+import network
+from network import check
+
+PERSONS = ["999999198504040046", "999999197003030038"]
+ADJUSTER, REVIEWER, REGISTRAR = "insurer-a-adjuster", "insurer-a-reviewer", "insurer-a-registrar"
+SHORT_LOOK_S = 10
+
+
+def get(net, target, profile=ADJUSTER):
+    answer, error = net.questions.ask(net.profile(profile), target)
+    check(answer, f"{target}: {error}")
+    return answer
+
+
+def post(net, target, body, profile=ADJUSTER, status=200):
+    found, answer = net.post(profile, target, body)
+    check(found == status, f"{target} {body}: {found} {answer}")
+    return answer
+
+
+def paged(net, target, rows):
+    out, after = [], ""
+    while True:
+        page = get(net, target + after)
+        out += [one["claim"] for one in page[rows]]
+        if page["next"] is None:
+            return out
+        after = f"&after={page['next']}"
+
+
+def wait(net, claim, *states):
+    network.wait_for(f"the claim is {states}", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in states)
+
+
+def report(net, number, person, items, state, hospital="hospital-a"):
+    claim = insured_stays.report(net, number, person, items, hospital=hospital)["claims"][0]["claim"]
+    wait(net, claim, state)
+    return claim
+
+
+def payouts(question):
+    return {one["choice"]: one["payable_fen"] for one in question["choices"]}
+
+
+def two_questions(net, claim):
+    """The payout of an answer depends on the answers to the other questions."""
+    net.cli(ADJUSTER, "claim", "to-person", claim)
+    options = f"/v1/claims/{claim}/options"
+    first = net.cli(ADJUSTER, "claim", "options", claim, "--answer", "C")
+    check([one["what"] for one in first["questions"]] == ["item_class", "liability"] and "selected" not in first, first)
+    # 20% from 6,000.00 to 20,000.00 and 80% above, in each liability by itself.
+    check(payouts(first["questions"][1]) == {"belongs": 160000, "accept": 280000, "refuse": 80000}, first["questions"])
+    entered = post(net, options, {"answers": ["C", "belongs"], "expenses": [{"liability": 2, "amount_fen": 700000}]})["selected"]
+    check(entered["payable_fen"] == 100000 and sum(one["amount_fen"] for one in entered["shares"]) == 2000000, entered)
+    for wrong in ({"answers": ["belongs"]}, {"answers": ["C"] * 3}, {"expenses": [{"liability": 9, "amount_fen": 1}]},
+                  {"answers": ["C", "belongs"], "refused_items": [{"item": 7, "reason": "x"}]}):
+        post(net, options, wrong, status=400)
+    post(net, options, {}, REGISTRAR, 403)
+    post(net, options, {}, "insurer-b-adjuster", 404)
+    preview = post(net, options, {"verdict": "decline", "reason": "不属于保障范围"})["selected"]["letter_zh"]
+    net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", "不属于保障范围")
+    return preview
+
+
+def filters(net, drug, mixed, paper):
+    filed = get(net, f"/v1/claims/{mixed}")["filed_ms"]
+    for query, wanted in ((f"reporter={net.institution('hospital-a')}", [mixed, drug]),
+                          (f"reporter={net.institution('hospital-a')}&state=in_review", [drug]),
+                          (f"insurer={net.institution('insurer-b')}", []), (f"filed_from_ms={filed}", [paper, mixed]),
+                          (f"filed_to_ms={filed}", [drug]), (f"due_before_ms={filed + 40 * 86_400_000}", [drug]),
+                          (f"due_before_ms={filed + 70 * 86_400_000}", [paper, mixed, drug])):
+        check(paged(net, f"/v1/claims?limit=1&{query}", "claims") == wanted, query)
+    check([one["claim"] for one in net.cli(ADJUSTER, "claim", "list", "--hospital", "hospital-b")["claims"]] == [paper], "by name")
+
+
+def mailing(net, declined, paper, preview):
+    network.wait_for("letters by deadline", 30, lambda: paged(net, "/v1/mailings?limit=1", "letters") == [declined, paper])
+    post(net, "/v1/mailings", {"letters": []}, status=400)
+    post(net, "/v1/mailings", {"letters": [{"claim": paper, "decision": 1}]}, "hospital-b-registrar", 404)
+    check(post(net, "/v1/mailings", {"letters": [{"claim": paper, "decision": 9}]})["failed"], "a letter that does not exist")
+    for name, more in (("letters", ()), ("copies", ("--again", network.bundles.today()))):
+        sent = net.cli(REGISTRAR, "letter", "send", "--output", net.root / name, *more)
+        check(sent["sent"] == 2 and preview in (net.root / name).read_text(encoding="utf-8"), f"as previewed: {sent}")
+    wait(net, declined, "closed")
+    check(not get(net, "/v1/letters")["letters"] and not get(net, "/v1/mailings")["letters"], "no letter waits")
+
+
+def one_look(net, claim, look):
+    target, ruling = f"/v1/claims/{claim}/proposal", look["questions"][0]["choices"][0]["ruling"]
+    height = look["access_height"]
+    again = post(net, target, ruling | {"access": height})
+    check(again["access_height"] == height and sum(one["amount_fen"] for one in again["payouts"]) == 5943000, again)
+    check(post(net, target, ruling | {"access": height}, REVIEWER)["access_height"] > height, "a colleague needs an own entry")
+    check(post(net, target, ruling)["access_height"] > height, "another look is another entry")
+
+
+def second_signature(net, claim):
+    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "属于特定药品目录", "--expense", "2=90000.00")
+    for profile, work in ((ADJUSTER, "waits_for_colleague"), (REVIEWER, "second_signature")):
+        check([(one["case"], one["work"]) for one in get(net, "/v1/cases", profile)["cases"]] == [("decision", work)], work)
+    (waiting,) = net.cli(REVIEWER, "claim", "proposals")["proposals"]
+    check(waiting["claim"] == claim and waiting["signed_ms"], waiting)
+    net.cli(REVIEWER, "claim", "review", claim, "--proposal", waiting["content_hash"][:8])
+    wait(net, claim, "closed")
+    post(net, f"/v1/proposals/{waiting['content_hash']}", {}, status=404)
+
+
+def test(make, _):
+    net = make()
+    net.start()
+    terms = network.bundles.product("tyynb-demo-2026") | {"person_above": "50000.00"}
+    terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
+    net.enrol(PERSONS, product=net.publish(terms))
+    drug = report(net, 1, PERSONS[0], [("bed", 2850.0, "A"), ("device", 9150.0, "C"), ("drug", 90000.0, "C", "XL01EB")], "in_review")
+    look = post(net, f"/v1/claims/{drug}/options", {})
+    looked = time.monotonic()
+    check(payouts(look["questions"][0]) == {"belongs": 5943000, "accept": 6612000, "refuse": 63000}, look["questions"])
+    mixed = report(net, 2, PERSONS[1], [("device", 10000.0, None), ("drug", 10000.0, "C", "XL01EB")], "waiting_paper")
+    paper = report(net, 3, PERSONS[1], [("device", 900.0, None)], "waiting_paper", "hospital-b")
+    filters(net, drug, mixed, paper)
+    mailing(net, mixed, paper, two_questions(net, mixed))
+    network.wait_for("a look without 'access' has ended", 30, lambda: time.monotonic() > looked + SHORT_LOOK_S)
+    paid = report(net, 4, PERSONS[1], [("device", 10000.0, "C")], "closed")
+    one_look(net, drug, look)
+    second_signature(net, drug)
+    network.wait_for("pages of payments", 30, lambda: paged(net, "/v1/payments?amounts=0&state=posted&limit=1", "payments") == [drug, paid])
+    check(not net.cli(ADJUSTER, "payment", "list", "--state", "refused")["payments"], "none was refused")
+    check(net.cli(ADJUSTER, "payment", "send")["sent"] == 0, "what is paid is not sent again")
+
+
+network.main(test)

@@ -1,0 +1,11 @@
+/// Commands of the claims desk: options of a claim, second signatures, and bulk work.
+#pragma once
+
+#include "cli/commands.h"
+
+namespace baolian::cli {
+
+/// Requires: the groups `claim`, `letter` and `payment` exist.
+void add_desk_commands(CLI::App& app, Context& context);
+
+}  // namespace baolian::cli
