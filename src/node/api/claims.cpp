@@ -227,9 +227,25 @@ Result<std::string> show_claim(const ApiCall& call) {
   return claim_json(call.services.state(), id, claim).dump();
 }
 
+/// When a claim reached each step, with its newest payable decision; 0: not yet.
+json steps_json(const ledger::StateReader& state, const ClaimId& id,
+                const contracts::ClaimState& claim) {
+  const auto encounter = contracts::find_encounter(state, claim.encounter);
+  std::optional<contracts::DecisionState> decision;
+  for (std::uint16_t n = claim.next_decision; !decision && n-- > 1;) {
+    decision = contracts::find_decision(state, id, n);
+  }
+  return {{"reported_ms", encounter ? encounter->reported_at.value : 0},
+          {"opened_ms", claim.opened_at.value},
+          {"decided_ms", decision ? decision->decided_at.value : 0},
+          {"countersigned",
+           decision && decision->countersigning == contracts::Countersigning::countersigned},
+          {"paid_ms", decision ? decision->paid_at.value : 0}};
+}
+
 Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(visible_claim(call.services, id));
+  TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
       call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
@@ -245,6 +261,7 @@ Result<std::string> claim_timeline(const ApiCall& call) {
                        {"institution_name", views[i].institution}});
   }
   return json{{"claim", id.hex()},
+              {"steps", steps_json(call.services.state(), id, claim)},
               {"first_index_here", call.services.chain.first_log_index(log)},
               {"entries", entries}}
       .dump();

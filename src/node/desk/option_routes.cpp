@@ -8,6 +8,7 @@
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
 #include "node/api/ruling_json.h"
+#include "node/base/decision_id.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/correspondence/corrected_cases.h"
 #include "node/correspondence/letter_text.h"
@@ -163,6 +164,9 @@ json earlier_decisions(const ApiCall& call, const CaseFile& file) {
     json row = desk::payout_json(
         file.input(kept->file.standings, {}, kept->file.ruling, decision->engine), *decision);
     add_deciders(row, one);
+    if (const auto order = call.node.payments.find(decision_id(file.id, one.content.number))) {
+      row["payment"] = payment_json(*order, /*with_amount=*/true);
+    }
     row["number"] = one.content.number;
     row["explanation_zh"] = kept->explanation_zh;
     row["explanation_en"] = kept->explanation_en;
@@ -173,10 +177,15 @@ json earlier_decisions(const ApiCall& call, const CaseFile& file) {
 
 json signatures_json(const Services& services, const Hash& name, const SignedProposal& proposal) {
   json signers = json::array();
-  for (const MemberId& one : signers_of(services, proposal)) signers.push_back(one.hex());
+  json names = json::array();
+  for (const MemberId& one : signers_of(services, proposal)) {
+    signers.push_back(one.hex());
+    names.push_back(services.store.find(kMemberNames, one).value_or(""));
+  }
   const std::optional<TimeMs> at = services.store.find(kFirstSignatures, name);
   return {{"content_hash", name.hex()},
           {"signed_by", signers},
+          {"signer_names", names},
           {"signed_ms", at ? json(at->value) : json()}};
 }
 
@@ -224,7 +233,6 @@ Result<std::string> show_options(const PendingDecisions& pending, const ApiCall&
   json out = {{"claim", id.hex()},
               {"state", enum_name(file.claim.phase)},
               {"access_height", services.access.access_height(id, call.member.member.id).value},
-              {"reported_ms", file.encounter.reported_at.value},
               {"review_requested", file.claim.reviews > 0},
               {"product", desk::terms_json(file.product)},
               {"person_above_fen", person_above ? json(*person_above) : json()},

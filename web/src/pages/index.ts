@@ -3,3 +3,10 @@
 // Administrator, products and enrolment
 export { administrationPages } from './administration';
 export { coverPages } from './products';
+
+// Auditor
+
+// Counter and the insured person's phone
+
+// Claims desk
+export { deskPages } from './desk';

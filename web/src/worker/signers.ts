@@ -8,6 +8,7 @@ export * from './past_cover';
 // Legal orders
 
 // Decisions
+export * from './decision';
 
 // Insured persons
 

@@ -1,0 +1,155 @@
+// Work on a claim besides deciding it.
+
+import { useState } from 'preact/hooks';
+import { api, badInput, download, hasRole, refreshCounts, shortId, useWrite } from '../../core';
+import { FileButton, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
+import { Button } from './claim_list';
+import { words } from './claim_words';
+import { HandOver } from './letters';
+import { workWords } from './list_words';
+import { ListPolicy } from './manual_review';
+import { type Claim, checkedReason, type Look } from './model';
+
+const PAPER_BYTES_MAX = 16 << 20;
+const PURPOSE = { purpose: 'HPAYMT' };
+/** A paper has no name. One of another type is saved as text, so that opening it runs nothing. */
+const FILE_TYPES = { pdf: '%PDF', png: '\x89PNG', jpg: '\xff\xd8', tif: 'II*', zip: 'PK\x03' };
+
+async function paperContent(file: File): Promise<string> {
+  if (file.size === 0 || file.size > PAPER_BYTES_MAX) throw badInput(words.badPaper);
+  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
+}
+
+export function Papers({ look }: { look: Look }) {
+  const write = useWrite();
+  const read = (id: string, number: number) =>
+    write.run(async () => {
+      // A repeated request id would return no content.
+      const { content_base64 } = await api.post('/v1/records/{id}/read', { path: { id }, body: PURPOSE });
+      if (content_base64 === undefined) throw badInput(words.accessRefused);
+      const content = atob(content_base64);
+      const [type = 'txt'] = Object.entries(FILE_TYPES).find(([, start]) => content.startsWith(start)) ?? [];
+      download(
+        `${shortId(look.claim)}-${number}.${type}`,
+        Uint8Array.from(content, (letter) => letter.charCodeAt(0)),
+      );
+    });
+  return (
+    <>
+      <div class="row">
+        {look.papers.map((id, index) => (
+          <WriteButton key={id} class="" write={write} onClick={() => read(id, index + 1)}>
+            {words.paper(index + 1)}
+          </WriteButton>
+        ))}
+      </div>
+      <WriteState write={write} />
+    </>
+  );
+}
+
+export function Correction({ look }: { look: Look }) {
+  const [state, setState] = useState(look.correction);
+  const [reason, setReason] = useState('');
+  const write = useWrite();
+  const close = (same_person: boolean) =>
+    write.run(async (client) => {
+      await client.post('/v1/claims/{id}/close-case', {
+        path: { id: look.claim },
+        body: { reason: checkedReason(reason), same_person },
+      });
+      setState(same_person ? 'same_person' : 'letters_held');
+      refreshCounts();
+    });
+  return (
+    <Panel title={workWords.bill_corrected} padded>
+      {state === 'open' ? (
+        <>
+          <p>{words.correctionAdvice}</p>
+          <TextArea label={words.correctionResult} rows={2} value={reason} onChange={setReason} />
+          <div class="row">
+            <WriteButton write={write} onClick={() => close(true)}>
+              {words.samePerson}
+            </WriteButton>
+            <WriteButton write={write} class="" onClick={() => close(false)}>
+              {words.otherPerson}
+            </WriteButton>
+          </div>
+          <WriteState write={write} />
+        </>
+      ) : (
+        <Notice>
+          {state === 'same_person' ? words.closedSame : words.closedHeld}{' '}
+          <Button class="small" onClick={() => setState('open')}>
+            {words.changeAnswer}
+          </Button>
+        </Notice>
+      )}
+    </Panel>
+  );
+}
+
+/** What moves a claim on that waits for its bill or for a paper. */
+export function WaitingActions({ claim: { claim: id, state }, reopen }: { claim: Claim; reopen: () => void }) {
+  const write = useWrite();
+  const upload = useWrite();
+  const path = { id };
+  const advance = () =>
+    write.run(async (client) => {
+      if (state === 'filed') {
+        const { outcome } = await client.post('/v1/records/{id}/request', { path, body: PURPOSE });
+        if (outcome === 'denied') throw badInput(words.accessRefused);
+      } else {
+        await client.post('/v1/claims/{id}/to-person', { path });
+      }
+      reopen();
+    });
+  const add = (file: File) =>
+    upload.run(async (client) =>
+      client.post('/v1/claims/{id}/supplement', { path, body: { content_base64: await paperContent(file) } }),
+    );
+  return (
+    <>
+      {state === 'filed' && <Notice>{words.noBillYet}</Notice>}
+      {['filed', 'opened', 'waiting_paper'].includes(state) && (
+        <div class="row">
+          {hasRole('claims_adjuster') && (
+            <WriteButton write={write} onClick={advance}>
+              {state === 'filed' ? words.requestBill : words.takeOver}
+            </WriteButton>
+          )}
+          {state === 'waiting_paper' && hasRole('claims_adjuster', 'data_officer') && (
+            <FileButton label={words.addPaper} onFile={add} />
+          )}
+        </div>
+      )}
+      <WriteState write={write} />
+      <WriteState write={upload} done={words.paperAdded} />
+    </>
+  );
+}
+
+export function OtherActions({ claim, policyNote }: { claim: Claim; policyNote?: string }) {
+  const check = useWrite();
+  const [note, setNote] = useState(policyNote);
+  const isDecided = ['decided', 'paid', 'closed'].includes(claim.state);
+  const recompute = () =>
+    check.run(async () => {
+      if (!(await api.post('/v1/claims/{id}/recompute', { path: { id: claim.claim } })).holds) throw badInput(words.holdsNot);
+    });
+  return (
+    <>
+      {note && <Notice>{words.listed(note)}</Notice>}
+      <div class="row">
+        {(isDecided || claim.state === 'waiting_paper') && <HandOver claim={claim.claim} label={words.letter} />}
+        {isDecided && hasRole('claims_adjuster', 'compliance', 'auditor') && (
+          <WriteButton write={check} class="small" onClick={recompute}>
+            {words.recompute}
+          </WriteButton>
+        )}
+        {!note && hasRole('claims_adjuster', 'compliance') && <ListPolicy policy={claim.policy} onListed={setNote} />}
+      </div>
+      <WriteState write={check} done={words.holds} />
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import { useState } from 'preact/hooks';
+import { api, DAY_MS, link, type PageProps, startOfDay, useLoad, usePages, useReloadOn } from '../../core';
+import { claimStateWords, common, Panel, Select, TextField } from '../../ui';
+import { ClaimTable, ListPage } from './claim_list';
+import { ClaimPage } from './claim_page';
+import { listWords } from './list_words';
+
+/** While a year is typed, a date field passes through years such as 0020. */
+const timeOf = (civilDay: string, laterMs = 0) => (startOfDay(civilDay) > 0 ? startOfDay(civilDay) + laterMs : undefined);
+
+function ClaimList() {
+  const [filter, setFilter] = useState({ state: '', reporter: '', from: '', to: '', due: '' });
+  const field = (name: keyof typeof filter) => ({
+    value: filter[name],
+    onChange: (value: string) => setFilter({ ...filter, [name]: value }),
+  });
+  const members = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
+  const hospitals = (members.data?.institutions ?? []).filter((one) => one.kinds.includes('hospital'));
+  const claims = usePages(
+    async (page) => {
+      const { state, reporter, from, to, due } = filter;
+      const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
+      const answer = await api.get('/v1/claims', { query: { newest: 1, state, reporter, ...times, ...page } });
+      return { rows: answer.claims.reverse(), next: answer.next };
+    },
+    [filter],
+  );
+  useReloadOn(['claim.'], claims.reload);
+  const states = Object.entries(claimStateWords).filter(([state]) => state !== 'recovering');
+  return (
+    <ListPage title={listWords.allClaims}>
+      <div class="fields">
+        <Select label={listWords.state} {...field('state')} options={[['', common.all], ...states]} />
+        <Select
+          label={listWords.hospital}
+          {...field('reporter')}
+          options={[['', common.all], ...hospitals.map((one) => [one.institution, one.name] as const)]}
+        />
+        <TextField type="date" label={listWords.filedFrom} {...field('from')} />
+        <TextField type="date" label={listWords.filedTo} {...field('to')} />
+        <TextField type="date" label={listWords.dueBy} {...field('due')} />
+      </div>
+      <Panel>
+        <ClaimTable claims={claims} empty={listWords.noClaims} />
+      </Panel>
+    </ListPage>
+  );
+}
+
+/** The list stays behind an open claim, so that going back finds its filters and needs no second search. */
+export function AllClaims({ route }: PageProps) {
+  const [id] = route.parts;
+  return (
+    <>
+      {id && (
+        <a class="desk-back no-print" href={link('claims')}>
+          ‹ {listWords.allClaims}
+        </a>
+      )}
+      {id && <ClaimPage key={id} id={id} />}
+      <div hidden={Boolean(id)}>
+        <ClaimList />
+      </div>
+    </>
+  );
+}

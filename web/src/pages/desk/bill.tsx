@@ -1,0 +1,151 @@
+// The bill, and who bears it.
+
+import { useState } from 'preact/hooks';
+import { amount, count, currency, money, wordFor } from '../../core';
+import { Panel } from '../../ui';
+import { Button } from './claim_list';
+import { bearerWords, classWords, words } from './claim_words';
+import { listWords } from './list_words';
+import { type Look, liabilityMark, type Payout } from './model';
+
+const FIRST_ITEMS = 12;
+const MORE_ITEMS = 200;
+
+type Props = { look: Look; payout?: Payout };
+export type Item = Look['bill']['items'][number] & { index: number };
+
+export const itemsOf = (look: Look): Item[] => look.bill.items.map((item, index) => ({ ...item, index }));
+export const itemAmount = ({ amount_fen: fen, returned }: Item) => (fen === null ? '?' : amount(returned ? -fen : fen));
+
+function ItemRow({ look, payout, item }: Props & { item: Item }) {
+  const question = look.questions.find((one) => one.items.includes(item.index));
+  const isOfItem = (entry: { item: number }) => entry.item === item.index;
+  const itemClass = payout?.ruling?.item_classes.find(isOfItem)?.class ?? item.class;
+  const liability = () => {
+    if (payout?.ruling?.verdict === 'decline' || payout?.ruling?.refused_items.some(isOfItem)) return words.refused;
+    if (!payout && question?.liability && item.liability)
+      return words.either(liabilityMark(look, item.liability), liabilityMark(look, question.liability));
+    const owner = payout?.item_liabilities[item.index] ?? item.liability;
+    if (!payout && (question || (!owner && itemClass === 'unknown'))) return words.unclear;
+    if (owner) return liabilityMark(look, owner);
+    return itemClass === 'A' || itemClass === 'B' ? words.inCatalogue : words.notCovered;
+  };
+  return (
+    <tr class={question && 'doubt'}>
+      <td class="soft">{item.index}</td>
+      <td title={item.code}>
+        {item.name} {(question || !item.name) && <span class="soft mono">{item.code}</span>}
+        {look.bill.invoices.length > 1 && (
+          <div class="soft small">
+            {words.invoice} {look.bill.invoices[item.invoice]?.number}
+          </div>
+        )}
+      </td>
+      <td>{wordFor(classWords, itemClass)}</td>
+      <td class="num">{itemAmount(item)}</td>
+      <td>{liability()}</td>
+    </tr>
+  );
+}
+
+const SumRow = ({ title, fen, look }: { title: string; fen: number | null; look: string }) => (
+  <tr class={look}>
+    <td />
+    <td colSpan={2}>{title}</td>
+    <td class="num">{fen === null ? '?' : amount(fen)}</td>
+    <td />
+  </tr>
+);
+
+export function Bill({ look, payout }: Props) {
+  const { bill } = look;
+  const [most, setMost] = useState(FIRST_ITEMS);
+  const doubted = new Set(look.questions.flatMap((one) => one.items.slice(0, most)));
+  const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
+  return (
+    <Panel
+      title={words.bill}
+      aside={[`${bill.admitted} – ${bill.discharged.slice(5)}`, bill.department, ...new Set(bill.diagnoses)]
+        .filter(Boolean)
+        .join(' · ')}
+    >
+      <table class="desk-bill">
+        <thead>
+          <tr>
+            <th>#</th>
+            <th>{words.item}</th>
+            <th>{words.itemClass}</th>
+            <th class="num">{listWords.amountIn(currency())}</th>
+            <th>{words.liability}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map((item) => (
+            <ItemRow key={item.index} look={look} payout={payout} item={item} />
+          ))}
+          {shown.length < bill.items.length && (
+            <tr>
+              <td />
+              <td colSpan={4}>
+                <Button class="plain small" onClick={() => setMost(most + MORE_ITEMS)}>
+                  {words.moreItems(bill.items.length - shown.length)}
+                </Button>
+              </td>
+            </tr>
+          )}
+        </tbody>
+        <tfoot>
+          {bill.invoices.length > 1 &&
+            bill.invoices.map((one) => <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />)}
+          <SumRow title={words.total} fen={bill.total_fen} look="strong" />
+          <SumRow title={words.basicPaid} fen={-bill.basic_insurance_fen} look="soft" />
+        </tfoot>
+      </table>
+    </Panel>
+  );
+}
+
+export function Shares({ look, payout }: Props) {
+  const counted = look.product.liabilities.filter((one) => payout?.lines.some((line) => line.liability === one.liability));
+  return (
+    <Panel
+      title={words.whoBears(money(look.bill.total_fen))}
+      aside={payout && payout === look.selected && words.asSelected}
+      padded
+    >
+      {payout ? (
+        <>
+          <div class="desk-bar" aria-hidden="true">
+            {payout.shares.map((one) => (
+              <i key={one.bearer} data-bearer={one.bearer} style={{ flexGrow: `${one.amount_fen}` }} />
+            ))}
+          </div>
+          <ul class="desk-shares">
+            {payout.shares.map((one) => (
+              <li key={one.bearer} class={one.bearer === 'insurer' ? 'strong' : ''}>
+                <i data-bearer={one.bearer} />
+                <span class="grow">{wordFor(bearerWords, one.bearer)}</span>
+                {amount(one.amount_fen)}
+              </li>
+            ))}
+          </ul>
+          <dl class="desk-facts">
+            <div>
+              <dt>{words.paidBefore}</dt>
+              <dd>{amount(payout.paid_before_fen)}</dd>
+            </div>
+            {counted.map((one) => (
+              <div key={one.liability}>
+                <dt>{words.deductibleOf(liabilityMark(look, one.liability))}</dt>
+                <dd>{amount(one.deductible_fen)}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      ) : (
+        <p class="soft">{words.selectFirst}</p>
+      )}
+      <p class="small soft">{words.accessNote(count(look.access_height))}</p>
+    </Panel>
+  );
+}

@@ -1,0 +1,184 @@
+// The first and the second signature on a decision.
+
+import { useRef, useState } from 'preact/hooks';
+import { api, badInput, type Client, dayTime, inLanguage, money, session, useLoad, useWrite } from '../../core';
+import { Dialog, ErrorNote, Loaded, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
+import { Button } from './claim_list';
+import { signedWords, words } from './claim_words';
+import { Verdict } from './decisions';
+import { checkedReason, type Look, NOTHING_SELECTED, type Payout, type Signable, signDecision } from './model';
+import { More } from './more';
+import { Questions } from './questions';
+
+export type OnSigned = (signed: { outcome: string; payout: Payout }) => void;
+
+/** Has the node compute each selection. All requests name the first one's access, so that they are one look. */
+export function useTrial(opened: Look) {
+  const [selection, select] = useState(NOTHING_SELECTED);
+  const access = useRef(opened.access_height);
+  const ask = async (reason?: string) => {
+    const answer = await api.post('/v1/claims/{id}/options', {
+      path: { id: opened.claim },
+      body: { ...selection, reason, access: access.current },
+    });
+    access.current = answer.access_height;
+    return answer;
+  };
+  const load = useLoad(selection === NOTHING_SELECTED ? null : ask, [selection]);
+  const newest = useRef(opened);
+  newest.current = load.data ?? newest.current;
+  return { look: newest.current, selection, select, load, ask, access };
+}
+type Trial = ReturnType<typeof useTrial>;
+
+function signText(look: Look, payout?: Payout) {
+  if (!payout) return words.sign;
+  if (payout.ruling?.verdict === 'accept') return words.signPay(money(payout.payable_fen));
+  if (payout.ruling?.verdict === 'ask_paper') return words.signPaper;
+  return look.verdicts.includes('accept') ? words.signDecline : words.signConfirm;
+}
+
+function LetterPreview({ ask }: { ask?: () => Promise<Signable | undefined> }) {
+  const [isOpen, setOpen] = useState(false);
+  const letter = useLoad(isOpen && ask ? ask : null, []);
+  return (
+    <>
+      <Button disabled={!ask} onClick={() => setOpen(true)}>
+        {words.preview}
+      </Button>
+      {isOpen && (
+        <Dialog title={words.preview} onClose={() => setOpen(false)} wide>
+          <Loaded of={letter}>{(one) => one && <p class="desk-letter">{inLanguage([one.letter_zh, one.letter_en])}</p>}</Loaded>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function SignNote({ look: { selected, review_requested, person_above_fen } }: { look: Look }) {
+  if (!selected) return <p class="small soft">{words.answerAll}</p>;
+  return (
+    <>
+      {selected.ruling?.verdict === 'accept' && selected.payable_fen === 0 && <Notice tone="warn">{words.paysNothing}</Notice>}
+      {selected.persons_needed > 1 && (
+        <p class="small soft">{review_requested ? words.twoReview : words.twoAbove(money(person_above_fen ?? 0))}</p>
+      )}
+    </>
+  );
+}
+
+export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }) {
+  const { look, selection, select, load } = trial;
+  const [reason, setReason] = useState('');
+  const [showsMore, setShowsMore] = useState(false);
+  const write = useWrite();
+  const selected = load.loading || load.error ? undefined : load.data?.selected;
+  const entered = selection.item_classes.length + selection.refused_items.length + selection.expenses.length;
+  const sign = async (client: Client) => {
+    if (!selected?.ruling) return;
+    const ruling = { ...selected.ruling, reason: checkedReason(reason) };
+    const proposal = await api.post('/v1/claims/{id}/proposal', {
+      path: { id: look.claim },
+      body: { ...ruling, access: trial.access.current },
+    });
+    if (proposal.payable_fen !== selected.payable_fen) {
+      load.reload();
+      throw badInput(words.sumChanged);
+    }
+    onSigned({ outcome: await signDecision(client, look.claim, proposal, selected), payout: { ...selected, ruling } });
+  };
+  // "Try again" would sign what was selected before the change.
+  const changing =
+    <T,>(set: (value: T) => void) =>
+    (value: T) => {
+      write.reset();
+      set(value);
+    };
+  return (
+    <fieldset class="panel" disabled={write.busy}>
+      <Questions look={look} selection={selection} select={changing(select)} />
+      <div class="padded stack">
+        {entered > 0 && <Notice>{words.entered(entered)}</Notice>}
+        <ErrorNote error={load.error} retry={load.reload} />
+        <TextArea
+          label={selection.verdict === 'ask_paper' ? words.whichPaper : words.reason}
+          rows={2}
+          value={reason}
+          onChange={changing(setReason)}
+        />
+        <div class="row">
+          <WriteButton write={write} disabled={!selected} onClick={() => write.run(sign)}>
+            {signText(look, selected)}
+          </WriteButton>
+          <LetterPreview ask={selected && (async () => (await trial.ask(reason.trim() || undefined)).selected)} />
+          {look.verdicts.includes('accept') && <Button onClick={() => setShowsMore(true)}>{words.more}</Button>}
+        </div>
+        <WriteState write={write} />
+        <SignNote look={look} />
+      </div>
+      {showsMore && (
+        <More
+          look={look}
+          entries={selection}
+          onEnter={(entries) => changing(select)({ ...selection, ...entries })}
+          onClose={() => setShowsMore(false)}
+        />
+      )}
+    </fieldset>
+  );
+}
+
+type Proposal = Look['proposals'][number];
+
+export function proposalWork({ signed_by, persons_needed }: Proposal) {
+  if (signed_by.length >= persons_needed) return 'waits_for_hospital';
+  return signed_by.includes(session.value?.member ?? '') ? 'waits_for_colleague' : 'second_signature';
+}
+
+export function SignedProposal({
+  trial,
+  proposal,
+  onSigned,
+  onDiffer,
+}: {
+  trial: Trial;
+  proposal: Proposal;
+  onSigned: OnSigned;
+  onDiffer: () => void;
+}) {
+  const { look } = trial;
+  const write = useWrite();
+  const work = proposalWork(proposal);
+  const maySign = look.verdicts.length > 0;
+  const sign = async (client: Client) => {
+    const body = { content_hash: proposal.content_hash, access: trial.access.current };
+    const prepared = await api.post('/v1/claims/{id}/proposal', { path: { id: look.claim }, body });
+    onSigned({ outcome: await signDecision(client, look.claim, prepared, proposal), payout: proposal });
+  };
+  return (
+    <Panel
+      title={proposal.signed_by.includes(session.value?.member ?? '') ? words.youSigned : words.colleagueSigned}
+      aside={[...proposal.signer_names, proposal.signed_ms && dayTime(proposal.signed_ms)].filter(Boolean).join(' · ')}
+      padded
+    >
+      <Verdict look={look} payout={proposal} />
+      {work !== 'second_signature' && (
+        <Notice>{work === 'waits_for_hospital' ? signedWords.signed : signedWords.another_person_must_sign}</Notice>
+      )}
+      <div class="row">
+        {maySign && work === 'second_signature' && (
+          <WriteButton write={write} onClick={() => write.run(sign)}>
+            {signText(look, proposal)}
+          </WriteButton>
+        )}
+        <LetterPreview ask={async () => proposal} />
+        {maySign && (
+          <Button disabled={write.busy} onClick={onDiffer}>
+            {words.differently}
+          </Button>
+        )}
+      </div>
+      <WriteState write={write} />
+    </Panel>
+  );
+}

@@ -1,0 +1,99 @@
+// What was decided.
+
+import { useState } from 'preact/hooks';
+import { api, count, dayTime, inLanguage, money, useLoad, wordFor } from '../../core';
+import { Loaded, Notice, Panel } from '../../ui';
+import { Button } from './claim_list';
+import { choiceWords, words } from './claim_words';
+import { listWords, paymentWords } from './list_words';
+import type { Look, Payout } from './model';
+import { Lines } from './questions';
+
+export function Verdict({ look, payout }: { look: Look; payout: Payout & { number?: number } }) {
+  const { ruling } = payout;
+  const itemName = (item: number) => look.bill.items[item]?.name;
+  const confirms = look.decisions.some((one) => one.lines.length > 0 && one.number < (payout.number ?? Infinity));
+  let title = payout.outcome === 'payable' ? choiceWords.accept : words.askPaper;
+  if (ruling?.verdict === 'decline') title = confirms ? words.confirm : words.decline;
+  return (
+    <>
+      <div class="desk-verdict">
+        <span class="desk-lines">
+          <b>{title}</b>
+          <Lines look={look} lines={payout.lines} />
+          {ruling?.item_classes.map((one) => (
+            <span class="small">
+              {itemName(one.item)} · {wordFor(choiceWords, one.class)}
+            </span>
+          ))}
+          {ruling?.refused_items.map((one) => (
+            <span class="small">
+              {itemName(one.item)} · {[...new Set([words.refused, one.reason])].join(' · ')}
+            </span>
+          ))}
+        </span>
+        {payout.outcome === 'payable' && !confirms && <span class="desk-sum">{money(payout.payable_fen)}</span>}
+      </div>
+      {ruling && (
+        <dl>
+          <dt class="small soft">{words.reasonGiven}</dt>
+          <dd class="desk-letter">{ruling.reason}</dd>
+        </dl>
+      )}
+    </>
+  );
+}
+
+const decidedBy = ({ decided_ms, adjusters }: { decided_ms: number; adjusters: string[] }) =>
+  `${dayTime(decided_ms)} · ${adjusters.length ? words.byAdjusters(adjusters.length) : words.byProgram}`;
+
+export function Decisions({ look }: { look: Look }) {
+  const decisions = look.decisions.filter((one) => one.outcome !== 'needs_person').reverse();
+  return (
+    <>
+      {decisions.map((one, index) => (
+        <Panel key={one.number} title={words.decisionNumber(one.number)} aside={decidedBy(one)} padded>
+          <Verdict look={look} payout={one} />
+          {one.payment && (
+            <p class="small">
+              {[wordFor(paymentWords, one.payment.state), one.payment.reference || one.payment.reason].join(' ')}
+            </p>
+          )}
+          <details open={index === 0 && look.state !== 'in_review'}>
+            <summary class="soft">{words.explanation}</summary>
+            <p class="desk-letter">{inLanguage([one.explanation_zh, one.explanation_en])}</p>
+          </details>
+        </Panel>
+      ))}
+    </>
+  );
+}
+
+/** For compliance officers and auditors, who may not read the bill. */
+export function Explanations({ id }: { id: string }) {
+  const [isAsked, setAsked] = useState(false);
+  const load = useLoad(isAsked ? () => api.get('/v1/claims/{id}/explanation', { path: { id } }) : null, []);
+  if (!isAsked)
+    return (
+      <div>
+        <Button class="main" onClick={() => setAsked(true)}>
+          {words.showDecisions}
+        </Button>
+      </div>
+    );
+  return (
+    <Loaded of={load}>
+      {({ decisions, access_height, outcome }) => (
+        <>
+          {outcome === 'denied' && <Notice tone="bad">{words.accessRefused}</Notice>}
+          {decisions.map((one) => (
+            <Panel key={one.number} title={words.decisionNumber(one.number)} aside={decidedBy(one)} padded>
+              <p class="desk-letter">{inLanguage([one.explanation_zh ?? '', one.explanation_en ?? ''])}</p>
+            </Panel>
+          ))}
+          <p class="small soft">{access_height ? listWords.accessAt(count(access_height)) : words.noDecision}</p>
+        </>
+      )}
+    </Loaded>
+  );
+}

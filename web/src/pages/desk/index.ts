@@ -1,0 +1,45 @@
+import './desk.css';
+import { api, type Page } from '../../core';
+import { AllClaims } from './all_claims';
+import { Letters } from './letters';
+import { listWords } from './list_words';
+import { ManualReview } from './manual_review';
+import { Payments } from './payments';
+import { ToDo } from './todo';
+
+const query = { limit: 100 };
+const counted = (rows: unknown[]) => (rows.length < query.limit ? rows.length : '99+');
+const kinds = ['insurer'];
+const staff = ['claims_adjuster', 'compliance'];
+
+export const deskPages: Page[] = [
+  {
+    path: 'todo',
+    title: () => listWords.todo,
+    component: ToDo,
+    group: 'work',
+    roles: staff,
+    kinds,
+    layout: 'flush',
+    count: async () => counted((await api.get('/v1/cases', { query })).cases),
+  },
+  {
+    path: 'claims',
+    title: () => listWords.allClaims,
+    component: AllClaims,
+    group: 'work',
+    roles: [...staff, 'data_officer', 'auditor'],
+    kinds,
+  },
+  {
+    path: 'letters',
+    title: () => listWords.letters,
+    component: Letters,
+    group: 'work',
+    roles: [...staff, 'data_officer'],
+    kinds,
+    count: async () => counted((await api.get('/v1/mailings', { query })).letters),
+  },
+  { path: 'payments', title: () => listWords.payments, component: Payments, group: 'work', roles: [...staff, 'auditor'], kinds },
+  { path: 'manual-review', title: () => listWords.manualReview, component: ManualReview, group: 'products', roles: staff, kinds },
+];

@@ -1,0 +1,78 @@
+// What the node says about a claim, and what an adjuster selects.
+
+import {
+  badInput,
+  type Client,
+  DAY_MS,
+  type GetAnswer,
+  inLanguage,
+  memberKey,
+  notAfter,
+  type PostAnswer,
+  refreshCounts,
+} from '../../core';
+import { words } from './claim_words';
+
+export type Claim = GetAnswer<'/v1/claims'>['claims'][number];
+export type Timeline = GetAnswer<'/v1/claims/{id}/timeline'>;
+export type Look = PostAnswer<'/v1/claims/{id}/options'>;
+export type Question = Look['questions'][number];
+export type Signable = NonNullable<Look['selected']>;
+export type Payout = Omit<Signable, 'persons_needed' | 'letter_zh' | 'letter_en'>;
+export type Ruling = NonNullable<Payout['ruling']>;
+export type Entries = Pick<Ruling, 'item_classes' | 'refused_items' | 'expenses'>;
+export type Selection = Entries & { verdict: string; answers: string[] };
+
+export const NOTHING_SELECTED: Selection = { verdict: 'accept', answers: [], item_classes: [], refused_items: [], expenses: [] };
+
+export const nameOf = (named: { name_zh: string; name_en: string }) => inLanguage([named.name_zh, named.name_en]);
+
+export function liabilityName(look: Look, id: number): string {
+  const found = look.product.liabilities.find((one) => one.liability === id);
+  return found ? nameOf(found) : '';
+}
+
+/** "R2" if the name begins with such a mark. */
+export const liabilityMark = (look: Look, id: number) =>
+  /^[A-Z]{1,2}\d+/.exec(liabilityName(look, id))?.[0] ?? words.liabilityNumber(id);
+
+export function checkedReason(typed: string): string {
+  const reason = typed.trim();
+  if (!reason) throw badInput(words.reasonMissing);
+  if (new TextEncoder().encode(reason).length > 1024) throw badInput(words.reasonTooLong);
+  return reason;
+}
+
+/** Signs the proposal if it is the payout that the page shows. Returns what became of the signature. */
+export async function signDecision(
+  client: Client,
+  claim: string,
+  proposal: PostAnswer<'/v1/claims/{id}/proposal'>,
+  shown: Payout & { content_hash?: string },
+) {
+  const body = await memberKey.sign('decision', {
+    proposal,
+    claim,
+    asksForPaper: shown.ruling?.verdict === 'ask_paper',
+    payableFen: shown.payable_fen,
+    contentHash: shown.content_hash,
+    // The hospital may be away until the review is due.
+    notAfterMs: Math.max(proposal.due_ms, notAfter(DAY_MS)),
+  });
+  const { outcome } = await client.post('/v1/claims/{id}/decision', { path: { id: claim }, body });
+  refreshCounts();
+  return outcome;
+}
+
+type Paged<T> = [rows: T[], next?: string | number | null];
+
+export async function allRows<T>(ask: (after: string | undefined) => Promise<Paged<T>>): Promise<T[]> {
+  const all: T[] = [];
+  let after: string | undefined;
+  do {
+    const [rows, next] = await ask(after);
+    all.push(...rows);
+    after = next?.toString();
+  } while (after);
+  return all;
+}

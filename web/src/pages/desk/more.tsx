@@ -1,0 +1,115 @@
+// Entries for single items and liabilities, for what the questions do not offer.
+
+import { useState } from 'preact/hooks';
+import { amount, currency, parseAmount, wordFor } from '../../core';
+import { Dialog, Form, Table, TextField } from '../../ui';
+import { type Item, itemAmount, itemsOf } from './bill';
+import { classWords, words } from './claim_words';
+import { listWords } from './list_words';
+import { type Entries, type Look, nameOf } from './model';
+
+/** Typed texts by the number of an item or a liability. */
+function useTexts(initial: [number, string][]) {
+  const [texts, setTexts] = useState(new Map(initial));
+  return {
+    get: (number: number) => texts.get(number) ?? '',
+    set: (number: number, text: string) => setTexts((before) => new Map(before).set(number, text)),
+    filled: [...texts].filter(([, text]) => text.trim()),
+  };
+}
+type Texts = ReturnType<typeof useTexts>;
+
+function ItemEntries({ look, classes, refusals }: { look: Look; classes: Texts; refusals: Texts }) {
+  const [wanted, setWanted] = useState('');
+  const items = itemsOf(look).filter((item) => `${item.name} ${item.code}`.toLowerCase().includes(wanted.trim().toLowerCase()));
+  const classOf = ({ index, name, class: stated }: Item) => (
+    <select
+      aria-label={`${words.itemClass}: ${name}`}
+      value={classes.get(index)}
+      onChange={(event) => classes.set(index, event.currentTarget.value)}
+    >
+      <option value="">
+        {wordFor(classWords, stated)} · {words.unchanged}
+      </option>
+      {(['A', 'B', 'C'] as const).map((one) => (
+        <option key={one} value={one}>
+          {classWords[one]}
+        </option>
+      ))}
+    </select>
+  );
+  const refusalOf = ({ index, name }: Item) => (
+    <input
+      aria-label={`${words.refusalReason}: ${name}`}
+      autocomplete="off"
+      maxLength={170}
+      value={refusals.get(index)}
+      onInput={(event) => refusals.set(index, event.currentTarget.value)}
+    />
+  );
+  return (
+    <>
+      {look.bill.items.length > 8 && <TextField label={words.findItem} value={wanted} onChange={setWanted} />}
+      <Table
+        rows={items}
+        rowKey={(item) => item.index}
+        empty={words.noItem}
+        columns={[
+          {
+            title: words.item,
+            cell: (item) => (
+              <>
+                {item.index} · {item.name} <span class="soft mono">{item.code}</span>
+              </>
+            ),
+          },
+          { title: listWords.amountIn(currency()), class: 'num', cell: itemAmount },
+          { title: words.itemClass, cell: classOf },
+          { title: words.refusalReason, cell: refusalOf },
+        ]}
+      />
+    </>
+  );
+}
+
+type Props = { look: Look; entries: Entries; onEnter: (entries: Entries) => void; onClose: () => void };
+
+export function More({ look, entries, onEnter, onClose }: Props) {
+  const classes = useTexts(entries.item_classes.map((one) => [one.item, one.class]));
+  const refusals = useTexts(entries.refused_items.map((one) => [one.item, one.reason]));
+  const expenses = useTexts(entries.expenses.map((one) => [one.liability, amount(one.amount_fen)]));
+  const wrong = expenses.filled.filter(([, text]) => parseAmount(text) === null).map(([liability]) => liability);
+  const enter = () => {
+    onEnter({
+      item_classes: classes.filled.map(([item, text]) => ({ item, class: text })),
+      refused_items: refusals.filled.map(([item, reason]) => ({ item, reason })),
+      expenses: expenses.filled.map(([liability, text]) => ({ liability, amount_fen: parseAmount(text) ?? 0 })),
+    });
+    onClose();
+  };
+  return (
+    <Dialog title={words.moreTitle} onClose={onClose} wide>
+      <Form onSubmit={enter}>
+        <p>{words.expenseAdvice}</p>
+        <div class="fields desk-expenses">
+          {look.product.liabilities.map((one) => (
+            <TextField
+              key={one.liability}
+              label={nameOf(one)}
+              inputMode="decimal"
+              value={expenses.get(one.liability)}
+              onChange={(text) => expenses.set(one.liability, text)}
+              error={wrong.includes(one.liability) && words.badAmount}
+            />
+          ))}
+        </div>
+        <ItemEntries look={look} classes={classes} refusals={refusals} />
+        <div class="desk-apply">
+          <button type="submit" class="button main" disabled={wrong.length > 0}>
+            {words.compute}
+          </button>
+        </div>
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,231 @@
+import { useState } from 'preact/hooks';
+import {
+  amount,
+  api,
+  config,
+  count,
+  csvText,
+  currency,
+  dayTime,
+  download,
+  type GetAnswer,
+  hasRole,
+  money,
+  type Pages,
+  startOfDay,
+  today,
+  useLoad,
+  usePages,
+  useReloadOn,
+  useWrite,
+  wordFor,
+} from '../../core';
+import { type Column, common, Id, Loaded, Notice, Panel, PrintButton, Select, Table, WriteButton, WriteState } from '../../ui';
+import { Button, ListPage, openClaim } from './claim_list';
+import { listWords, paymentWords } from './list_words';
+import { allRows } from './model';
+import { differences, monthAfter, sumOf } from './month_end';
+
+const MONTHS_OFFERED = 60;
+const TONES: Record<string, string> = { refused: 'bad', posted: 'ok' };
+
+type Payment = GetAnswer<'/v1/payments'>['payments'][number];
+
+const periodOf = (month: string) => ({ from_ms: startOfDay(`${month}-01`), to_ms: startOfDay(`${monthAfter(month, 1)}-01`) });
+const cursor = (after?: string) => (after ? Number(after) : undefined);
+const amountOrDash = (fen?: number) => (fen === undefined ? '–' : amount(fen));
+
+async function withAmounts(month: string) {
+  let height = 0;
+  const rows = await allRows<Payment>(async (after) => {
+    const page = await api.get('/v1/payments', { query: { ...periodOf(month), amounts: 1, limit: 1000, after: cursor(after) } });
+    height = page.access_height ?? height;
+    return [page.payments.reverse(), page.next];
+  });
+  return { rows, height };
+}
+
+function saveCsv(month: string, rows: Payment[]) {
+  const heading = [
+    listWords.ordered,
+    listWords.claim,
+    listWords.state,
+    listWords.reference,
+    listWords.lastReason,
+    listWords.amountIn(currency()),
+  ];
+  const cells = rows.map((row) => [
+    dayTime(row.ordered_ms),
+    row.claim,
+    wordFor(paymentWords, row.state),
+    row.reference,
+    row.reason,
+    amountOrDash(row.amount_fen).replaceAll(',', ''),
+  ]);
+  download(`payments-${month}.csv`, csvText([heading, ...cells]), 'text/csv');
+}
+
+function PaymentTable({ rows }: { rows: Payment[] | Pages<Payment> }) {
+  const columns: Column<Payment>[] = [
+    { title: listWords.ordered, cell: (row) => dayTime(row.ordered_ms) },
+    { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
+    {
+      title: listWords.state,
+      cell: (row) => <span class={`chip ${TONES[row.state] ?? ''}`}>{wordFor(paymentWords, row.state)}</span>,
+    },
+    { title: listWords.reference, cell: (row) => <span class="mono">{row.reference}</span> },
+    { title: listWords.lastReason, cell: (row) => row.reason },
+  ];
+  if (Array.isArray(rows))
+    columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });
+  return (
+    <Table
+      rows={rows}
+      rowKey={(row) => `${row.claim}.${row.decision}`}
+      empty={listWords.noPayments}
+      onOpen={openClaim}
+      columns={columns}
+    />
+  );
+}
+
+function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
+  const chain = useLoad(
+    () =>
+      allRows(async (after) => {
+        const page = await api.get('/v1/audit/payouts', {
+          query: { insurer: config.institution, ...periodOf(month), after: cursor(after) },
+        });
+        return [page.entries.filter((one) => one.amount_fen !== 0), page.next];
+      }),
+    [],
+  );
+  const payouts = chain.data ?? [];
+  const differing = differences(orders, payouts);
+  const total = money(sumOf(payouts));
+  const of = (hospital: string) => payouts.filter((one) => one.reporter_name === hospital);
+  return (
+    <Loaded of={chain}>
+      {() => (
+        <Panel>
+          <Notice tone={differing.length ? 'warn' : 'ok'}>
+            {differing.length ? listWords.differs(differing.length, total) : listWords.agrees(total)}
+          </Notice>
+          {differing.length > 0 && (
+            <Table
+              rows={differing}
+              rowKey={(row) => row.key}
+              empty=""
+              onOpen={openClaim}
+              columns={[
+                { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
+                { title: listWords.inList, class: 'num', cell: (row) => amountOrDash(row.listed) },
+                { title: listWords.onChain, class: 'num', cell: (row) => amountOrDash(row.onChain) },
+              ]}
+            />
+          )}
+          <Table
+            rows={[...new Set(payouts.map((one) => one.reporter_name ?? ''))]}
+            rowKey={(name) => name}
+            empty={listWords.noPayments}
+            columns={[
+              { title: listWords.hospital, cell: (name) => name },
+              { title: listWords.paymentCount, class: 'num', cell: (name) => count(of(name).length) },
+              { title: listWords.onChain, class: 'num', cell: (name) => amount(sumOf(of(name))) },
+            ]}
+          />
+        </Panel>
+      )}
+    </Loaded>
+  );
+}
+
+function MonthWithAmounts({ month, state }: { month: string; state: string }) {
+  const load = useLoad(() => withAmounts(month), []);
+  const [compares, setCompares] = useState(false);
+  const shown = (load.data?.rows ?? []).filter((row) => !state || row.state === state);
+  const hidden = shown.filter((row) => row.amount_fen === undefined).length;
+  return (
+    <Loaded of={load}>
+      {({ rows, height }) => (
+        <>
+          <div class="row">
+            <h2 class="desk-sum">{listWords.total(shown.length, money(sumOf(shown)))}</h2>
+            <span class="soft small grow">{height > 0 && listWords.accessAt(count(height))}</span>
+            {!compares && <Button onClick={() => setCompares(true)}>{listWords.compare}</Button>}
+            <Button onClick={() => saveCsv(month, shown)}>{listWords.saveCsv}</Button>
+            <PrintButton />
+          </div>
+          {hidden > 0 && <Notice tone="warn">{listWords.withoutAmount(hidden)}</Notice>}
+          {compares && <Comparison month={month} orders={rows} />}
+          <Panel>
+            <PaymentTable rows={shown} />
+          </Panel>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+export function Payments() {
+  const thisMonth = today().slice(0, 7);
+  const [{ month, hasAmounts }, setShown] = useState({ month: thisMonth, hasAmounts: false });
+  const [state, setState] = useState('');
+  const [sent, setSent] = useState(0);
+  const write = useWrite();
+  const payments = usePages(
+    async ({ after, limit }) => {
+      const page = await api.get('/v1/payments', {
+        query: { ...periodOf(month), amounts: 0, state, limit, after: cursor(after) },
+      });
+      return { rows: page.payments.reverse(), next: page.next?.toString() };
+    },
+    [month, state],
+  );
+  useReloadOn(['claim.'], payments.reload);
+  const send = () => write.run(async (client) => setSent((await client.post('/v1/payments/send')).sent));
+  const months = Array.from({ length: MONTHS_OFFERED }, (_, back) => monthAfter(thisMonth, -back));
+  return (
+    <ListPage
+      title={listWords.payments}
+      button={
+        hasRole('claims_adjuster') && (
+          <WriteButton write={write} class="" onClick={send}>
+            {listWords.sendPayments}
+          </WriteButton>
+        )
+      }
+    >
+      <WriteState write={write} done={listWords.paymentsSent(sent)} />
+      <div class="fields">
+        <Select
+          label={listWords.month}
+          value={month}
+          onChange={(other) => setShown({ month: other, hasAmounts: false })}
+          options={months.map((one) => [one, one])}
+        />
+        <Select
+          label={listWords.state}
+          value={state}
+          onChange={setState}
+          options={[['', common.all], ...Object.entries(paymentWords)]}
+        />
+        {!hasAmounts && (
+          <div class="row no-print">
+            <Button class="main" onClick={() => setShown({ month, hasAmounts: true })}>
+              {listWords.showAmounts}
+            </Button>
+            <span class="soft small">{listWords.amountsAdvice}</span>
+          </div>
+        )}
+      </div>
+      {hasAmounts ? (
+        <MonthWithAmounts month={month} state={state} />
+      ) : (
+        <Panel>
+          <PaymentTable rows={payments} />
+        </Panel>
+      )}
+    </ListPage>
+  );
+}

@@ -1,0 +1,115 @@
+// The doubts as questions, with the payout of each answer.
+
+import type { ComponentChildren } from 'preact';
+import { amount, currency, wordFor } from '../../core';
+import { choiceWords, words } from './claim_words';
+import { type Look, liabilityMark, liabilityName, type Payout, type Question, type Selection } from './model';
+
+export function Lines({ look, lines }: { look: Look; lines: Payout['lines'] }) {
+  return (
+    <>
+      {lines.map((one) => (
+        <span key={one.liability} class="soft small">
+          {words.line(liabilityMark(look, one.liability), amount(one.expense_fen), amount(one.paid_fen))}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function questionText(look: Look, { what, items, liability }: Question) {
+  const [first = 0] = items;
+  if (what === 'bill') return words.whatAboutBill;
+  if (what === 'item_class') return items.length > 1 ? words.whichClassAll(items.length) : words.whichClass(first);
+  return items.length > 1 ? words.whatAboutItems(items.length, liabilityMark(look, liability)) : words.whatAboutItem(first);
+}
+
+function choiceText(look: Look, { what, items, liability }: Question, choice: string) {
+  if (choice === 'refuse') return words.refuse(items.length);
+  if (what !== 'liability') return wordFor(choiceWords, choice);
+  if (choice === 'belongs') return words.belongs(liabilityName(look, liability));
+  const [other, ...further] = new Set(items.map((item) => look.bill.items[item]?.liability));
+  return words.belongsNot(liabilityMark(look, liability), other && !further.length ? liabilityMark(look, other) : '');
+}
+
+type OptionProps = {
+  group: number;
+  title: string;
+  sum: string;
+  checked: boolean;
+  onSelect: () => void;
+  children?: ComponentChildren;
+};
+
+function Option({ group, title, sum, checked, onSelect, children }: OptionProps) {
+  return (
+    <label class="desk-option">
+      <input type="radio" name={`question-${group}`} checked={checked} onChange={onSelect} />
+      <span class="desk-lines">
+        <b>{title}</b>
+        {children}
+      </span>
+      <span class="desk-sum">{sum}</span>
+    </label>
+  );
+}
+
+type Props = { look: Look; selection: Selection; select: (selection: Selection) => void };
+
+/** The verdicts that make all questions needless. */
+function OtherVerdicts({ look, selection, select, group }: Props & { group: number }) {
+  const option = (verdict: string) => ({
+    group,
+    checked: selection.verdict === verdict,
+    onSelect: () => select({ ...selection, verdict }),
+  });
+  const confirms = !look.verdicts.includes('accept');
+  return (
+    <>
+      {look.verdicts.includes('ask_paper') && (
+        <Option {...option('ask_paper')} title={words.askPaper} sum="–">
+          <span class="soft small">{words.askPaperNote}</span>
+        </Option>
+      )}
+      <Option {...option('decline')} title={confirms ? words.confirm : words.decline} sum={confirms ? '–' : amount(0)}>
+        {confirms && <span class="soft small">{words.confirmNote}</span>}
+      </Option>
+    </>
+  );
+}
+
+export function Questions(props: Props) {
+  const { look, selection, select } = props;
+  const questions: Question[] = look.questions.length ? look.questions : [{ what: 'bill', items: [], liability: 0, choices: [] }];
+  const answer = (index: number, choice: string) =>
+    select({
+      ...selection,
+      verdict: 'accept',
+      answers: questions.map((_, at) => (at === index ? choice : (selection.answers[at] ?? 'open'))),
+    });
+  return (
+    <>
+      {questions.map((question, index) => (
+        <fieldset aria-label={questionText(look, question)}>
+          <div class="title">
+            <h2>{questionText(look, question)}</h2>
+            <span class="soft small">{words.payoutIn(currency())}</span>
+          </div>
+          {question.choices.map(({ choice, payable_fen, lines }) => (
+            <Option
+              key={choice}
+              group={index}
+              title={choiceText(look, question, choice)}
+              sum={amount(payable_fen)}
+              checked={selection.verdict === 'accept' && selection.answers[index] === choice}
+              onSelect={() => answer(index, choice)}
+            >
+              <Lines look={look} lines={lines} />
+            </Option>
+          ))}
+          {index === questions.length - 1 && <OtherVerdicts {...props} group={index} />}
+        </fieldset>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+// An adjuster's signature. A decision has only commitments to its payouts, so the worker opens them to check the sum.
+
+import sodium from 'libsodium-wrappers-sumo';
+import { decode, encode, u64 } from '../../../tests/verifier/codec.mjs';
+import { ClaimsDecide } from '../../../tests/verifier/operations.mjs';
+import { fromHex, type Key, mustAgree, sha256, toHex } from './key';
+
+const CLAIMS_DECIDE = 403;
+
+type Opening = { amount_fen: number; blinding: string };
+type SelectedDecision = {
+  proposal: { content: string; content_alone?: string; payouts: Opening[] };
+  claim: string;
+  asksForPaper: boolean;
+  payableFen: number;
+  /** Of what the first adjuster signed, for a second signature. */
+  contentHash?: string;
+  notAfterMs: number;
+};
+
+function commitment({ amount_fen, blinding }: Opening): string {
+  mustAgree(Number.isSafeInteger(amount_fen) && amount_fen >= 0, 'sum');
+  const generator = sodium.crypto_core_ristretto255_from_hash(sodium.crypto_hash_sha512('baolian pedersen second generator v1'));
+  const blinded = sodium.crypto_scalarmult_ristretto255(fromHex(blinding), generator);
+  if (amount_fen === 0) return toHex(blinded);
+  const scalar = Buffer.concat([encode(u64, BigInt(amount_fen)), Buffer.alloc(24)]);
+  return toHex(sodium.crypto_core_ristretto255_add(blinded, sodium.crypto_scalarmult_ristretto255_base(scalar)));
+}
+
+/** Returns the body of POST /v1/claims/{id}/decision. */
+export function decision(key: Key, { proposal, claim, asksForPaper, payableFen, contentHash, notAfterMs }: SelectedDecision) {
+  const content_hash = toHex(sha256(fromHex(proposal.content)));
+  mustAgree((contentHash ?? content_hash) === content_hash, 'proposal');
+  mustAgree(proposal.payouts.reduce((sum, one) => sum + one.amount_fen, 0) === payableFen, 'sum');
+  const payouts = proposal.payouts.map(commitment).join();
+  const { number } = decode(ClaimsDecide, fromHex(proposal.content));
+  const cosign = (content: string) => {
+    const decided = decode(ClaimsDecide, fromHex(content));
+    mustAgree(decided.claim === claim && decided.number === number, 'claim');
+    mustAgree(decided.outcome === (asksForPaper ? 'needs_paper' : 'payable'), 'outcome');
+    mustAgree(decided.lines.map((line: { payout: string }) => line.payout).join() === payouts, 'sum');
+    return key.cosign({ kind: CLAIMS_DECIDE, content }, 'second_approver', notAfterMs);
+  };
+  return {
+    content_hash,
+    cosignature: cosign(proposal.content),
+    cosignature_alone: proposal.content_alone && cosign(proposal.content_alone),
+  };
+}

@@ -1,0 +1,250 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { check, expectError, type Json, net, type Page, see, signIn, story, waitFor } from '../harness';
+
+const ADJUSTER = 'insurer-a-adjuster';
+const REVIEWER = 'insurer-a-reviewer';
+const DRUG_BILL = [
+  ['床位费', 2850, 'A'],
+  ['自费材料', 9150, 'C'],
+  ['抗肿瘤药品', 90000, 'C', 'XL01EB'],
+];
+let lastStay = 6100;
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const select = (page: Page, name: string) => page.getByRole('radio', { name }).check();
+const menu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
+const openCase = (page: Page, claim: string, work: string) =>
+  page.getByRole('link', { name: new RegExp(`${work}.*${claim.slice(0, 8)}`) }).click();
+const reaches = (claim: string, state: string) =>
+  waitFor(`the claim is ${state}`, async () => (await net.cli(ADJUSTER, 'claim', 'show', claim)).state === state);
+
+async function newClaim(items: Json[], state: string, basic = 0) {
+  const person = net.newPerson();
+  await net.enrol(
+    [person],
+    'insurer-a',
+    await net.product('insurer-a', { person_above: '50000.00', name: { zh: '天一甬宁保', en: 'Tianyi Yongning' } }),
+  );
+  const stay = ++lastStay;
+  const { claim } = (await net.call('desk_stays.report', stay, person, items, basic)).claims[0];
+  await reaches(claim, state);
+  return { claim: claim as string, person, stay };
+}
+
+async function saved(page: Page, name: string) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+/** What the chain and the command line show of a claim, without ids and times. */
+async function history(claim: string) {
+  await reaches(claim, 'closed');
+  const { entries } = await net.cli(ADJUSTER, 'claim', 'timeline', claim);
+  const { adjusters, payable_fen, withheld, reasons } = (await net.cli(ADJUSTER, 'claim', 'explain', claim)).decisions.at(-1);
+  return { operations: entries.map((one: Json) => `${one.operation} ${one.event}`), adjusters, payable_fen, withheld, reasons };
+}
+
+story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
+  const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
+  const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
+  const { content_hash } = await net.cli(
+    ADJUSTER,
+    'claim',
+    'review',
+    twin,
+    '--reason',
+    '属于特定药品目录',
+    '--expense',
+    '2=90000.00',
+  );
+  const first = await signIn(ADJUSTER, '#/todo');
+  const signatures: string[] = [];
+  first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
+  await openCase(first, claim, 'Decide');
+  await see(first, 'R1 or R2?');
+  assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
+  for (const [answer, sum] of [
+    ['Not R2', '66,120.00'],
+    ['Do not pay', '630.00'],
+    ['Belongs to R2', '59,430.00'],
+  ] as const) {
+    await select(first, answer);
+    await see(first, `Sign: pay CNY ${sum}`);
+  }
+  await button(first, 'Sign: pay').click();
+  await see(first, 'Write a reason.');
+  await first.getByLabel('Reason').fill('属于特定药品目录');
+  await check(first, 'claim');
+  await button(first, 'Preview the letter').click();
+  await first.getByRole('dialog').getByText('属于特定药品目录').waitFor();
+  await first.keyboard.press('Escape');
+
+  // A node that prepares another payout than it shows gets no signature.
+  await first.route(
+    '**/proposal',
+    async (route) => {
+      const [, other] = await net.post(ADJUSTER, `/v1/claims/${claim}/proposal`, {
+        ...route.request().postDataJSON(),
+        expenses: [],
+      });
+      await route.fulfill({ json: { ...other, payable_fen: 5943000, payouts: [{ ...other.payouts[0], amount_fen: 5943000 }] } });
+    },
+    { times: 1 },
+  );
+  await button(first, 'Sign: pay').click();
+  await see(first, 'differs in: sum');
+  await button(first, 'Sign: pay').dblclick();
+  await see(first, 'Another adjuster now finds the claim');
+  assert.equal(signatures.length, 1);
+
+  const second = await signIn(REVIEWER, '#/todo');
+  await openCase(second, claim, 'second signature');
+  await see(second, '属于特定药品目录');
+  await check(second, 'claim-second-signature');
+  await button(second, 'Sign: pay CNY 59,430.00').click();
+  await see(second, 'The decision is on the chain');
+  const { record } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
+  const { accesses } = await net.cli('insurer-a-compliance', 'audit', 'record', record);
+  assert.equal(accesses.filter((one: Json) => one.read_by === 'person').length, 2);
+  await net.cli(REVIEWER, 'claim', 'review', twin, '--proposal', content_hash);
+  assert.deepEqual(await history(claim), await history(twin));
+});
+
+async function paperAndRefusedItem(page: Page, claim: string) {
+  await page.getByLabel('State').selectOption('waiting_paper');
+  await see(page, claim.slice(0, 8));
+  await check(page, 'claims');
+  await page.getByText(claim.slice(0, 8)).click();
+  await button(page, 'Take over').click();
+  await select(page, 'Ask for a paper');
+  await page.getByLabel('Which paper').fill('请提供耗材说明');
+  await button(page, 'Sign: ask for the paper').click();
+  await page
+    .getByLabel('Add the paper')
+    .setInputFiles({ name: 'a.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF 说明') });
+  await reaches(claim, 'in_review');
+  await menu(page, 'To do');
+  await openCase(page, claim, 'The paper has arrived');
+  assert.equal(await saved(page, 'Read paper 1'), '%PDF 说明');
+  await select(page, 'Class C');
+  await button(page, 'More').click();
+  await page.getByLabel(/^R2/).fill('99,000');
+  await button(page, 'Compute the payout').click();
+  await see(page, 'more than the whole bill');
+  await button(page, 'More').click();
+  await page.getByLabel(/^R2/).fill('');
+  await page.getByLabel(/not paid.*整形/).fill('<b>整形项目</b>');
+  await check(page, 'claim-more');
+  await button(page, 'Compute the payout').click();
+  await page.getByLabel('Reason').fill('已核对');
+  await button(page, 'Sign: pay CNY 10,800.00').click();
+  await reaches(claim, 'paid');
+}
+
+async function postLetters(page: Page, claim: string, person: string) {
+  await page.evaluate(() => Object.assign(window, { print: () => {} }));
+  await menu(page, 'Letters');
+  await page.getByRole('row', { name: claim.slice(0, 8) }).waitFor();
+  await check(page, 'letters');
+  await button(page, 'Print and send all').click();
+  await button(page, 'Record and print').click();
+  assert.match((await page.locator('#printout').textContent()) ?? '', new RegExp(`${person}.*<b>整形项目</b>`, 's'));
+  await reaches(claim, 'closed');
+  await page.keyboard.press('Escape');
+  await button(page, 'Sent by post').click();
+  await button(page, 'All of this day').click();
+  await button(page, 'Record and print').click();
+  await button(page, 'Print again').waitFor();
+  await page.keyboard.press('Escape');
+}
+
+async function closeMonth(page: Page, claim: string) {
+  await menu(page, 'Payments');
+  await button(page, 'Send all open').click();
+  await see(page, 'No payment is open');
+  assert.equal(await page.getByRole('main').getByText('10,800.00').count(), 0);
+  await button(page, 'Show amounts').click();
+  await button(page, 'Compare with the chain').click();
+  await see(page, 'The list agrees with the chain');
+  await check(page, 'payments');
+  assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},Paid,.*,10800.00`));
+}
+
+story("a claims officer's month takes no command", async () => {
+  const { claim, person, stay } = await newClaim(
+    [
+      ['进口耗材', 30000, null],
+      ['整形', 8000, 'C'],
+    ],
+    'waiting_paper',
+  );
+  const page = await signIn(ADJUSTER, '#/claims');
+  expectError(page, /400/);
+  await paperAndRefusedItem(page, claim);
+
+  await net.call('desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
+  await menu(page, 'Letters');
+  await page
+    .getByRole('row', { name: claim.slice(0, 8) })
+    .getByText('Held')
+    .click();
+  await page.getByLabel('What the hospital said').fill('与医院核对');
+  await check(page, 'claim-corrected');
+  await button(page, 'Close: same person').click();
+  await see(page, 'letters are given out');
+  await button(page, 'Compute again').click();
+  await see(page, 'The bill gives the same payout');
+  await postLetters(page, claim, person);
+  await closeMonth(page, claim);
+
+  await net.cli('bureau-officer', 'claim', 'request-review', claim, '--reference', '复核申请-0007');
+  await reaches(claim, 'in_review');
+  await menu(page, 'To do');
+  await openCase(page, claim, 'asked for a review');
+  await select(page, 'Confirm the earlier decision');
+  await page.getByLabel('Reason').fill('原决定无误');
+  await button(page, 'Sign: confirm').click();
+  await see(page, 'Another adjuster now finds the claim');
+
+  await menu(page, 'Manual review');
+  await page.getByRole('heading', { name: 'Manual review' }).waitFor();
+  await page.getByRole('searchbox').fill(person);
+  await page.keyboard.press('Enter');
+  await button(page, 'List the policy').click();
+  await page.getByLabel('Reason').fill('重复投保');
+  await page.keyboard.press('Enter');
+  await see(page, '重复投保');
+  await check(page, 'manual-review');
+  await page.getByRole('row', { name: '重复投保' }).getByRole('button').click();
+  await page.getByText('重复投保').waitFor({ state: 'detached' });
+});
+
+story('a queue of 10,000 cases opens with its first page and keeps few rows in the document', async () => {
+  const page = await signIn(ADJUSTER, '#/letters');
+  const idOf = (index: number) => String(index).padStart(8, '0').padEnd(64, 'a');
+  const cases = Array.from({ length: 10_000 }, (_, index) => ({
+    claim: idOf(index),
+    case: 'decision',
+    work: 'decision',
+    reporter_name: '甬江第一医院',
+  }));
+  // All the rest comes as the second page, which saves 198 rounds of scrolling.
+  await page.route('**/v1/cases?*', (route) =>
+    route.fulfill({
+      json: route.request().url().includes('after=')
+        ? { cases: cases.slice(50), next: null }
+        : { cases: cases.slice(0, 50), next: '50' },
+    }),
+  );
+  const start = Date.now();
+  await menu(page, 'To do');
+  await see(page, '00000001');
+  console.log(`the queue opened in ${Date.now() - start} ms`);
+  assert.equal(await page.locator('[data-row]').count(), 50);
+  await waitFor('the last case', async () => {
+    await page.locator('.scrolls').evaluate((queue) => queue.scrollTo(0, queue.scrollHeight));
+    return page.getByText('00009999').isVisible();
+  });
+  assert.ok((await page.locator('[data-row]').count()) <= 200);
+});
