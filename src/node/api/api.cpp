@@ -69,6 +69,17 @@ bool is_open(const net::HttpRequest& request) {
   return request.path == "/healthz" || request.path == "/readyz" || request.path == "/version";
 }
 
+bool only_asks(const net::HttpRequest& request) {
+  return (routed_method(request) == "GET" && request.path != "/v1/status") ||
+         request.path.starts_with("/v1/audit") || request.path.ends_with("/query");
+}
+
+net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
+                                 const std::optional<RequestId>& request_id) {
+  if (!body) return error_response(body.error(), request_id);
+  return {.content_type = std::string(route.content_type), .body = *std::move(body)};
+}
+
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
 
 /// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
@@ -112,8 +123,8 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
                      {.server = certificate_fingerprint,
                       .started = services.clock(),
                       .may_ask =
-                          [&services](const PublicKey& key) {
-                            return member_of_key(services.state(), key).has_value();
+                          [this](const PublicKey& key) {
+                            return member_of_key(services_.state(), key) || is_person_key(key);
                           }}),
       routes_(joined({{{.method = "GET",
                         .path = "/v1/routes",
@@ -200,7 +211,8 @@ void Api::run(Queue& queue) {
     if (is_transactions(job.request)) {
       take_transactions(std::move(job));
     } else {
-      job.responder.respond(answer_safely(job.request));
+      net::HttpResponse out = answer_safely(job);
+      if (!job.is_answered_later) job.responder.respond(std::move(out));
     }
     lock.lock();
     ++queue.idle;
@@ -260,6 +272,15 @@ Result<contracts::MemberState> Api::admit(const PublicKey& key) const {
   return *member;
 }
 
+bool Api::is_person_key(const PublicKey& key) const {
+  return parts_.is_person_key && parts_.is_person_key(key);
+}
+
+Result<contracts::MemberState> Api::admit_person(const PublicKey& key) const {
+  if (is_person_key(key)) return contracts::MemberState{};
+  return fail(Errc::not_authorized, "this path is for a person's key that is registered here");
+}
+
 /// Requires an acceptable signature header before the server reads a body, because bodies use
 /// memory.
 net::HttpHeaderCheck Api::header_check() {
@@ -276,11 +297,11 @@ net::HttpHeaderCheck Api::header_check() {
 }
 
 /// An exception in a handler must not end the node.
-net::HttpResponse Api::answer_safely(const net::HttpRequest& request) {
+net::HttpResponse Api::answer_safely(Job& job) {
   try {
-    return answer(request);
+    return answer(job);
   } catch (const std::exception& error) {
-    spdlog::error("{} {}: {}", request.method, request.path, error.what());
+    spdlog::error("{} {}: {}", job.request.method, job.request.path, error.what());
     return error_response(fail(Errc::internal, "this node could not handle the request"));
   }
 }
@@ -341,18 +362,26 @@ net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
   return out;
 }
 
+net::HttpResponse Api::answer(Job& job) {
+  if (is_open(job.request)) return answer_open(job.request);
+  return with_chain_headers(answer_signed(job), only_asks(job.request));
+}
+
+LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) const {
+  job.is_answered_later = true;
+  return [this, &route, responder = job.responder,
+          is_question = only_asks(job.request)](Result<std::string> body) {
+    responder.respond(with_chain_headers(route_response(route, std::move(body), {}), is_question));
+  };
+}
+
 /// The newest block time goes with each answer: clients that sign with an expiry count from it if
 /// it is ahead of their clock (expiry_base).
-net::HttpResponse Api::answer(const net::HttpRequest& request) {
-  if (is_open(request)) return answer_open(request);
-  net::HttpResponse out = answer_signed(request);
+net::HttpResponse Api::with_chain_headers(net::HttpResponse out, bool is_question) const {
   const auto newest = services_.chain.header(services_.chain.certified_height());
   if (newest) {
     out.headers.emplace_back(api::kBlockTimeHeader, std::to_string(newest->timestamp.value));
   }
-  const bool is_question = (routed_method(request) == "GET" && request.path != "/v1/status") ||
-                           request.path.starts_with("/v1/audit") ||
-                           request.path.ends_with("/query");
   if (is_question && out.status == 200) {
     const Health health = judge(parts_.monitor.facts());
     if (!follows_chain(health)) out.headers.emplace_back(api::kBehindHeader, health.message);
@@ -360,13 +389,14 @@ net::HttpResponse Api::answer(const net::HttpRequest& request) {
   return out;
 }
 
-net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
+net::HttpResponse Api::answer_signed(Job& job) {
+  const net::HttpRequest& request = job.request;
   const auto key = authenticate(request);
   if (!key) return api::unsigned_response(key.error());
-  auto member = admit(*key);
-  if (!member) return error_response(member.error());
   const std::vector<std::string> path = segments(request.path);
   const ApiRoute* const route = find_route(routed_method(request), path);
+  auto member = route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
+  if (!member) return error_response(member.error());
   if (route == nullptr) return no_route(path);
   const Result<json> body = api::check_fields(*route, request);
   if (!body) return error_response(body.error());
@@ -384,7 +414,8 @@ net::HttpResponse Api::answer_signed(const net::HttpRequest& request) {
   if (!route->names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
-  return answer_route(*route, {services_, parts_, request, *body, std::move(*member), path});
+  return answer_route(*route, {services_, parts_, request, *body, std::move(*member), path, *key,
+                               [&] { return answer_later(*route, job); }});
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
@@ -401,7 +432,7 @@ Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const 
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
 net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
-  auto allowed = route.roles.require(call.member);
+  auto allowed = route.roles.is_person() ? ok() : route.roles.require(call.member);
   if (allowed) allowed = api::check_required(route, call.body);
   if (!allowed) return error_response(allowed.error(), {});
   RequestEnd end(services_.submitter, call);
@@ -425,10 +456,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
     accepted = parts_.monitor.expect_blocks();
   }
   auto body = accepted ? route.handler(call) : Result<std::string>(accepted.error());
-  if (!body) return error_response(body.error(), call.request_id);
-  net::HttpResponse out;
-  out.body = *std::move(body);
-  return out;
+  return route_response(route, std::move(body), call.request_id);
 }
 
 /// 405 if the path supports other methods.

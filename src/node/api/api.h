@@ -40,6 +40,7 @@ class Api {
   struct Job {
     net::HttpRequest request;
     net::Responder responder;
+    bool is_answered_later = false;
   };
   struct Queue {
     std::size_t threads_left;  ///< that may still be started
@@ -49,10 +50,12 @@ class Api {
   };
   Queue& queue_of(const net::HttpRequest& request);
   void run(Queue& queue);
-  net::HttpResponse answer_safely(const net::HttpRequest& request);
-  net::HttpResponse answer(const net::HttpRequest& request);
+  net::HttpResponse answer_safely(Job& job);
+  net::HttpResponse answer(Job& job);
+  net::HttpResponse with_chain_headers(net::HttpResponse out, bool is_question) const;
+  LaterAnswer answer_later(const ApiRoute& route, Job& job) const;
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
-  net::HttpResponse answer_signed(const net::HttpRequest& request);
+  net::HttpResponse answer_signed(Job& job);
   Result<void> accept_work(const ApiRoute& route, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, ApiCall call);
   net::HttpResponse no_route(const std::vector<std::string>& path) const;
@@ -68,6 +71,8 @@ class Api {
   Result<std::string> list_routes() const;
   Result<PublicKey> authenticate(const net::HttpRequest& request);
   Result<contracts::MemberState> admit(const PublicKey& key) const;
+  bool is_person_key(const PublicKey& key) const;
+  Result<contracts::MemberState> admit_person(const PublicKey& key) const;
 
   const Services& services_;
   const ApiParts parts_;

@@ -1,7 +1,8 @@
 /// Answers with a type. A struct with FIELDS (core/codec.h) is written as a JSON object:
 ///
 ///   Result<HeaderAnswer> show_header(const ApiCall& call);
-///   {.method = "GET", .path = "/v1/headers/*", ..., .handler = answer(show_header)}
+///   {.method = "GET", .path = "/v1/headers/*", ..., .answer = members_of<HeaderAnswer>(),
+///    .handler = answer(show_header)}
 ///
 /// The JSON form of ledger/json.h does not fit, because it writes large numbers as texts.
 #pragma once
@@ -37,6 +38,44 @@ nlohmann::json answer_json(const T& value) {
   } else {
     return value;
   }
+}
+
+template <CodecStruct T>
+std::string members_of();
+
+/// What answer_json() makes of a type, in the notation of interfaces/answer_shape.h.
+template <typename T>
+std::string shape_of() {
+  if constexpr (kIsFixedBytes<T> || std::same_as<T, std::string>) {
+    return "text";
+  } else if constexpr (std::same_as<T, bool>) {
+    return "bool";
+  } else if constexpr (CodecEnum<T>) {
+    std::string out;
+    for (const std::string_view name : enum_names(T{})) {
+      if (!name.empty()) out.append(out.empty() ? "'" : "|'").append(name).append("'");
+    }
+    return out;
+  } else if constexpr (kIsOptional<T>) {
+    return shape_of<typename T::value_type>() + "|null";
+  } else if constexpr (kIsVector<T>) {
+    return std::string("[").append(shape_of<typename T::value_type>()).append("]");
+  } else if constexpr (CodecStruct<T>) {
+    return std::string("{").append(members_of<T>()).append("}");
+  } else {
+    static_assert(kIsNumber<T> || std::integral<T>);
+    return "int";
+  }
+}
+
+template <CodecStruct T>
+std::string members_of() {
+  std::string out;
+  const auto add = [&out]<typename Member>(std::string_view name, Member T::*) {
+    out.append(name).append(":").append(shape_of<Member>()).append(" ");
+  };
+  visit_fields<T>([&](const auto&... f) { (add(f.name, f.member), ...); });
+  return out;
 }
 
 /// `handler` takes an ApiCall and returns a Result of a struct with FIELDS.

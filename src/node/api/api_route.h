@@ -1,5 +1,5 @@
 /// The declaration of a route of the HTTPS API. It stands beside its handler. The checks of roles
-/// and fields and the list in GET /v1/routes read it.
+/// and fields, the list in GET /v1/routes and the OpenAPI document read it.
 #pragma once
 
 #include <chrono>
@@ -21,14 +21,20 @@ using ledger::Role;
 struct ApiParts;
 struct Services;
 
+/// Takes what a handler would return. Call it once, on any thread, while the API exists.
+using LaterAnswer = std::function<void(Result<std::string>)>;
+
 /// An authenticated request.
 struct ApiCall {
   const Services& services;
   const ApiParts& node;
   const net::HttpRequest& http;
-  const nlohmann::json& body;  ///< an object with the route's members; empty for a GET or a file
-  contracts::MemberState member;
+  const nlohmann::json& body;     ///< an object with the route's members; empty for a GET or a file
+  contracts::MemberState member;  ///< empty in a route for kPerson
   std::vector<std::string> path;  ///< segments, "v1" first
+  PublicKey key = {};             ///< that signed the request; zeros with a token
+  /// Frees the thread: what the handler returns is ignored. This ApiCall ends with the handler.
+  std::function<LaterAnswer()> answer_later = {};
   /// Binds a request id to the content of the request, until the call ends and for everything
   /// written in the meantime (Submitter::begin_request).
   std::function<Result<void>(const RequestId&, const Hash& asked)> bind = {};
@@ -51,6 +57,8 @@ class Roles {
     for (const Role role : roles) bits_ |= bit(role);
   }
   static constexpr Roles any() { return Roles(~0U); }
+  static constexpr Roles person() { return Roles(0U); }
+  constexpr bool is_person() const { return bits_ == 0; }
   constexpr Roles operator|(Role more) const { return Roles(bits_ | bit(more)); }
 
   std::vector<std::string_view> names() const;
@@ -67,6 +75,8 @@ class Roles {
 };
 
 inline constexpr Roles kAnyMember = Roles::any();
+/// No member: an insured person's key signs the request (ApiParts::is_person_key).
+inline constexpr Roles kPerson = Roles::person();
 /// Those who may see complete lists.
 inline constexpr Roles kAuditRoles = {Role::auditor, Role::compliance, Role::audit_admin,
                                       Role::data_officer, Role::lawful_access};
@@ -115,6 +125,11 @@ struct ApiRoute {
   bool is_frequent = false;
   /// The answer says for which block it holds, so it does not wait for the recovery after a crash.
   bool names_its_height = false;
+  /// A token may list the route. Not for decisions, cosignatures, votes, members or audits.
+  bool allows_token = false;
+  std::string_view content_type = "application/json";  ///< of the answer
+  /// The members of the answer, in the notation of interfaces/answer_shape.h.
+  std::string answer = {};
   ApiHandler handler;
 
   bool has_path(const std::vector<std::string>& segments) const;

@@ -35,6 +35,9 @@ struct ApiParts {
   /// Refuse lists and operations that the member may not see (node/audit/list_rights.h).
   std::function<Result<void>(const ApiCall&, const ledger::LogId&)> admit_list;
   std::function<Result<void>(const std::vector<ledger::FactGroup>&)> admit_operation;
+  /// Whether a key may sign requests to the routes for kPerson. It runs on the server's threads,
+  /// before a signature is verified, so it must be quick.
+  std::function<bool(const PublicKey&)> is_person_key = {};
 };
 
 std::vector<ApiRoute> status_routes();

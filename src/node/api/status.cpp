@@ -253,6 +253,7 @@ std::vector<ApiRoute> status_routes() {
        .summary = "The header of a block.",
        .roles = kAnyMember,
        .names_its_height = true,
+       .answer = api::members_of<HeaderAnswer>(),
        .handler = api::answer(show_header)},
       {.method = "GET",
        .path = "/v1/checkpoint",
