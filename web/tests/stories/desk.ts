@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, type Page, see, signIn, story, waitFor } from '../harness';
+import { check, type Json, net, type Page, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -45,72 +45,6 @@ async function history(claim: string) {
   return { operations: entries.map((one: Json) => `${one.operation} ${one.event}`), adjusters, payable_fen, withheld, reasons };
 }
 
-story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
-  const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
-  const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
-  const { content_hash } = await net.cli(
-    ADJUSTER,
-    'claim',
-    'review',
-    twin,
-    '--reason',
-    '属于特定药品目录',
-    '--expense',
-    '2=90000.00',
-  );
-  const first = await signIn(ADJUSTER, '#/todo');
-  const signatures: string[] = [];
-  first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
-  await openCase(first, claim, 'Decide');
-  await see(first, 'R1 or R2?');
-  assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
-  for (const [answer, sum] of [
-    ['Not R2', '66,120.00'],
-    ['Do not pay', '630.00'],
-    ['Belongs to R2', '59,430.00'],
-  ] as const) {
-    await select(first, answer);
-    await see(first, `Sign: pay CNY ${sum}`);
-  }
-  await button(first, 'Sign: pay').click();
-  await see(first, 'Write a reason.');
-  await first.getByLabel('Reason').fill('属于特定药品目录');
-  await check(first, 'claim');
-  await button(first, 'Preview the letter').click();
-  await first.getByRole('dialog').getByText('属于特定药品目录').waitFor();
-  await first.keyboard.press('Escape');
-
-  // A node that prepares another payout than it shows gets no signature.
-  await first.route(
-    '**/proposal',
-    async (route) => {
-      const [, other] = await net.post(ADJUSTER, `/v1/claims/${claim}/proposal`, {
-        ...route.request().postDataJSON(),
-        expenses: [],
-      });
-      await route.fulfill({ json: { ...other, payable_fen: 5943000, payouts: [{ ...other.payouts[0], amount_fen: 5943000 }] } });
-    },
-    { times: 1 },
-  );
-  await button(first, 'Sign: pay').click();
-  await see(first, 'differs in: sum');
-  await button(first, 'Sign: pay').dblclick();
-  await see(first, 'Another adjuster now finds the claim');
-  assert.equal(signatures.length, 1);
-
-  const second = await signIn(REVIEWER, '#/todo');
-  await openCase(second, claim, 'second signature');
-  await see(second, '属于特定药品目录');
-  await check(second, 'claim-second-signature');
-  await button(second, 'Sign: pay CNY 59,430.00').click();
-  await see(second, 'The decision is on the chain');
-  const { record } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
-  const { accesses } = await net.cli('insurer-a-compliance', 'audit', 'record', record);
-  assert.equal(accesses.filter((one: Json) => one.read_by === 'person').length, 2);
-  await net.cli(REVIEWER, 'claim', 'review', twin, '--proposal', content_hash);
-  assert.deepEqual(await history(claim), await history(twin));
-});
-
 async function paperAndRefusedItem(page: Page, claim: string) {
   await page.getByLabel('State').selectOption('waiting_paper');
   await see(page, claim.slice(0, 8));
@@ -130,9 +64,7 @@ async function paperAndRefusedItem(page: Page, claim: string) {
   await select(page, 'Class C');
   await button(page, 'More').click();
   await page.getByLabel(/^R2/).fill('99,000');
-  await button(page, 'Compute the payout').click();
   await see(page, 'more than the whole bill');
-  await button(page, 'More').click();
   await page.getByLabel(/^R2/).fill('');
   await page.getByLabel(/not paid.*整形/).fill('<b>整形项目</b>');
   await check(page, 'claim-more');
@@ -180,7 +112,6 @@ story("a claims officer's month takes no command", async () => {
     'waiting_paper',
   );
   const page = await signIn(ADJUSTER, '#/claims');
-  expectError(page, /400/);
   await paperAndRefusedItem(page, claim);
 
   await net.call('desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
@@ -218,6 +149,76 @@ story("a claims officer's month takes no command", async () => {
   await check(page, 'manual-review');
   await page.getByRole('row', { name: '重复投保' }).getByRole('button').click();
   await page.getByText('重复投保').waitFor({ state: 'detached' });
+});
+
+story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
+  const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
+  const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
+  const { content_hash } = await net.cli(
+    ADJUSTER,
+    'claim',
+    'review',
+    twin,
+    '--reason',
+    '属于特定药品目录',
+    '--expense',
+    '2=90000.00',
+  );
+  const corrected = await newClaim([['自费材料', 9000, 'C']], 'closed');
+  await net.call('desk_stays.report', corrected.stay, corrected.person, [['自费材料', 8000, 'C']]);
+  const first = await signIn(ADJUSTER, '#/todo');
+  const signatures: string[] = [];
+  first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
+  await see(first, 'The hospital corrected a decided bill');
+  await openCase(first, claim, 'Decide');
+  await see(first, 'R1 or R2?');
+  assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
+  for (const [answer, sum] of [
+    ['Not R2', '66,120.00'],
+    ['Do not pay', '630.00'],
+    ['Belongs to R2', '59,430.00'],
+  ] as const) {
+    await select(first, answer);
+    await see(first, `Sign: pay CNY ${sum}`);
+  }
+  await button(first, 'Sign: pay').click();
+  await see(first, 'Write a reason.');
+  await first.getByLabel('Reason').fill('属于特定药品目录');
+  await first.getByLabel('Reason').blur();
+  await check(first, 'claim');
+  await button(first, 'Preview the letter').click();
+  await first.getByRole('dialog').getByText('属于特定药品目录').waitFor();
+  await first.keyboard.press('Escape');
+
+  // A node that prepares another payout than it shows gets no signature.
+  await first.route(
+    '**/proposal',
+    async (route) => {
+      const [, other] = await net.post(ADJUSTER, `/v1/claims/${claim}/proposal`, {
+        ...route.request().postDataJSON(),
+        expenses: [],
+      });
+      await route.fulfill({ json: { ...other, payable_fen: 5943000, payouts: [{ ...other.payouts[0], amount_fen: 5943000 }] } });
+    },
+    { times: 1 },
+  );
+  await button(first, 'Sign: pay').click();
+  await see(first, 'differs in: sum');
+  await button(first, 'Sign: pay').dblclick();
+  await see(first, 'Another adjuster now finds the claim');
+  assert.equal(signatures.length, 1);
+
+  const second = await signIn(REVIEWER, '#/todo');
+  await openCase(second, claim, 'second signature');
+  await see(second, '属于特定药品目录');
+  await check(second, 'claim-second-signature');
+  await button(second, 'Sign: pay CNY 59,430.00').click();
+  await see(second, 'The decision is on the chain');
+  const { record } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
+  const { accesses } = await net.cli('insurer-a-compliance', 'audit', 'record', record);
+  assert.equal(accesses.filter((one: Json) => one.read_by === 'person').length, 2);
+  await net.cli(REVIEWER, 'claim', 'review', twin, '--proposal', content_hash);
+  assert.deepEqual(await history(claim), await history(twin));
 });
 
 story('a queue of 10,000 cases opens with its first page and keeps few rows in the document', async () => {

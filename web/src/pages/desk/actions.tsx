@@ -102,6 +102,7 @@ export function WaitingActions({ claim: { claim: id, state }, reopen }: { claim:
       } else {
         await client.post('/v1/claims/{id}/to-person', { path });
       }
+      refreshCounts();
       reopen();
     });
   const add = (file: File) =>
@@ -110,6 +111,7 @@ export function WaitingActions({ claim: { claim: id, state }, reopen }: { claim:
     );
   return (
     <>
+      {state === 'opened' && <Notice>{words.programWaits}</Notice>}
       {state === 'filed' && <Notice>{words.noBillYet}</Notice>}
       {['filed', 'opened', 'waiting_paper'].includes(state) && (
         <div class="row">

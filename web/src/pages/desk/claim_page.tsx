@@ -144,8 +144,8 @@ function OpenedClaim({ claim, steps, opened, next, reopen }: Facts & { opened: L
             </>
           )}
           <WaitingActions claim={claim} reopen={reopen} />
-          <Decisions look={look} />
           <OtherActions claim={claim} policyNote={look.policy_note} />
+          <Decisions look={look} />
         </div>
       </div>
     </>

@@ -16,7 +16,7 @@ export const words = defineWords({
   received: ['账单送达', 'Bill received'],
   decision: ['核定', 'Decision'],
   adjusterDecides: ['人工决定', 'An adjuster decides'],
-  countersigns: ['医院会签', 'Hospital countersigns'],
+  countersigns: ['医院会签', 'Hospital signs'],
   payout: ['到账', 'Payout'],
   closing: ['结案', 'Settled'],
   until: (day: string) => [`截止 ${day}`, `until ${day}`],
@@ -39,10 +39,10 @@ export const words = defineWords({
   whoBears: (sum: string) => [`${sum}由谁承担`, `Who bears the ${sum}`],
   asSelected: ['按所选方案', 'as selected'],
   selectFirst: ['选定处理方式后，这里显示各方承担的金额。', 'The shares appear once there is a payout to show.'],
-  paidBefore: ['本年度此前已赔付', 'Paid earlier this year'],
+  paidBefore: ['本年度此前已赔付', 'Paid this year'],
   deductibleOf: (mark: string) => [`${mark} 免赔额`, `Deductible of ${mark}`],
   accessNote: (block: string) => [
-    `您打开账单已记录在链上（区块 ${block}）。本人可以看到是哪家机构、何时、为何。`,
+    `您打开账单已记录在链上（区块 ${block}）。本人可查到机构、时间和用途。`,
     `That you opened the bill is on the chain (block ${block}). The person can see which institution, when and why.`,
   ],
 
@@ -108,6 +108,8 @@ export const words = defineWords({
     '认可费用：扣除其他方已付后计入该责任的金额。留空则按账单计算。',
     'Eligible expense of a liability, after what others paid. If it is empty, the bill counts.',
   ],
+  expenseEntered: (name: string, sum: string) => [`人工认定：${name} ${sum}`, `Entered for ${name}: ${sum}`],
+  aboveBill: ['认可费用合计超过了账单总额。', 'The expenses are more than the whole bill.'],
   badAmount: ['请输入金额，例如 9150.00', 'Type an amount such as 9150.00'],
   refusalReason: ['不予赔付的原因（赔付则留空）', 'Why it is not paid (empty: paid)'],
   unchanged: ['不调整', 'unchanged'],
@@ -137,6 +139,10 @@ export const words = defineWords({
   noBillYet: [
     '账单尚未送达。如本人的授权不允许程序读取，须由理赔员调取。',
     'The bill has not arrived. If the consent lets no program read, an adjuster requests it.',
+  ],
+  programWaits: [
+    '程序可能在等待先赔付的保单（最长三天）。转人工后不再等待。',
+    'The program may be waiting, up to three days, for a policy that pays first. Taking over ends that wait.',
   ],
   letter: ['交付信函', 'Hand over the letter'],
   recompute: ['重新验算', 'Compute again'],
@@ -169,7 +175,7 @@ export const bearerWords = defineWords({
   basic_insurance: ['医保', 'Basic insurance'],
   paid_earlier: ['此前已赔付', 'Earlier payouts'],
   own_share: ['个人：按比例', 'Person: own share'],
-  deductible: ['个人：免赔额', 'Person: deductibles'],
+  deductible: ['个人：免赔额', 'Person: deductible'],
   above_limit: ['个人：超限额', 'Person: above limit'],
   not_covered: ['个人：责任外', 'Person: not covered'],
 });

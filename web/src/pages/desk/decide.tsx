@@ -81,6 +81,7 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       path: { id: look.claim },
       body: { ...ruling, access: trial.access.current },
     });
+    trial.access.current = proposal.access_height;
     if (proposal.payable_fen !== selected.payable_fen) {
       load.reload();
       throw badInput(words.sumChanged);

@@ -6,7 +6,7 @@ import { Loaded, Notice, Panel } from '../../ui';
 import { Button } from './claim_list';
 import { choiceWords, words } from './claim_words';
 import { listWords, paymentWords } from './list_words';
-import type { Look, Payout } from './model';
+import { type Look, liabilityName, type Payout } from './model';
 import { Lines } from './questions';
 
 export function Verdict({ look, payout }: { look: Look; payout: Payout & { number?: number } }) {
@@ -18,9 +18,12 @@ export function Verdict({ look, payout }: { look: Look; payout: Payout & { numbe
   return (
     <>
       <div class="desk-verdict">
+        <b>{title}</b>
         <span class="desk-lines">
-          <b>{title}</b>
           <Lines look={look} lines={payout.lines} />
+          {ruling?.expenses.map((one) => (
+            <span class="small">{words.expenseEntered(liabilityName(look, one.liability), money(one.amount_fen))}</span>
+          ))}
           {ruling?.item_classes.map((one) => (
             <span class="small">
               {itemName(one.item)} · {wordFor(choiceWords, one.class)}

@@ -18,6 +18,8 @@ export const listWords = defineWords({
   overdue: ['已逾期', 'overdue'],
   daysOver: (n: number) => [`已逾期 ${n} 天`, `${plural(n, 'day')} overdue`],
   noDeadline: ['无期限', 'no deadline'],
+  billMissing: ['账单尚未送达', 'The bill has not arrived'],
+  stalled: ['程序尚未作出决定', 'The program has not decided'],
   twoPersons: ['需两人', 'two persons'],
 
   search: ['证件号、住院号、保单号、理赔号或赔付金额', 'Person, stay number, policy, claim or payout'],

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { amount, currency, parseAmount, wordFor } from '../../core';
-import { Dialog, Form, Table, TextField } from '../../ui';
+import { Dialog, Form, Notice, Table, TextField } from '../../ui';
 import { type Item, itemAmount, itemsOf } from './bill';
 import { classWords, words } from './claim_words';
 import { listWords } from './list_words';
@@ -79,6 +79,7 @@ export function More({ look, entries, onEnter, onClose }: Props) {
   const refusals = useTexts(entries.refused_items.map((one) => [one.item, one.reason]));
   const expenses = useTexts(entries.expenses.map((one) => [one.liability, amount(one.amount_fen)]));
   const wrong = expenses.filled.filter(([, text]) => parseAmount(text) === null).map(([liability]) => liability);
+  const isAboveBill = expenses.filled.reduce((sum, [, text]) => sum + (parseAmount(text) ?? 0), 0) > look.bill.total_fen;
   const enter = () => {
     onEnter({
       item_classes: classes.filled.map(([item, text]) => ({ item, class: text })),
@@ -103,9 +104,10 @@ export function More({ look, entries, onEnter, onClose }: Props) {
             />
           ))}
         </div>
+        {isAboveBill && <Notice tone="bad">{words.aboveBill}</Notice>}
         <ItemEntries look={look} classes={classes} refusals={refusals} />
         <div class="desk-apply">
-          <button type="submit" class="button main" disabled={wrong.length > 0}>
+          <button type="submit" class="button main" disabled={wrong.length > 0 || isAboveBill}>
             {words.compute}
           </button>
         </div>

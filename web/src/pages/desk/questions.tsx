@@ -45,10 +45,8 @@ function Option({ group, title, sum, checked, onSelect, children }: OptionProps)
   return (
     <label class="desk-option">
       <input type="radio" name={`question-${group}`} checked={checked} onChange={onSelect} />
-      <span class="desk-lines">
-        <b>{title}</b>
-        {children}
-      </span>
+      <b>{title}</b>
+      <span class="desk-lines">{children}</span>
       <span class="desk-sum">{sum}</span>
     </label>
   );

@@ -2,8 +2,10 @@ import { useEffect, useState } from 'preact/hooks';
 import {
   api,
   countsChanged,
+  DAY_MS,
   type GetAnswer,
   link,
+  now,
   type PageProps,
   refreshCounts,
   usePages,
@@ -17,6 +19,8 @@ import { listWords, workWords } from './list_words';
 
 /** A colleague's first signature is not on the chain, so the feed does not announce it. */
 const RELOAD_MS = 20_000;
+/** An opened claim can wait three days for an insurer that pays first. */
+const STALLED_MS = { filed: 60_000, opened: 3 * DAY_MS };
 
 type Row = Pick<GetAnswer<'/v1/cases'>['cases'][number], 'claim' | 'reporter_name' | 'due_ms'>;
 
@@ -31,6 +35,30 @@ function QueueRow({ title, row, needsTwo }: { title: string; row: Row; needsTwo?
         <Deadline ms={row.due_ms}>{needsTwo && ` · ${listWords.twoPersons}`}</Deadline>
       </span>
     </>
+  );
+}
+
+/** Claims that the program should have finished, for example if the consent lets no program read. They are no cases. */
+function Stalled({
+  state,
+  title,
+  ...links
+}: {
+  state: keyof typeof STALLED_MS;
+  title: string;
+  href: (row: Row) => string;
+  isCurrent: (row: Row) => boolean;
+}) {
+  const claims = usePages(async (page) => {
+    const answer = await api.get('/v1/claims', { query: { state, filed_to_ms: now() - STALLED_MS[state], ...page } });
+    return { rows: answer.claims.reverse(), next: answer.next };
+  }, []);
+  useEffect(() => countsChanged.subscribe(claims.reload), []);
+  if (!claims.data?.length) return null;
+  return (
+    <LinkList rows={claims} rowKey={(row) => row.claim} empty="" {...links}>
+      {(row) => <QueueRow title={title} row={row} />}
+    </LinkList>
   );
 }
 
@@ -71,6 +99,8 @@ export function ToDo({ route }: PageProps) {
               {(row) => <QueueRow title={wordFor(workWords, row.work)} row={row} needsTwo={row.case === 'review_requested'} />}
             </LinkList>
           )}
+          {!text && <Stalled state="filed" title={listWords.billMissing} {...links} />}
+          {!text && <Stalled state="opened" title={listWords.stalled} {...links} />}
         </div>
       </section>
       <div class="desk-open">
