@@ -212,6 +212,20 @@ TEST_CASE("state tree: in a store it has the roots and proofs of the tree in mem
   for (const KeyValue& page : pages_in(*store)) REQUIRE(page.value.size() <= 1024);
 }
 
+TEST_CASE("state tree: a large block is loaded from small rows of the journal", "[state_tree]") {
+  const std::uint64_t keys = GENERATE(8'192U, 8'193U);
+  const auto store = make_memory_store();
+  StateTree tree(*store, 100'000'000, 1);
+  tree.save();
+  std::vector<StateTree::Change> changes;
+  for (std::uint64_t i = 0; i < keys; ++i) changes.push_back(set(key_of(i), key_of(i)));
+  RowBatch rows;
+  tree.update(changes, rows);
+  store->apply_rows(rows.rows());
+  CHECK(store->scan(Family::meta, Bytes{kTreeJournalTag}, {}, 9).size() == (keys + 4'095) / 4'096);
+  CHECK(StateTree(*store, 100'000'000, 1).load(tree.root()));
+}
+
 TEST_CASE("state tree: a change reads and writes only the pages on its path", "[state_tree]") {
   const auto store = make_memory_store();
   std::vector<StateTree::Change> changes;

@@ -45,6 +45,8 @@ constexpr std::size_t kPageBytesMax = 1024;
 /// First bytes of the nodes in a page. A smaller one is the number of leaves that follow.
 constexpr std::uint8_t kInnerTag = 0xFE;
 constexpr std::uint8_t kStoredTag = 0xFF;
+/// A scan of the journal holds one row of each file in memory, also of rows that are erased.
+constexpr std::size_t kJournalRowBytes = std::size_t{256} << 10;
 
 std::size_t subtree_of(const Hash& key_hash) { return key_hash.bytes[0] >> (8 - kTopBits); }
 
@@ -673,12 +675,13 @@ void StateTree::update(std::vector<Change> changes) {
 
 void StateTree::update(std::vector<Change> changes, RowBatch& rows) {
   Bytes row;
-  row.reserve(changes.size() * sizeof(Leaf));
   for (const Change& change : changes) {
+    row.reserve(std::min(changes.size() * sizeof(Leaf), kJournalRowBytes));
     append(row, change.key_hash.view());
     append(row, change.value_hash.value_or(Hash{}).view());
+    if (row.size() < kJournalRowBytes && &change != &changes.back()) continue;
+    rows.take(Family::meta, journal_key(nodes_->journal_end++), std::exchange(row, {}));
   }
-  if (!row.empty()) rows.take(Family::meta, journal_key(nodes_->journal_end++), std::move(row));
   update(std::move(changes));
 }
 
