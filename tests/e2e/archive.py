@@ -114,6 +114,12 @@ def test(make, options):
     archive_of(net, hospital).rename(elsewhere)
     name = min(shared).removesuffix(".blk")
     network.check(name in refused(net, auditor, *operation, evidence), "the error names the archive")
+    stop(net, hospital)  # its newest blocks are also in memory
+    net.start(hospital)
+    refused(net, auditor, "feed", "--after", 1)
+    oldest = net.cli(auditor, "feed", "--after", 0, "--limit", 1)["next"]
+    network.check(int(oldest.split(".")[0]) > SPAN, f"the feed begins at the oldest block here: {oldest}")
+    network.check(net.cli(auditor, "overview")["complete"], "the overview counts the blocks that are here")
     # A list comes from index rows, which stay: it is answered without the blocks.
     listed = net.cli(auditor, "record", "log", reading["record"])
     network.check(listed["entries"][0]["outcome"] == "record_read", f"the list goes on: {listed['entries'][:1]}")

@@ -9,6 +9,7 @@ import statistics
 import subprocess
 import time
 
+import insured_stays
 import network
 import traffic
 from network import bundles, check
@@ -99,6 +100,28 @@ def check_waiting(net, pool):
     check(all(one.result(10)["events"][0]["consent"] == consent for one in waiting), "an event ends the waiting")
 
 
+def check_other_types(net):
+    def newest(kind, count=1):
+        return network.wait_for(kind, 30, lambda: events_of(net, "insurer-a", f"kinds={kind}")[count - 1:])[0]
+
+    person, product = traffic.made_up_person(2), insured_stays.publish(net, "tyynb-demo-2026")
+    consent = bundles.enrol(net.cli, net.root, "insurer-a", net.institution("insurer-a"), product, [person])["consents"][0]
+    insured_stays.report(net, 1, person, [("进口耗材", 9150.0, None)])
+    first = newest("claim.needs_paper")
+    insured_stays.report(net, 1, person, [("进口耗材", 9250.0, None)])
+    check((newest("stay.corrected")["stay"], newest("claim.void")["claim"]) == (first["stay"], first["claim"]), "a correction")
+    second = newest("claim.needs_paper", 2)["claim"]
+    net.cli("bureau-officer", "claim", "withdraw", second, "--reference", "W-1")
+    net.cli("bureau-officer", "consent", "revoke", consent, "--form", "form-2")
+    check((newest("claim.withdrawn")["claim"], newest("consent.revoked")["consent"]) == (second, consent), "the person's steps")
+    net.cli("hospital-a-security", "gov", "propose", "--reason", "a test", "--rename", f"{net.institution('insurer-b')}=四明保险")
+    proposal = newest("proposal.opened")["proposal"]
+    net.equal_roots()
+    for node in network.NODES[1:3]:
+        net.cli(f"{node}-security", "gov", "approve", proposal)
+    check(newest("proposal.applied")["proposal"] == proposal, "a vote")
+
+
 def check_refusals(net):
     for query in ("feed?after=1.2", "feed?after=x", "feed?after=1.2.3.4", "feed?after=-1", "feed?kinds=claim.payd", "feed?kinds=claim,",
                   "feed?wait_ms=25001", "feed?limit=0", "overview?from_ms=5"):
@@ -126,11 +149,13 @@ def test(make, _):
         check(sum(map(len, clients)) > STOPS / 2 and all(got == ids[:len(got)] for got in clients), "stopped clients miss no event")
         check_events(net, events, reports)
         check_overview(net, events)
+        check_waiting(net, pool)
     check_refusals(net)
     net.kill("bureau")
     net.start("bureau")
     network.wait_for("the same events after a crash", 30, lambda: events_of(net)[:len(events)] == events)
     check_overview(net, events)
+    check_other_types(net)
 
 
 network.main(test)

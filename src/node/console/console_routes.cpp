@@ -77,7 +77,15 @@ Result<std::string> list_feed(Feed& feed, const ApiCall& call) {
   TRY(const std::uint64_t wait_ms, api::query_number(call.http, "wait_ms", 0));
   if (wait_ms > kFeedWaitMaxMs) return api::bad_body("'wait_ms' must be at most 25000");
   const Result<Feed::Page> page = feed.read(query);
-  return feed_page_text(call.services, page);
+  if (!page || page->has_more || !page->events.empty() || wait_ms == 0) {
+    return feed_page_text(call.services, page);
+  }
+  query.after = page->next;
+  feed.wait({call.member.member.id, std::move(query),
+             std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms),
+             [&services = call.services, reply = call.answer_later()](
+                 const Result<Feed::Page>& later) { reply(feed_page_text(services, later)); }});
+  return std::string();
 }
 
 Result<std::string> show_overview(Overview& overview, const ApiCall& call) {
