@@ -4,6 +4,7 @@ import { config } from './config';
 import { memberKey } from './key_worker';
 import { checkIsForThisNode, type LoginFile } from './login_file';
 import { Problem } from './problem';
+import { go } from './router';
 import { Store } from './store';
 
 export type Session = { name: string; publicKey: string; member: string; roles: string[]; institution_kinds: string[] };
@@ -15,13 +16,19 @@ export const lockReason = new Store<Problem | null>(null);
 export const hasRole = (...roles: string[]) => roles.some((role) => session.value?.roles.includes(role));
 export const isKind = (...kinds: string[]) => kinds.some((kind) => config.institution_kinds.includes(kind));
 
-/** Whether a request that every member may make was refused because of the key. */
-export const isKeyRefused = (error: unknown): error is Problem => error instanceof Problem && error.code === 'not_authorized';
+/** Whether a request that every member may make was refused because of the key, and not of its time or nonce. */
+export const isKeyRefused = (error: unknown): error is Problem =>
+  error instanceof Problem && error.code === 'not_authorized' && !/clock|anew/.test(error.message);
+
+let lastMember = '';
 
 export async function signIn(login: LoginFile, passphrase: string) {
   checkIsForThisNode(login);
   try {
     const { publicKey } = await memberKey.open(login.keystore, passphrase);
+    // The address can name a bill. Opening it would record an access that the next member never asked for.
+    if (lastMember && lastMember !== login.member) go('');
+    lastMember = login.member;
     session.set({ ...JSON.parse(await api.send({ method: 'GET', target: '/v1/me' })), name: login.name, publicKey });
   } catch (error) {
     memberKey.close();
