@@ -1,6 +1,6 @@
 // Section 11, "Opened claim": evidence of a claim's history, with what opens its decisions.
 
-import { Reader, decode, hexToBytes, list, struct, u16, u32, u64, u8, version } from './codec.mjs';
+import { Reader, bytes, decode, fixed, hexToBytes, list, struct, u16, u32, u64, u8, version } from './codec.mjs';
 import { sha256 } from './crypto.mjs';
 import { parseJson } from './json.mjs';
 import { ClaimsDecide, operationKind } from './operations.mjs';
@@ -20,22 +20,29 @@ const DecisionHead = struct('Decision', [
   ['payable', u64],
 ]);
 
-// {evidence, decisions: [{number, decision, salt}]}, or null for a file of another format.
+// The length of the salt is fixed: otherwise bytes could move between salt and decision under the same hash.
+function readDecision(one) {
+  demand(one instanceof Map, 'decisions: each is an object');
+  const stated = (name) => (typeof one.get(name) === 'string' ? one.get(name) : '');
+  return {
+    number: u16.fromJson(one.get('number'), 'number'),
+    decision: bytes(0, Infinity).fromJson(one.get('decision'), 'decision'),
+    salt: fixed(32).fromJson(one.get('salt'), 'salt'),
+    reason: stated('reason'),
+    calculation: { en: stated('calculation_en'), zh: stated('calculation_zh') },
+  };
+}
+
+// {evidence, decisions: [{number, decision, salt, reason, calculation}]}, or null for a file of another format.
 export function readOpened(text) {
   if (!text.includes(FORMAT)) return null;
   const node = parseJson(text);
   if (!(node instanceof Map) || node.get('format') !== FORMAT) return null;
   demand(node.get('version')?.text === '1', 'this version of opened claims is not known');
-  const field = (one, name) => {
-    demand(one instanceof Map && typeof one.get(name) === 'string', `decisions: ${name} is missing`);
-    return one.get(name);
-  };
   demand(typeof node.get('evidence') === 'string' && Array.isArray(node.get('decisions')), 'evidence or decisions are missing');
   return {
     evidence: Buffer.from(node.get('evidence'), 'utf8'),
-    decisions: node.get('decisions').map((one) => ({
-      number: u16.fromJson(one.get('number'), 'number'), decision: field(one, 'decision'), salt: field(one, 'salt'),
-    })),
+    decisions: node.get('decisions').map(readDecision),
   };
 }
 
@@ -47,18 +54,25 @@ function decisionsOf(leaves) {
   });
 }
 
-// Adds a check and a sentence for each decision to a result of verifyEvidence().
+// Adds a check and a sentence for each decision to a result of verifyEvidence(), also the values `opened` and the numbers `sealed`.
 export function checkOpened({ decisions }, result) {
   const name = 'the opened decisions are those of the chain';
   try {
-    const made = decisionsOf(result.state.evidence.proofs.leaves ?? []);
-    const sentences = decisions.map(({ number, decision, salt }) => {
+    const made = decisionsOf(result.state.evidence.proofs.leaves ?? []).filter((one) => one.outcome === 'payable');
+    const opened = decisions.map(({ number, decision, salt, ...stated }, i) => {
+      demand(i === 0 || number > decisions[i - 1].number, 'the file repeats a decision');
       const commitment = sha256('decision', hexToBytes(salt), hexToBytes(decision));
       demand(made.some((one) => one.number === number && one.decision === commitment), `decision ${number} is another one`);
-      const { payable, billed } = DecisionHead.decode(new Reader(hexToBytes(decision)));
-      return { text: 0, en: `Decision ${number}: ${payable} of ${billed} fen paid.`, zh: `决定 ${number}：账单 ${billed} 分，赔付 ${payable} 分。` };
+      return { number, ...stated, ...DecisionHead.decode(new Reader(hexToBytes(decision))) };
     });
-    return { ...result, checks: [...result.checks, { name, ok: true, problem: null }], sentences: [...sentences, ...result.sentences] };
+    const sealed = made.map((one) => one.number).filter((number) => opened.every((one) => one.number !== number));
+    const sentences = [
+      ...opened.map(({ number, payable, billed }) => (
+        { text: 0, en: `Decision ${number}: ${payable} of ${billed} fen paid.`, zh: `决定 ${number}：账单 ${billed} 分，赔付 ${payable} 分。` })),
+      ...sealed.map((number) => ({ text: 0, en: `Decision ${number} is missing in this file.`, zh: `本文件缺少决定 ${number}。` })),
+      ...result.sentences,
+    ];
+    return { ...result, checks: [...result.checks, { name, ok: true, problem: null }], sentences, opened, sealed };
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     return { ...result, ok: false, checks: [...result.checks, { name, ok: false, problem: error.message }], sentences: [] };

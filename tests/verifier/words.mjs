@@ -50,7 +50,7 @@ function questionSentence(s, civil) {
 }
 
 // How many signers the genesis names as nodes, and of how many institutions: one institution signs with all of its nodes.
-function homesOfSigners(s) {
+export function homesOfSigners(s) {
   const keys = new Set(s.evidence.certificate.signatures.map(({ validator }) => s.record.validators[validator]));
   const counts = s.genesis.institutions.map(({ nodes }) => nodes.filter((node) => keys.has(node.consensus_key)).length);
   return { known: counts.reduce((sum, count) => sum + count, 0), institutions: counts.filter((count) => count > 0).length };
