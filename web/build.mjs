@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { buildVerifyPage, withVerifier } from './src/verify/build.mjs';
 
 const web = dirname(fileURLToPath(import.meta.url));
 const files = new Map();
@@ -44,12 +45,16 @@ if (process.argv.length !== 3) {
 }
 
 const worker = await bundle('src/worker/worker.ts', { inject: ['src/worker/buffer.mjs'] });
+const verifier = await bundle('src/verify/library.tsx', withVerifier);
 const addresses = {
-  ...(await bundle('src/main.tsx', { define: { WORKER_URL: JSON.stringify(worker.js) } })),
+  ...(await bundle('src/main.tsx', {
+    define: { WORKER_URL: JSON.stringify(worker.js), VERIFIER_URL: JSON.stringify(verifier.js) },
+  })),
   ...(await bundle('src/icon.svg')),
 };
 const index = readFileSync(join(web, 'src/index.html'), 'utf8').replace(/\{(\w+)\}/g, (_, type) => addresses[type]);
 files.set('index.html', index);
+files.set('verify.html', await buildVerifyPage());
 
 files.set('licenses.txt', licenses());
 

@@ -1,0 +1,96 @@
+// Verifies one file, with the verdicts and sentences of `baolian verify`.
+import type { GivenFile } from './files';
+import {
+  canonicalFile,
+  checkOpened,
+  makeFacts,
+  makeLimits,
+  makeWords,
+  type OpenedDecision,
+  readEvidence,
+  readOpened,
+  type Sentence,
+  type State,
+  sha256,
+  type Texts,
+  type Verification,
+  verifyEvidence,
+} from './verifier.mjs';
+import { words } from './words';
+
+/** Older files are told in the newest texts, which name more exceptions to "complete". */
+export const NEWEST_TEXTS = 3;
+const SUMMARY_LINES = 5;
+
+export interface Verified {
+  verdict: 'holds';
+  state: State;
+  summary: Sentence[];
+  certificate: Sentence[];
+  limits: Texts[];
+  opened: OpenedDecision[];
+  sealed: number[];
+  isResaved: boolean;
+  hash: string;
+}
+export interface Refusal {
+  verdict: 'changed' | 'other_genesis' | 'newer_version' | 'no_evidence' | 'incomplete' | 'unchecked';
+  detail: string;
+}
+export type Judgement = Verified | Refusal;
+
+function limitsOf(state: State): Texts[] {
+  const kind = state.evidence.question.log?.kind ?? '';
+  const limits: Texts[] = makeLimits(state);
+  if (kind.startsWith('denials_') && state.genesis.epoch.protocol_version < 2) limits.push(words.oldDenials);
+  if (kind === 'alarms') limits.push(words.lateDeadlines);
+  return limits;
+}
+
+function told(result: Verification, file: GivenFile, isResaved: boolean): Verified {
+  const evidence = { person: null, ...result.state.evidence, texts: NEWEST_TEXTS };
+  const state = { ...result.state, evidence };
+  makeFacts(state);
+  const sentences = makeWords(state);
+  return {
+    verdict: 'holds',
+    state,
+    summary: sentences.slice(0, SUMMARY_LINES),
+    certificate: sentences.slice(SUMMARY_LINES),
+    limits: limitsOf(state),
+    opened: result.opened ?? [],
+    sealed: result.sealed ?? [],
+    isResaved,
+    hash: sha256(file.bytes),
+  };
+}
+
+function unreadable(text: string, detail: string): Refusal {
+  if (/version.* is not known/.test(detail)) return { verdict: 'newer_version', detail };
+  const isCut = /^\{\s*"(certificate|decisions)":/.test(text) && detail.startsWith(`JSON at character ${text.length}:`);
+  if (isCut) return { verdict: 'incomplete', detail };
+  return { verdict: text.includes('baolian-evidence') ? 'changed' : 'no_evidence', detail };
+}
+
+function refusal({ checks, state: { evidence, chainId } }: Verification): Refusal {
+  const failed = checks.at(-1);
+  const detail = `${failed?.name}: ${failed?.problem}`;
+  if (failed?.internal) return { verdict: 'unchecked', detail };
+  const isOfOtherChain = evidence.chain_id !== chainId && evidence.chain_id === evidence.header.chain_id;
+  return { verdict: isOfOtherChain ? 'other_genesis' : 'changed', detail };
+}
+
+/** The values decide: an editor may have saved the file with other spaces or in another encoding. */
+export function judge(file: GivenFile, genesis: GivenFile): Judgement {
+  try {
+    const claim = readOpened(file.text);
+    const { type, evidence } = readEvidence(claim?.evidence ?? Buffer.from(file.text));
+    const canonical = canonicalFile(type, evidence);
+    const proved = verifyEvidence(canonical, Buffer.from(genesis.text));
+    const result = claim && proved.ok ? checkOpened(claim, proved) : proved;
+    if (!result.ok) return refusal(result);
+    return told(result, file, Buffer.compare(canonical, claim?.evidence ?? file.bytes) !== 0);
+  } catch (error) {
+    return unreadable(file.text, (error as Error).message);
+  }
+}

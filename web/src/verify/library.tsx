@@ -1,0 +1,15 @@
+// What the console loads when an auditor checks something. With libsodium it is too large for the first page.
+import { render } from 'preact';
+import { givenFile } from './files';
+import type { Language } from './verifier.mjs';
+import { Verify } from './verify';
+
+export { zipSync } from 'fflate';
+export { compare } from './checkpoint';
+
+/** Returns the function that removes the reports. */
+export function showReports(element: Element, language: Language, files: Record<string, Uint8Array>, genesis: Uint8Array) {
+  const evidence = Object.entries(files).map(([name, bytes]) => givenFile(name, bytes));
+  render(<Verify language={language} initial={{ evidence, genesis: givenFile('genesis.json', genesis) }} />, element);
+  return () => render(null, element);
+}

@@ -1,0 +1,85 @@
+// The reasons of a final decision, as in src/contracts/adjudication/explain_reasons.cpp. A unit test compares them.
+import type { Texts } from './verifier.mjs';
+
+export const REASONS: [code: number, name: string, zh: string, en: string][] = [
+  [1, 'invoice_without_total', '票据 … 没有合计金额，没有计入赔付', 'invoice … has no total and was not counted'],
+  [
+    2,
+    'payment_parts_mismatch',
+    '票据 … 的统筹、大病、救助、账户、现金等支付构成与合计金额不符',
+    'the payments stated on invoice … do not give its total',
+  ],
+  [
+    3,
+    'items_total_mismatch',
+    '票据 … 的费用明细之和与合计金额不符，缺少的明细没有计入赔付',
+    'the items of invoice … do not give its total; the missing ones were not counted',
+  ],
+  [4, 'item_without_amount', '费用明细“…”没有金额，没有计入赔付', 'the item … has no amount and was not counted'],
+  [
+    5,
+    'class_unknown',
+    '费用明细“…”未注明甲、乙、丙类，没有计入赔付',
+    'it is not stated of which catalogue class … is, so it was not counted',
+  ],
+  [
+    6,
+    'payment_split_missing',
+    '票据 … 未注明基本医保支付了多少，按票据合计金额审核',
+    'invoice … does not say what basic insurance paid; its total was looked at',
+  ],
+  [7, 'asked_by_person', '工作人员需要您补充材料，见下面的说明', "a member of the insurer's staff asks for a paper, see below"],
+  [
+    101,
+    'diagnosis_ambiguous',
+    '诊断编码 … 对应多个可能的编码，须由人工确认',
+    'the diagnosis code … can mean several codes; a person decides which',
+  ],
+  [
+    102,
+    'diagnosis_excluded',
+    '诊断编码 … 可能属于除外责任，须由人工判断',
+    'the diagnosis code … may be excluded; a person decides',
+  ],
+  [
+    103,
+    'diagnosis_unmapped',
+    '诊断编码 … 没有对照编码，无法与除外责任比较，须由人工判断',
+    'the diagnosis code … has no counterpart to compare with what is excluded; a person decides',
+  ],
+  [
+    104,
+    'liability_by_person',
+    '责任“…”由工作人员核定，本次没有按该责任赔付',
+    '…: a person decides on it, and nothing is paid under it this time',
+  ],
+  [105, 'supplement_unusable', '第 … 份补充材料与账单对不上，没有采用', 'supplement … does not fit the bill and was not used'],
+  [106, 'amount_too_large', '账单金额超出程序可计算的范围', 'an amount is beyond what the program computes'],
+  [107, 'supplement_to_read', '第 … 份补充材料为纸质影像，须由人工阅读', 'supplement … is a paper that a person reads'],
+  [
+    108,
+    'stay_before_enrolment',
+    '住院开始时您尚未投保，须由人工审核',
+    'the stay had begun when you were enrolled; a person decides',
+  ],
+  [109, 'payout_large', '赔付金额较大，须由两名工作人员审核', 'the payout is large, so two persons decide'],
+  [110, 'policy_under_review', '本保单的理赔由人工审核', 'a person decides on every claim under this policy'],
+  [111, 'corrected_too_late', '医院更正了账单，须由人工审核', 'the hospital has corrected the bill; a person decides'],
+  [
+    112,
+    'return_unclear',
+    '退费项目“…”无法与同一票据上的收费项目对应，须由人工核定',
+    'the returned item … does not match the charges of its invoice; a person decides',
+  ],
+  [201, 'outside_cover', '就医日期全部或部分不在保障期间内', 'the dates lie wholly or partly outside of the cover'],
+  [202, 'in_waiting_period', '就医日期全部或部分在等待期内', 'the dates lie wholly or partly in the waiting period'],
+  [203, 'dates_reversed', '出院日期早于入院日期，请医院更正', 'the stay ends before it begins; the hospital corrects it'],
+  [204, 'declined_by_person', '经工作人员审核决定不予赔付', "a member of the insurer's staff declined it"],
+  [205, 'item_refused', '费用明细“…”经工作人员审核不予赔付', "a member of the insurer's staff decided that … is not paid"],
+];
+
+/** Evidence has the code of a reason, and the API has its name. */
+export function reasonTexts(reason: number | string): Texts {
+  const found = REASONS.find(([code, name]) => reason === code || reason === name);
+  return { zh: found?.[2] ?? `${reason}`, en: found?.[3] ?? `${reason}` };
+}

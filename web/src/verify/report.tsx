@@ -1,0 +1,278 @@
+// What the page says about one file.
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Judgement, Verified } from './judge';
+import { reasonTexts } from './reasons';
+import { Rows, type Steps, stepsOf } from './rows';
+import { type Genesis, homesOfSigners, type Language, quorum, type Texts } from './verifier.mjs';
+import { advice, words } from './words';
+
+const ROWS_SHOWN = 50;
+const COLUMNS = ['time', 'who', 'what', 'purpose', 'basis', 'outcome'] as const;
+/** Numbers of limits that hold for every file or repeat the summary. The others are never folded away. */
+const GENERAL_LIMITS = [60, 61, 62, 63, 64, 65, 66, 67, 68, 71, 75];
+
+interface Props {
+  result: Verified;
+  language: Language;
+}
+
+/** Control characters in a stated text could hide or reverse the words around them. */
+const printable = (text: string) => text.replace(/[^\P{Cc}\n]|[\p{Cf}\u2028\u2029]/gu, '?');
+
+/** A line of the summary, "Period: from …", as its label and its text. */
+function labelled(line = ''): [string, string] {
+  const [, label = '', text = line] = /^(.*?)(?:: |：)(.*)$/s.exec(line) ?? [];
+  return [label, printable(text.charAt(0).toUpperCase() + text.slice(1))];
+}
+
+function money(minor: bigint, { currency, minor_digits: digits }: Genesis) {
+  const unit = 10n ** BigInt(digits);
+  const fraction = digits > 0 ? `.${`${minor % unit}`.padStart(digits, '0')}` : '';
+  return `${currency} ${(minor / unit).toLocaleString('en')}${fraction}`;
+}
+
+function About({ result, language }: Props) {
+  const { genesis } = result.state;
+  return (
+    <dl class="proof-about">
+      {result.summary.slice(1, 4).map((line) => {
+        const [label, text] = labelled(line[language]);
+        return (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>{text}</dd>
+          </div>
+        );
+      })}
+      {result.opened.map(({ number, payable, billed, reasons }) => (
+        <div key={number}>
+          <dt>{words.decision(number)[language]}</dt>
+          <dd>
+            <b>{words.paid(money(payable, genesis), money(billed, genesis))[language]}</b>
+            {reasons.map(({ code }) => (
+              <p key={code}>{words.reason[language] + reasonTexts(code)[language]}</p>
+            ))}
+          </dd>
+        </div>
+      ))}
+      {result.sealed.map((number) => (
+        <div key={number}>
+          <dt>{words.decision(number)[language]}</dt>
+          <dd class="warn strong">{words.sealed[language]}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Entries({ result, language, steps }: Props & { steps: Steps[] }) {
+  const teller = new Rows(result.state, language);
+  const rows = steps.map((one) => teller.row(one));
+  const columns = COLUMNS.filter((column) => rows.some((row) => row[column] !== '-'));
+  // The second part of a time or a reader is set below the first.
+  const cell = (column: string, text: string) => {
+    const [, first, joint, rest] =
+      (column === 'who' ? /^(.*?)(, )(.*)$/ : column === 'time' ? /^(\S+)( )(.*)$/ : /$^/).exec(text) ?? [];
+    return rest ? (
+      <>
+        {first}
+        <span hidden>{joint}</span>
+        <small>{rest}</small>
+      </>
+    ) : (
+      text
+    );
+  };
+  return (
+    <table class="proof-rows">
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column}>{words[column][language]}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, place) => (
+          <tr key={place}>
+            {columns.map((column) => (
+              <td
+                key={column}
+                data-column={column}
+                data-label={words[column][language]}
+                class={column === 'outcome' ? `strong ${row.tone}` : ''}
+              >
+                <div>{cell(column, printable(row[column]))}</div>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Worth({ result: { state, summary, limits, isResaved }, language }: Props) {
+  const { known, institutions } = homesOfSigners(state);
+  const checks = [
+    words.signatures(state.signers, state.record.validators.length, quorum(state.record)),
+    words.homes(known, institutions),
+    ...(state.evidence.question.log ? [words.noGap] : []),
+    words.inChain,
+    ...(isResaved ? [words.resaved] : []),
+  ];
+  const particular = limits.filter((one: Texts & { text?: number }) => !GENERAL_LIMITS.includes(one.text ?? 0));
+  return (
+    <div class="proof-worth">
+      <section>
+        <h2>{words.checked[language]}</h2>
+        <ul class="proof-checks">
+          {checks.map((one) => (
+            <li key={one.en}>{one[language]}</li>
+          ))}
+        </ul>
+      </section>
+      <section>
+        <h2>{words.notProved[language]}</h2>
+        <ul class="proof-limits">
+          <li>{labelled(summary[4]?.[language])[1]}</li>
+          {particular.map((one) => (
+            <li key={one.en}>{one[language]}</li>
+          ))}
+        </ul>
+      </section>
+    </div>
+  );
+}
+
+function Facts({ result, language, steps }: Props & { steps: Steps[] }) {
+  const [isOpen, setOpen] = useState(false);
+  const shown = new Set(steps.flat());
+  const groups = result.state.facts.filter((group) => shown.has(group));
+  const teller = new Rows(result.state, language);
+  return (
+    <details class="proof-more proof-facts" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{words.facts[language]}</summary>
+      {isOpen &&
+        groups.map((group, place) => (
+          <ul key={place}>
+            {teller.facts(group).map((line) => (
+              <li key={line}>{printable(line)}</li>
+            ))}
+          </ul>
+        ))}
+    </details>
+  );
+}
+
+function Added({ result, language }: Props) {
+  const texts = result.opened
+    .flatMap(({ number, reason, calculation }) => [
+      { number, title: words.adjusterWords, text: reason },
+      { number, title: words.calculation, text: calculation[language] },
+    ])
+    .filter(({ text }) => text);
+  if (texts.length === 0) return null;
+  return (
+    <section class="panel proof-added">
+      <h2 class="warn">{words.added[language]}</h2>
+      {texts.map(({ number, title, text }) => (
+        <div key={number + title.en}>
+          <p class="soft small">
+            {words.decision(number)[language]} · {title[language]}
+          </p>
+          <blockquote>{printable(text)}</blockquote>
+        </div>
+      ))}
+    </section>
+  );
+}
+
+function Proved({ name, isWhole, ...props }: Props & { name: string; isWhole: boolean }) {
+  const { result, language } = props;
+  const [showsAll, setShowsAll] = useState(false);
+  const all = useMemo(() => stepsOf(result.state.facts), [result]);
+  const steps = showsAll || isWhole ? all : all.slice(0, ROWS_SHOWN);
+  return (
+    <>
+      <About {...props} />
+      {steps.length > 0 && <Entries {...props} steps={steps} />}
+      {steps.length < all.length && (
+        <p class="proof-more">
+          {words.more(all.length - steps.length)[language]}{' '}
+          <button type="button" class="button small" onClick={() => setShowsAll(true)}>
+            {words.showAll[language]}
+          </button>
+        </p>
+      )}
+      <Worth {...props} />
+      <details class="proof-more" open={isWhole}>
+        <summary>{words.allLimits[language]}</summary>
+        <ul class="proof-limits">
+          {result.limits.map((one) => (
+            <li key={one.en}>{one[language]}</li>
+          ))}
+        </ul>
+        {result.certificate.map((one) => (
+          <p key={one.en}>{one[language]}</p>
+        ))}
+        <p>
+          {printable(name)}, SHA-256 {result.hash}
+        </p>
+      </details>
+      {steps.length > 0 && <Facts {...props} steps={steps} />}
+    </>
+  );
+}
+
+/** Paper gets all rows and all limits. */
+function usePrinted() {
+  const [isPrinted, setPrinted] = useState(false);
+  useEffect(() => {
+    const unfold = () => setPrinted(true);
+    addEventListener('beforeprint', unfold);
+    return () => removeEventListener('beforeprint', unfold);
+  }, []);
+  const printAll = () => {
+    // The browser's own event comes too late for a script that prints: the page would not be drawn again.
+    dispatchEvent(new Event('beforeprint'));
+    setTimeout(print);
+  };
+  return [isPrinted, printAll] as const;
+}
+
+export function Report({ name, result, language }: { name: string; result: Judgement; language: Language }) {
+  const [isPrinted, printAll] = usePrinted();
+  const holds = result.verdict === 'holds';
+  return (
+    <>
+      <article class="panel" data-verdict={result.verdict} data-file={name}>
+        <header class="proof-result">
+          <svg viewBox="0 0 24 24" class={holds ? 'ok' : 'bad'} aria-hidden="true">
+            <circle cx="12" cy="12" r="12" />
+            <path d={holds ? 'm6.8 12.4 3.5 3.5 7-7.4' : 'm7.5 7.5 9 9m0-9-9 9'} />
+          </svg>
+          <div>
+            <h1 class={holds ? 'ok' : 'bad'}>{(holds ? words.verified : words.notVerified)[language]}</h1>
+            <p>{holds ? labelled(result.summary[0]?.[language])[1] : advice[result.verdict][language]}</p>
+            <small class="soft proof-name">
+              {words.evidence[language]} · {printable(name)}
+            </small>
+          </div>
+          <button type="button" class="button" onClick={printAll}>
+            {words.print[language]}
+          </button>
+        </header>
+        {holds ? (
+          <Proved name={name} result={result} language={language} isWhole={isPrinted} />
+        ) : (
+          <details class="proof-more">
+            <summary>{words.failedCheck[language]}</summary>
+            <p class="mono">{printable(result.detail.slice(0, 300))}</p>
+          </details>
+        )}
+      </article>
+      {holds && <Added result={result} language={language} />}
+    </>
+  );
+}

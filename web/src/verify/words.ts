@@ -1,0 +1,150 @@
+// Words of the page that verifies evidence. Where `baolian verify` has a sentence, it is the same.
+import type { Texts } from './verifier.mjs';
+
+const both = (zh: string, en: string): Texts => ({ zh, en });
+
+export const words = {
+  title: both('验证证据', 'Verify evidence'),
+  offline: both('离线可用。文件不会离开本机。', 'Works offline. Files stay on this computer.'),
+  evidence: both('证据文件', 'Evidence'),
+  genesis: both('创世文件', 'Genesis'),
+  missing: both('尚未选择', 'not chosen yet'),
+  files: (count: number) => both(`${count} 个文件`, `${count} files`),
+  drop: both('拖入文件，或点击选择', 'Drop files here, or choose'),
+  dropOthers: both('拖入其他文件，或点击选择', 'Drop other files here, or choose'),
+  start: both('验证收到的证据是否真实、完整', 'Check whether evidence is genuine and complete'),
+  needsEvidence: both(
+    '请选择证据文件：对方交给您的 JSON 文件或 ZIP 压缩包，可一次选择多个。',
+    'Choose the evidence: the JSON files or the ZIP archive that you received.',
+  ),
+  needsGenesis: both(
+    '请选择创世文件 genesis.json。请向网络中的另一家机构索取，不要使用证据提供方给的。',
+    'Choose the genesis file, genesis.json. Get it from another institution of the network, not from the sender of the evidence.',
+  ),
+  checking: both('正在验证……', 'Checking…'),
+  tooLarge: (name: string) =>
+    both(`${name} 超过 256 MB，不是证据文件。`, `${name} has more than 256 MB: it is no evidence file.`),
+  unreadable: (name: string) =>
+    both(
+      `无法读取 ${name}。请重新复制或先解压，再选择其中的 JSON 文件。`,
+      `${name} cannot be read. Copy it again or unpack it, then choose the JSON files.`,
+    ),
+  badGenesis: (name: string, why: string) =>
+    both(`${name} 不是有效的创世文件，请重新索取。（${why}）`, `${name} is no valid genesis file; ask for it again. (${why})`),
+  twoGenesis: both('一次只能使用一个创世文件，请重新选择。', 'Choose only one genesis file.'),
+  verified: both('验证通过', 'Verified'),
+  notVerified: both('验证未通过', 'Not verified'),
+  allHold: (count: number) => both(`${count} 个文件全部验证通过。`, `All ${count} files are verified.`),
+  someFail: (bad: number, count: number) =>
+    both(`${count} 个文件中有 ${bad} 个验证未通过。`, `Not verified: ${bad} of ${count} files.`),
+  failedCheck: both('未通过的检查', 'The check that failed'),
+  print: both('打印或存为 PDF', 'Print or save as PDF'),
+  time: both('时间', 'Time'),
+  who: both('谁', 'Who'),
+  what: both('事项', 'What'),
+  purpose: both('用途', 'Purpose'),
+  basis: both('依据', 'Legal basis'),
+  outcome: both('结果', 'Outcome'),
+  more: (count: number) => both(`还有 ${count} 项未显示。`, `${count} more are not shown.`),
+  showAll: both('全部显示', 'Show all'),
+  checked: both('已核对', 'Checked'),
+  signatures: (signers: number, all: number, needed: number) =>
+    both(
+      `签名：${all} 个验证节点中 ${signers} 个，需要 ${needed} 个`,
+      `Signatures: ${signers} of ${all} validators, ${needed} are needed`,
+    ),
+  homes: (known: number, homes: number) =>
+    both(
+      `其中 ${known} 个属于创世文件中的 ${homes} 家机构`,
+      `${known} signers belong to ${homes} institutions of the genesis file`,
+    ),
+  inChain: both('文件中的事实和文字与证明一致', 'The facts and words of the file are those of its proofs'),
+  noGap: both('链上的这份列表在此期间没有缺口', "The chain's list has no gap in this period"),
+  notProved: both('不能证明', 'Not proved'),
+  allLimits: both('全部限制、区块与文件指纹', "All limits, the block and the file's fingerprint"),
+  facts: both('逐项事实及其可信程度', 'Every fact, and how certain it is'),
+  resaved: both('该文件曾被其他程序另存，内容未变。', 'Another program has saved this file again. Its content is unchanged.'),
+  telephone: both('还要做一件事：电话核对链号', 'One thing is left to do: compare the chain id by telephone'),
+  telephoneWhy: both(
+    '结果只与创世文件一样可靠。请向第三家机构核对这串号码。',
+    'The result is only as reliable as the genesis file. Compare these digits with a third institution.',
+  ),
+  oldDenials: both(
+    '本链升级到协议版本 2 之前，不登记机构对本机构人员的拒绝访问。',
+    'Before this chain changed to protocol version 2, it did not record what an institution refused to its own members.',
+  ),
+  lateDeadlines: both(
+    '本链约每半分钟检查一次逾期事项；逾期后在检查之前已办结的，不在本清单中。',
+    'The chain looks for missed deadlines about twice a minute. One that was met late, but before that, is not in the list.',
+  ),
+  decision: (number: number) => both(`决定 ${number}`, `Decision ${number}`),
+  paid: (paid: string, billed: string) => both(`账单 ${billed}，赔付 ${paid}。`, `${paid} of ${billed} paid.`),
+  reason: both('原因：', 'Reason: '),
+  sealed: both(
+    '本文件缺少该决定：链上有该决定，其金额可能不同。',
+    'It is missing in this file: the chain has it, and its amount may differ.',
+  ),
+  added: both(
+    '以下内容不属于证据，由监管机构的程序写入，不能得到证明',
+    "Not part of the evidence. The regulator's program wrote these texts, and nothing proves them",
+  ),
+  adjusterWords: both('理赔人员所写', "The adjuster's words"),
+  calculation: both('计算过程', 'The calculation'),
+};
+
+export const advice = {
+  changed: both(
+    '该文件在生成后被更改过，请勿采信。请向链上的节点重新索取证据。',
+    'This file was changed after it was made. Do not rely on it. Ask a node of the chain for the evidence again.',
+  ),
+  other_genesis: both(
+    '该文件不属于此创世文件的链。请使用该证据所属链的创世文件。',
+    'This file does not belong to the chain of this genesis file. Use the genesis file of the chain from which the evidence comes.',
+  ),
+  newer_version: both(
+    '该文件的版本比本页面所知的更新。请用最新版页面重新验证，在此之前请勿采信。',
+    'This file is of a newer version than this page knows. Verify it again with the newest page. Do not rely on it before.',
+  ),
+  no_evidence: both(
+    '这不是证据文件。请选择审计人员保存的证据文件。',
+    'This is not an evidence file. Choose the file that the auditor saved as evidence.',
+  ),
+  incomplete: both(
+    '该文件不完整，缺少结尾部分。请重新复制或重新索取该文件。',
+    'This file is incomplete: its end is missing. Copy it again, or ask for it again.',
+  ),
+  unchecked: both(
+    '此浏览器未能完成验证。请换用新版浏览器或 baolian verify，在此之前请勿采信。',
+    'This browser could not finish the check. Use a newer browser or `baolian verify`. Do not rely on the file before.',
+  ),
+};
+
+export const rowWords = {
+  and: both('与', ' and '),
+  insured: both('被保险人', 'the insured person'),
+  forPerson: both('，应本机构人员的查询', ' for a person who asked'),
+  missed: both('逾期：', 'missed: '),
+  noRequest: both('申请不在本文件中', 'the request is not in this file'),
+  refused: both('被拒绝：', 'refused: '),
+  mismatch: both('已接收，但与登记病历不符，来自', 'received, but not the registered record, from '),
+  local: both('已调阅', 'read'),
+  granted: both('已准许；本文件中无后续步骤', 'granted; no later step in this file'),
+  released: both('密钥已释放；本文件中无接收登记', 'key released; no receipt in this file'),
+};
+
+export const roleWords: Record<string, Texts> = {
+  system_admin: both('系统管理员', 'system administrator'),
+  security_admin: both('安全管理员', 'security administrator'),
+  audit_admin: both('审计管理员', 'audit administrator'),
+  clinician: both('临床医务人员', 'clinician'),
+  claims_adjuster: both('理赔人员', 'claims adjuster'),
+  compliance: both('合规人员', 'compliance officer'),
+  gateway: both('网关程序', 'gateway'),
+  auditor: both('审计人员', 'auditor'),
+  data_officer: both('数据专员', 'data officer'),
+  lawful_access: both('依法调取人员', 'officer for legal orders'),
+  agent: both('代理程序', 'agent program'),
+  attestor: both('见证人员', 'attestor'),
+  vault: both('病历保管程序', 'vault'),
+  escrow_reader: both('托管查阅', 'escrow reader'),
+};
