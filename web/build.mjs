@@ -54,7 +54,7 @@ const addresses = {
 };
 const index = readFileSync(join(web, 'src/index.html'), 'utf8').replace(/\{(\w+)\}/g, (_, type) => addresses[type]);
 files.set('index.html', index);
-files.set('verify.html', await buildVerifyPage());
+files.set('verify.html', await buildVerifyPage(licenses()));
 
 files.set('licenses.txt', licenses());
 

@@ -13,6 +13,7 @@
 #include "node/api/letter_routes.h"
 #include "node/audit/audit_routes.h"
 #include "node/base/attested_consents.h"
+#include "node/desk/case_json.h"
 #include "node/desk/desk_routes.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/event_dispatcher.h"
@@ -271,9 +272,9 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  all.letter_routes->routes(), review_routes(*all.adjudication),
                  case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
                  option_routes(*all.pending_decisions),
-                 mailing_routes(all.letters->letters(), *all.letter_counter), all.audit->routes(),
-                 governance, administrator_routes(governance), product_terms_routes(),
-                 insured_routes()});
+                 mailing_routes(all.letters->letters(), *all.letter_counter),
+                 all.audit->routes(desk::bill_json), governance, administrator_routes(governance),
+                 product_terms_routes(), insured_routes()});
 }
 
 }  // namespace baolian::node

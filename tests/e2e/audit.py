@@ -256,6 +256,13 @@ def ask_after_revocation(net, ask, consent):
     found = {one["consent"]: one for one in answer["revocations"]}
     network.check(list(found) == [consent], f"one revocation: {answer}")
     network.check([row["outcome"] for row in found[consent]["accesses"]] == ["denied"], f"only refused: {found}")
+    answer = ask.ask(AUDITOR, "person", "--number", PERSON)
+    bases = {one["basis_id"]: one for one in answer["bases"]}
+    network.check(bases[consent]["ended_ms"] == found[consent]["revoked_ms"], f"the end of the consent: {bases}")
+    for row in answer["accesses"]:
+        if row["outcome"] != "denied" and row["basis"] in ("consent", "claim"):
+            basis = bases[row["basis_id"]]
+            network.check(basis["from_ms"] <= row["time_ms"] < basis.get("ended_ms", answer["to_ms"]), f"{row} under {basis}")
 
 
 def ask_overdue(net, ask, claim):

@@ -170,6 +170,7 @@ def audit_routes(world):
         "GET /v1/audit/overdue": Line("/v1/audit/overdue", profiles=(COMPLIANCE, ADJUSTER)),
         "GET /v1/audit/staff": Line("/v1/audit/staff", profiles=(COMPLIANCE,)),
         "GET /v1/audit/members": Line("/v1/audit/members"),
+        "GET /v1/audit/genesis": Line("/v1/audit/genesis"),
         "GET /v1/audit/checkpoint": Line("/v1/audit/checkpoint"),
         "GET /v1/audit/payouts": Line(f"/v1/audit/payouts?insurer={insurer}", profiles=(ADJUSTER, COMPLIANCE),
                                       shows=facts("amount")),

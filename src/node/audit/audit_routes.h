@@ -1,6 +1,7 @@
 /// All parts behind the command `baolian audit`, as one object for the node to create.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <vector>
 
 #include "node/api/api_route.h"
@@ -12,17 +13,22 @@ namespace baolian::node {
 
 class DeliveryReceiver;
 class PublicContents;
+struct CaseFile;
+
+/// A bill as pages show it. The claims desk defines this form.
+using BillJson = nlohmann::json (*)(const CaseFile&);
 
 // Each file has the routes of one subject. Parameters must outlive the routes.
 std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history);
 std::vector<ApiRoute> person_question_routes(ListRights& rights);
-std::vector<ApiRoute> claim_question_routes(const PublicContents& contents,
-                                            EscrowExchange& escrows);
+std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, EscrowExchange& escrows,
+                                            BillJson show_bill);
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
 std::vector<ApiRoute> staff_log_routes();
 
 /// Adds this authority's own staff who read letters or decisions to the answer about a person or a
-/// record. It holds no bill, so the chain does not name them as readers.
+/// record. It holds no bill, so the chain does not name them as readers. At every institution it
+/// adds the names of own members.
 ApiHandler with_staff(ApiHandler ask);
 
 class AuditRoutes {
@@ -36,10 +42,10 @@ class AuditRoutes {
         history_(services.chain, services.store) {}
 
   /// API routes. This object must outlive them.
-  std::vector<ApiRoute> routes() {
+  std::vector<ApiRoute> routes(BillJson show_bill) {
     return joined({list_question_routes(rights_, history_), person_question_routes(rights_),
-                   claim_question_routes(contents_, escrows_), bill_order_routes(reading_),
-                   staff_log_routes()});
+                   claim_question_routes(contents_, escrows_, show_bill),
+                   bill_order_routes(reading_), staff_log_routes()});
   }
   /// Decides who may see complete lists and evidence.
   ListRights& rights() { return rights_; }

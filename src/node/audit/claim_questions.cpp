@@ -144,7 +144,7 @@ Result<std::string> show_escrows(EscrowExchange& escrows, const ApiCall& call) {
 }
 
 Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExchange& escrows,
-                                      const ApiCall& call) {
+                                      BillJson show_bill, const ApiCall& call) {
   const Services& services = call.services;
   TRY(const ClaimQuestion asked, read_question(call));
   const ClaimId& id = asked.id;
@@ -167,6 +167,7 @@ Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExch
   }
   json out = claim_facts(services, id, file.claim);
   out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(file.payload));
+  out["bill"] = show_bill(file);
   out["holds"] = holds;
   out["decisions"] = std::move(decisions);
   return out.dump();
@@ -174,8 +175,8 @@ Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExch
 
 }  // namespace
 
-std::vector<ApiRoute> claim_question_routes(const PublicContents& contents,
-                                            EscrowExchange& escrows) {
+std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, EscrowExchange& escrows,
+                                            BillJson show_bill) {
   return {
       {.method = "POST",
        .path = "/v1/audit/claims/*/escrow",
@@ -190,7 +191,8 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents,
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
        .members = {{"opened", Field::object}, {"openings", Field::flag}},
        .records_access = true,
-       .handler = std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows))},
+       .handler =
+           std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows), show_bill)},
   };
 }
 

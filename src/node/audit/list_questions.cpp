@@ -8,12 +8,14 @@
 #include "contracts/membership/governance_state.h"
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
+#include "ledger/genesis_json.h"
 #include "ledger/json.h"
 #include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
+#include "node/audit/legal_bases.h"
 #include "node/base/audit_log_page.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -228,8 +230,9 @@ Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call
   TRY(const RecordId id, audit::find_record_id(services.state(), call.path[3]));
   const std::vector<LogId> logs = {log_of(LogKind::reads_of_record, id)};
   TRY(rights.admit(call, logs.front()));
-  json out =
-      listed_accesses(services, logs, accesses_of(services.chain, logs, window.from, window.to));
+  const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
+  json out = listed_accesses(services, logs, found);
+  add_bases(out, services, found, {});
   out["record"] = id.hex();
   const AccessList refused = refused_accesses(services, id, window);
   // Without a number, the refused accesses were not all read.
@@ -366,6 +369,10 @@ Result<std::string> prove_checkpoint(const ApiCall& call) {
   return out.dump();
 }
 
+Result<std::string> show_genesis(const ApiCall& call) {
+  return ledger::genesis_to_json(call.services.genesis);
+}
+
 }  // namespace
 
 std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history) {
@@ -408,6 +415,12 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAnyMember,
        .parameters = {{"height", Field::number}},
        .handler = prove_checkpoint},
+      {.method = "GET",
+       .path = "/v1/audit/genesis",
+       .summary = "The genesis file, with which evidence is verified.",
+       .roles = kAnyMember,
+       .answer = "*:any",
+       .handler = show_genesis},
   };
 }
 

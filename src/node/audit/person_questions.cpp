@@ -14,6 +14,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/invoice_search.h"
+#include "node/audit/legal_bases.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/claim_index.h"
 #include "node/discharges/reported_numbers.h"
@@ -195,6 +196,7 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
   TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
   TRY(const auto found, find_accesses(call.services, asked.subjects.front(), asked.window));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
+  add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   add_coverage(call.services, rights, found, asked);
   return asked.answer.dump();
 }

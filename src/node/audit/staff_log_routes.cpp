@@ -8,6 +8,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/records/record_access.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -96,6 +97,17 @@ Result<void> add_lost(const Services& services, const audit::Window& window, jso
   return ok();
 }
 
+/// The chain has no names. An institution knows those of its own members.
+void name_own_readers(const Services& services, json& accesses) {
+  for (json& row : accesses) {
+    const json member = row.value("asked_by", row["member"]);
+    if (row["reader"] != services.self.hex() || !member.is_string()) continue;
+    const auto id = MemberId::from_hex_text(member.get<std::string>());
+    const auto name = id ? services.store.find(kMemberNames, *id) : std::nullopt;
+    if (name) row["member_name"] = *name;
+  }
+}
+
 /// The list has persons' numbers, so each look at it is recorded like a question about a person.
 Result<std::string> list_entries(const ApiCall& call) {
   const Services& services = call.services;
@@ -112,6 +124,9 @@ Result<std::string> list_entries(const ApiCall& call) {
                 {"action", entry.action},
                 {"about", entry.about},
                 {"evidence", entry.evidence}};
+    if (const auto name = services.store.find(kMemberNames, entry.member)) {
+      one["member_name"] = *name;
+    }
     if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();
     entries.push_back(std::move(one));
   }
@@ -129,12 +144,14 @@ Result<std::string> list_entries(const ApiCall& call) {
 ApiHandler with_staff(ApiHandler ask) {
   return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
     TRY(std::string text, ask(call));
-    if (!audit::is_authority(call.services)) return text;
     json answer = json::parse(text);
     const audit::Window window{time_or(answer["from_ms"], {}),
                                time_or(answer["to_ms"], {UINT64_MAX})};
-    TRY(add_staff(call, window, answer));
-    TRY(add_lost(call.services, window, answer["left_out"]));
+    if (audit::is_authority(call.services)) {
+      TRY(add_staff(call, window, answer));
+      TRY(add_lost(call.services, window, answer["left_out"]));
+    }
+    name_own_readers(call.services, answer["accesses"]);
     return answer.dump();
   };
 }

@@ -2,9 +2,9 @@
 
 // Administrator, products and enrolment
 export { administrationPages } from './administration';
-export { coverPages } from './products';
-
 // Auditor
+export { auditPages } from './audit';
+export { coverPages } from './products';
 
 // Counter and the insured person's phone
 

@@ -8,7 +8,8 @@ export const withVerifier = { alias: { 'node:crypto': './src/verify/node_crypto.
 
 const allowed = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
-export async function buildVerifyPage() {
+/** The page is handed on alone, so it carries the licenses of its libraries. */
+export async function buildVerifyPage(licenses) {
   const { outputFiles } = await build({
     ...withVerifier,
     absWorkingDir: fileURLToPath(new URL('../..', import.meta.url)),
@@ -36,6 +37,9 @@ export async function buildVerifyPage() {
 <noscript>请启用 JavaScript 后再使用。 This page needs JavaScript.</noscript>
 <div id="app"></div>
 <script type="module">${script}</script>
+<!--
+${licenses.replaceAll('--', '')}
+-->
 </body>
 </html>
 `;

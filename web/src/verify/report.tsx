@@ -25,6 +25,11 @@ function labelled(line = ''): [string, string] {
   return [label, printable(text.charAt(0).toUpperCase() + text.slice(1))];
 }
 
+const withGroupedIds = (text: string) =>
+  text
+    .split(/\b([0-9a-f]{64})\b/)
+    .map((part, at) => (at % 2 ? part.match(/.{8}/g)?.map((digits) => <span class="mono proof-digits">{digits}</span>) : part));
+
 function money(minor: bigint, { currency, minor_digits: digits }: Genesis) {
   const unit = 10n ** BigInt(digits);
   const fraction = digits > 0 ? `.${`${minor % unit}`.padStart(digits, '0')}` : '';
@@ -40,7 +45,7 @@ function About({ result, language }: Props) {
         return (
           <div key={label}>
             <dt>{label}</dt>
-            <dd>{text}</dd>
+            <dd>{withGroupedIds(text)}</dd>
           </div>
         );
       })}

@@ -1,14 +1,14 @@
 // Everything that a page can have signed. Each signer is a function (key, input). One that signs an operation first
 // decodes it and compares it with what the user selected.
 
-// Members and votes
-export * from './membership';
-export * from './past_cover';
-
-// Legal orders
-
 // Decisions
 export * from './decision';
+// Members and votes
+export * from './membership';
+
+// Legal orders
+export * from './orders';
+export * from './past_cover';
 
 // Insured persons
 

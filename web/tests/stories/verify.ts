@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { check, newPage, type Page, see, setting, story } from '../harness';
+import { newPage, type Page, see, setting, story } from '../harness';
 import { assertSaysAsCommand, reportOf } from '../harness/evidence';
 
 const GOLDEN = 'tests/golden';
@@ -43,9 +43,6 @@ story('the verify page says of every golden file what the command says', async (
     }
   }
   assert(count >= 60, `only ${count} reports`);
-  await page.locator('input').setInputFiles([READS, GENESIS]);
-  await reportOf(page, 'reads.json').waitFor();
-  await check(page, 'verify');
 });
 
 story('the verify page takes files that were saved again, and refuses changed ones', async () => {

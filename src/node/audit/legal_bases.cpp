@@ -1,0 +1,98 @@
+#include "node/audit/legal_bases.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "contracts/consent/consent.h"
+#include "contracts/operations.h"
+#include "node/audit/ask.h"
+#include "node/base/audit_log_page.h"
+#include "node/records/record_access.h"
+
+namespace baolian::node {
+namespace {
+
+using nlohmann::json;
+
+json consent_basis(const Services& services, const contracts::ConsentState& consent) {
+  json out = {{"basis_id", consent.terms.id.hex()},
+              {"kind", "consent"},
+              {"institution", consent.terms.grantee.hex()},
+              {"institution_name", institution_name(services.state(), consent.terms.grantee)},
+              {"from_ms", std::max(consent.terms.from, consent.attested_at).value},
+              {"to_ms", consent.terms.to.value}};
+  if (end_of(consent) == consent.revoked_at) out["ended_ms"] = consent.revoked_at.value;
+  return out;
+}
+
+/// The state does not say when a claim was withdrawn or became void; its log does.
+std::optional<TimeMs> claim_ended_at(const ledger::Chain& chain, const ClaimId& id) {
+  const auto entries = chain.log_entries(audit::log_of(ledger::LogKind::claim, id), TimeMs{},
+                                         TimeMs{UINT64_MAX}, 0, kAccessEntriesMax);
+  const std::vector<OperationView> views = views_of(chain, entries);
+  for (std::size_t i = views.size(); i-- > 0;) {
+    for (const char* ending : {"claims.withdraw", "consent.revoke", "claims.amend_discharge"}) {
+      if (views[i].operation == ending) return entries[i].entry.time;
+    }
+  }
+  return std::nullopt;
+}
+
+json claim_basis(const Services& services, const ClaimId& id, const contracts::ClaimState& claim,
+                 const InstitutionId& reader) {
+  json out = {{"basis_id", id.hex()},
+              {"kind", "claim"},
+              {"institution", reader.hex()},
+              {"institution_name", institution_name(services.state(), reader)},
+              {"from_ms", claim.filed_at.value},
+              {"to_ms", nullptr}};
+  const bool is_over = claim.phase == contracts::ClaimPhase::withdrawn ||
+                       claim.phase == contracts::ClaimPhase::void_;
+  // The reporter may still read under such a claim.
+  if (is_over && reader == claim.insurer()) {
+    if (const auto end = claim_ended_at(services.chain, id)) out["ended_ms"] = end->value;
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_bases(json& answer, const Services& services, const AccessList& accesses,
+               const std::vector<contracts::SubjectId>& subjects) {
+  std::set<InstitutionId> readers;
+  std::set<ConsentId> consents;
+  std::set<std::pair<ClaimId, InstitutionId>> claims;
+  for (const AccessRow& row : accesses.rows) {
+    readers.insert(row.originator.institution);
+    // A refused reader may have named the consent or claim of another person.
+    if (row.outcome == AccessOutcome::denied) continue;
+    if (row.basis.kind == contracts::BasisKind::consent) {
+      consents.insert(contracts::id_cast<ConsentId>(row.basis.id));
+    } else if (row.basis.kind == contracts::BasisKind::claim) {
+      claims.emplace(contracts::id_cast<ClaimId>(row.basis.id), row.originator.institution);
+    }
+  }
+  ConsentsLeftOut left_out;
+  for (const contracts::SubjectId& subject : subjects) {
+    for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
+      const bool had_effect = consent.attested_at.value > 0;
+      if (had_effect && readers.contains(consent.terms.grantee)) consents.insert(consent.terms.id);
+    }
+  }
+  json bases = json::array();
+  for (const ConsentId& id : consents) {
+    const auto consent = contracts::find_consent(services.state(), id);
+    if (consent) bases.push_back(consent_basis(services, *consent));
+  }
+  for (const auto& [id, reader] : claims) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    if (claim) bases.push_back(claim_basis(services, id, *claim, reader));
+  }
+  answer["bases"] = std::move(bases);
+  if (left_out.attested > 0) answer["consents_left_out"] = left_out.attested;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,66 @@
+// An answer that is a list of accesses: a sentence, the chart, the table, the evidence.
+
+import { useMemo, useState } from 'preact/hooks';
+import { fits } from '../../core';
+import { Empty, Head, Panel, SearchField } from '../../ui';
+import { type Access, type Basis, outcomeText, purposeText, readerRole } from './access_words';
+import { AccessTable } from './accesses';
+import { Chart } from './chart';
+import { TakeEvidence } from './evidence';
+import type { Provable } from './evidence_files';
+import { type Gapped, Gaps } from './gaps';
+import { Beside, Card, Filtered, periodText, Recorded } from './parts';
+import { words } from './words';
+
+const ROWS_AT_A_GLANCE = 10;
+
+type Answer = Provable & Gapped & { accesses: Access[]; bases?: Basis[]; recorded?: { height: number } };
+
+const searchedTexts = (row: Access) => [
+  row.reader_name,
+  row.asked_by ?? row.member ?? '',
+  row.member_name,
+  row.record,
+  row.basis_id ?? '',
+  readerRole(row),
+  purposeText(row),
+  outcomeText(row),
+];
+
+/** `about` names the subject, because the form above may have changed since. */
+export function AccessAnswer({ title, about, answer }: { title: string; about: string; answer: Answer }) {
+  const { accesses, bases } = answer;
+  const [typed, setTyped] = useState('');
+  const found = useMemo(
+    () => (typed ? accesses.filter((row) => fits(typed, ...searchedTexts(row))) : accesses),
+    [accesses, typed],
+  );
+  const side = (
+    <>
+      <TakeEvidence answer={answer} />
+      <Recorded height={answer.recorded?.height} />
+      <Card title={words.notProved}>
+        <p class="soft">{words.outside}</p>
+        <p class="soft">{words.refusedElsewhere}</p>
+      </Card>
+    </>
+  );
+  return (
+    <>
+      <Head title={title} note={`${about} · ${periodText(answer)}`} />
+      <Beside side={side}>
+        <Gaps answer={answer} />
+        {bases && <Chart accesses={accesses} bases={bases} />}
+        {accesses.length > ROWS_AT_A_GLANCE && <SearchField label={words.filterAccesses} onSearch={setTyped} />}
+        <Filtered by={typed} />
+        <Panel>
+          {typed && found.length === 0 ? (
+            <Empty>{words.noMatch}</Empty>
+          ) : (
+            <AccessTable accesses={found} bases={bases} forAuditor />
+          )}
+        </Panel>
+      </Beside>
+    </>
+  );
+}

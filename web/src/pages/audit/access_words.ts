@@ -1,0 +1,132 @@
+// Words for accesses, and for what a list of them lacks.
+
+import { nameOf } from '../../../../tests/verifier/texts.mjs';
+import { day, defineWords, language, listed, type PostAnswer, plural, shortId, wordFor } from '../../core';
+import { roleWords } from '../../ui';
+
+export type PersonAnswer = PostAnswer<'/v1/audit/person'>;
+export type Access = PersonAnswer['accesses'][number];
+export type Basis = PersonAnswer['bases'][number];
+
+const EVIDENCE_TEXTS = 3;
+
+/** The word that evidence files have for an operation, a purpose, a deadline or the reason of a refusal. */
+export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', name: string, otherwise = name): string =>
+  nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? otherwise;
+
+export const accessWords = defineWords({
+  time: (zone: string) => [`时间（${zone}）`, `Time (${zone})`],
+  who: ['访问者', 'Who'],
+  purpose: ['用途', 'Purpose'],
+  basis: ['依据', 'Legal basis'],
+  record: ['病历', 'Record'],
+  outcome: ['结果', 'Outcome'],
+  program: ['程序', 'program'],
+  forPerson: ['程序（代工作人员）', 'program, for a person'],
+  unregistered: ['未注明就诊登记', 'no registration named'],
+  noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
+  revokedOn: (date: string) => [`${date} 撤销`, `revoked on ${date}`],
+  endedOn: (date: string) => [`${date} 终止`, `ended on ${date}`],
+  none: ['此期间没有访问记录。', 'No access in this period.'],
+  summary: (opened: number, refused: number) => [
+    `${opened} 次访问，${refused ? `另有 ${refused} 次被拒绝` : '没有被拒绝的访问'}。`,
+    `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,
+  ],
+  onlyRefused: (refused: number) => [`${refused} 次访问被拒绝。`, `${plural(refused, 'access', 'accesses')} refused.`],
+  nobodyAfter: ['授权终止后，该机构没有再调阅。', 'No institution read after its consent ended.'],
+  noneListedAfter: ['已列出的访问中，没有授权终止后的调阅。', 'No listed access follows the end of a consent.'],
+  someAfter: (n: number) => [`其中 ${n} 次发生在一项授权终止之后。`, `${n} came after a consent had ended.`],
+  afterEnd: ['一项授权终止之后', 'after a consent ended'],
+});
+
+export const basisWords = defineWords({
+  consent: ['授权', 'consent'],
+  claim: ['理赔', 'claim'],
+  care: ['本院患者', 'own patient'],
+  legal: ['依法调取', 'legal order'],
+  break_glass: ['紧急情况', 'emergency'],
+});
+
+const outcomeWords = defineWords({
+  read: ['已调阅', 'read'],
+  received: ['已接收', 'received'],
+  denied: ['已拒绝', 'refused'],
+  granted: ['已准许，未送达', 'allowed, not delivered'],
+  released: ['已发出，未接收', 'sent, not received'],
+  mismatched: ['收到的病历不符', 'another record arrived'],
+});
+
+export const gapWords = defineWords({
+  title: ['以下内容未列入', 'Not included'],
+  bills_without_claim: (names: string) => [
+    `对未立案或已更正账单的访问。只有上报机构知道这类账单属于谁，请向其查询：${names}。`,
+    `Accesses to bills for which no claim was filed, or that were corrected. Only the institution that reported such a bill knows whose it is. Ask ${names}.`,
+  ],
+  letters_and_decisions: (names: string) => [
+    `医保、监管机构的工作人员送达通知书、查阅理赔决定的记录。请向${names || '该机构'}查询。`,
+    `An authority's own staff who handed out letters or read decisions. Ask ${names || 'that authority'}.`,
+  ],
+  denials_elsewhere: [
+    '其他机构访问非本机构持有的病历而被拒绝的记录。',
+    'What was refused to others about records that your institution does not hold.',
+  ],
+  own_denials_of_version_1: [
+    '链升级到协议版本 2 之前，机构对本机构人员的拒绝。当时链上不作登记。',
+    'What an institution refused to its own members before protocol version 2. The chain did not record that.',
+  ],
+  reads_of_copies: [
+    '其他机构此后对所收副本的调阅。请按病历查询。',
+    'Later reads of copies that other institutions received. Ask about the record.',
+  ],
+  mute: (name: string) => [`${name}（已暂停或退出，无法答复）`, `${name} (suspended or removed: it cannot answer)`],
+  lost: (from: string, to: string) => [
+    `本机构${from && ` ${from} `}至 ${to} 的工作人员日志已丢失。`,
+    `This institution lost its staff log ${from && `from ${from} `}until ${to}.`,
+  ],
+  unnamed: (names: string) => [
+    `程序是代谁调阅的。链上没有记载，请向${names}查询；送达通知书的经办人见其所在机构的工作人员日志。`,
+    `For whom a program read. The chain does not name that person; ask ${names}. The clerk who handed out a letter is in the staff log of the clerk's institution.`,
+  ],
+  missing: (n: number) => [
+    `${n} 条记录早于本节点的起始快照，请向其他节点查询。`,
+    `${plural(n, 'entry', 'entries')} older than the snapshot with which this node began. Ask another node.`,
+  ],
+  unreadable: (n: number) => [
+    `${n} 条记录所在的区块已归档，请向其他节点查询。`,
+    `${plural(n, 'entry', 'entries')} in blocks that this node has archived. Ask another node.`,
+  ],
+  consents: (n: number) => [
+    `另有 ${n} 项授权：某机构为此人提交的授权过多，请告知医保局。`,
+    `${n} further consents, because an institution brought too many for this person. Tell the medical-insurance bureau.`,
+  ],
+  goesOn: (from: string) => [
+    `记录过多，${from} 之后的未列出。请从该日起再次查询。`,
+    `The list goes on after ${from}. Ask again from that day.`,
+  ],
+  tooLong: ['记录过多，未全部列出。请缩短期间。', 'The rest of this long list. Ask for shorter periods.'],
+  behind: (since: string) => [
+    `查询时本节点未与链同步，可能缺少${since ? ` ${since} 之后` : '最近'}的记录。`,
+    `This node did not follow the chain when it answered. Whatever happened ${since ? `after ${since}` : 'lately'} may be missing.`,
+  ],
+});
+
+export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
+export const outcomeText = (access: Access) => wordFor(outcomeWords, access.outcome);
+export const refusalText = ({ code, why }: Access) => (code ? chainWord('reason', code, why || code) : '');
+export const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
+
+/** A program that reads for an auditor or clerk is not the reader: that person is. */
+export function readerRole(access: Access): string {
+  if (access.asked_by) return rolesText(access.asked_by_roles ?? []);
+  if (access.for_unnamed_person) return accessWords.forPerson;
+  return access.read_by === 'program' ? accessWords.program : rolesText(access.roles);
+}
+
+export function basisText({ basis, basis_id: id }: Pick<Access, 'basis' | 'basis_id'>): string {
+  const kind = wordFor(basisWords, basis);
+  if (basis === 'care' || basis === 'legal') return kind;
+  return id ? `${kind} ${shortId(id)}` : accessWords.noneNamed(kind);
+}
+
+export const endText = ({ kind, ended_ms: end }: Basis) =>
+  end ? (kind === 'consent' ? accessWords.revokedOn : accessWords.endedOn)(day(end)) : '';

@@ -1,0 +1,65 @@
+// The table of accesses, the newest first.
+
+import { useMemo } from 'preact/hooks';
+import { link } from '../../core';
+import { type Column, Id, Table } from '../../ui';
+import {
+  type Access,
+  accessWords,
+  type Basis,
+  basisText,
+  outcomeText,
+  purposeText,
+  readerRole,
+  refusalText,
+} from './access_words';
+import { isAfterConsent, isRefused } from './findings';
+import { RecordLink, timeColumn } from './parts';
+
+export { accessSummary } from './findings';
+export { Gaps } from './gaps';
+
+/** `forAuditor`: with members, and with links to the questions about records and claims. */
+type Props = { accesses: Access[]; bases?: Basis[]; forAuditor?: boolean };
+
+function Reader({ access, withMember }: { access: Access; withMember?: boolean }) {
+  const member = access.asked_by ?? (access.read_by === 'person' && access.member);
+  return (
+    <>
+      {access.reader_name}{' '}
+      <span class="soft audit-reader">
+        {readerRole(access)} {withMember && member && <span class="small">{access.member_name ?? <Id of={member} />}</span>}
+      </span>
+    </>
+  );
+}
+
+export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
+  const rows = useMemo(() => accesses.map((access, place) => ({ ...access, place })).reverse(), [accesses]);
+  const basis = (row: Access) => (
+    <>
+      {forAuditor && row.basis === 'claim' && row.basis_id ? (
+        <a href={link('audit', { claim: row.basis_id })}>{basisText(row)}</a>
+      ) : (
+        basisText(row)
+      )}
+      {row.basis === 'care' && !row.basis_id && <p class="small soft">{accessWords.unregistered}</p>}
+      {isRefused(row) && (row.basis_id || row.code !== 'consent_unknown') && <p class="small bad">{refusalText(row)}</p>}
+      {isAfterConsent(row, bases) && <p class="small warn">{accessWords.afterEnd}</p>}
+    </>
+  );
+  const tone = (row: Access) => (isRefused(row) ? 'bad' : ['read', 'received'].includes(row.outcome) ? 'ok' : 'warn');
+  const columns: Column<Access>[] = [
+    timeColumn(),
+    { title: accessWords.who, cell: (row) => <Reader access={row} withMember={forAuditor} /> },
+    { title: accessWords.purpose, cell: purposeText },
+    { title: accessWords.basis, cell: basis },
+    { title: accessWords.record, cell: (row) => (forAuditor ? <RecordLink id={row.record} /> : <Id of={row.record} />) },
+    { title: accessWords.outcome, cell: (row) => <b class={tone(row)}>{outcomeText(row)}</b> },
+  ];
+  return (
+    <div class="audit-accesses">
+      <Table<(typeof rows)[number]> rows={rows} rowKey={(row) => row.place} columns={columns} empty={accessWords.none} />
+    </div>
+  );
+}

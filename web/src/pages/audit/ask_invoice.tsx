@@ -1,0 +1,112 @@
+// Whether an invoice was submitted twice.
+
+import { useState } from 'preact/hooks';
+import { type Client, normalized, type PostAnswer, type PostBody, useWrite } from '../../core';
+import { Head, Panel, Select, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { accessWords } from './access_words';
+import { TakeEvidence } from './evidence';
+import { Gaps } from './gaps';
+import { Beside, Question, Recorded, timeColumn, useInstitutions, type WithTabs } from './parts';
+import { invoiceWords, words } from './words';
+
+type Answer = PostAnswer<'/v1/audit/invoice'>;
+
+/** The node searches its blocks in several calls. Under one request id they are one recorded question. */
+async function askNode(client: Client, body: PostBody<'/v1/audit/invoice'>): Promise<Answer> {
+  let answer = await client.post('/v1/audit/invoice', { body });
+  while (answer.next !== null) {
+    const more = await client.post('/v1/audit/invoice', {
+      body: { ...body, after: answer.next, request_id: answer.recorded.request_id },
+    });
+    answer = { ...answer, refused: [...answer.refused, ...more.refused], searched_to: more.searched_to, next: more.next };
+  }
+  return answer;
+}
+
+function Reports({ number, answer }: { number: string; answer: Answer }) {
+  const { refused, others } = answer;
+  const rows = [
+    ...[answer, ...others].map((one) => ({
+      time_ms: one.reported_ms,
+      name: one.reporter_name,
+      outcome: <b class="ok">{invoiceWords.accepted(one.claims)}</b>,
+    })),
+    ...refused.map((one) => ({
+      time_ms: one.time_ms,
+      name: one.reporter_name,
+      outcome: (
+        <b class="bad">{one.code === 'invoice_already_reported' ? invoiceWords.duplicate : `${words.refused}: ${one.code}`}</b>
+      ),
+    })),
+  ];
+  const lists = refused.map(({ height, leaf }) => ({ kind: 'refused', height, leaf }));
+  return (
+    <>
+      <Head
+        title={refused.length ? invoiceWords.again(refused.length) : others.length ? invoiceWords.several : invoiceWords.once}
+        note={number}
+      />
+      <Beside
+        side={
+          <>
+            <TakeEvidence answer={{ lists }} says={invoiceWords.proves} />
+            <Recorded height={answer.recorded.height} />
+          </>
+        }
+      >
+        <Gaps answer={{}} also={[answer.older_than_snapshot && invoiceWords.older]} />
+        {others.length > 0 && <p class="notice">{invoiceWords.withoutCode}</p>}
+        <Panel>
+          <Table<(typeof rows)[number]>
+            rows={rows}
+            rowKey={(row) => rows.indexOf(row)}
+            empty=""
+            columns={[
+              timeColumn(),
+              { title: words.hospital, cell: (row) => row.name },
+              { title: accessWords.outcome, cell: (row) => row.outcome },
+            ]}
+          />
+        </Panel>
+        <p class="soft">{invoiceWords.searched(answer.searched_from, answer.searched_to)}</p>
+      </Beside>
+    </>
+  );
+}
+
+export function AskInvoice({ tabs }: WithTabs) {
+  const hospitals =
+    useInstitutions().data?.filter((one) => one.kinds.includes('hospital') || one.kinds.includes('pharmacy')) ?? [];
+  const [form, setForm] = useState({ issuer: '', code: '', number: '', reason: '' });
+  const [shown, setShown] = useState<{ number: string; answer: Answer }>();
+  const write = useWrite();
+  const bound = (name: keyof typeof form) => ({
+    value: form[name],
+    onChange: (value: string) => setForm({ ...form, [name]: value }),
+  });
+  const ask = async (client: Client) => {
+    setShown(undefined);
+    const number = normalized(form.number);
+    setShown({
+      number,
+      answer: await askNode(client, { number, code: form.issuer || normalized(form.code), reason: form.reason }),
+    });
+  };
+  return (
+    <>
+      <Question tabs={tabs} onAsk={() => write.run(ask)}>
+        <Select
+          label={invoiceWords.kind}
+          options={[['', invoiceWords.tax], ...hospitals.map((one) => [one.institution, invoiceWords.own(one.name)] as const)]}
+          {...bound('issuer')}
+        />
+        {!form.issuer && <TextField label={invoiceWords.code} {...bound('code')} />}
+        <TextField label={invoiceWords.number} required {...bound('number')} />
+        <TextField label={words.reason} maxLength={170} {...bound('reason')} />
+        <WriteButton write={write}>{words.ask}</WriteButton>
+      </Question>
+      <WriteState write={write} />
+      {shown ? <Reports {...shown} /> : <Head title={invoiceWords.question} note={words.willBeRecorded} />}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+// Words for a claim's decisions and for its bill under an order.
+
+import { defineWords, inLanguage, plural } from '../../core';
+
+export const claimWords = defineWords({
+  question: ['这笔理赔是如何办理的？', 'What happened to a claim, and why?'],
+  headline: (id: string, state: string) => [`理赔 ${id}：${state}`, `Claim ${id}: ${state.toLowerCase()}`],
+  history: ['办理经过', 'History'],
+  longHistory: ['第 1,000 条之后的记录。证据文件中有完整经过。', 'Steps after the first 1,000. The evidence has all.'],
+  proves: [
+    '证明这笔理赔的完整经过。金额与原因在链上是密封的，拒赔与赔付看不出区别。',
+    'It proves the complete history. Amounts and reasons are sealed on the chain: a refused claim looks like a paid one.',
+  ],
+  sealed: ['金额与原因已密封。查阅会以您的名义登记。', 'Amounts and reasons are sealed. Opening them is recorded in your name.'],
+  open: ['查阅理赔决定', 'Open the decisions'],
+  undecided: ['尚未作出赔付决定。', 'No payable decision yet.'],
+  sealedToPerson: (n: number) => [
+    `决定 ${n} 只能用托管查阅人本人的密钥打开，请其运行 baolian audit claim。`,
+    `Decision ${n} is sealed to a person. The escrow reader opens it with baolian audit claim.`,
+  ],
+  paid: (n: number, paid: string, billed: string) => [
+    `决定 ${n}：账单 ${billed}，赔付 ${paid}`,
+    `Decision ${n}: ${paid} of ${billed} paid`,
+  ],
+  byProgram: ['程序自动核定', 'by the program'],
+  byAdjusters: (ids: string) => [`理赔员 ${ids}`, `signed by ${ids}`],
+  invoice: ['票据', 'Invoice'],
+  liability: ['保险责任', 'Liability'],
+  covered: ['责任内费用', 'Covered'],
+  byTiers: ['按免赔额与比例', 'By deductible and tiers'],
+  payout: ['赔付', 'Paid'],
+  because: (reason: string) => [`原因：${reason}`, `Reason: ${reason}`],
+  holds: (n: number) => [`与链上一致，${n} 项核对全部通过`, `Agrees with the chain in all ${n} checks`],
+  differs: ['核对未通过，请勿采信以上金额', 'A check failed. Do not rely on these amounts'],
+  check: (holds: boolean, what: string) =>
+    holds ? [`通过：${what}`, `Passed: ${what}`] : [`未通过：${what}`, `Failed: ${what}`],
+  bill: ['账单', 'Bill'],
+  whoReadBill: ['谁访问过这份账单？', 'Who accessed this bill?'],
+  billNeedsOrder: [
+    '账单须凭法律文书调取，经第二人批准后方可打开。',
+    'The bill opens only under an order that a second person has approved.',
+  ],
+  requestBill: ['申请调取账单', 'Request the bill'],
+  recompute: ['打开账单并重新核算', 'Open the bill and recompute'],
+  recomputed: (sum: string) => [`按账单重新核算：${sum}`, `Recomputed from the bill: ${sum}`],
+  stay: ['住院', 'Stay'],
+  basicInsurance: ['基本医保支付', 'Basic insurance'],
+  notOpened: (why: string) => [`未能打开该材料（${why}）。`, `The paper was not opened (${why}).`],
+  diagnoses: ['诊断', 'Diagnoses'],
+  item: ['费用项目', 'Item'],
+  itemClass: ['目录类别', 'Class'],
+  amount: ['金额', 'Amount'],
+  noItems: ['账单没有费用明细。', 'The bill has no items.'],
+  savePaper: (n: number) => [`保存补充材料 ${n}`, `Save paper ${n}`],
+});
+
+export const classWords = defineWords({ A: ['甲类', 'A'], B: ['乙类', 'B'], C: ['丙类', 'C'] });
+
+export const rulingWords = defineWords({
+  accept: ['理赔员同意赔付：', 'The adjuster accepted:'],
+  decline: ['理赔员不予赔付：', 'The adjuster declined:'],
+  ask_paper: ['理赔员要求补充材料：', 'The adjuster asked for a paper:'],
+  declared: ['部分费用按产品条款不予赔付。', 'A part is withheld as the product declares.'],
+  provisional: ['部分费用暂不赔付，须向被保险人说明。', 'A part is withheld provisionally, until the person had an explanation.'],
+});
+
+const CHECKS_IN_CHINESE: Record<string, string> = {
+  'the escrow is of the decision on the chain': '托管内容对应链上的决定',
+  'the decision opens its commitment': '决定与承诺值相符',
+  'the payouts open': '各项赔款相符',
+  'their sum is what was decided': '赔款合计等于核定金额',
+  'the balances afterwards open': '赔付后的保额余额相符',
+  "the policy's total afterwards opens": '保单累计赔款相符',
+  'the accumulators afterwards open': '各累计项相符',
+  'the escrow is the one named': '托管密文与链上登记相符',
+  'the bill is what was reported': '账单与上报内容相符',
+  'the engine decides the same to the last byte': '重新核算的结果完全相同',
+};
+export const checkText = (what: string) => inLanguage([CHECKS_IN_CHINESE[what] ?? what, what]);
+
+export const orderWords = defineWords({
+  title: ['依法调取账单', 'Bill under an order'],
+  twoPersons: [
+    '依法调取人员签名申请，第二人在 24 小时内批准。',
+    'An officer for legal orders signs the request. A second person approves it within 24 hours.',
+  ],
+  pick: ['申请调取或打开账单：请选择理赔', 'To request or open a bill, choose its claim'],
+  reference: ['法律文书号', 'Order reference'],
+  visible: [
+    '各机构都能看到谁在何时依法调取；文书号仅本单位留存。',
+    'All members see who requested a bill by law, and when. The reference stays in your institution.',
+  ],
+  needsReference: ['请填写法律文书号。', 'Enter the reference of the order.'],
+  signRequest: (name: string) => [`签名：向${name}调取账单`, `Sign: request the bill from ${name}`],
+  signed: (until: string) => [
+    `申请文件已保存。请交第二人于 ${until} 前批准。`,
+    `The request was saved as a file. A second person approves it until ${until}.`,
+  ],
+  toClaim: ['已获批准？查阅决定与账单', 'Approved already? Go to the decisions and the bill'],
+  approve: ['批准同事的申请', "Approve a colleague's request"],
+  chooseRequest: ['选择申请文件', 'Choose the request'],
+  fromColleague: ['即申请人签名后保存的文件。', 'The file that the first person saved when signing.'],
+  until: ['批准期限', 'Valid until'],
+  signApproval: (n: number) => [`签名：批准调取 ${n} 份资料`, `Sign: approve the request for ${plural(n, 'record')}`],
+  received: ['已收到，申请人现在可以打开。', 'has arrived. The first person can open it now.'],
+  granted: (name: string) => [`已准许，${name}尚未发出。`, `is allowed. ${name} has not sent it yet.`],
+  noRequest: [
+    '这不是调取申请文件，或文件已损坏。请向申请人索取 bill-request 开头的文件。',
+    'This is no request for a bill, or it is damaged. Ask the first person for the file named bill-request.',
+  ],
+  samePerson: ['这是您本人签名的申请，须由另一人批准。', 'You signed this request first. Another person approves it.'],
+  expired: ['申请人的签名已过期，请重新申请。', 'The first signature has expired. Request the bill again.'],
+});

@@ -1,0 +1,61 @@
+// Every warning of `baolian audit` that an answer is incomplete.
+
+import { useMemo } from 'preact/hooks';
+import { dayTime, health, listed, readiness } from '../../core';
+import { Notice } from '../../ui';
+import { gapWords, type PersonAnswer } from './access_words';
+
+type LeftOut = Partial<Omit<PersonAnswer['left_out'][number], 'what'>> & { what: string };
+export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unreadable' | 'more_from_ms' | 'consents_left_out'>> & {
+  left_out?: LeftOut[];
+  first_index_here?: number;
+};
+
+function leftOutTexts(all: LeftOut[]): string[] {
+  const name = ({ institution_name: text = '', standing }: LeftOut) =>
+    standing === 'suspended' || standing === 'removed' ? gapWords.mute(text) : text;
+  return all.map(({ what, from_ms: from, to_ms: to }) => {
+    switch (what) {
+      case 'bills_without_claim':
+      case 'letters_and_decisions':
+        return gapWords[what](listed(all.filter((one) => one.what === what).map(name)));
+      case 'denials_elsewhere':
+      case 'own_denials_of_version_1':
+      case 'reads_of_copies':
+        return gapWords[what];
+      case 'staff_entries_lost':
+        return gapWords.lost(from ? dayTime(from) : '', dayTime(to ?? 0));
+      default:
+        return what;
+    }
+  });
+}
+
+export function gapTexts(answer: Gapped): string[] {
+  const unnamed = new Set(answer.accesses?.filter((one) => one.for_unnamed_person).map((one) => one.reader_name));
+  const missing = answer.missing || answer.first_index_here;
+  return [
+    ...new Set(leftOutTexts(answer.left_out ?? [])),
+    unnamed.size && gapWords.unnamed(listed([...unnamed])),
+    missing && gapWords.missing(missing),
+    answer.unreadable && gapWords.unreadable(answer.unreadable),
+    answer.consents_left_out && gapWords.consents(answer.consents_left_out),
+    answer.more_from_ms && gapWords.goesOn(dayTime(answer.more_from_ms)),
+  ].filter((text) => typeof text === 'string');
+}
+
+/** The warning about a node that was behind stays with its answer, also when the node has caught up. */
+export function Gaps({ answer, also = [] }: { answer: Gapped; also?: (string | false)[] }) {
+  const [reason, freshMs] = useMemo(() => [readiness.value, health.value.freshMs] as const, [answer]);
+  const wasBehind = !['ok', 'no_keys', 'disk_full', 'suspended', 'replaced_keys'].includes(reason);
+  const texts = [wasBehind && gapWords.behind(freshMs ? dayTime(freshMs) : ''), ...gapTexts(answer), ...also].filter(Boolean);
+  if (texts.length === 0) return null;
+  return (
+    <Notice tone="warn">
+      <b>{gapWords.title}</b>
+      {texts.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </Notice>
+  );
+}

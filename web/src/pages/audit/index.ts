@@ -1,0 +1,35 @@
+import '../../verify/verify.css';
+import './audit.css';
+import type { Page } from '../../core';
+import { Ask } from './ask';
+import { ORDER_ROLES } from './ask_claim';
+import { Checkpoints } from './checkpoints';
+import { orderWords } from './claim_words';
+import { checkpointWords, memberWords, overdueWords, payoutWords, staffWords } from './list_words';
+import { Membership } from './membership';
+import { Orders } from './orders';
+import { countOwed, Overdue } from './overdue';
+import { AUDIT_ROLES } from './parts';
+import { Payouts } from './payouts';
+import { StaffLog } from './staff';
+import { words } from './words';
+
+const group = 'checks';
+const roles = AUDIT_ROLES;
+
+export const auditPages: Page[] = [
+  { path: 'audit', title: () => words.title, component: Ask, group, roles },
+  {
+    path: 'overdue',
+    title: () => overdueWords.title,
+    component: Overdue,
+    group,
+    roles: [...roles, 'claims_adjuster'],
+    count: countOwed,
+  },
+  { path: 'payouts', title: () => payoutWords.title, component: Payouts, group, roles: [...roles, 'claims_adjuster'] },
+  { path: 'membership', title: () => memberWords.title, component: Membership, group, roles },
+  { path: 'staff-log', title: () => staffWords.title, component: StaffLog, group, roles },
+  { path: 'orders', title: () => orderWords.title, component: Orders, group, roles: ORDER_ROLES, kinds: ['regulator'] },
+  { path: 'checkpoints', title: () => checkpointWords.title, component: Checkpoints, group, roles: [...roles, 'system_admin'] },
+];

@@ -1,0 +1,141 @@
+// Deadlines that were missed, and flags.
+
+import { useState } from 'preact/hooks';
+import { api, dayTime, useLoad, useReloadOn, wordFor } from '../../core';
+import { Head, Id, Loaded, Panel, Table } from '../../ui';
+import { chainWord, gapWords } from './access_words';
+import { useClaimFilter } from './claim_search';
+import { TakeEvidence } from './evidence';
+import { Gaps } from './gaps';
+import { flagWords, overdueWords } from './list_words';
+import {
+  ALL_DAYS,
+  AskButton,
+  Beside,
+  Card,
+  ClaimLink,
+  DayFields,
+  type Days,
+  periodOf,
+  periodText,
+  Question,
+  readPages,
+} from './parts';
+import { words } from './words';
+
+async function askNode(days: Days) {
+  const { first, pages, isCut } = await readPages((after?: number) =>
+    api.get('/v1/audit/overdue', { query: { after, ...periodOf(days) } }),
+  );
+  return {
+    ...first,
+    isCut,
+    deadlines: pages
+      .flatMap((page) => page.deadlines)
+      .sort((a, b) => Number(Boolean(b.open)) - Number(Boolean(a.open)) || b.due_ms - a.due_ms),
+    flags: pages.flatMap((page) => page.flags).reverse(),
+    unreadable: pages.reduce((sum, page) => sum + page.unreadable, 0),
+  };
+}
+type Answer = Awaited<ReturnType<typeof askNode>>;
+
+/** What is still owed, as far as the first page tells. */
+export async function countOwed() {
+  const { deadlines, next } = await api.get('/v1/audit/overdue');
+  const owed = deadlines.filter((one) => one.open).length;
+  return next === null ? owed || '' : `${owed}+`;
+}
+
+const Flags = ({ flags }: Pick<Answer, 'flags'>) => (
+  <Panel title={overdueWords.flags}>
+    <Table
+      rows={flags}
+      rowKey={(row) => row.index + row.about + row.flag}
+      empty={overdueWords.noFlag}
+      columns={[
+        { title: overdueWords.raised, cell: (row) => dayTime(row.raised_ms) },
+        { title: words.institution, cell: (row) => row.raised_on_name },
+        { title: overdueWords.flag, cell: (row) => wordFor(flagWords, row.flag) },
+        {
+          title: words.about,
+          cell: (row) => (row.flag === 'receive_mismatch' ? <Id of={row.about} /> : <ClaimLink id={row.about} />),
+        },
+      ]}
+    />
+  </Panel>
+);
+
+function Missed({ answer }: { answer: Answer }) {
+  const filter = useClaimFilter();
+  const { deadlines, flags } = answer;
+  const side = (
+    <>
+      {/* What was due in the period may have been named after it. */}
+      <TakeEvidence answer={{ ...answer, to_ms: null }} />
+      <Card title={gapWords.title}>
+        <p class="soft">{overdueWords.notListed}</p>
+      </Card>
+    </>
+  );
+  return (
+    <>
+      <Head
+        title={
+          deadlines.length ? overdueWords.missed(deadlines.length, deadlines.filter((one) => one.open).length) : overdueWords.none
+        }
+        note={periodText(answer)}
+      />
+      <Beside side={side}>
+        <Gaps answer={answer} also={[answer.isCut && gapWords.tooLong]} />
+        {filter.field}
+        <Panel>
+          <Table
+            rows={deadlines.filter(filter.keeps)}
+            rowKey={(row) => row.index}
+            empty={filter.isOn ? words.noMatch : overdueWords.empty}
+            columns={[
+              { title: overdueWords.due, class: 'nowrap', cell: (row) => dayTime(row.due_ms) },
+              { title: overdueWords.debtor, cell: (row) => (row.debtor ? row.debtor_name : overdueWords.person) },
+              { title: overdueWords.owed, cell: (row) => chainWord('overdue', row.deadline) },
+              {
+                title: words.claim,
+                cell: (row) => (
+                  <>
+                    <ClaimLink id={row.claim} />
+                    <p class="small soft">
+                      {row.reporter_name} → {row.insurer_name}
+                    </p>
+                  </>
+                ),
+              },
+              {
+                title: words.state,
+                cell: (row) => (
+                  <span class={row.open ? 'chip bad' : 'chip'}>{row.open ? overdueWords.open : overdueWords.done}</span>
+                ),
+              },
+            ]}
+          />
+        </Panel>
+        <Flags flags={flags} />
+      </Beside>
+    </>
+  );
+}
+
+export function Overdue() {
+  const [days, setDays] = useState(ALL_DAYS);
+  const [asked, setAsked] = useState(days);
+  const load = useLoad(() => askNode(asked), [asked]);
+  useReloadOn(['deadline.'], load.reload);
+  return (
+    <div class="stack">
+      <Question onAsk={() => setAsked({ ...days })}>
+        <DayFields value={days} onChange={setDays} />
+        <AskButton />
+      </Question>
+      {!load.data && <Head title={overdueWords.title} />}
+      <Loaded of={load}>{(answer) => <Missed answer={answer} />}</Loaded>
+    </div>
+  );
+}
