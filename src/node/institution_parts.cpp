@@ -21,6 +21,7 @@
 #include "node/maintenance/required_files.h"
 #include "node/mesh/mesh_transport.h"
 #include "node/monitoring/monitor.h"
+#include "node/persons/person_routes.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/old_files.h"
@@ -96,6 +97,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<FileChannel> notice_channel;
   std::unique_ptr<NotificationOutbox> notices;
   std::unique_ptr<Attestor> attestor;
+  std::optional<Phones> phones;
   std::unique_ptr<AttestationClient> attestation;
   std::unique_ptr<AttestationApi> attestation_api;
   std::unique_ptr<LetterOutbox> letters;
@@ -135,6 +137,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   notice_channel.emplace(std::move(channel));
   TRY(notices, NotificationOutbox::open(*local, *notice_channel));
   TRY(attestor, Attestor::open(services, *notices));
+  phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   stays.emplace(*local, keys.key_encryption_key(), subjects);
@@ -262,7 +265,8 @@ ApiParts InstitutionParts::api_parts() const {
       all.replica,
       all.monitor,
       [&all](const auto& call, const auto& log) { return all.audit->rights().admit(call, log); },
-      [&all](const auto& facts) { return all.audit->rights().check_operation(facts); }};
+      [&all](const auto& facts) { return all.audit->rights().check_operation(facts); },
+      [&all](const auto& key) { return all.phones->owner_of(key).has_value(); }};
 }
 
 std::vector<ApiRoute> InstitutionParts::routes() const {
@@ -274,7 +278,9 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  option_routes(*all.pending_decisions),
                  mailing_routes(all.letters->letters(), *all.letter_counter),
                  all.audit->routes(desk::bill_json), governance, administrator_routes(governance),
-                 product_terms_routes(), insured_routes()});
+                 product_terms_routes(), insured_routes(),
+                 stay_routes(*all.reported, *all.stays, *all.filings), phone_routes(*all.phones),
+                 my_routes(*all.phones, *all.letter_counter)});
 }
 
 }  // namespace baolian::node

@@ -27,6 +27,16 @@ def report(net, number, person, items, diagnosis=None, hospital="hospital-a"):
     return net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
 
 
+def settled_bundle(_net, number, person, items, funds):
+    """A stay of today of whose bill these public funds have paid a part."""
+    bundle = bundles.stay(number, person, items)
+    claim = bundles.resources(bundle, "Claim")[0]
+    parts = funds | {"cash": claim["total"]["value"] - sum(funds.values())}
+    payment = next(one for one in claim["extension"] if one["url"] == bundles.PAYMENT_URL)
+    payment["extension"] = [{"url": name, "valueMoney": {"value": value, "currency": "CNY"}} for name, value in parts.items()]
+    return bundle
+
+
 def many_stays(persons, first_number=0):
     """One bundle with a stay for each of these persons, of whom one may occur again; each stay has numbers of its own."""
     first = bundles.stay(0, "PERSON", [("bed", 120.0, "A"), ("drug", 80.5, "B")])

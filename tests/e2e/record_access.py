@@ -193,6 +193,19 @@ def person_routes(world):
     scope = {"grantee": world.net.institution("insurer-a"), "purposes": ["HPAYMT"], "classes": ["bill"], "level_max": 3,
              "to": (NOW.date() + datetime.timedelta(days=300)).isoformat()}
     return {
+        "POST /v1/discharges/check": Line("/v1/discharges/check", world.stay(78, PERSON), (REGISTRAR,), own_body=True),
+        "GET /v1/stays": Line("/v1/stays", profiles=(REGISTRAR,)),
+        "POST /v1/stays/query": Line("/v1/stays/query", person, (REGISTRAR,)),
+        "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}", profiles=(REGISTRAR,)),
+        "POST /v1/stays/*/payers": Line(f"/v1/stays/{world.settled}/payers", {}, (REGISTRAR,), facts("amount", "date")),
+        "POST /v1/phones": Line("/v1/phones", {**person, "key": "01" * 33, "form": "1"}, (REGISTRAR,)),
+        "GET /v1/phones/*": Line(f"/v1/phones/{'01' * 33}", profiles=(REGISTRAR,)),
+        "POST /v1/phones/query": Line("/v1/phones/query", person, (REGISTRAR,)),
+        "POST /v1/phones/remove": Line("/v1/phones/remove", {**person, "form": "2"}, (REGISTRAR,)),
+        # No member can call these: tests/e2e/phones.py.
+        **{f"GET /v1/my/{path}": None for path in ("status", "accesses", "consents", "claims", "reminders")},
+        **{f"POST /v1/my/{path}": None
+           for path in ("keys", "operations", "consents/*/revoke", "claims/*/letter", "claims/*/review", "claims/*/withdraw")},
         "GET /v1/person-keys": Line("/v1/person-keys", profiles=(OFFICER,)),
         "POST /v1/person-keys/*/remove": Line(f"/v1/person-keys/{'0' * 64}/remove", {}, (OFFICER,), may_fail=True),
         "POST /v1/authorizations": Line("/v1/authorizations", {**person, **scope}, (OFFICER,)),

@@ -139,8 +139,10 @@ void learn_from(const net::HttpHeaders& headers) {
 }
 
 Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
+  // An insured person is no member.
+  const std::string holder = profile.member.is_zero() ? "person" : "member";
   TRY(const crypto::Secret seed,
-      read_seed(profile.keystore_file, profile.passphrase_file, "member", "the member key"));
+      read_seed(profile.keystore_file, profile.passphrase_file, holder, "the " + holder + " key"));
   return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
 }
 

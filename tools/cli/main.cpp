@@ -5,6 +5,7 @@
 
 #include "cli/administration_commands.h"
 #include "cli/commands.h"
+#include "cli/counter_commands.h"
 #include "cli/desk_commands.h"
 #include "cli/feed_commands.h"
 #include "cli/output.h"
@@ -50,6 +51,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_policy_commands(app, context);
   baolian::cli::add_administration_commands(app, context);
   baolian::cli::add_discharge_command(app, context);
+  baolian::cli::add_counter_commands(app, context);
   baolian::cli::add_claim_commands(app, context);
   baolian::cli::add_payment_commands(app, context);
   baolian::cli::add_letter_commands(app, context);

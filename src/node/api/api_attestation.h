@@ -36,4 +36,8 @@ class AttestationApi {
   AttestationClient& client_;
 };
 
+/// The "consents" of a person, and how many are left out.
+Result<nlohmann::json> consents_json(const Services& services, const std::string& person,
+                                     const std::optional<InstitutionId>& grantee);
+
 }  // namespace baolian::node

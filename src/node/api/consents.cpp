@@ -4,6 +4,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
+#include "node/api/api_attestation.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
@@ -167,19 +168,29 @@ Result<std::string> query_consents(const ApiCall& call) {
   TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
+  TRY(json out,
+      consents_json(call.services, person, is_for_all ? std::nullopt : std::optional(grantee)));
+  if (recorded.value > 0) out["access_height"] = recorded.value;
+  return out.dump();
+}
+
+}  // namespace
+
+Result<json> consents_json(const Services& services, const std::string& person,
+                           const std::optional<InstitutionId>& grantee) {
   // An idle chain makes no blocks.
-  const TimeMs now = std::max(call.services.clock(),
-                              call.services.chain.header(call.services.chain.height())->timestamp);
+  const TimeMs now =
+      std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
   json consents = json::array();
   ConsentsLeftOut left_out;
-  for (const auto& audience : call.services.subjects.audiences()) {
-    TRY(const contracts::SubjectId subject, call.services.subjects.subject(audience, person));
-    for (const auto& consent : consents_of(call.services.state(), subject, &left_out)) {
+  for (const auto& audience : services.subjects.audiences()) {
+    TRY(const contracts::SubjectId subject, services.subjects.subject(audience, person));
+    for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
-      if (!is_for_all && terms.grantee != grantee) continue;
+      if (grantee && terms.grantee != *grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
                           {"grantee", terms.grantee.hex()},
-                          {"grantee_name", institution_name(call.services.state(), terms.grantee)},
+                          {"grantee_name", institution_name(services.state(), terms.grantee)},
                           {"purposes", api::enum_list(terms.purposes)},
                           {"classes", api::enum_list(terms.classes)},
                           {"level_max", static_cast<unsigned>(terms.level_ceiling)},
@@ -188,16 +199,14 @@ Result<std::string> query_consents(const ApiCall& call) {
                           {"to_ms", terms.to.value},
                           {"attestation", std::string(enum_name(consent.attestation))},
                           {"state", consent_state(consent, now)}});
+      if (consent.revoked_at.value != 0) consents.back()["revoked_ms"] = consent.revoked_at.value;
     }
   }
   json out = {{"consents", consents}};
   if (left_out.unattested > 0) out["not_confirmed_left_out"] = left_out.unattested;
   if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
-  if (recorded.value > 0) out["access_height"] = recorded.value;
-  return out.dump();
+  return out;
 }
-
-}  // namespace
 
 std::vector<ApiRoute> consent_routes() {
   return {

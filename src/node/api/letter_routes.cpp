@@ -10,13 +10,13 @@ namespace baolian::node {
 
 using api::json;
 
-namespace {
-
-/// State of a claim's letters, visible to every member.
 json letter_state(const Services& services, const ClaimId& id, const contracts::ClaimState& claim) {
   json out = {{"claim", id.hex()},
               {"insurer_name", institution_name(services.state(), claim.insurer())},
               {"state", std::string(enum_name(claim.phase))},
+              {"reporter_name", institution_name(services.state(), claim.reporter)},
+              {"filed_ms", claim.filed_at.value},
+              {"reviews", claim.reviews},
               {"letter", "none"},
               {"due_ms", nullptr}};
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
@@ -32,8 +32,6 @@ json letter_state(const Services& services, const ClaimId& id, const contracts::
   if (claim.phase == contracts::ClaimPhase::waiting_paper) out["letter"] = "asks_for_papers";
   return out;
 }
-
-}  // namespace
 
 std::vector<ApiRoute> LetterRoutes::routes() {
   return {

@@ -8,6 +8,10 @@
 
 namespace baolian::node {
 
+/// State of a claim and its letters, without medical facts.
+nlohmann::json letter_state(const Services& services, const ClaimId& id,
+                            const contracts::ClaimState& claim);
+
 class LetterRoutes {
  public:
   /// All parameters must outlive the routes.

@@ -229,6 +229,14 @@ bool Attestor::has_evidence_of(const PublicKey& key) const {
   return key_evidence_ && key_evidence_->has(key);
 }
 
+std::optional<std::string> Attestor::person_of(const PublicKey& key) const {
+  const auto evidence = key_evidence_ ? key_evidence_->find(key) : std::nullopt;
+  if (!evidence) return std::nullopt;
+  const auto kept = services_.forms.find(*evidence);
+  if (!kept) return std::nullopt;
+  return kept->form.person;
+}
+
 Result<ledger::Cosignature> Attestor::sign_own(const ledger::Operation& operation,
                                                const ShownForms& forms) {
   TRY(require_key());

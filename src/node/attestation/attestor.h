@@ -55,6 +55,8 @@ class Attestor {
   AgreedLists& lists() { return *lists_; }
   /// Whether this attestor has signed for a person's key and has evidence for it.
   bool has_evidence_of(const PublicKey& key) const;
+  /// The number on the form of that evidence, if it was signed at this institution's counter.
+  std::optional<std::string> person_of(const PublicKey& key) const;
   TimeMs newest_block() const;
 
   /// An enrolment whose cover starts in the past, to be checked before an officer signs it. The

@@ -6,6 +6,8 @@ Result<void> KeyEvidence::keep(const InstitutionId& by, const PublicKey& key,
                                const Commitment& evidence, TimeMs until) {
   const std::lock_guard lock(mutex_);
   forget_unregistered();
+  // The chain takes a key only once, so the first evidence says whose it is.
+  if (services_.state().read(contracts::keys::person_key_used(key))) return ok();
   std::size_t& count = counts_[by];
   if (count >= kUnregisteredMax) {
     return fail(Errc::busy,
@@ -15,6 +17,12 @@ Result<void> KeyEvidence::keep(const InstitutionId& by, const PublicKey& key,
   ++count;
   signed_.push_back({by, key, until});
   return ok();
+}
+
+std::optional<Commitment> KeyEvidence::find(const PublicKey& key) const {
+  const auto kept = files_.get(key.hex());
+  if (!kept || kept->view().size() != Commitment::kSize) return std::nullopt;
+  return Commitment::from(kept->view());
 }
 
 void KeyEvidence::forget_unregistered() {

@@ -9,6 +9,7 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <optional>
 
 #include "node/base/services.h"
 #include "vault/sealed_directory.h"
@@ -29,6 +30,7 @@ class KeyEvidence {
   Result<void> keep(const InstitutionId& by, const PublicKey& key, const Commitment& evidence,
                     TimeMs until);
   bool has(const PublicKey& key) const { return files_.get(key.hex()).has_value(); }
+  std::optional<Commitment> find(const PublicKey& key) const;
 
  private:
   void forget_unregistered();

@@ -29,5 +29,10 @@ Result<PersonAccesses> find_accesses(const Services& services, const contracts::
                                      const audit::Window& window);
 /// Whether the chain or this institution connects a record with the person.
 Result<bool> has_record(const Services& services, const contracts::SubjectId& care);
+/// Adds to "accesses" this authority's staff who read letters or decisions of these claims, and to
+/// "left_out" the periods that its staff log has lost.
+Result<void> add_own_staff(const Services& services,
+                           const std::function<bool(const contracts::ClaimState&)>& is_asked,
+                           const audit::Window& window, audit::json& answer);
 
 }  // namespace baolian::node

@@ -7,6 +7,7 @@
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
+#include "node/audit/person_accesses.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -62,9 +63,8 @@ TimeMs time_or(const json& ms, TimeMs fallback) {
   return ms.is_null() ? fallback : TimeMs{ms.get<std::uint64_t>()};
 }
 
-Result<void> add_staff(const ApiCall& call, const audit::Window& window, json& answer) {
-  const Services& services = call.services;
-  TRY(const IsAsked is_asked, claims_asked(services, call, answer));
+Result<void> add_staff(const Services& services, const IsAsked& is_asked,
+                       const audit::Window& window, json& answer) {
   // A long list goes on in another answer, which has the later entries.
   const TimeMs end = time_or(answer["more_from_ms"], window.to);
   json& accesses = answer["accesses"];
@@ -141,6 +141,12 @@ Result<std::string> list_entries(const ApiCall& call) {
 
 }  // namespace
 
+Result<void> add_own_staff(const Services& services, const IsAsked& is_asked,
+                           const audit::Window& window, json& answer) {
+  TRY(add_staff(services, is_asked, window, answer));
+  return add_lost(services, window, answer["left_out"]);
+}
+
 ApiHandler with_staff(ApiHandler ask) {
   return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
     TRY(std::string text, ask(call));
@@ -148,8 +154,8 @@ ApiHandler with_staff(ApiHandler ask) {
     const audit::Window window{time_or(answer["from_ms"], {}),
                                time_or(answer["to_ms"], {UINT64_MAX})};
     if (audit::is_authority(call.services)) {
-      TRY(add_staff(call, window, answer));
-      TRY(add_lost(call.services, window, answer["left_out"]));
+      TRY(const IsAsked is_asked, claims_asked(call.services, call, answer));
+      TRY(add_own_staff(call.services, is_asked, window, answer));
     }
     name_own_readers(call.services, answer["accesses"]);
     return answer.dump();

@@ -92,11 +92,22 @@ Result<LetterAnswer> LetterCounter::hand_over_own(const LetterVisit& visit) {
 
 Result<LetterAnswer> LetterCounter::ask(const InstitutionId& insurer,
                                         const LetterQuestion& question) {
+  TRY(const crypto::Secret opened, exchange(insurer, encode(question)));
+  return decode<LetterAnswer>(opened.view());
+}
+
+Result<LetterFigures> LetterCounter::figures(const InstitutionId& insurer,
+                                             const LetterQuestion& letter) {
+  TRY(const crypto::Secret opened, exchange(insurer, encode(FiguresQuestion{{}, letter})));
+  return decode<LetterFigures>(opened.view());
+}
+
+Result<crypto::Secret> LetterCounter::exchange(const InstitutionId& insurer, BytesView question) {
   const auto vault = vault_key_of(services_.members(), insurer);
   if (!vault) return fail(Errc::not_found, "that insurer has no vault");
   LetterRequest request;
   request.request = crypto::random_id<RequestId>();
-  TRY(request.sealed, crypto::seal(*vault, encode(question)));
+  TRY(request.sealed, crypto::seal(*vault, question));
   asking_.expect(request.request, insurer);
   services_.send(insurer, encode(request));
   const auto reply = asking_.wait(request.request, kInsurerAnswerMs);
@@ -107,9 +118,7 @@ Result<LetterAnswer> LetterCounter::ask(const InstitutionId& insurer,
   if (reply->sealed.empty()) {
     return fail(Errc::not_authorized, "the insurer gave no letter: " + reply->reason);
   }
-  TRY(const crypto::Secret opened,
-      crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
-  return decode<LetterAnswer>(opened.view());
+  return crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed);
 }
 
 void LetterCounter::on_reply(const InstitutionId& from, BytesView message) {

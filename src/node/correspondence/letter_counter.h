@@ -3,6 +3,7 @@
 /// after the receipt is certified.
 #pragma once
 
+#include "node/correspondence/letter_figures.h"
 #include "node/correspondence/letter_outbox.h"
 #include "node/mesh/pending_replies.h"
 
@@ -34,12 +35,17 @@ class LetterCounter {
   /// LetterOutbox.
   Result<LetterAnswer> hand_over(const LetterVisit& visit);
 
+  /// The amounts of a letter that another institution wrote. Returns: as hand_over(); an insurer's
+  /// node of version 0.1.0 refuses.
+  Result<LetterFigures> figures(const InstitutionId& insurer, const LetterQuestion& letter);
+
   /// Takes a reply of an insurer's node.
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
   Result<LetterAnswer> hand_over_own(const LetterVisit& visit);
   Result<LetterAnswer> ask(const InstitutionId& insurer, const LetterQuestion& question);
+  Result<crypto::Secret> exchange(const InstitutionId& insurer, BytesView question);
 
   const Services& services_;
   LetterOutbox& letters_;

@@ -12,6 +12,7 @@
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/correspondence/corrected_cases.h"
+#include "node/correspondence/letter_figures.h"
 #include "node/correspondence/letter_text.h"
 #include "node/correspondence/program_run.h"
 #include "node/store/commitment_openings.h"
@@ -351,6 +352,12 @@ LetterReply LetterOutbox::answer(const InstitutionId& from, const LetterRequest&
     if (!vault) return fail(Errc::not_found, "the asking institution has no vault");
     TRY(const crypto::Secret opened,
         crypto::open_sealed(services_.keys.vault_encryption(), request.sealed));
+    if (auto asked = decode<FiguresQuestion>(opened.view())) {
+      asked->letter.receipt.reset();  // so the letter is opened, with its checks and its entry
+      TRY(const LetterAnswer letter, answer(from, asked->letter));
+      TRY(const LetterFigures figures, figures_of(services_, asked->letter.claim, letter.number));
+      return crypto::seal(*vault, encode(figures));
+    }
     TRY(const LetterQuestion question, decode<LetterQuestion>(opened.view()));
     TRY(const LetterAnswer given, answer(from, question));
     return crypto::seal(*vault, encode(given));

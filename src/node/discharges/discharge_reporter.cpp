@@ -585,6 +585,18 @@ Result<DischargeReport> DischargeReporter::report(std::string_view file,
                   out.error().context + ")");
 }
 
+Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
+                                                     fhir::BaseCostItem base_cost_item) {
+  if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
+  TRY(auto read, fhir::read_discharges(file, fhir_options(services_, base_cost_item)));
+  DischargeReport out;
+  const auto named =
+      services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
+  auto valid = skip_refused(take_reportable(std::move(read), named, out), out,
+                            [&](const auto& one) { return stores_.reported.check_number(one); });
+  return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
+}
+
 void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
 
 void DischargeReporter::work(TimeMs now) {

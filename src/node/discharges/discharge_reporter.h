@@ -86,6 +86,8 @@ class DischargeReporter {
                                  const Result<void>& network = ok(),
                                  std::uint64_t wait_ms = kWaitMs);
   static constexpr std::uint64_t kWaitMs = 65'000;
+  /// The stays of a file that report() would take, and those that it would skip. Stores nothing.
+  Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }

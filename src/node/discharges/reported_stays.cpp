@@ -162,6 +162,14 @@ bool is_version(const Services& services, const Hash& stripped, const EncounterI
 
 }  // namespace
 
+std::string stay_number(const Services& services, const EncounterId& id,
+                        const Commitment& record_list) {
+  const auto bill = services.store.find(kBills, record_list);
+  if (!bill) return "";
+  const auto kept = services.store.find(kStaysOfBills, copy_name(services, bill->stripped));
+  return kept && kept->encounter == id ? kept->number : "";
+}
+
 EncounterTag newest_stay(const Services& services, std::string_view number,
                          std::string_view person) {
   const std::string id = vault::normalize_person_id(person);

@@ -22,6 +22,10 @@ namespace baolian::node {
 EncounterTag newest_stay(const Services& services, std::string_view number,
                          std::string_view person);
 
+/// The number of a stay as this hospital wrote it; empty if this node does not know it.
+std::string stay_number(const Services& services, const EncounterId& id,
+                        const Commitment& record_list);
+
 /// The valid report of the same stay on the chain.
 struct EarlierReport {
   struct Claim {
@@ -107,11 +111,11 @@ class ReportedStays {
     std::uint32_t leaf = 0;
   };
   std::optional<Position> position_of(const EarlierReport& report) const;
+  std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
 
  private:
   std::optional<EarlierReport> find_by_identifier(const fhir::Discharge& discharge) const;
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
-  std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                      const EncounterTag& stay, Changes& changes) const;
   bool may_be_replaced(const EncounterId& stay) const;

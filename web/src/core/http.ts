@@ -17,7 +17,7 @@ export async function exchange(call: Call, key?: KeyWorker): Promise<{ status: n
   // The signature covers the target as the browser sends it.
   const url = new URL(call.target, location.origin);
   const target = url.pathname + url.search;
-  const body = call.body && JSON.stringify(call.body);
+  const body = call.body instanceof Uint8Array ? (call.body as Uint8Array<ArrayBuffer>) : call.body && JSON.stringify(call.body);
   const headers = new Headers(body ? { 'Content-Type': 'application/json' } : {});
   if (key) headers.set('Authorization', await key.sign('authorization', { method, target, body: body ?? '', timeMs: now() }));
   const controller = new AbortController();

@@ -52,12 +52,14 @@ export class Writer extends Store<State> {
   }
 
   async #post(call: Call): Promise<string> {
-    const request = JSON.stringify([call.target, call.body]);
+    // A file takes no id: the node knows it by its content.
+    const isFile = call.body instanceof Uint8Array;
+    const request = JSON.stringify([call.target, isFile || call.body]);
     const id = this.#ids.get(request) ?? randomHex(16);
     this.#ids.set(request, id);
     for (let wasOpen = false; ; wasOpen = true) {
       try {
-        return await this.send({ ...call, body: { request_id: id, ...call.body } });
+        return await this.send(isFile ? call : { ...call, body: { request_id: id, ...call.body } });
       } catch (error) {
         const problem = asProblem(error);
         if (needsNewId(problem)) this.#ids.delete(request);
@@ -65,7 +67,8 @@ export class Writer extends Store<State> {
         if (!isOpen(problem) && !(wasOpen && problem.code === 'busy')) throw problem;
       }
       this.set({ state: 'open' });
-      await pause(this.repeatMs);
+      // The node seals and keeps each copy of a file.
+      await pause(isFile ? 3 * this.repeatMs : this.repeatMs);
     }
   }
 }

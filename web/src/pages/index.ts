@@ -4,9 +4,9 @@
 export { administrationPages } from './administration';
 // Auditor
 export { auditPages } from './audit';
-export { coverPages } from './products';
-
 // Counter and the insured person's phone
-
+export { counterPages } from './counter';
 // Claims desk
 export { deskPages } from './desk';
+export { personPages } from './person';
+export { coverPages } from './products';

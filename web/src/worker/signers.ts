@@ -11,6 +11,7 @@ export * from './orders';
 export * from './past_cover';
 
 // Insured persons
+export * from './person';
 
 // Requests
 export * from './request';

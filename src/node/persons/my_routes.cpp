@@ -1,0 +1,294 @@
+#include <algorithm>
+#include <set>
+
+#include "contracts/claims/claims.h"
+#include "node/api/api_attestation.h"
+#include "node/api/api_fields.h"
+#include "node/api/consent_request.h"
+#include "node/api/letter_routes.h"
+#include "node/audit/person_accesses.h"
+#include "node/base/audit_log_page.h"
+#include "node/correspondence/letter_counter.h"
+#include "node/correspondence/notice_channel.h"
+#include "node/monitoring/monitor.h"
+#include "node/persons/own_data.h"
+#include "node/persons/person_routes.h"
+#include "node/records/record_index.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+using contracts::ClaimPhase;
+using ledger::LogKind;
+
+constexpr std::uint64_t kReminderMs = 30 * std::uint64_t{86'400'000};
+constexpr std::uint64_t kFoldedMs = 3'600'000;
+
+/// Cheap enough to be asked every few seconds; the lists are not.
+Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
+  const Services& services = call.services;
+  std::uint64_t entries = 0;
+  const auto add = [&](const ledger::LogId& log) {
+    entries += services.chain.log_frontier(log).count;
+  };
+  json insurers = json::array();
+  for (const auto& subject : services.subjects.subjects_of(owner.number)) {
+    add({LogKind::consents_of_subject, contracts::subject_log_id(subject)});
+    if (!subject.is_care()) insurers.push_back(subject.audience.hex());
+  }
+  add({LogKind::denials_of_subject, contracts::subject_log_id(owner.care)});
+  TRY(const auto records, records_of_person(services, owner.care));
+  for (const RecordId& id : records) {
+    if (whose_record(services, owner, id) == Whose::own)
+      add(audit::log_of(LogKind::reads_of_record, id));
+  }
+  TRY(const auto claims, claims_of_owner(services, owner));
+  for (const OwnClaim& claim : claims) add(audit::log_of(LogKind::claim, claim.id));
+  return json{{"person", masked_recipient(owner.number)},
+              {"registered", !owner.admission},
+              {"insurers", insurers},
+              {"revision", entries}}
+      .dump();
+}
+
+/// Without ids: after a correction they would lead to the claim of another person.
+json access_for_owner(const Services& services, const json& row) {
+  json out = {{"repeated", 1}, {"class", "document"}};
+  for (const char* name : {"time_ms", "height", "leaf", "outcome", "reader_name", "roles",
+                           "read_by", "purpose", "basis", "code"}) {
+    if (row.contains(name)) out[name] = row[name];
+  }
+  if (row.contains("asked_by") || row.contains("for_unnamed_person")) {
+    out["read_by"] = "person";
+    out["roles"] = row.value("asked_by_roles", json::array());
+  }
+  const auto record =
+      contracts::find_record(services.state(), *api::id_member<RecordId>(row, "record"));
+  if (record) out["class"] = enum_name(record->record_class);
+  return out;
+}
+
+/// Whether a program did the same again soon.
+bool is_repetition(const json& earlier, const json& later) {
+  const auto is_same = [&](const char* name) {
+    return earlier.value(name, "") == later.value(name, "");
+  };
+  return earlier["read_by"] == "program" &&
+         earlier["time_ms"].get<std::uint64_t>() + kFoldedMs >
+             later["time_ms"].get<std::uint64_t>() &&
+         std::ranges::all_of(std::array{"read_by", "reader", "record", "purpose", "basis", "code"},
+                             is_same) &&
+         !earlier.contains("asked_by") && !later.contains("asked_by") &&
+         !earlier.contains("for_unnamed_person") && !later.contains("for_unnamed_person");
+}
+
+Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
+  const Services& services = call.services;
+  TRY(const audit::Window window, audit::read_window(call.http));
+  TRY(PersonAccesses found, find_accesses(services, owner.care, window));
+  std::set<InstitutionId> elsewhere(found.left_out.begin(), found.left_out.end());
+  std::erase_if(found.accesses.rows, [&](const AccessRow& row) {
+    const Whose whose = whose_record(services, owner, row.record.record);
+    const auto record = contracts::find_record(services.state(), row.record.record);
+    if (whose == Whose::in_doubt && record) elsewhere.insert(record->custodian);
+    return whose != Whose::own;
+  });
+  json out = {{"accesses", accesses_json(services.state(), found.accesses)},
+              {"left_out", json::array()}};
+  add_gaps(out, found.accesses);
+  audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
+  for (const InstitutionId& id : elsewhere) {
+    out["left_out"].push_back(audit::left_out_row(services, "bills_without_claim", id));
+  }
+  if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);
+  const auto is_own = [&](const contracts::ClaimState& claim) {
+    const auto stay = contracts::find_encounter(services.state(), claim.encounter);
+    return stay && stay->care_subject == owner.care &&
+           whose_record(services, owner, claim.payload.record) == Whose::own;
+  };
+  if (audit::is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
+  json folded = json::array();
+  const json* first = nullptr;
+  for (const json& row : out["accesses"]) {
+    if (first != nullptr && is_repetition(*first, row)) {
+      folded.back()["repeated"] = folded.back()["repeated"].get<int>() + 1;
+      if (row["outcome"] == "read" || row["outcome"] == "received")
+        folded.back()["outcome"] = row["outcome"];
+    } else {
+      folded.push_back(access_for_owner(services, row));
+      first = &row;
+    }
+  }
+  out["accesses"] = std::move(folded);
+  return out.dump();
+}
+
+Result<std::string> my_consents(const ApiCall& call, const PhoneOwner& owner) {
+  TRY(const json out, consents_json(call.services, owner.number, std::nullopt));
+  return out.dump();
+}
+
+json steps_of_claim(const Services& services, const ClaimId& id) {
+  const auto entries = services.chain.log_entries(audit::log_of(LogKind::claim, id), {},
+                                                  TimeMs{UINT64_MAX}, 0, api::kPageMax);
+  const auto views = views_of(services.chain, entries);
+  json out = json::array();
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    out.push_back({{"time_ms", entries[i].entry.time.value}, {"operation", views[i].operation}});
+  }
+  return out;
+}
+
+Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
+  const Services& services = call.services;
+  TRY(const auto claims, claims_of_owner(services, owner));
+  const bool is_bureau = api::is_own_kind(services, ledger::InstitutionKind::medical_insurance);
+  json rows = json::array();
+  for (const auto& [id, claim, is_in_doubt] : claims) {
+    json row = letter_state(services, id, claim);
+    row["in_doubt"] = is_in_doubt;
+    row["letter_here"] = is_bureau || claim.reporter == services.self;
+    row["steps"] = is_in_doubt ? json::array() : steps_of_claim(services, id);
+    if (is_in_doubt) {
+      row.erase("reporter_name");
+      row.erase("filed_ms");
+    }
+    rows.push_back(std::move(row));
+  }
+  return json{{"claims", rows}}.dump();
+}
+
+Result<std::string> my_letter(LetterCounter& letters, const ApiCall& call,
+                              const PhoneOwner& owner) {
+  LetterVisit visit;
+  TRY(visit.claim, api::id_from<ClaimId>(call.path[3], "the claim"));
+  TRY(const OwnClaim claim, claim_of_owner(call.services, owner, visit.claim));
+  TRY(visit.language,
+      api::one_of<contracts::Language>(api::text_or(call.body, "language", "zh"), "language"));
+  TRY(call.node.monitor.expect_blocks());
+  visit.form = "key " + owner.key.hex();
+  // No member reads it here. The insurer's node records that its program opens the letter.
+  visit.log = [] { return ok(); };
+  visit.record = [] { return Result<Height>(Height{}); };
+  TRY(const LetterAnswer letter, letters.hand_over(visit));
+  json out = {{"claim", claim.id.hex()}, {"decision", letter.number},     {"letter", letter.text},
+              {"more", letter.more},     {"height", letter.height.value}, {"lines", json::array()}};
+  const auto figures = letters.figures(claim.state.insurer(),
+                                       {{}, claim.id, letter.number, visit.language, std::nullopt});
+  if (!figures) return out.dump();  // the text has them too
+  out["billed_fen"] = figures->billed;
+  out["payable_fen"] = figures->payable;
+  const auto add = [&](const char* what, std::uint64_t amount) {
+    if (amount > 0) out["lines"].push_back({{"what", what}, {"amount_fen", amount}});
+  };
+  add("paid_by_others", figures->paid_by_others);
+  add("not_covered", figures->not_covered);
+  add("own_share", figures->own_share);
+  add("not_paid", figures->not_paid);
+  return out.dump();
+}
+
+Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
+  const Services& services = call.services;
+  const ledger::StateReader& state = services.state();
+  const TimeMs now = services.clock();
+  json rows = json::array();
+  const auto add = [&](const char* what, const InstitutionId& with, TimeMs time) -> json& {
+    rows.push_back({{"what", what},
+                    {"institution_name", institution_name(state, with)},
+                    {"due_ms", time.value}});
+    return rows.back();
+  };
+  TRY(const auto claims, claims_of_owner(services, owner));
+  for (const auto& [id, claim, is_in_doubt] : claims) {
+    if (is_in_doubt) continue;
+    if (claim.phase == ClaimPhase::waiting_paper)
+      add("paper_due", claim.insurer(), claim.due)["claim"] = id.hex();
+    for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
+      const auto decision = contracts::find_decision(state, id, n);
+      if (decision && decision->owes_explanation()) {
+        add("letter_waits", claim.insurer(), decision->explain_due)["claim"] = id.hex();
+      }
+      if (decision && now < decision->paid_at + kReminderMs) {
+        add("paid", claim.insurer(), decision->paid_at)["claim"] = id.hex();
+      }
+    }
+  }
+  for (const auto& subject : services.subjects.subjects_of(owner.number)) {
+    for (const auto& consent : consents_of(state, subject)) {
+      if (!is_effective(consent, now) || consent.terms.to > now + kReminderMs) continue;
+      add("consent_ends", consent.terms.grantee, consent.terms.to)["consent"] =
+          consent.terms.id.hex();
+    }
+    std::map<ProductId, TimeMs> ends;  // a renewed policy needs no reminder
+    ledger::for_each_row(
+        state, contracts::keys::subject_policies(subject), [&](const ledger::KeyValue& row) {
+          const auto policy =
+              contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
+          if (!policy || policy->phase != contracts::PolicyPhase::active) return;
+          TimeMs& last = ends[policy->product];
+          last = std::max(last, api::day_start(services, policy->to_day + 1));
+        });
+    for (const auto& [product, end] : ends) {
+      if (now < end && end <= now + kReminderMs) add("cover_ends", subject.audience, end);
+    }
+  }
+  return json{{"reminders", rows}}.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
+  return {
+      {.method = "GET",
+       .path = "/v1/my/status",
+       .summary = "Whose key this is, and whether the lists have changed.",
+       .roles = kPerson,
+       .answer = "person registered:bool insurers:[text] revision:int",
+       .handler = for_owner(phones, my_status, PhoneStage::admitted)},
+      {.method = "GET",
+       .path = "/v1/my/accesses",
+       .summary = "Who accessed the own data.",
+       .roles = kPerson,
+       .parameters = api::window_fields(),
+       .answer =
+           "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
+           "read_by:'person'|'program' purpose basis class code? repeated:int}] left_out:[{what "
+           "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null",
+       .handler = for_owner(phones, my_accesses)},
+      {.method = "GET",
+       .path = "/v1/my/consents",
+       .summary = "The own consents.",
+       .roles = kPerson,
+       .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int",
+       .handler = for_owner(phones, my_consents)},
+      {.method = "GET",
+       .path = "/v1/my/claims",
+       .summary = "The own claims.",
+       .roles = kPerson,
+       .answer =
+           "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
+           "filed_ms?:int in_doubt:bool letter_here:bool steps:[{time_ms:int operation}]}]",
+       .handler = for_owner(phones, my_claims)},
+      {.method = "POST",
+       .path = "/v1/my/claims/*/letter",
+       .summary = "The letter about an own claim, with its amounts.",
+       .roles = kPerson,
+       .members = {{"language"}},
+       .records_access = true,
+       .answer =
+           "claim decision:int letter more:int height:int billed_fen?:int payable_fen?:int "
+           "lines:[{what:'paid_by_others'|'not_covered'|'own_share'|'not_paid' amount_fen:int}]",
+       .handler = for_owner(phones, std::bind_front(my_letter, std::ref(letters)))},
+      {.method = "GET",
+       .path = "/v1/my/reminders",
+       .summary = "What ends soon, or waits for the person.",
+       .roles = kPerson,
+       .answer = "reminders:[{what:'paper_due'|'letter_waits'|'paid'|'consent_ends'|'cover_ends' "
+                 "institution_name due_ms:int claim? consent?}]",
+       .handler = for_owner(phones, my_reminders)},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,61 @@
+#include "node/persons/own_data.h"
+
+#include <algorithm>
+#include <set>
+
+#include "node/correspondence/claimant_index.h"
+#include "node/records/corrected_reports.h"
+#include "node/records/record_index.h"
+
+namespace baolian::node {
+
+bool is_owners_subject(const Services& services, const PhoneOwner& owner,
+                       const contracts::SubjectId& subject) {
+  const auto own = services.subjects.subject(subject.audience, owner.number);
+  return own && *own == subject;
+}
+
+Whose whose_record(const Services& services, const PhoneOwner& owner, const RecordId& record) {
+  const auto later = ClaimantIndex(services.store).later_persons(record);
+  if (!later || later->size() > 1) return Whose::in_doubt;
+  if (!later->empty()) return later->contains(owner.number) ? Whose::own : Whose::other;
+  return may_be_of_other_person(services, record, owner.care, InstitutionId{}) ? Whose::in_doubt
+                                                                               : Whose::own;
+}
+
+Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owner,
+                                const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  const Whose whose = claim && is_owners_subject(services, owner, claim->subject)
+                          ? whose_record(services, owner, claim->payload.record)
+                          : Whose::other;
+  if (whose == Whose::other || (whose == Whose::in_doubt && contracts::is_over(claim->phase))) {
+    return fail(Errc::not_found, "you have no such claim");
+  }
+  return OwnClaim{id, *claim, whose == Whose::in_doubt};
+}
+
+Result<contracts::ConsentState> consent_of_owner(const Services& services, const PhoneOwner& owner,
+                                                 const ConsentId& id) {
+  const auto consent = contracts::find_consent(services.state(), id);
+  if (consent && is_owners_subject(services, owner, consent->terms.subject)) return *consent;
+  return fail(Errc::not_found, "you have no such consent");
+}
+
+Result<std::vector<OwnClaim>> claims_of_owner(const Services& services, const PhoneOwner& owner) {
+  TRY(const std::vector<RecordId> records, records_of_person(services, owner.care));
+  std::set<ClaimId> seen;
+  std::vector<OwnClaim> out;
+  for (const RecordId& record : records) {
+    for (const ClaimId& id : claims_of_record(services, record)) {
+      if (!seen.insert(id).second) continue;
+      if (auto claim = claim_of_owner(services, owner, id)) out.push_back(*std::move(claim));
+    }
+  }
+  std::stable_sort(out.begin(), out.end(), [](const OwnClaim& a, const OwnClaim& b) {
+    return a.state.filed_at > b.state.filed_at;
+  });
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,252 @@
+import { useState } from 'preact/hooks';
+import {
+  api,
+  badInput,
+  type Client,
+  config,
+  DAY_MS,
+  day,
+  dayTime,
+  hasRole,
+  normalized,
+  now,
+  type PostAnswer,
+  today,
+  useLoad,
+  useWrite,
+  wordFor,
+} from '../../core';
+import {
+  Checkbox,
+  common,
+  Dialog,
+  ErrorNote,
+  Form,
+  Loaded,
+  Notice,
+  Panel,
+  printOnly,
+  Select,
+  Table,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
+import { type Consent, canRevoke, periodText, revocationEffect, scopeText } from '../person/parts';
+import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
+import { FormAction, type ForPerson, formNumber } from './visit';
+import { codeWords, words } from './words';
+
+type RecordClass = keyof typeof classWords;
+type Terms = { grantee: string; purposes: ('HPAYMT' | 'TREAT')[]; classes: RecordClass[]; to: string; guardian: string };
+const CLASSES = Object.keys(classWords) as RecordClass[];
+
+const useTerms = () => useState<Terms>({ grantee: '', purposes: [], classes: [], to: day(now() + 365 * DAY_MS), guardian: '' });
+
+/** For an insurer, what its enrolment asks for: until two years after a cover that may begin in some months. */
+const usualTerms = (isInsurer: boolean): Partial<Terms> =>
+  isInsurer
+    ? { purposes: ['HPAYMT'], classes: ['bill', 'clinical_summary', 'document'], to: day(now() + 1200 * DAY_MS) }
+    : { purposes: ['TREAT'], classes: ['clinical_summary', 'document', 'image'], to: day(now() + 365 * DAY_MS) };
+
+function checked(terms: Terms) {
+  if (!terms.grantee || terms.classes.length === 0) throw badInput(words.termsMissing);
+  return { ...terms, guardian: normalized(terms.guardian) || undefined };
+}
+
+function TermsFields({
+  terms,
+  onChange,
+  hasScope = true,
+}: {
+  terms: Terms;
+  onChange: (terms: Terms) => void;
+  hasScope?: boolean;
+}) {
+  const network = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
+  const grantees =
+    network.data?.institutions.filter(({ kinds }) => kinds.some((kind) => ['insurer', 'hospital', 'pharmacy'].includes(kind))) ??
+    [];
+  const choose = (grantee: string) => {
+    const isInsurer = grantees.some((one) => one.institution === grantee && one.kinds.includes('insurer'));
+    onChange({ ...terms, grantee, ...usualTerms(isInsurer) });
+  };
+  const toggle = (name: RecordClass, isOn: boolean) =>
+    onChange({ ...terms, classes: CLASSES.filter((one) => (one === name ? isOn : terms.classes.includes(one))) });
+  return (
+    <>
+      <ErrorNote error={network.error} retry={network.reload} />
+      <Select
+        label={words.grantee}
+        value={terms.grantee}
+        onChange={choose}
+        hint={hasScope && terms.classes.length ? scopeText(terms) : undefined}
+        options={[['', words.choose], ...grantees.map((one) => [one.institution, one.name] as const)]}
+      />
+      {hasScope && (
+        <fieldset class="fields">
+          <legend>{words.scope}</legend>
+          {CLASSES.map((name) => (
+            <Checkbox
+              key={name}
+              label={classWords[name]}
+              value={terms.classes.includes(name)}
+              onChange={(isOn) => toggle(name, isOn)}
+            />
+          ))}
+        </fieldset>
+      )}
+      <div class="fields">
+        {hasScope && (
+          <TextField
+            type="date"
+            label={words.lastDay}
+            min={today()}
+            required
+            value={terms.to}
+            onChange={(to) => onChange({ ...terms, to })}
+          />
+        )}
+        <TextField label={words.guardian} value={terms.guardian} onChange={(guardian) => onChange({ ...terms, guardian })} />
+      </div>
+    </>
+  );
+}
+
+function NewConsent({ person, onGiven }: ForPerson & { onGiven: (reason?: string) => void }) {
+  const [terms, setTerms] = useTerms();
+  const [evidence, setEvidence] = useState('');
+  const [stay, setStay] = useState('');
+  const write = useWrite();
+  const isToSelf = terms.grantee === config.institution;
+  const isForClaims = terms.purposes.includes('HPAYMT') && config.institution_kinds.includes('hospital');
+  const give = async (client: Client) => {
+    const body = { person, ...checked(terms), attest: true, encounter: (isForClaims && normalized(stay)) || undefined };
+    const shown = isToSelf ? { code: normalized(evidence) } : { form: formNumber(evidence) };
+    onGiven((await client.post('/v1/consents', { body: { ...body, ...shown } })).reason);
+  };
+  return (
+    <Form onSubmit={() => write.run(give)}>
+      <TermsFields terms={terms} onChange={setTerms} />
+      {isForClaims && <TextField label={words.onlyStay} value={stay} onChange={setStay} />}
+      <TextField
+        label={isToSelf ? words.code : words.form}
+        hint={isToSelf ? words.codeFromElsewhere : words.formHint}
+        value={evidence}
+        onChange={setEvidence}
+      />
+      <WriteState write={write} />
+      <WriteButton write={write} onClick={() => write.run(give)}>
+        {words.recordConsent}
+      </WriteButton>
+    </Form>
+  );
+}
+
+function NewCode({ person }: ForPerson) {
+  const [terms, setTerms] = useTerms();
+  const [use, setUse] = useState<keyof typeof codeWords>('consent');
+  const [issued, setIssued] = useState<PostAnswer<'/v1/authorizations'>>();
+  const write = useWrite();
+  if (issued) {
+    const slip = (
+      <div class="stack">
+        <p class="counter-code mono">{issued.code}</p>
+        <p>
+          {codeWords[use]} · {issued.grantee_name}
+          {use === 'consent' && ` · ${scopeText(terms)} · ${personWords.until(terms.to)}`}
+        </p>
+        <p class="soft">{words.codeValid(dayTime(issued.expires_ms))}</p>
+      </div>
+    );
+    return (
+      <>
+        {slip}
+        <button type="button" class="button main" onClick={() => printOnly(slip)}>
+          {common.print}
+        </button>
+      </>
+    );
+  }
+  return (
+    <Form
+      onSubmit={() =>
+        write.run((client) =>
+          client.post('/v1/authorizations', { body: { person, ...checked(terms), for: use } }).then(setIssued),
+        )
+      }
+    >
+      <Select label={words.codeFor} value={use} onChange={setUse} options={Object.entries(codeWords) as [typeof use, string][]} />
+      <TermsFields terms={terms} onChange={setTerms} hasScope={use === 'consent'} />
+      <WriteState write={write} />
+      <WriteButton write={write}>{words.issueCode}</WriteButton>
+    </Form>
+  );
+}
+
+export function Consents({ person }: ForPerson) {
+  const load = useLoad(() => api.post('/v1/consents/query', { body: { person } }), []);
+  const [dialog, setDialog] = useState<'newConsent' | 'code'>();
+  const [warning, setWarning] = useState<string>();
+  const onGiven = (reason?: string) => {
+    setDialog(undefined);
+    setWarning(reason);
+    load.reload();
+  };
+  const revoke = (row: Consent) =>
+    canRevoke(row) && (
+      <FormAction
+        label={requestWords.revoke}
+        confirm={words.confirmRevoke(row.grantee_name)}
+        act={(client, form) =>
+          client.post('/v1/consents/{id}/revoke', { path: { id: row.consent }, body: { form } }).then(load.reload)
+        }
+      >
+        <p>{revocationEffect(row)}</p>
+      </FormAction>
+    );
+  const buttons = (
+    <div class="row">
+      <button type="button" class="button small main" onClick={() => setDialog('newConsent')}>
+        {words.newConsent}
+      </button>
+      {hasRole('data_officer') && (
+        <button type="button" class="button small" onClick={() => setDialog('code')}>
+          {words.code}
+        </button>
+      )}
+    </div>
+  );
+  return (
+    <Panel title={words.whoMaySee} aside={buttons}>
+      {warning && <Notice tone="warn">{warning}</Notice>}
+      {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
+      <Loaded of={load}>
+        {({ consents }) => (
+          <Table
+            rows={consents}
+            rowKey={(row) => row.consent}
+            empty={personWords.noConsents}
+            columns={[
+              { title: words.grantee, cell: (row) => <b>{row.grantee_name}</b> },
+              { title: words.scope, cell: scopeText },
+              { title: words.period, cell: periodText },
+              {
+                title: words.state,
+                cell: ({ state }) => (
+                  <span class={`chip ${state === 'effective' ? 'ok' : ''}`}>{wordFor(consentStateWords, state)}</span>
+                ),
+              },
+              { title: words.actions, cell: revoke },
+            ]}
+          />
+        )}
+      </Loaded>
+      {dialog && (
+        <Dialog title={words[dialog]} onClose={() => setDialog(undefined)}>
+          {dialog === 'code' ? <NewCode person={person} /> : <NewConsent person={person} onGiven={onGiven} />}
+        </Dialog>
+      )}
+    </Panel>
+  );
+}

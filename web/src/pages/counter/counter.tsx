@@ -1,0 +1,158 @@
+import type { ComponentType } from 'preact';
+import { useContext, useEffect, useState } from 'preact/hooks';
+import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
+import { Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
+import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
+import { Consents } from './consents';
+import { Letters } from './letters';
+import { PhoneTask } from './phone';
+import { Stay } from './stay';
+import { StaysOf } from './stays';
+import { type ForPerson, masked, NextPerson, Visit } from './visit';
+import { taskHints, taskWords, words } from './words';
+
+const CLEAR_MS = 120_000;
+
+type Task = keyof typeof taskWords;
+const tasksHere = () =>
+  (Object.keys(taskWords) as Task[]).filter(
+    (task) => (task !== 'stays' || isKind('hospital')) && (task !== 'accesses' || hasRole('data_officer')),
+  );
+
+/** The node takes such a resident number, because insurers may have enrolled it. Most often it is mistyped. */
+function hasWrongCheckDigit(number: string): boolean {
+  if (!/^\d{17}[\dX]$/i.test(number)) return false;
+  const rest = [...number.slice(0, 17)].reduce((sum, digit) => ((sum + Number(digit)) * 2) % 11, 0);
+  return '10X98765432'[rest] !== number.slice(17).toUpperCase();
+}
+
+function Accesses({ person }: ForPerson) {
+  return (
+    <Loaded of={useLoad(() => api.post('/v1/audit/person', { body: { person } }), [])}>
+      {(answer) => (
+        <>
+          <Panel title={accessSummary(answer)} aside={<PrintButton />}>
+            <AccessTable accesses={answer.accesses} />
+          </Panel>
+          <Gaps answer={answer} />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Tasks({ person }: ForPerson) {
+  const [task, setTask] = useState<Task>('letters');
+  const letters = useLoad(() => api.post('/v1/letters/query', { body: { person } }), []);
+  if (letters.error?.status === 400) return <NumberField typed={person.value} fault={letters.error.message} />;
+  return (
+    <>
+      <Head title={masked(person.value)} note={<span class="no-print">{words.clearsItself}</span>}>
+        <NextPerson />
+      </Head>
+      {hasWrongCheckDigit(person.value) && <Notice tone="warn">{words.wrongCheckDigit}</Notice>}
+      <div class="no-print">
+        <Tabs value={task} onChange={setTask} options={tasksHere().map((one) => [one, taskWords[one]])} />
+      </div>
+      {task === 'letters' && <Letters of={letters} />}
+      {task === 'consents' && <Consents person={person} />}
+      {task === 'stays' && <StaysOf person={person} />}
+      {task === 'accesses' && <Accesses person={person} />}
+      {task === 'phone' && <PhoneTask person={person} />}
+    </>
+  );
+}
+
+function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) {
+  const [number, setNumber] = useState(typed);
+  const { serve } = useContext(Visit);
+  return (
+    <>
+      <Head title={words.counter} note={words.checkCard} />
+      <Panel padded>
+        <Form class="fields counter-number" onSubmit={() => serve(normalized(number))}>
+          <TextField
+            label={words.personNumber}
+            placeholder={words.typeOrScan}
+            value={number}
+            onChange={setNumber}
+            required
+            focus
+          />
+          <button type="submit" class="button main">
+            {words.begin}
+          </button>
+        </Form>
+        {fault && (
+          <Notice tone="bad">
+            <p class="strong">{words.wrongNumber}</p>
+            <p class="small soft">{fault}</p>
+          </Notice>
+        )}
+      </Panel>
+      <dl class="counter-hints">
+        {tasksHere().map((task) => (
+          <div key={task}>
+            <dt class="strong">{taskWords[task]}</dt>
+            <dd class="soft">{taskHints[task]}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
+
+export function FindPerson({ route }: PageProps) {
+  const claim = route.query.get('claim');
+  return claim ? <Stay key={claim} id={claim} /> : <NumberField />;
+}
+
+/** Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for. */
+function useClearing(clear: () => void) {
+  useEffect(() => {
+    let usedMs = Date.now();
+    const isWriting = () => document.querySelector('[aria-busy="true"]');
+    const timer = setInterval(() => {
+      if (isWriting()) usedMs = Date.now();
+      if (Date.now() - usedMs < CLEAR_MS) return;
+      usedMs = Date.now();
+      clear();
+    }, 1000);
+    const used = (event: Event) => {
+      usedMs = Date.now();
+      if ((event as KeyboardEvent).key !== '/' || (event.target as Element).closest('input, select, dialog')) return;
+      if (isWriting() || document.querySelector('[type="search"]')) return;
+      event.preventDefault();
+      clear();
+    };
+    const listening = new AbortController();
+    for (const type of ['keydown', 'pointerdown', 'change', 'wheel']) addEventListener(type, used, { signal: listening.signal });
+    return () => {
+      clearInterval(timer);
+      listening.abort();
+    };
+  }, []);
+}
+
+export const atCounter =
+  (Start: ComponentType<PageProps>) =>
+  ({ route }: PageProps) => {
+    const [number, serve] = useState('');
+    const [round, setRound] = useState(0);
+    const clear = () => {
+      const { page, parts, query } = address.value;
+      // Shown anew, a stay in the address would be one more access.
+      if (parts.length || query.has('claim')) return go(page);
+      serve('');
+      setRound((before) => before + 1);
+    };
+    useClearing(clear);
+    useEffect(() => address.subscribe(() => serve('')), []);
+    return (
+      <Visit.Provider value={{ serve, clear }}>
+        <div class="counter stack">
+          {number ? <Tasks key={number} person={{ value: number }} /> : <Start key={round} route={route} />}
+        </div>
+      </Visit.Provider>
+    );
+  };

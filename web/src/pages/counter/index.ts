@@ -1,0 +1,20 @@
+import type { Page } from '../../core';
+import { atCounter, FindPerson } from './counter';
+import { Discharge } from './discharge';
+import { Stays } from './stays';
+import { words } from './words';
+import './counter.css';
+
+const forClerks: Partial<Page> = { group: 'work', roles: ['clinician', 'data_officer'], kinds: ['hospital'] };
+
+export const counterPages: Page[] = [
+  {
+    ...forClerks,
+    path: 'counter',
+    title: () => words.counter,
+    component: atCounter(FindPerson),
+    kinds: ['hospital', 'medical_insurance'],
+  },
+  { ...forClerks, path: 'discharge', title: () => words.discharge, component: atCounter(Discharge) },
+  { ...forClerks, path: 'stays', title: () => words.stays, component: atCounter(Stays) },
+];

@@ -1,0 +1,110 @@
+import { useState } from 'preact/hooks';
+import { dayTime, type Load, language, type PostAnswer, wordFor } from '../../core';
+import { claimStateWords, common, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
+import { canReview, canWithdraw, LetterText } from '../person/parts';
+import { words as personWords } from '../person/words';
+import { TakePaper } from './papers';
+import { FormAction } from './visit';
+import { letterWords, words } from './words';
+
+type Found = PostAnswer<'/v1/letters/query'>;
+type Letter = PostAnswer<'/v1/claims/{id}/letter'>;
+
+function Actions({ claim, onDone }: { claim: Found['letters'][number]; onDone: (letter?: Letter) => void }) {
+  const [written, setWritten] = useState(language.value);
+  const path = { id: claim.claim };
+  const done = () => onDone();
+  return (
+    <div class="row">
+      {claim.letter !== 'none' && (
+        <FormAction
+          label={words.handOver}
+          confirm={words.confirmHandOver}
+          class={claim.letter === 'waits' ? 'main' : ''}
+          act={(client, form) => client.post('/v1/claims/{id}/letter', { path, body: { form, language: written } }).then(onDone)}
+        >
+          <Select
+            label={words.letterLanguage}
+            value={written}
+            onChange={setWritten}
+            options={[
+              ['zh', '中文'],
+              ['en', 'English'],
+            ]}
+          />
+        </FormAction>
+      )}
+      {claim.state === 'waiting_paper' && <TakePaper claim={claim.claim} onDone={done} />}
+      {canReview(claim) && (
+        <FormAction
+          label={words.review}
+          confirm={words.sendToInsurer}
+          act={(client, form) => client.post('/v1/claims/{id}/review', { path, body: { form } }).then(done)}
+        >
+          <p>{personWords.reviewEffect}</p>
+        </FormAction>
+      )}
+      {canWithdraw(claim) && (
+        <FormAction
+          label={words.withdraw}
+          confirm={words.confirmWithdraw(claim.insurer_name)}
+          act={(client, form) => client.post('/v1/claims/{id}/withdraw', { path, body: { form } }).then(done)}
+        >
+          <p>{personWords.withdrawEffect}</p>
+        </FormAction>
+      )}
+    </div>
+  );
+}
+
+export function Letters({ of }: { of: Load<Found> }) {
+  const [result, setResult] = useState<{ letter?: Letter }>();
+  const onDone = (handed?: Letter) => {
+    setResult({ letter: handed });
+    of.reload();
+  };
+  const letter = result?.letter;
+  return (
+    <>
+      {result && <Notice tone="ok">{letter ? words.handedOver(letter.height, letter.more) : words.done}</Notice>}
+      <Panel
+        title={words.claims}
+        aside={
+          <button type="button" class="button small" onClick={of.reload}>
+            {words.refresh}
+          </button>
+        }
+      >
+        <Loaded of={of}>
+          {({ letters }) => (
+            <Table
+              rows={[...letters].sort((a, b) => b.filed_ms - a.filed_ms)}
+              rowKey={(row) => row.claim}
+              empty={words.noClaims}
+              columns={[
+                { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
+                { title: words.reported, cell: (row) => `${dayTime(row.filed_ms)} · ${row.reporter_name}` },
+                { title: words.state, cell: (row) => wordFor(claimStateWords, row.state) },
+                { title: words.letter, cell: (row) => wordFor(letterWords, row.letter) },
+                { title: words.actions, cell: (row) => <Actions claim={row} onDone={onDone} /> },
+              ]}
+            />
+          )}
+        </Loaded>
+      </Panel>
+      {letter && (
+        <Panel
+          title={words.letter}
+          padded
+          aside={
+            <button type="button" class="button small main" onClick={() => printOnly(<LetterText text={letter.letter} />)}>
+              {common.print}
+            </button>
+          }
+        >
+          <LetterText text={letter.letter} />
+        </Panel>
+      )}
+    </>
+  );
+}

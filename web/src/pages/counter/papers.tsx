@@ -1,0 +1,88 @@
+// What a claim waits for: a paper for an adjuster, or classes of items for the program.
+
+import { useState } from 'preact/hooks';
+import { badInput, type Client, money, Problem, useWrite } from '../../core';
+import { FileButton, Form, Panel, Select, WriteButton, WriteState } from '../../ui';
+import type { Bill } from './bill';
+import { FormAction } from './visit';
+import { words } from './words';
+
+const FILE_MIB_MAX = 16;
+
+/** Unchanged: the node recognizes format and encoding. */
+export async function bytesOf(file: File): Promise<Uint8Array> {
+  if (file.size > FILE_MIB_MAX << 20) throw new Problem('file_too_large', `${file.name} > ${FILE_MIB_MAX} MiB`);
+  if (file.size === 0) throw new Problem('file_empty', file.name);
+  return new Uint8Array(await file.arrayBuffer().catch(() => Promise.reject(badInput(words.fileChanged))));
+}
+
+function bring(client: Client, id: string, content: Uint8Array, form?: string) {
+  const content_base64 = btoa(Array.from(content, (byte) => String.fromCharCode(byte)).join(''));
+  return client.post('/v1/claims/{id}/supplement', { path: { id }, body: { content_base64, form } });
+}
+
+export function TakePaper({ claim, onDone }: { claim: string; onDone: () => void }) {
+  const [file, setFile] = useState<File>();
+  const act = async (client: Client, form: string) => {
+    if (!file) throw badInput(words.selectPaper);
+    await bring(client, claim, await bytesOf(file), form);
+    onDone();
+  };
+  return (
+    <FormAction label={words.takePaper} confirm={words.sendToInsurer} act={act}>
+      <FileButton label={file?.name ?? words.selectPaper} onFile={setFile} />
+    </FormAction>
+  );
+}
+
+/** The canonical BillSupplement with these classes, no lines and no note. */
+function supplementOf(classes: [item: number, itemClass: number][]): Uint8Array {
+  const u16 = (value: number) => [value & 255, value >> 8];
+  const length = (value: number) => [...u16(value), 0, 0];
+  const version = 1;
+  return Uint8Array.from(
+    [
+      version,
+      length(classes.length),
+      classes.flatMap(([item, itemClass]) => [...u16(item), itemClass]),
+      length(0),
+      length(0),
+    ].flat(),
+  );
+}
+
+export function EnterClasses({ items, claims }: { items: Bill['items_without_class']; claims: string[] }) {
+  const [chosen, setChosen] = useState<Record<number, string>>({});
+  const write = useWrite();
+  const send = async (client: Client) => {
+    if (items.some(({ item }) => !chosen[item])) throw badInput(words.classMissing);
+    for (const claim of claims) await bring(client, claim, supplementOf(items.map(({ item }) => [item, Number(chosen[item])])));
+  };
+  const options = [
+    ['', words.choose],
+    ['1', words.classA],
+    ['2', words.classB],
+    ['3', words.classC],
+  ] as const;
+  return (
+    <Panel title={words.enterClasses} padded>
+      <Form onSubmit={() => write.run(send)}>
+        <div class="fields">
+          {items.map(({ item, name, amount_fen }) => (
+            <Select<string>
+              key={item}
+              label={`${words.item(item + 1, name)} · ${money(amount_fen)}`}
+              value={chosen[item] ?? ''}
+              onChange={(value) => setChosen({ ...chosen, [item]: value })}
+              options={options}
+            />
+          ))}
+          <WriteButton write={write} disabled={write.state === 'done'}>
+            {words.sendToInsurer}
+          </WriteButton>
+        </div>
+        <WriteState write={write} done={words.done} />
+      </Form>
+    </Panel>
+  );
+}

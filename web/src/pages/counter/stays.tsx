@@ -1,0 +1,107 @@
+import { useState } from 'preact/hooks';
+import {
+  api,
+  dayTime,
+  type GetAnswer,
+  go,
+  type Load,
+  listed,
+  type PageProps,
+  shortId,
+  useLoad,
+  usePages,
+  useReloadOn,
+  wordFor,
+} from '../../core';
+import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
+import { Stay } from './stay';
+import type { ForPerson } from './visit';
+import { outcomeWords, waitWords, words } from './words';
+
+type Row = GetAnswer<'/v1/stays/{id}'>;
+
+const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad' };
+export const Outcome = ({ of }: { of: string }) => <span class={`chip ${TONES[of] ?? ''}`}>{wordFor(outcomeWords, of)}</span>;
+
+function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
+  return (
+    <Panel>
+      <Table
+        rows={rows}
+        rowKey={(row) => row.id}
+        empty={empty}
+        onOpen={(row) => go(`stays/${row.id}`)}
+        columns={[
+          { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
+          { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
+          { title: words.result, cell: (row) => <Outcome of={row.outcome} /> },
+          {
+            title: words.claims,
+            cell: (row) => listed(row.claims.map((one) => `${one.insurer_name} · ${wordFor(claimStateWords, one.state)}`)),
+          },
+          { title: words.waitsFor, cell: (row) => row.waits_for !== 'nothing' && wordFor(waitWords, row.waits_for) },
+        ]}
+      />
+    </Panel>
+  );
+}
+
+export function StaysOf({ person }: ForPerson) {
+  return (
+    <StayTable
+      rows={useLoad(async () => (await api.post('/v1/stays/query', { body: { person } })).stays, [])}
+      empty={words.noStayFound}
+    />
+  );
+}
+
+/** The text may be a stay's number, a person's number, or whatever finds a claim. */
+async function search(text: string): Promise<Row[]> {
+  const unlessUnfit = (error: { status: number }) => ([400, 404].includes(error.status) ? null : Promise.reject(error));
+  for (const body of [{ number: text }, { person: { value: text } }]) {
+    const found = await api.post('/v1/stays/query', { body }).catch(unlessUnfit);
+    if (found?.stays.length) return found.stays;
+  }
+  const found = await api.post('/v1/claims/search', { body: { text } }).catch(unlessUnfit);
+  const ids = [...new Set(found?.claims.map((one) => one.encounter))];
+  const stays = await Promise.all(ids.map((id) => api.get('/v1/stays/{id}', { path: { id } }).catch(unlessUnfit)));
+  return stays.filter((one) => one !== null);
+}
+
+function List() {
+  const [state, setState] = useState<'' | 'waiting'>('');
+  const [text, setText] = useState('');
+  const rows = usePages(
+    async (page) => {
+      if (text) return { rows: await search(text) };
+      const { stays, next } = await api.get('/v1/stays', { query: { state: state || undefined, ...page } });
+      return { rows: stays, next };
+    },
+    [state, text],
+  );
+  useReloadOn(['stay.', 'claim.'], () => text || rows.reload());
+  return (
+    <>
+      <Head title={words.stays} note={words.openingIsRecorded}>
+        <SearchField label={words.searchStays} value={text} onSearch={setText} />
+      </Head>
+      {!text && (
+        <Tabs
+          value={state}
+          onChange={setState}
+          options={[
+            ['', common.all],
+            ['waiting', words.waiting],
+          ]}
+        />
+      )}
+      <StayTable rows={rows} empty={text ? words.noStayFound : words.noStays} />
+    </>
+  );
+}
+
+export const Stays = ({
+  route: {
+    parts: [id],
+  },
+}: PageProps) => (id ? <Stay key={id} id={id} /> : <List />);

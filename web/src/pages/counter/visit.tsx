@@ -1,0 +1,64 @@
+// What all tasks of the counter share.
+
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext, useState } from 'preact/hooks';
+import { badInput, type Client, normalized, useWrite } from '../../core';
+import { Dialog, Form, TextField, WriteButton, WriteState } from '../../ui';
+import { words } from './words';
+
+export type ForPerson = { person: { value: string } };
+
+/** `serve` shows the tasks for a person; `clear` removes everything about the person from the page. */
+export const Visit = createContext({ serve: (_number: string) => {}, clear: () => {} });
+
+/** The next person in the queue can see the screen. */
+export const masked = (number: string) =>
+  (number.length > 14 ? number.slice(0, 6) : '').padEnd(number.length - 4, '*') + number.slice(-4);
+
+export const NextPerson = () => (
+  <button type="button" class="button small" aria-keyshortcuts="/" onClick={useContext(Visit).clear}>
+    {words.nextPerson} <kbd class="optional">/</kbd>
+  </button>
+);
+
+export function formNumber(typed: string): string {
+  if (!/\d/.test(normalized(typed))) throw badInput(words.formMissing);
+  return normalized(typed);
+}
+
+type Props = {
+  label: string;
+  /** On the button that writes. It names the effect. */
+  confirm: string;
+  class?: string;
+  act: (client: Client, form: string) => Promise<unknown>;
+  children: ComponentChildren;
+};
+
+function SignedForm({ label, confirm, act, children, onClose }: Props & { onClose: () => void }) {
+  const [form, setForm] = useState('');
+  const write = useWrite();
+  return (
+    <Dialog title={label} onClose={onClose}>
+      <Form onSubmit={() => write.run((client) => act(client, formNumber(form)).then(onClose))}>
+        {children}
+        <TextField label={words.form} hint={words.formHint} value={form} onChange={setForm} />
+        <WriteState write={write} />
+        <WriteButton write={write}>{confirm}</WriteButton>
+      </Form>
+    </Dialog>
+  );
+}
+
+/** A button for what the person asks for on a signed form. */
+export function FormAction(props: Props) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" class={`button small ${props.class ?? ''}`} onClick={() => setOpen(true)}>
+        {props.label}
+      </button>
+      {isOpen && <SignedForm {...props} onClose={() => setOpen(false)} />}
+    </>
+  );
+}

@@ -1,0 +1,142 @@
+import { useState } from 'preact/hooks';
+import { config, DAY_MS, day, dayTime, type GetAnswer, listed, now, PAGE_ROWS, timeOfDay, today, wordFor } from '../../core';
+import { common, Dialog, Loaded, Notice, printOnly, Select } from '../../ui';
+import { useCurrent } from './current';
+import { my } from './own_key';
+import { basisWords, classWords, purposeWords, readerWords, words } from './words';
+
+type Answer = GetAnswer<'/v1/my/accesses'>;
+type Access = Answer['accesses'][number];
+
+const RECENT_DAYS = 30;
+const isRefused = ({ outcome }: Access) => outcome === 'denied';
+
+function sentence(access: Access): string {
+  const role = access.read_by === 'program' ? 'program' : (access.roles.find((one) => one in readerWords) ?? 'staff');
+  const say = isRefused(access) || access.outcome === 'granted' ? words.askedFor : words.didRead;
+  return say(wordFor(readerWords, role), wordFor(classWords, access.class), wordFor(purposeWords, access.purpose));
+}
+
+function reason(access: Access): string {
+  if (!isRefused(access)) return wordFor(basisWords, access.basis);
+  return access.code === 'consent_revoked' ? words.youRevoked : words.noBasis;
+}
+
+function Entry({ access }: { access: Access }) {
+  const allowed = access.outcome === 'granted' ? words.allowed : words.read;
+  return (
+    <li>
+      <div class="my-line">
+        <b>{access.reader_name}</b>
+        <span class={`strong ${isRefused(access) ? 'bad' : 'ok'}`}>{isRefused(access) ? words.refused : allowed}</span>
+      </div>
+      <p>{sentence(access)}</p>
+      <p class="my-line soft small">
+        <span>
+          {reason(access)}
+          {access.repeated > 1 && ` · ${words.times(access.repeated)}`}
+        </span>
+        <time>{timeOfDay(access.time_ms).slice(0, 5)}</time>
+      </p>
+    </li>
+  );
+}
+
+function Objection({ accesses, person, onClose }: { accesses: Access[]; person: string; onClose: () => void }) {
+  // New accesses must not move the selection.
+  const [choices] = useState(accesses);
+  const [index, setIndex] = useState('0');
+  const access = choices[Number(index)] as Access;
+  const entry = (
+    <div class="stack">
+      <p>
+        <b>
+          {access.reader_name} · {dayTime(access.time_ms)}
+        </b>
+        <br />
+        {sentence(access)}
+        <br />
+        {reason(access)}
+      </p>
+      <p>{words.whoAnswers(access.reader_name)}</p>
+      <p class="soft small">
+        {person} · {access.height ? words.place(config.chain_name, access.height, access.leaf) : words.inStaffLog}
+      </p>
+    </div>
+  );
+  return (
+    <Dialog title={words.disagree} onClose={onClose}>
+      <Select
+        label={words.whichAccess}
+        value={index}
+        onChange={setIndex}
+        options={choices.map((one, at) => [String(at), `${dayTime(one.time_ms).slice(5)} ${one.reader_name}`])}
+      />
+      {entry}
+      <button type="button" class="button main" onClick={() => printOnly(entry)}>
+        {words.printEntry}
+      </button>
+    </Dialog>
+  );
+}
+
+function List({ answer, person }: { answer: Answer; person: string }) {
+  const [limit, setLimit] = useState(PAGE_ROWS);
+  const [disagrees, setDisagrees] = useState(false);
+  const shown = answer.accesses.slice(-limit).reverse();
+  const recent = answer.accesses.filter(({ time_ms }) => time_ms > now() - RECENT_DAYS * DAY_MS);
+  const institutions = (refused: boolean) =>
+    new Set(recent.filter((one) => isRefused(one) === refused).map((one) => one.reader_name)).size;
+  const elsewhere = [...new Set(answer.left_out.map((one) => one.institution_name ?? ''))].filter(Boolean);
+  const hasGaps =
+    Boolean(answer.missing || answer.unreadable || answer.more_from_ms) || answer.left_out.some((one) => !one.institution_name);
+  return (
+    <>
+      <div>
+        <h1>{words.summary(RECENT_DAYS, institutions(false), institutions(true))}</h1>
+        <p class="soft">{hasGaps || elsewhere.length ? words.unchangeable : words.complete}</p>
+      </div>
+      {hasGaps && <Notice tone="warn">{words.incomplete}</Notice>}
+      {[...new Set(shown.map(({ time_ms }) => day(time_ms)))].map((date) => (
+        <section key={date}>
+          <h2 class="my-day">{date === today() ? words.today : date}</h2>
+          <ul class="my-list">
+            {shown
+              .filter(({ time_ms }) => day(time_ms) === date)
+              .map((access) => (
+                <Entry access={access} />
+              ))}
+          </ul>
+        </section>
+      ))}
+      {answer.accesses.length > limit && (
+        <button type="button" class="button" onClick={() => setLimit(limit + PAGE_ROWS)}>
+          {common.more}
+        </button>
+      )}
+      {elsewhere.length > 0 && <p class="soft small">{words.askElsewhere(listed(elsewhere))}</p>}
+      {shown.length > 0 && (
+        <button type="button" class="button" onClick={() => setDisagrees(true)}>
+          {words.disagree}
+        </button>
+      )}
+      {disagrees && <Objection accesses={shown} person={person} onClose={() => setDisagrees(false)} />}
+    </>
+  );
+}
+
+async function allAccesses(from_ms = 0): Promise<Answer> {
+  const page = await my.get('/v1/my/accesses', { query: { from_ms } });
+  if (!page.more_from_ms || page.more_from_ms === from_ms) return page;
+  const rest = await allAccesses(page.more_from_ms);
+  return {
+    ...page,
+    accesses: page.accesses.concat(rest.accesses),
+    unreadable: page.unreadable + rest.unreadable,
+    more_from_ms: rest.more_from_ms,
+  };
+}
+
+export function Accesses({ revision, person }: { revision: number; person: string }) {
+  return <Loaded of={useCurrent(allAccesses, revision)}>{(answer) => <List answer={answer} person={person} />}</Loaded>;
+}

@@ -1,0 +1,173 @@
+import {
+  amount,
+  day,
+  download,
+  type GetAnswer,
+  language,
+  link,
+  type PostAnswer,
+  shortId,
+  timeOfDay,
+  useLoad,
+  wordFor,
+} from '../../core';
+import { claimStateWords, Empty, Loaded, Notice } from '../../ui';
+import { useCurrent } from './current';
+import { my } from './own_key';
+import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
+import { RequestButton } from './request';
+import { lineWords, progressWords, stepWords, words } from './words';
+
+type Claim = GetAnswer<'/v1/my/claims'>['claims'][number];
+type Letter = PostAnswer<'/v1/my/claims/{id}/letter'>;
+
+const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : ['paid', 'closed'].includes(state) ? 'ok' : 'soft');
+
+function Computation({ letter: { billed_fen, payable_fen, lines } }: { letter: Letter }) {
+  if (billed_fen === undefined || payable_fen === undefined) return null;
+  return (
+    <section class="my-card">
+      <h2>{words.computation}</h2>
+      <dl>
+        <div class="my-line">
+          <dt>{words.bill}</dt>
+          <dd>{amount(billed_fen)}</dd>
+        </div>
+        {lines.map(({ what, amount_fen }) => (
+          <div key={what} class="my-line">
+            <dt>{wordFor(lineWords, what)}</dt>
+            <dd>− {amount(amount_fen)}</dd>
+          </div>
+        ))}
+        <div class="my-line my-total">
+          <dt>{words.payout}</dt>
+          <dd>{amount(payable_fen)}</dd>
+        </div>
+      </dl>
+    </section>
+  );
+}
+
+function Steps({ claim, paysNothing }: { claim: Claim; paysNothing: boolean }) {
+  const received = claim.steps.find(({ operation }) => operation === 'records.receive');
+  const steps = claim.steps
+    .filter((step) => step === received || step.operation !== 'records.receive')
+    .filter(({ operation }) => operation in stepWords && !(paysNothing && operation === 'claims.pay'));
+  if (steps.length === 0) return null;
+  const text = (operation: string, at: number) => {
+    if (at === 0 && claim.reporter_name) return words.filedBy(claim.reporter_name);
+    const next = steps[at + 1]?.operation ?? claim.state;
+    if (operation === 'claims.decide' && ['claims.supplement', 'waiting_paper'].includes(next)) return words.askedForPaper;
+    return wordFor(stepWords, operation);
+  };
+  return (
+    <section class="my-card">
+      <h2>{words.whatHappened}</h2>
+      <ol class="my-way">
+        {steps.map(({ operation, time_ms }, at) => (
+          <li class="my-line">
+            <span>{text(operation, at)}</span>
+            <time class="soft">{day(time_ms) === day(claim.filed_ms ?? 0) ? timeOfDay(time_ms) : day(time_ms)}</time>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
+  const id = claim.claim;
+  const hasLetter = claim.letter !== 'none';
+  const decisions = claim.steps.filter(({ operation }) => operation === 'claims.decide').length;
+  // The insurer records one access an hour for a letter, so the other language adds no entry.
+  const ask = () => my.post('/v1/my/claims/{id}/letter', { path: { id }, body: { language: language.value } });
+  const load = useLoad(hasLetter && claim.letter_here ? ask : null, [id, decisions, language.value]);
+  const letter = load.data;
+  const paysNothing = letter?.payable_fen === 0;
+  const isPaid = toneOf(claim) === 'ok' && Boolean(letter?.payable_fen);
+  return (
+    <>
+      <div>
+        <h1 class="my-quiet">
+          {claim.insurer_name}
+          {claim.filed_ms && ` · ${day(claim.filed_ms)}`}
+        </h1>
+        {letter?.payable_fen !== undefined && <LargeSum fen={letter.payable_fen} />}
+        <p class={`strong ${paysNothing ? 'soft' : toneOf(claim)}`}>
+          {isPaid ? words.paid : wordFor(progressWords, claim.state)}
+        </p>
+      </div>
+      {claim.in_doubt && <Notice tone="warn">{words.inDoubt}</Notice>}
+      {hasLetter && !claim.letter_here && <Notice>{words.letterElsewhere}</Notice>}
+      <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>
+      {Boolean(letter?.more) && (
+        <button type="button" class="button main" onClick={load.reload}>
+          {words.newerLetter}
+        </button>
+      )}
+      <Steps claim={claim} paysNothing={paysNothing} />
+      {canReview(claim) && (
+        <RequestButton
+          request="review"
+          class="main"
+          id={id}
+          question={words.reviewQuestion}
+          effect={words.reviewEffect}
+          onDone={onChange}
+        />
+      )}
+      {letter && (
+        <details class="my-card" open={!letter.payable_fen}>
+          <summary class="strong">{words.letter}</summary>
+          <LetterText text={letter.letter} />
+          <button
+            type="button"
+            class="button"
+            onClick={() => download(`${shortId(id)}-${letter.decision}.txt`, `\uFEFF${letter.letter}`, 'text/plain')}
+          >
+            {words.saveLetter}
+          </button>
+        </details>
+      )}
+      {canWithdraw(claim) && (
+        <RequestButton
+          request="withdraw"
+          id={id}
+          question={words.withdrawQuestion}
+          effect={words.withdrawEffect}
+          onDone={onChange}
+        />
+      )}
+    </>
+  );
+}
+
+export function Claims({ revision, id }: { revision: number; id?: string }) {
+  const load = useCurrent(() => my.get('/v1/my/claims'), revision);
+  const open = load.data?.claims.find(({ claim }) => claim === id);
+  if (open) return <OneClaim key={id} claim={open} onChange={load.reload} />;
+  return (
+    <>
+      <h1>{words.myClaims}</h1>
+      <Loaded of={load}>
+        {({ claims }) =>
+          claims.length === 0 ? (
+            <Empty>{words.noClaims}</Empty>
+          ) : (
+            <div class="my-list">
+              {claims.map((one) => (
+                <a key={one.claim} data-row href={link(`my/claims/${one.claim}`)}>
+                  <div class="my-line">
+                    <b>{one.insurer_name}</b>
+                    <span class={`strong ${toneOf(one)}`}>{wordFor(claimStateWords, one.state)} ›</span>
+                  </div>
+                  <p class="soft small">{one.filed_ms ? `${one.reporter_name} · ${day(one.filed_ms)}` : words.inDoubt}</p>
+                </a>
+              ))}
+            </div>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+import { wordFor } from '../../core';
+import { Empty, Loaded, Notice } from '../../ui';
+import { useCurrent } from './current';
+import { my } from './own_key';
+import { canRevoke, periodText, revocationEffect, scopeText } from './parts';
+import { RequestButton } from './request';
+import { consentStateWords, words } from './words';
+
+export function Consents({ revision }: { revision: number }) {
+  const load = useCurrent(() => my.get('/v1/my/consents'), revision);
+  return (
+    <>
+      <h1>{words.whoMaySee}</h1>
+      {load.data?.consents_left_out && <Notice tone="warn">{words.incomplete}</Notice>}
+      <Loaded of={load}>
+        {({ consents }) =>
+          consents.length === 0 ? (
+            <Empty>{words.noConsents}</Empty>
+          ) : (
+            <ul class="my-list">
+              {[...consents]
+                .sort((a, b) => Number(canRevoke(b)) - Number(canRevoke(a)))
+                .map((one) => (
+                  <li key={one.consent}>
+                    <div class="my-line">
+                      <b>{one.grantee_name}</b>
+                      {one.state !== 'effective' && <span class="chip">{wordFor(consentStateWords, one.state)}</span>}
+                      {canRevoke(one) && (
+                        <RequestButton
+                          request="revoke"
+                          class="small"
+                          id={one.consent}
+                          question={words.revokeQuestion(one.grantee_name)}
+                          effect={revocationEffect(one)}
+                          onDone={load.reload}
+                        />
+                      )}
+                    </div>
+                    <p>{scopeText(one)}</p>
+                    <p class="soft small">{periodText(one)}</p>
+                  </li>
+                ))}
+            </ul>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}

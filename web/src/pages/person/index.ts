@@ -1,0 +1,6 @@
+import type { Page } from '../../core';
+import { Phone } from './phone';
+import { words } from './words';
+import './person.css';
+
+export const personPages: Page[] = [{ path: 'my', title: () => words.title, component: Phone, layout: 'alone' }];

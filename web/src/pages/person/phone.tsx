@@ -1,0 +1,125 @@
+// The page of an insured person: from a new phone to the four tabs.
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { config, link, type PageProps, type Route, useIdleLock, useLoad } from '../../core';
+import { Brand, ErrorNote, LanguageSwitch, Loaded } from '../../ui';
+import { Accesses } from './accesses';
+import { Claims } from './claims';
+import { Consents } from './consents';
+import { useCurrent } from './current';
+import { my, ownKey, registerPatientOf } from './own_key';
+import { ConfirmPerson, NotRegistered, Unlock } from './registration';
+import { Reminders } from './reminders';
+import { tabWords, words } from './words';
+
+/** An access appears within five seconds, and most of the 60 requests of a minute remain for the lists. */
+const POLL_MS = 2500;
+const TABS = ['accesses', 'claims', 'consents', 'reminders'] as const;
+
+function Screen({ back, tabs, children }: { back?: string; tabs?: ComponentChildren; children: ComponentChildren }) {
+  return (
+    <div class="my">
+      <header class="bar">
+        {back ? (
+          <a class="strong" href={back}>
+            ‹ {words.myClaims}
+          </a>
+        ) : (
+          <Brand />
+        )}
+        <span class="grow soft small">{config.demo ? words.demonstration : !back && words.title}</span>
+        <LanguageSwitch />
+      </header>
+      <main class="stack">{children}</main>
+      {tabs}
+    </div>
+  );
+}
+
+type OwnDataProps = { route: Route; revision: number; person: string; onLock: () => void; children: ComponentChildren };
+
+function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
+  const claim = route.parts[1] ?? route.query.get('claim') ?? undefined;
+  const tab = TABS.find((one) => one === route.parts[0]) ?? (claim ? 'claims' : 'accesses');
+  const reminders = useCurrent(() => my.get('/v1/my/reminders'), revision);
+  const open = reminders.data?.reminders.filter(({ what }) => what !== 'paid').length ?? 0;
+  const tabs = (
+    <nav class="no-print">
+      {TABS.map((one) => (
+        <a key={one} href={link(`my/${one}`)} aria-current={one === tab ? 'page' : undefined}>
+          {tabWords[one]}
+          {one === 'reminders' && open > 0 && <i>{open}</i>}
+        </a>
+      ))}
+    </nav>
+  );
+  return (
+    <Screen back={claim && link('my/claims')} tabs={tabs}>
+      {children}
+      {tab === 'accesses' && <Accesses revision={revision} person={person} />}
+      {tab === 'claims' && <Claims revision={revision} id={claim} />}
+      {tab === 'consents' && <Consents revision={revision} />}
+      {tab === 'reminders' && <Reminders of={reminders} />}
+      <p class="row soft small">
+        <span class="grow">{words.phoneOf(person)}</span>
+        <button type="button" class="button small" onClick={onLock}>
+          {words.lock}
+        </button>
+      </p>
+    </Screen>
+  );
+}
+
+function Unlocked({ route, publicKey, onLock }: PageProps & { publicKey: string; onLock: () => void }) {
+  useIdleLock(onLock);
+  // A refusal is a state of its own, so that the data of a removed key leaves the screen.
+  const status = useLoad(
+    () => my.get('/v1/my/status').catch((error) => (error.status === 401 ? null : Promise.reject(error))),
+    [],
+  );
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || status.reload(), POLL_MS);
+    return () => clearInterval(timer);
+  }, []);
+  if (status.data?.registered)
+    return (
+      <OwnData route={route} revision={status.data.revision} person={status.data.person} onLock={onLock}>
+        {status.error?.code !== 'offline' && <ErrorNote error={status.error} />}
+      </OwnData>
+    );
+  return (
+    <Screen>
+      <Loaded of={status}>
+        {(found) =>
+          found ? (
+            <ConfirmPerson person={found.person} onDone={status.reload} />
+          ) : (
+            <NotRegistered publicKey={publicKey} onForgotten={onLock} />
+          )
+        }
+      </Loaded>
+    </Screen>
+  );
+}
+
+export function Phone({ route }: PageProps) {
+  const [publicKey, setPublicKey] = useState('');
+  const [claim] = useState(config.demo && route.query.get('claim'));
+  const demonstration = useLoad(claim ? () => registerPatientOf(claim).then(setPublicKey) : null, []);
+  useEffect(() => () => ownKey.close(), []);
+  const lock = () => {
+    ownKey.close();
+    setPublicKey('');
+  };
+  if (publicKey) return <Unlocked route={route} publicKey={publicKey} onLock={lock} />;
+  return (
+    <Screen>
+      {demonstration.loading || demonstration.error ? (
+        <Loaded of={demonstration}>{() => null}</Loaded>
+      ) : (
+        <Unlock onOpen={setPublicKey} />
+      )}
+    </Screen>
+  );
+}

@@ -1,0 +1,107 @@
+import { useState } from 'preact/hooks';
+import { badInput, config, recall, remember, useWrite } from '../../core';
+import { Dialog, Form, Notice, TextField, WriteButton, WriteState } from '../../ui';
+import { my, ownKey, registerKeys } from './own_key';
+import { QrCode } from './parts';
+import { words } from './words';
+
+const PASSPHRASE_MIN = 8;
+
+const kept = () => recall<{ keystore: string; wasRegistered?: boolean } | null>('phone', null);
+
+function StartAgain({ onForgotten }: { onForgotten: () => void }) {
+  const [isAsked, setAsked] = useState(false);
+  const forget = () => {
+    remember('phone', null);
+    onForgotten();
+  };
+  return (
+    <>
+      <button type="button" class="button" onClick={() => setAsked(true)}>
+        {words.startAgain}
+      </button>
+      {isAsked && (
+        <Dialog title={words.startAgain} onClose={() => setAsked(false)}>
+          <p>{words.startAgainEffect}</p>
+          <button type="button" class="button danger" onClick={forget}>
+            {words.deleteKey}
+          </button>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+export function Unlock({ onOpen }: { onOpen: (publicKey: string) => void }) {
+  const [passphrase, setPassphrase] = useState('');
+  const [repeated, setRepeated] = useState('');
+  const work = useWrite(my);
+  const stored = kept();
+  const open = async () => {
+    if (stored) return onOpen((await ownKey.open(stored.keystore, passphrase)).publicKey);
+    if ([...passphrase].length < PASSPHRASE_MIN) throw badInput(words.tooShort);
+    if (passphrase !== repeated) throw badInput(words.differs);
+    const { publicKey, keystore } = await ownKey.create(passphrase);
+    if (!remember('phone', { keystore })) throw badInput(words.noStorage);
+    // Otherwise a browser may delete the key when it needs space.
+    void navigator.storage?.persist?.();
+    onOpen(publicKey);
+  };
+  return (
+    <Form onSubmit={() => work.run(open)}>
+      <h1>{stored ? words.enterPassphrase : words.welcome}</h1>
+      {!stored && <p class="soft">{words.howToBegin(config.institution_name)}</p>}
+      <TextField type="password" label={words.passphrase} value={passphrase} onChange={setPassphrase} focus />
+      {!stored && <TextField type="password" label={words.repeat} value={repeated} onChange={setRepeated} />}
+      <WriteState write={work} />
+      <button type="submit" class="button main" disabled={work.busy}>
+        {stored ? words.open : words.next}
+      </button>
+      {stored && <StartAgain onForgotten={work.reset} />}
+    </Form>
+  );
+}
+
+export function NotRegistered({ publicKey, onForgotten }: { publicKey: string; onForgotten: () => void }) {
+  return (
+    <>
+      {kept()?.wasRegistered ? (
+        <>
+          <h1>{words.removed}</h1>
+          <Notice tone="warn">{words.removedAdvice}</Notice>
+        </>
+      ) : (
+        <>
+          <h1>{words.showCode}</h1>
+          <p class="soft">{words.showCodeAdvice(config.institution_name)}</p>
+          <div class="my-card">
+            <QrCode text={publicKey} label={words.code} />
+            <code class="mono soft">{publicKey.replace(/.{6}/g, '$& ')}</code>
+          </div>
+        </>
+      )}
+      <StartAgain onForgotten={onForgotten} />
+    </>
+  );
+}
+
+export function ConfirmPerson({ person, onDone }: { person: string; onDone: () => void }) {
+  const write = useWrite(my);
+  const register = () =>
+    write.run(async (client) => {
+      await registerKeys(client);
+      remember('phone', { ...kept(), wasRegistered: true });
+      onDone();
+    });
+  return (
+    <>
+      <h1>{words.isItYou}</h1>
+      <p class="my-card strong">{person}</p>
+      <p class="soft">{words.notYou}</p>
+      <WriteState write={write} />
+      <WriteButton write={write} onClick={register}>
+        {words.register}
+      </WriteButton>
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+import { useState } from 'preact/hooks';
+import { useWrite } from '../../core';
+import { common, Dialog, WriteButton, WriteState } from '../../ui';
+import { my, type Request, sendRequest } from './own_key';
+import { requestWords, signWords } from './words';
+
+type Props = { request: Request; id: string; question: string; effect: string; class?: string; onDone: () => void };
+
+/** Says what will follow before the phone signs. */
+export function RequestButton({ request, id, question, effect, class: look = '', onDone }: Props) {
+  const [isAsked, setAsked] = useState(false);
+  const write = useWrite(my);
+  const close = () => setAsked(false);
+  const sign = () => write.run((client) => sendRequest(client, request, id).then(close).then(onDone));
+  return (
+    <>
+      <button type="button" class={`button ${look}`} onClick={() => setAsked(true)}>
+        {requestWords[request]}
+      </button>
+      {isAsked && (
+        <Dialog title={question} onClose={close}>
+          <p>{effect}</p>
+          <WriteState write={write} />
+          <div class="my-pair">
+            <button type="button" class="button" onClick={close}>
+              {common.cancel}
+            </button>
+            <WriteButton write={write} class={request === 'review' ? 'main' : 'danger'} onClick={sign}>
+              {signWords[request]}
+            </WriteButton>
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,242 @@
+import { defineWords, plural } from '../../core';
+
+export const words = defineWords({
+  title: ['我的资料', 'My data'],
+  demonstration: ['演示', 'Demonstration'],
+  lock: ['锁定', 'Lock'],
+  phoneOf: (person: string) => [`本机登记人：${person}`, `Phone of ${person}`],
+  welcome: ['查理赔，看看谁看过您的资料', 'See your claims, and who saw your data'],
+  howToBegin: (place: string) => [
+    `先设一个至少 8 位的口令，再带身份证到${place}的窗口登记。密钥只保存在这部手机上。`,
+    `Choose a passphrase of at least 8 characters. Then take your identity card to a counter of ${place}. The key never leaves this phone.`,
+  ],
+  enterPassphrase: ['请输入口令', 'Enter your passphrase'],
+  passphrase: ['口令', 'Passphrase'],
+  repeat: ['再输一遍', 'Type it again'],
+  tooShort: ['口令至少要 8 位。', 'The passphrase needs at least 8 characters.'],
+  differs: ['两次输入不一致，请重新输入。', 'The two passphrases differ. Type them again.'],
+  noStorage: [
+    '浏览器不允许保存密钥。请退出无痕模式后重试。',
+    'This browser cannot keep the key. Leave private browsing and try again.',
+  ],
+  open: ['进入', 'Open'],
+  next: ['下一步', 'Continue'],
+  startAgain: ['重新设置', 'Start again'],
+  startAgainEffect: [
+    '本机密钥将被删除，需要再到窗口登记。您的理赔和同意不受影响。',
+    'This deletes the key of this phone, and you register at a counter again. Your claims and consents stay.',
+  ],
+  deleteKey: ['删除密钥', 'Delete the key'],
+  removed: ['这部手机的登记已失效', 'This phone is no longer registered'],
+  removedAdvice: [
+    '登记已在窗口注销，或已换成另一部手机。如非本人办理，请尽快带身份证到窗口核实。',
+    'It was removed at a counter, or another phone replaced it. If you did not ask for that, take your identity card to a counter soon.',
+  ],
+  showCode: ['请向窗口出示此码', 'Show this code at the counter'],
+  showCodeAdvice: (place: string) => [
+    `${place}的工作人员核对身份证并扫码后，本页自动继续。`,
+    `A clerk of ${place} checks your identity card and scans the code. This page then goes on by itself.`,
+  ],
+  code: ['登记码', 'Code of this phone'],
+  isItYou: ['这是您的证件号码吗？', 'Is this your number?'],
+  notYou: ['如果不是，请告诉窗口工作人员。', 'If it is not, tell the clerk.'],
+  register: ['是我，登记这部手机', 'Yes, register this phone'],
+
+  summary: (days: number, read: number, refused: number) => [
+    `最近 ${days} 天：${read ? `${read} 家机构看过` : '没有机构看过'}${refused ? `，${refused} 家被拒绝` : '您的资料'}`,
+    `In ${days} days: ${read ? plural(read, 'institution') : 'nobody'} read your data${refused ? `, ${plural(refused, 'was', 'were')} refused` : ''}`,
+  ],
+  complete: ['记录是完整的，任何人都无法删改。', 'The list is complete. Nobody can change it.'],
+  unchangeable: ['链上的记录，任何人都无法删改。', 'Nobody can change what the chain recorded.'],
+  incomplete: [
+    '这里的记录不全。其余记录请到医保局窗口查询。',
+    'This list is not complete. Ask for the rest at a counter of the bureau.',
+  ],
+  askElsewhere: (names: string) => [
+    `${names}可能另有记录，可向其查询。`,
+    `Further entries may be at ${names}. You can ask there.`,
+  ],
+  today: ['今天', 'Today'],
+  read: ['已读取', 'read'],
+  allowed: ['已获准', 'allowed'],
+  refused: ['已拒绝', 'refused'],
+  didRead: (who: string, what: string, why: string) => [
+    `${who}读取了您的${what}，用于${why}`,
+    `${who} read your ${what} for ${why}`,
+  ],
+  askedFor: (who: string, what: string, why: string) => [
+    `${who}想看您的${what}，用于${why}`,
+    `${who} asked to see your ${what} for ${why}`,
+  ],
+  youRevoked: ['您已撤回同意', 'You had revoked your consent'],
+  noBasis: ['没有查看的依据', 'There was no legal basis'],
+  times: (n: number) => [`共 ${n} 次`, `${n} times`],
+  disagree: ['我不认可其中一项', 'I disagree with an access'],
+  whichAccess: ['哪一项', 'Which access'],
+  whoAnswers: (name: string) => [
+    `这次访问应由${name}向您说明。请带上这条记录和身份证，找其合规部门；没有答复可向医保局反映。`,
+    `${name} must answer for this access. Take this entry and your identity card to its compliance officer. If you get no answer, tell the bureau.`,
+  ],
+  place: (chain: string, height: number, leaf: number) => [
+    `${chain} 区块 ${height}，序号 ${leaf}`,
+    `${chain}, block ${height}, entry ${leaf}`,
+  ],
+  inStaffLog: ['记在该机构的工作日志中', "in the institution's staff log"],
+  printEntry: ['打印或保存这条记录', 'Print or save this entry'],
+
+  myClaims: ['我的理赔', 'My claims'],
+  noClaims: ['暂无理赔。出院后会自动报案，并显示在这里。', 'You have no claim. After a discharge it appears here by itself.'],
+  paid: ['已赔付，您无需再办任何手续', 'Paid. There is nothing you have to do'],
+  computation: ['怎么算出来的', 'How it was computed'],
+  bill: ['住院账单', 'Hospital bill'],
+  payout: ['赔付', 'Payout'],
+  askedForPaper: ['保险公司要求补材料', 'The insurer asked for a paper'],
+  whatHappened: ['办理经过', 'What happened'],
+  filedBy: (hospital: string) => [`${hospital}为您报案`, `${hospital} filed your claim`],
+  letter: ['查看或保存理赔信函', 'Read or save the letter'],
+  saveLetter: ['保存信函', 'Save the letter'],
+  newerLetter: ['查看下一封信函', 'Show the next letter'],
+  letterElsewhere: [
+    '这次住院不在本院。金额和信函请到就医医院、医保局或保险公司查询。',
+    'This stay was at another hospital. Ask there, at the bureau or at the insurer for sum and letter.',
+  ],
+  inDoubt: [
+    '医院更正过这次住院的资料。保险公司核实是您本人后，才能查看信函。',
+    'The hospital corrected this stay. The letter opens once the insurer has confirmed that it is yours.',
+  ],
+  reviewQuestion: ['申请复核？', 'Ask for a review?'],
+  reviewEffect: [
+    '保险公司的两位理赔员将重新审核。已决定的赔付不会减少。',
+    'Two adjusters of the insurer decide again. A review takes nothing back.',
+  ],
+  withdrawQuestion: ['撤回这笔理赔？', 'Withdraw this claim?'],
+  withdrawEffect: [
+    '保险公司将停止办理，不予赔付。如需重新报案，须到医院为这次住院另签同意书。',
+    'The insurer stops and pays nothing. A new claim needs a consent for this stay, given at its hospital.',
+  ],
+
+  whoMaySee: ['谁可以看您的资料', 'Who may see your data'],
+  noConsents: ['还没有签过同意书。需要时可在窗口办理。', 'No consent was given yet. It can be given at a counter.'],
+  scope: (what: string, why: string) => [`${what}，用于${why}`, `${what.charAt(0).toUpperCase()}${what.slice(1)}, for ${why}`],
+  until: (date: string) => [`至 ${date}`, `until ${date}`],
+  revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
+  revokeQuestion: (name: string) => [`撤回对${name}的同意？`, `Revoke the consent to ${name}?`],
+  revokeEffectOnClaims: [
+    '以后出院不再凭这份同意自动理赔。保险公司已收到账单的理赔继续办理。',
+    'Later discharges will not file claims under this consent. Claims whose bill has arrived go on.',
+  ],
+  revokeEffect: [
+    '从现在起，该机构不能再凭这份同意查看资料。',
+    'From now on, this institution cannot read anything under this consent.',
+  ],
+
+  myReminders: ['我的提醒', 'My reminders'],
+  noReminders: [
+    '暂无待办事项。保障或同意到期前 30 天会在这里提醒。',
+    'Nothing waits. You see it here 30 days before cover or a consent ends.',
+  ],
+  show: ['查看', 'Show'],
+});
+
+export const tabWords = defineWords({
+  accesses: ['访问', 'Accesses'],
+  claims: ['理赔', 'Claims'],
+  consents: ['同意', 'Consents'],
+  reminders: ['提醒', 'Reminders'],
+});
+
+export const requestWords = defineWords({
+  revoke: ['撤回', 'Revoke'],
+  review: ['有异议？请两位理赔员复核', 'Disagree? Ask two adjusters for a review'],
+  withdraw: ['撤回理赔', 'Withdraw the claim'],
+});
+
+export const signWords = defineWords({
+  revoke: ['确认撤回', 'Yes, revoke'],
+  review: ['确认申请', 'Yes, ask for it'],
+  withdraw: ['确认撤回', 'Yes, withdraw'],
+});
+
+export const classWords = defineWords({
+  administrative: ['登记信息', 'registration data'],
+  bill: ['住院账单', 'hospital bill'],
+  clinical_summary: ['出院小结', 'discharge summary'],
+  document: ['病历', 'medical record'],
+  image: ['影像资料', 'images'],
+});
+
+export const purposeWords = defineWords({
+  TREAT: ['诊疗', 'treatment'],
+  HPAYMT: ['理赔', 'claims'],
+  HOPERAT: ['管理和核查', 'administration'],
+  PATRQT: ['窗口服务', 'service at a counter'],
+  HRESCH: ['科研', 'research'],
+  PUBHLTH: ['公共卫生', 'public health'],
+  HLEGAL: ['依法调查', 'a legal inquiry'],
+  ETREAT: ['急救', 'emergency care'],
+});
+
+export const readerWords = defineWords({
+  program: ['程序', 'A program'],
+  clinician: ['一位医务人员', 'A clinician'],
+  claims_adjuster: ['一位理赔员', 'An adjuster'],
+  auditor: ['一位审计人员', 'An auditor'],
+  staff: ['一位工作人员', 'An employee'],
+});
+
+export const basisWords = defineWords({
+  claim: ['依据：您的理赔', 'Because of your claim'],
+  consent: ['依据：您的同意', 'With your consent'],
+  care: ['依据：您在该院就医', 'Because you were treated there'],
+  legal: ['依据：法定调取手续', 'Under a legal order'],
+  break_glass: ['依据：紧急救治', 'In an emergency'],
+});
+
+export const consentStateWords = defineWords({
+  effective: ['有效', 'in effect'],
+  not_yet_valid: ['尚未生效', 'not yet valid'],
+  revoked: ['已撤回', 'revoked'],
+  expired: ['已到期', 'expired'],
+  not_confirmed: ['未经确认', 'not confirmed'],
+});
+
+export const lineWords = defineWords({
+  paid_by_others: ['医保和其他保险已付', 'Paid by funds and other policies'],
+  not_covered: ['不在保障范围', 'Items that are not covered'],
+  own_share: ['免赔额和自付比例', 'Deductible and your share'],
+  not_paid: ['未赔付，原因见信函', 'Not paid: the letter says why'],
+});
+
+export const progressWords = defineWords({
+  filed: ['已报案，等待保险公司受理', 'Filed. The insurer has not opened it yet'],
+  opened: ['保险公司正在核算', 'The insurer is computing the payout'],
+  waiting_paper: ['需要补充材料，详见信函', 'A paper is missing. The letter names it'],
+  in_review: ['理赔员正在审核', 'Adjusters are reviewing the claim'],
+  decided: ['已核定，等待付款', 'Decided. The payment follows'],
+  paid: ['已办结，理由见信函', 'Finished. The letter has the reasons'],
+  closed: ['已办结，理由见信函', 'Finished. The letter has the reasons'],
+  withdrawn: ['理赔已撤回', 'The claim was withdrawn'],
+  void: ['这笔理赔已作废', 'This claim is void'],
+  recovering: ['保险公司正在追回赔款', 'The insurer asks for the payout back'],
+});
+
+export const stepWords = defineWords({
+  'claims.report': ['医院报告出院', 'The hospital reported the discharge'],
+  'claims.file': ['医院报案', 'The hospital filed the claim'],
+  'records.receive': ['保险公司收到账单', 'The insurer received the bill'],
+  'claims.decide': ['保险公司作出审核意见', 'The insurer assessed the claim'],
+  'claims.supplement': ['补交材料', 'A paper was brought'],
+  'claims.pay': ['付款', 'Payment'],
+  'claims.explained': ['信函送达', 'You got the letter'],
+  'claims.request_review': ['申请复核', 'You asked for a review'],
+  'claims.withdraw': ['撤回理赔', 'You withdrew the claim'],
+  'claims.amend_discharge': ['医院更正账单', 'The hospital corrected the bill'],
+});
+
+export const reminderWords = defineWords({
+  paper_due: ['请补交理赔材料', 'A paper is due'],
+  letter_waits: ['有一封理赔信函待查看', 'A letter waits for you'],
+  paid: ['理赔已结算', 'A claim was settled'],
+  consent_ends: ['同意即将到期', 'A consent ends soon'],
+  cover_ends: ['保障即将到期', 'Your cover ends soon'],
+});

@@ -1,0 +1,37 @@
+// What the phone of an insured person signs. It has one key for each audience.
+
+import { decode } from '../../../tests/verifier/codec.mjs';
+import { ClaimsRequestReview, ClaimsWithdraw, ConsentRegisterKey, ConsentRevoke } from '../../../tests/verifier/operations.mjs';
+import { fromHex, type Key, mustAgree, type Operation } from './key';
+
+const REGISTER_KEY = 104;
+const REQUESTS = {
+  revoke: { kind: 103, type: ConsentRevoke, about: 'consent' },
+  withdraw: { kind: 406, type: ClaimsWithdraw, about: 'claim' },
+  review: { kind: 407, type: ClaimsRequestReview, about: 'claim' },
+};
+
+type Prepared = { operation: Operation & { audience: string }; notAfterMs: number };
+
+const keyFor = (key: Key, audience: string) => (/^0+$/.test(audience) ? key : key.derive(`audience ${audience}`));
+
+export const audienceKeys = (key: Key, audiences: string[]) =>
+  audiences.map((audience) => ({ audience, key: keyFor(key, audience).publicKey }));
+
+export function keyRegistration(key: Key, { operation, notAfterMs }: Prepared) {
+  mustAgree(operation.kind === REGISTER_KEY, 'kind');
+  const content = decode(ConsentRegisterKey, fromHex(operation.content));
+  const own = keyFor(key, content.subject.audience);
+  mustAgree(content.key === own.publicKey, 'key');
+  return own.cosign(operation, 'person', notAfterMs);
+}
+
+export function personRequest(
+  key: Key,
+  { operation, notAfterMs, request, id }: Prepared & { request: keyof typeof REQUESTS; id: string },
+) {
+  const { kind, type, about } = REQUESTS[request];
+  mustAgree(operation.kind === kind, 'kind');
+  mustAgree(decode(type, fromHex(operation.content))[about] === id, about);
+  return keyFor(key, operation.audience).cosign(operation, 'person', notAfterMs);
+}

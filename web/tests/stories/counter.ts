@@ -1,0 +1,171 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
+
+const CLERK = 'hospital-a-registrar';
+
+async function enter(page: Page, label: string, text: string) {
+  await page.getByLabel(label).last().fill(text);
+  await page.keyboard.press('Enter');
+}
+
+async function onSignedForm(page: Page, button: string) {
+  await press(page, button);
+  await page.getByRole('dialog').waitFor();
+  await enter(page, 'Number of the signed form', '2026-0117');
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+}
+
+async function registerPhone(counter: Page): Promise<Page> {
+  const phone = await newPage({ viewport: PHONE });
+  expectError(phone, /401/);
+  await phone.goto(`${net.url(CLERK)}/#/my`);
+  await phone.getByLabel('Passphrase').fill('八个字以上的口令啊');
+  await enter(phone, 'Type it again', '八个字以上的口令啊');
+  await press(counter, /^Phone$/);
+  await counter.getByLabel('checked the identity card').check();
+  await counter.getByLabel('Number of the signed form').fill('2026-0116');
+  await enter(counter, 'Scan the code', await phone.locator('code').innerText());
+  await press(phone, 'Yes, register');
+  await see(counter, 'A phone was registered');
+  return phone;
+}
+
+story('a person registers a phone, sees an access, revokes the consent, and the next access is refused', async () => {
+  const person = net.newPerson();
+  writeFileSync(`${net.root}/summary.txt`, '出院小结');
+  const { record } = await net.cli('hospital-a-doctor', 'record', 'put', '--person', person, `${net.root}/summary.txt`);
+  const access = async (how: string) => {
+    const { height } = await net.get(CLERK, '/v1/status');
+    await net.get('hospital-b-doctor', `/v1/status?min_height=${height}`);
+    return (await net.post('hospital-b-doctor', `/v1/records/${record}/${how}`, { purpose: 'TREAT' }))[1].outcome;
+  };
+  const counter = await signIn(CLERK, '#/counter');
+  await enter(counter, "Person's number", person);
+  await press(counter, 'Consents');
+  await press(counter, 'New consent');
+  await counter.getByLabel('Institution').selectOption(await net.institution('hospital-b'));
+  await counter.getByLabel('Number of the signed form').fill('2026-0115');
+  await check(counter, 'counter-consent');
+  await press(counter, 'Record the consent');
+  await see(counter, 'in effect');
+  const phone = await registerPhone(counter);
+  await check(counter, 'counter-phone');
+  await see(phone, 'nobody read your data');
+
+  assert.equal(await access('request'), 'granted');
+  await phone.getByText('A clinician read your medical record').waitFor({ timeout: 5000 });
+  await phone.getByRole('link', { name: 'Consents' }).click();
+  await press(phone, 'Revoke');
+  await check(phone, 'phone-consents');
+  await press(phone, 'Yes, revoke');
+  await see(phone, 'revoked on');
+  assert.equal(await access('request'), 'denied');
+  await phone.getByRole('link', { name: 'Accesses' }).click();
+  await see(phone, '1 was refused');
+  await check(phone, 'phone');
+
+  await phone.reload();
+  await enter(phone, 'Passphrase', '八个字以上的口令啊');
+  await press(phone, 'I disagree');
+  await see(phone, 'must answer for this access');
+
+  await onSignedForm(counter, 'Remove a phone');
+  await see(phone, 'no longer registered');
+  await press(counter, 'Accesses');
+  await see(counter, /refused/i);
+  // The next request has a wrong time.
+  expectError(counter, /401/);
+  await counter.clock.setFixedTime(Date.now() + 121_000);
+  await counter.getByLabel("Person's number").waitFor();
+});
+
+story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const page = await signIn(CLERK, '#/discharge');
+  const select = (text: string) =>
+    page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'stay.json', mimeType: '', buffer: Buffer.from(`\uFEFF${text}`, 'utf16le') });
+  const selectStay = async (number: string, stapler: number) => {
+    const items = [
+      ['手术费', 56000, 'A'],
+      ['进口耗材', 37000, 'C'],
+      ['吻合器', stapler, null],
+    ];
+    await select(
+      JSON.stringify(
+        await net.call('insured_stays.settled_bundle', 6311, number, items, {
+          'basic-pool': 38000,
+          'serious-illness': 4500,
+          aid: 1500,
+        }),
+      ),
+    );
+  };
+  expectError(page, /400|ERR_FAILED/);
+  await selectStay('9.99999E+17', 300);
+  await see(page, 'number is missing or wrong');
+  await selectStay(person, 300);
+  await see(page, 'has no class');
+  await check(page, 'counter-check');
+  // The line breaks after the node has taken the file.
+  await page.route('**/v1/discharges', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await press(page, 'Report the discharge');
+  await see(page, 'No second claim is filed');
+  await see(page, 'Waits for a paper');
+  await page.keyboard.press('/');
+  await selectStay(person, 3000);
+  await see(page, 'This is a correction');
+  await press(page, 'Report the discharge');
+  await see(page, 'earlier claims are void');
+  await page.getByLabel('Item 3').selectOption({ label: 'Class C, outside the catalogue' });
+  await press(page, 'Send to the insurer');
+  await see(page, 'Paid to the patient');
+  await check(page, 'counter');
+  await press(page, 'Letters and consents');
+  await onSignedForm(page, 'Hand over the letter');
+  await see(page, 'This decision pays 18,800.00');
+  await check(page, 'counter-letter');
+
+  const [{ claims }] = (await net.cli(CLERK, 'stay', 'list', '--person', person)).stays;
+  const phone = await newPage({ demo: true, viewport: PHONE });
+  await phone.goto(`${net.url(CLERK)}/?as=registrar#/my?claim=${claims[0].claim}`);
+  for (const sum of ['− 44,000.00', '− 12,000.00', '− 21,200.00', '18,800.00']) await see(phone, sum);
+  await check(phone, 'phone-claim');
+  await press(phone, 'Ask two adjusters');
+  await press(phone, 'Yes, ask');
+  await see(phone, 'Adjusters are reviewing');
+  await page.getByRole('link', { name: 'Stays' }).click();
+  await enter(page, 'Stay, person', person);
+  await page.getByRole('row', { name: /06311.*In review/ }).waitFor();
+});
+
+story("the bureau's counter takes in a paper, withdraws the claim, revokes the consent and issues a code", async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const [{ claim }] = (await net.reportStay(person, [['吻合器', 9000, null]])).claims;
+  const reach = (state: string) =>
+    waitFor(state, async () => (await net.cli('bureau-officer', 'claim', 'show', claim)).state === state);
+  const page = await signIn('bureau-officer', '#/counter');
+  expectError(page, /400/);
+  await enter(page, "Person's number", '9.99999E+17');
+  await see(page, 'not valid');
+  await reach('waiting_paper');
+  await enter(page, "Person's number", person);
+  await press(page, 'Take in a paper');
+  await page.locator('input[type=file]').setInputFiles({ name: '说明.pdf', mimeType: '', buffer: Buffer.from('%PDF 自费') });
+  await enter(page, 'Number of the signed form', '2026-0118');
+  await see(page, 'Done.');
+  await reach('in_review');
+  await onSignedForm(page, 'Withdraw');
+  await see(page, 'Withdrawn');
+  await press(page, 'Consents');
+  await onSignedForm(page, 'Revoke');
+  await see(page, 'revoked on');
+  await press(page, 'One-time code');
+  await page.getByLabel('Institution').selectOption(await net.institution('insurer-a'));
+  await press(page, 'Issue the code');
+  await see(page, 'Valid once');
+});
