@@ -98,7 +98,7 @@ def test(make, _options):
     for role in ROLES:
         profile = anybody if role == "clinician" else enrol(net, role)
         for (route, allowed), answer in zip(sorted(table.items()), call_all(net, profile, sorted(table)), strict=True):
-            if (REFUSAL in answer["body"]) != (role not in allowed):
+            if ((REFUSAL if allowed else "is for a person's key") in answer["body"]) != (role not in allowed):
                 wrong.append((role, *route, answer["status"], answer["body"][:200]))
     network.check(not wrong, f"{len(wrong)} calls: {wrong[:10]}")
     print(f"{len(table)} routes as {len(ROLES)} roles", flush=True)

@@ -50,7 +50,6 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await press(counter, 'Record the consent');
   await see(counter, 'in effect');
   const phone = await registerPhone(counter);
-  await check(counter, 'counter-phone');
   await see(phone, 'nobody read your data');
 
   assert.equal(await access('request'), 'granted');

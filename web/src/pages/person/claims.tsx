@@ -83,6 +83,8 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const ask = () => my.post('/v1/my/claims/{id}/letter', { path: { id }, body: { language: language.value } });
   const load = useLoad(hasLetter && claim.letter_here ? ask : null, [id, decisions, language.value]);
   const letter = load.data;
+  const isHeld =
+    load.error?.status === 403 && (claim.in_doubt || claim.steps.some(({ operation }) => operation === 'claims.amend_discharge'));
   const paysNothing = letter?.payable_fen === 0;
   const isPaid = toneOf(claim) === 'ok' && Boolean(letter?.payable_fen);
   return (
@@ -97,9 +99,9 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           {isPaid ? words.paid : wordFor(progressWords, claim.state)}
         </p>
       </div>
-      {claim.in_doubt && <Notice tone="warn">{words.inDoubt}</Notice>}
+      {(isHeld || (claim.in_doubt && !letter)) && <Notice tone="warn">{words.inDoubt}</Notice>}
       {hasLetter && !claim.letter_here && <Notice>{words.letterElsewhere}</Notice>}
-      <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>
+      {!isHeld && <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>}
       {Boolean(letter?.more) && (
         <button type="button" class="button main" onClick={load.reload}>
           {words.newerLetter}
