@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/record_index.h"
