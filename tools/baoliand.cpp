@@ -27,6 +27,7 @@
 #include "node/maintenance/reindex.h"
 #include "node/monitoring/health.h"
 #include "node/node.h"
+#include "node/openapi_of_program.h"
 #include "progress_bar.h"
 #include "protect_process.h"
 
@@ -275,6 +276,19 @@ Result<void> run(const Options& options) {
   }
 }
 
+/// Like --version, it needs no configuration and ends the parsing.
+void print_openapi() {
+  node::set_up_log({});
+  node::set_log_level("error");
+  crypto::initialize();
+  const auto text = node::openapi_of_program();
+  if (text && std::fputs(text->c_str(), stdout) >= 0 && std::fflush(stdout) == 0)
+    throw CLI::Success();
+  std::fprintf(stderr, "baoliand: %s\n",
+               text ? "cannot write the output" : text.error().context.c_str());
+  throw CLI::RuntimeError(1);
+}
+
 /// Why the program ends. A node says it in its log, the other commands at the terminal.
 void report_end(const Options& options, const std::string& why) {
   const bool is_node = !options.check_only && !options.reindex && !options.compact;
@@ -310,6 +324,8 @@ int main(int argc, char** argv) {
       "--join", options.join,
       "get the newest snapshot from the other nodes, then the blocks above it, and show the "
       "progress");
+  app.add_flag_callback("--openapi", print_openapi,
+                        "print the description of the API (OpenAPI 3.1), and exit");
   CLI11_PARSE(app, argc, argv);
   try {
     baolian::node::Config until_it_is_read;

@@ -24,6 +24,8 @@
 #include "node/governance/governance_routes.h"
 #include "node/governance/network_card.h"
 #include "node/institution_parts.h"
+#include "node/interfaces/openapi.h"
+#include "node/interfaces/tokens.h"
 #include "node/maintenance/history_exchange.h"
 #include "node/mesh/mesh_transport.h"
 #include "node/monitoring/administrator_term.h"
@@ -64,6 +66,7 @@ struct Node::State {
   std::unique_ptr<HistoryExchange> history;
   std::unique_ptr<SubmissionQueue> transactions;
   std::unique_ptr<Feed> feed;
+  std::optional<Tokens> tokens;
   std::unique_ptr<Api> api;
   std::unique_ptr<ConsoleSite> site;
   std::unique_ptr<net::HttpsServer> console_server;  // null if not configured
@@ -303,9 +306,14 @@ Result<void> Node::State::open_api() {
   TRY(const HostPort listen, parse_host_port(config.api_listen));
   const Hash fingerprint = net::certificate_fingerprint(certificate->view());
   TRY(site, ConsoleSite::open(institution->services(), fingerprint));
-  api = std::make_unique<Api>(
-      institution->services(), institution->api_parts(), *transactions, known_certified,
-      fingerprint, joined({institution->routes(), console_routes(institution->services(), *feed)}));
+  tokens.emplace(institution->services());
+  auto routes = joined(
+      {resource_routes(), institution->routes(), console_routes(institution->services(), *feed)});
+  routes = with_list_of_routes(joined({routes, token_routes(*tokens, routes)}));
+  TRY(ApiDescription description, describe_routes(routes));
+  api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
+                              known_certified, fingerprint, std::move(routes),
+                              std::move(description), std::bind_front(&Tokens::admit, &*tokens));
   net::TlsIdentity identity;
   identity.certificate_der = to_bytes(certificate->view());
   identity.private_key_der = key->clone();
@@ -588,6 +596,7 @@ Node::Sync Node::sync() const {
   return out;
 }
 
+std::string Node::openapi() const { return state_->api ? state_->api->openapi() : std::string(); }
 std::uint16_t Node::api_port() const { return state_->server ? state_->server->bound_port() : 0; }
 std::uint16_t Node::mesh_port() const { return state_->mesh->bound_port(); }
 

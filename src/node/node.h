@@ -48,6 +48,8 @@ class Node {
   /// Why this node cannot take part: too many validators refuse it, or it refuses them. nullopt: it
   /// can.
   std::optional<std::string> exclusion() const;
+  /// Empty while the node only receives blocks.
+  std::string openapi() const;
   std::uint16_t api_port() const;
   std::uint16_t mesh_port() const;
 

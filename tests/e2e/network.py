@@ -319,6 +319,17 @@ def old_programs_run(archive):
     return done.returncode == 0
 
 
+def check_answers(misfits, collected):
+    """Nodes have compared each answer with the declaration of its route. `collected`: a file for the misfits of all tests."""
+    found = "".join(sorted(set(misfits.readlines())))
+    if found and collected:
+        with open(collected, "a", encoding="utf-8") as file:
+            file.write(found)
+    if found:
+        print(f"FAILED: answers differ from `.answer` of their routes:\n{found}", flush=True)
+    return not found
+
+
 def main(test):
     """Runs test(network factory, options) with the programs of the command line."""
     parser = argparse.ArgumentParser()
@@ -331,6 +342,9 @@ def main(test):
     parser.add_argument("--keep", action="store_true", help="keep the network's directory")
     options = parser.parse_args()
     networks = []
+    collected = os.environ.get("BAOLIAN_MISFITS")
+    misfits = tempfile.NamedTemporaryFile("r", encoding="utf-8", prefix="baolian-misfits-")
+    os.environ["BAOLIAN_MISFITS"] = misfits.name
 
     def network(**arguments):
         networks.append(Network(options, **arguments))
@@ -352,4 +366,4 @@ def main(test):
                 print(f"kept: {made.root}")
             else:
                 shutil.rmtree(made.root, ignore_errors=True)
-    sys.exit(code)
+    sys.exit(code if check_answers(misfits, collected) else 1)

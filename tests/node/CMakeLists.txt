@@ -8,7 +8,7 @@ baolian_test(baolian_node_replica_test LABEL unit
 baolian_test(baolian_node_parts_test LABEL unit
   SOURCES idempotent_submission_test.cpp administrator_term_test.cpp local_store_test.cpp log_limit_test.cpp api_auth_test.cpp api_fields_test.cpp config_test.cpp consent_forms_test.cpp emergency_plan_test.cpp enrolled_persons_test.cpp json_file_test.cpp letters_test.cpp mesh_transport_test.cpp delivery_parts_test.cpp institution_requests_test.cpp storage_shares_test.cpp
           network_init_test.cpp commitment_openings_test.cpp outbox_test.cpp unfiled_encounters_test.cpp refusal_test.cpp
-          claim_work_test.cpp staff_log_test.cpp submitter_test.cpp ../ledger/fixture.cpp
+          claim_work_test.cpp interfaces_test.cpp staff_log_test.cpp submitter_test.cpp ../ledger/fixture.cpp
   ALONE notification_outbox_test.cpp payment_outbox_test.cpp payment_service_test.cpp submission_queue_test.cpp pending_decisions_test.cpp readiness_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json spdlog::spdlog)
 baolian_test(baolian_node_verify_test LABEL unit

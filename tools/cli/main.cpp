@@ -10,6 +10,7 @@
 #include "cli/feed_commands.h"
 #include "cli/output.h"
 #include "cli/terminal.h"
+#include "cli/token_commands.h"
 #include "crypto/random.h"
 #include "node/base/version.h"
 #include "protect_process.h"
@@ -42,6 +43,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_genesis_commands(app, context);
   baolian::cli::add_governance_commands(app, context);
   baolian::cli::add_member_commands(app, context);
+  baolian::cli::add_token_commands(app, context);
   baolian::cli::add_node_commands(app, context);
   baolian::cli::add_feed_commands(app, context);
   baolian::cli::add_backup_commands(app, context);

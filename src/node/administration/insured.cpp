@@ -169,12 +169,14 @@ std::vector<ApiRoute> insured_routes() {
        .summary = "How many persons were enrolled each day, and why consents have no effect.",
        .roles = kOfficers,
        .parameters = {{"from"}, {"to"}, {"limit", Field::count}, {"after"}},
+       .answer = api::members_of<EnrolmentCounts>(),
        .handler = api::answer(count_enrolment)},
       {.method = "POST",
        .path = "/v1/policies/query",
        .summary = "The policies of a person. The question is recorded.",
        .roles = kOfficers,
        .members = {required(api::person_field())},
+       .answer = api::members_of<PersonPolicies>(),
        .handler = api::answer(query_policies)},
   };
 }

@@ -10,6 +10,7 @@
 #include "node/api/api_errors.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/base/version.h"
 #include "node/monitoring/monitor.h"
 
@@ -66,7 +67,14 @@ bool is_health(const net::HttpRequest& request) {
 
 /// True for paths that need no signature.
 bool is_open(const net::HttpRequest& request) {
-  return request.path == "/healthz" || request.path == "/readyz" || request.path == "/version";
+  return request.path == "/healthz" || request.path == "/readyz" || request.path == "/version" ||
+         request.path == "/openapi.json";
+}
+
+std::string lower_ascii(std::string_view text) {
+  std::string out(text);
+  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
+  return out;
 }
 
 bool only_asks(const net::HttpRequest& request) {
@@ -74,10 +82,26 @@ bool only_asks(const net::HttpRequest& request) {
          request.path.starts_with("/v1/audit") || request.path.ends_with("/query");
 }
 
-net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
-                                 const std::optional<RequestId>& request_id) {
-  if (!body) return error_response(body.error(), request_id);
-  return {.content_type = std::string(route.content_type), .body = *std::move(body)};
+std::optional<std::string_view> bearer_token(const net::HttpRequest& request) {
+  constexpr std::string_view kBearer = "bearer ";
+  const std::string_view header = net::find_header(request.headers, "authorization").value_or("");
+  if (lower_ascii(header.substr(0, kBearer.size())) != kBearer) return std::nullopt;
+  return header.substr(kBearer.size());
+}
+
+net::HttpResponse refused_token_response(const Error& error) {
+  net::HttpResponse out =
+      error_response(error, {}, "ask the security administrator for a token that allows this");
+  out.status = 401;
+  out.headers.emplace_back("WWW-Authenticate", "Bearer");
+  return out;
+}
+
+/// The chain names the member of an access, but only the institution of other writes.
+Result<void> log_token_write(const ApiRoute& route, const ApiCall& call) {
+  if (!call.key.is_zero() || route.records_access || only_asks(call.http)) return ok();
+  return api::log_action(call.services, call.member, "token use", route_name(route),
+                         "from " + call.http.remote_address);
 }
 
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
@@ -85,9 +109,8 @@ Error unsigned_error() { return fail(Errc::not_authorized, "the request is not s
 /// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
 /// reader recognizes the format by itself.
 bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
-  std::string type(net::find_header(request.headers, "content-type").value_or(""));
-  std::transform(type.begin(), type.end(), type.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
+  const std::string type =
+      lower_ascii(net::find_header(request.headers, "content-type").value_or(""));
   if (route.takes_file && type.find("xml") != std::string::npos) return true;
   return type.empty() || type.find("json") != std::string::npos || type.starts_with("text/plain") ||
          type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
@@ -112,9 +135,41 @@ class RequestEnd {
 
 }  // namespace
 
+std::string route_name(const ApiRoute& route) {
+  return std::string(route.method).append(" ").append(route.path);
+}
+
+std::vector<ApiRoute> resource_routes() {
+  return joined({status_routes(), product_routes(), policy_routes(), consent_routes(),
+                 person_key_routes(), record_routes(), discharge_routes(), claim_routes(),
+                 payment_routes(), evidence_routes()});
+}
+
+std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
+  const ApiRoute list = {
+      .method = "GET",
+      .path = "/v1/routes",
+      .summary = "All routes that need a signature.",
+      .roles = kAnyMember,
+      .answer = "routes:[{method path summary records_access:bool allows_token:bool roles:[Role]}]",
+      .handler = {}};
+  std::vector<ApiRoute> out = joined({{list}, routes});
+  json rows = json::array();
+  for (const ApiRoute& route : out) {
+    rows.push_back({{"method", route.method},
+                    {"path", route.path},
+                    {"summary", route.summary},
+                    {"records_access", route.records_access},
+                    {"allows_token", route.allows_token},
+                    {"roles", route.roles.names()}});
+  }
+  out.front().handler = [text = json{{"routes", rows}}.dump()](const ApiCall&) { return text; };
+  return out;
+}
+
 Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
-         Height recovered_at, const Hash& certificate_fingerprint,
-         const std::vector<ApiRoute>& more_routes)
+         Height recovered_at, const Hash& certificate_fingerprint, std::vector<ApiRoute> routes,
+         ApiDescription description, TokenCheck check_token)
     : services_(services),
       parts_(std::move(parts)),
       transactions_(transactions),
@@ -126,22 +181,9 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
                           [this](const PublicKey& key) {
                             return member_of_key(services_.state(), key) || is_person_key(key);
                           }}),
-      routes_(joined({{{.method = "GET",
-                        .path = "/v1/routes",
-                        .summary = "All routes that need a signature.",
-                        .roles = kAnyMember,
-                        .handler = [this](const ApiCall&) { return list_routes(); }}},
-                      status_routes(),
-                      product_routes(),
-                      policy_routes(),
-                      consent_routes(),
-                      person_key_routes(),
-                      record_routes(),
-                      discharge_routes(),
-                      claim_routes(),
-                      payment_routes(),
-                      evidence_routes(),
-                      more_routes})) {}
+      routes_(std::move(routes)),
+      description_(std::move(description)),
+      check_token_(std::move(check_token)) {}
 
 Api::~Api() { stop(); }
 
@@ -281,11 +323,18 @@ Result<contracts::MemberState> Api::admit_person(const PublicKey& key) const {
   return fail(Errc::not_authorized, "this path is for a person's key that is registered here");
 }
 
-/// Requires an acceptable signature header before the server reads a body, because bodies use
-/// memory.
+/// Requires an acceptable signature header or token before the server reads a body, because
+/// bodies use memory.
 net::HttpHeaderCheck Api::header_check() {
   return [this](net::HttpRequest& request) -> std::optional<net::HttpResponse> {
     if (is_transactions(request) || is_open(request)) return std::nullopt;
+    if (const auto token = bearer_token(request)) {
+      const auto key =
+          check_token_(*token, request, find_route(routed_method(request), segments(request.path)));
+      if (!key) return refused_token_response(key.error());
+      request.client = key->hex();
+      return std::nullopt;
+    }
     const auto header = net::find_header(request.headers, "authorization");
     if (!header) return api::unsigned_response(unsigned_error());
     auto admitted = authenticator_.admit(*header, services_.clock());
@@ -347,6 +396,7 @@ Result<void> Api::reach_min_height(const net::HttpRequest& request) {
 /// Answers requests that need no signature.
 net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
   if (routed_method(request) != "GET") return api::method_response("GET, HEAD");
+  if (request.path == "/openapi.json") return {.body = description_.openapi};
   net::HttpResponse out;
   if (request.path == "/version") {
     out.body = json{{"version", version_number()}, {"commit", commit_id()}}.dump();
@@ -391,10 +441,12 @@ net::HttpResponse Api::with_chain_headers(net::HttpResponse out, bool is_questio
 
 net::HttpResponse Api::answer_signed(Job& job) {
   const net::HttpRequest& request = job.request;
-  const auto key = authenticate(request);
-  if (!key) return api::unsigned_response(key.error());
   const std::vector<std::string> path = segments(request.path);
   const ApiRoute* const route = find_route(routed_method(request), path);
+  const auto token = bearer_token(request);
+  const auto key = token ? check_token_(*token, request, route) : authenticate(request);
+  if (!key)
+    return token ? refused_token_response(key.error()) : api::unsigned_response(key.error());
   auto member = route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
   if (!member) return error_response(member.error());
   if (route == nullptr) return no_route(path);
@@ -414,8 +466,10 @@ net::HttpResponse Api::answer_signed(Job& job) {
   if (!route->names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
-  return answer_route(*route, {services_, parts_, request, *body, std::move(*member), path, *key,
-                               [&] { return answer_later(*route, job); }});
+  return answer_route(
+      *route,
+      {services_, parts_, request, *body, std::move(*member), path, token ? PublicKey{} : *key},
+      job);
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
@@ -431,11 +485,12 @@ Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const 
 }
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
-net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
+net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& job) {
   auto allowed = route.roles.is_person() ? ok() : route.roles.require(call.member);
   if (allowed) allowed = api::check_required(route, call.body);
   if (!allowed) return error_response(allowed.error(), {});
   RequestEnd end(services_.submitter, call);
+  call.answer_later = [&] { return answer_later(route, job); };
   call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
     TRY(accept_work(route, id));
@@ -455,8 +510,17 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call) {
   if (accepted && route.method == "GET" && route.records_access) {
     accepted = parts_.monitor.expect_blocks();
   }
+  if (accepted) accepted = log_token_write(route, call);
   auto body = accepted ? route.handler(call) : Result<std::string>(accepted.error());
+  if (job.is_answered_later) return {};
   return route_response(route, std::move(body), call.request_id);
+}
+
+net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
+                                      const std::optional<RequestId>& request_id) const {
+  if (!body) return error_response(body.error(), request_id);
+  if (description_.check_answer) description_.check_answer(route, *body);
+  return {.content_type = std::string(route.content_type), .body = *std::move(body)};
 }
 
 /// 405 if the path supports other methods.
@@ -480,18 +544,6 @@ const ApiRoute* Api::find_route(std::string_view method,
     return route.method == method && route.has_path(path);
   });
   return found == routes_.end() ? nullptr : &*found;
-}
-
-Result<std::string> Api::list_routes() const {
-  json routes = json::array();
-  for (const ApiRoute& route : routes_) {
-    routes.push_back({{"method", route.method},
-                      {"path", route.path},
-                      {"summary", route.summary},
-                      {"records_access", route.records_access},
-                      {"roles", route.roles.names()}});
-  }
-  return json{{"routes", routes}}.dump();
 }
 
 }  // namespace baolian::node

@@ -19,14 +19,32 @@
 
 namespace baolian::node {
 
+/// "GET /v1/claims"
+std::string route_name(const ApiRoute& route);
+/// The routes of resources.h that need no arguments.
+std::vector<ApiRoute> resource_routes();
+/// Puts GET /v1/routes before them.
+std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes);
+
+struct ApiDescription {
+  std::string openapi;
+  /// Sees each answer of a handler. Empty outside of tests.
+  std::function<void(const ApiRoute&, const std::string& answer)> check_answer;
+};
+
+/// Returns the present key of the member for which a token stands, or Errc::not_authorized. The
+/// route is null for an unknown path.
+using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
+                                                   const ApiRoute*)>;
+
 /// Threads: three pools, which grow as needed. Writes wait until they are certified: up to a minute
 /// if the network has no quorum. So do accesses, of which hundreds wait for the same block. The
 /// third pool is for questions and pre-signed transactions, which never queue behind the others.
 class Api {
  public:
-  /// `more_routes`: those that resources.h does not name.
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
-      const Hash& certificate_fingerprint, const std::vector<ApiRoute>& more_routes);
+      const Hash& certificate_fingerprint, std::vector<ApiRoute> routes, ApiDescription description,
+      TokenCheck check_token);
   ~Api();
 
   /// The handler for net::HttpsServer. Stop the server before destroying this object.
@@ -35,6 +53,7 @@ class Api {
   /// valid signature.
   net::HttpHeaderCheck header_check();
   void stop();
+  const std::string& openapi() const { return description_.openapi; }
 
  private:
   struct Job {
@@ -57,7 +76,9 @@ class Api {
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
   net::HttpResponse answer_signed(Job& job);
   Result<void> accept_work(const ApiRoute& route, const RequestId& id) const;
-  net::HttpResponse answer_route(const ApiRoute& route, ApiCall call);
+  net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
+  net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
+                                   const std::optional<RequestId>& request_id) const;
   net::HttpResponse no_route(const std::vector<std::string>& path) const;
   /// Waits up to `patience` for a height to be certified here. Returns: Errc::timed_out; Errc::busy
   /// if too many threads wait already, because the others must stay free for requests that do not
@@ -68,7 +89,6 @@ class Api {
   void take_transactions(Job job);
   /// Returns nullptr if no route matches.
   const ApiRoute* find_route(std::string_view method, const std::vector<std::string>& path) const;
-  Result<std::string> list_routes() const;
   Result<PublicKey> authenticate(const net::HttpRequest& request);
   Result<contracts::MemberState> admit(const PublicKey& key) const;
   bool is_person_key(const PublicKey& key) const;
@@ -80,6 +100,8 @@ class Api {
   const Height recovered_at_;  ///< newest certified height of the last run
   ApiAuthenticator authenticator_;
   const std::vector<ApiRoute> routes_;
+  const ApiDescription description_;
+  const TokenCheck check_token_;
   std::atomic<std::size_t> waiting_{0};
   std::mutex mutex_;  // guards all below
   Queue writes_{24};

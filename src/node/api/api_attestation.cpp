@@ -76,6 +76,8 @@ std::vector<ApiRoute> AttestationApi::routes() {
                                                {"register_key", Field::flag},
                                                {"key"},
                                                {"for"}},
+       .answer = "code for expires_ms:int grantee grantee_name purposes:[Purpose] "
+                 "classes:[RecordClass] level_max:int to_ms:int",
        .handler = std::bind_front(&AttestationApi::authorize, this)},
       {.method = "POST",
        .path = "/v1/agreed-lists",
@@ -84,18 +86,22 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .members = api::scope_fields() +
                   Fields{{"grantee"}, {"to"}, {"agreed_on"}, {"persons", Field::list}},
        .is_known_by_content = true,
+       .answer = "taken:int persons:int refused:[{index:int reason}]",
        .handler = std::bind_front(&AttestationApi::take_list, this)},
       {.method = "GET",
        .path = "/v1/person-keys",
        .summary = "Keys of persons that were registered without evidence.",
        .roles = {Role::data_officer, Role::attestor},
        .parameters = {{"all", Field::flag}, {"after"}},
+       .answer = "keys:[{key audience audience_name registered_ms:int attested_by "
+                 "attested_by_name}] next:text|null",
        .handler = std::bind_front(&AttestationApi::list_keys, this)},
       {.method = "POST",
        .path = "/v1/person-keys/*/remove",
        .summary = "Removes the key of a person.",
        .roles = {Role::data_officer, Role::attestor},
        .members = {{"form"}},
+       .answer = "...Written",
        .handler = std::bind_front(&AttestationApi::remove_key, this)},
   };
 }

@@ -416,6 +416,20 @@ Result<std::string> recompute_payout(const ApiCall& call) {
       .dump();
 }
 
+constexpr const char* kClaimListShape =
+    "claims:[Claim={claim state:ClaimState insurer insurer_name reporter reporter_name policy "
+    "product consent encounter filed_ms:int due due_ms:int record version:int}] next:text|null";
+
+constexpr const char* kExplanationShape =
+    "claim state:ClaimState currency waits_for? attempts?:int access_height?:int outcome?:'denied' "
+    "code? decisions:[{number:int outcome ...Deciders ...Amounts? explanation_zh? explanation_en? "
+    "payment?:Payment}]";
+
+constexpr const char* kTimelineShape =
+    "claim first_index_here:int steps:{reported_ms:int opened_ms:int decided_ms:int "
+    "countersigned:bool paid_ms:int} entries:[{time_ms:int height:int leaf:int operation event "
+    "institution_name}]";
+
 }  // namespace
 
 std::vector<ApiRoute> claim_routes() {
@@ -433,46 +447,60 @@ std::vector<ApiRoute> claim_routes() {
                       {"filed_from_ms", Field::number},
                       {"filed_to_ms", Field::number},
                       {"due_before_ms", Field::number}},
+       .allows_token = true,
+       .answer = kClaimListShape,
        .handler = list_claims},
       {.method = "GET",
        .path = "/v1/claims/*",
        .summary = "One claim.",
        .roles = kAnyMember,
+       .allows_token = true,
+       .answer = "...Claim",
        .handler = show_claim},
       {.method = "GET",
        .path = "/v1/claims/*/timeline",
        .summary = "What happened to a claim, in order.",
        .roles = kAnyMember,
+       .allows_token = true,
+       .answer = kTimelineShape,
        .handler = claim_timeline},
       {.method = "GET",
        .path = "/v1/claims/*/explanation",
        .summary = "The decisions on a claim with their reasons.",
        .roles = kAnyMember,
        .records_access = true,
+       .allows_token = true,
+       .answer = kExplanationShape,
        .handler = explain_claim},
       {.method = "POST",
        .path = "/v1/claims/*/supplement",
        .summary = "Adds a paper to a claim.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {required({"content_base64"}), {"form"}},
+       .allows_token = true,
+       .answer = "...Written claim? record?",
        .handler = supplement_claim},
       {.method = "POST",
        .path = "/v1/claims/*/withdraw",
        .summary = "Withdraws a claim at the request of its person.",
        .roles = {Role::clinician, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"claim"}},
+       .answer = "...WrittenOrToSign",
        .handler = withdraw_claim},
       {.method = "POST",
        .path = "/v1/claims/*/review",
        .summary = "Asks for a review of the decision.",
        .roles = {Role::clinician, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"claim"}},
+       .answer = "...WrittenOrToSign",
        .handler = request_review},
       {.method = "POST",
        .path = "/v1/claims/*/recompute",
        .summary = "Computes the payout again from the bill.",
        .roles = kAnyMember,
        .records_access = true,
+       .answer = "claim holds:bool currency decisions:[{number:int payable_fen:int "
+                 "recomputed_fen:int checks:[Check] explanation_zh explanation_en}]",
        .handler = recompute_payout},
   };
 }

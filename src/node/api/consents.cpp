@@ -226,24 +226,34 @@ std::vector<ApiRoute> consent_routes() {
                                                {"guardian"},
                                                {"code"},
                                                {"person_signs", Field::flag}},
+       .answer = "...Written? request_id to_sign?:ToSign consent? attestation? reason?",
        .handler = give_consent},
       {.method = "POST",
        .path = "/v1/consents/query",
        .summary = "The consents of a person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
        .members = {required(api::person_field()), {"grantee"}},
+       .answer =
+           "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
+           "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
+           "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
+           "not_confirmed_left_out?:int consents_left_out?:int access_height?:int",
        .handler = query_consents},
       {.method = "POST",
        .path = "/v1/consents/*/revoke",
        .summary = "Revokes a consent at the request of its person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"consent"}},
+       .answer = "...WrittenOrToSign",
        .handler = revoke_consent},
       {.method = "GET",
        .path = "/v1/consents/*/form",
        .summary = "The form behind a commitment on the chain.",
        .roles = {Role::compliance, Role::data_officer},
        .records_access = true,
+       .answer =
+           "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
+           "access_height?:int agreed_lists?:[{agreed_ms:int taken_ms:int taken_by}]",
        .handler = consent_form},
   };
 }

@@ -75,6 +75,11 @@ std::vector<ApiRoute> discharge_routes() {
        .parameters = {{"base_cost_item", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
+       .allows_token = true,
+       .answer = "discharges:[Discharge={encounter outcome code message repeated:bool "
+                 "corrected:bool record claims:[{claim insurer insurer_name}] problems:[text] "
+                 "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
+                 "skipped:[{encounter error message}] passed_over:[text]",
        .handler = report_discharges},
   };
 }

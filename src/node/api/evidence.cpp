@@ -168,6 +168,7 @@ std::vector<ApiRoute> evidence_routes() {
        .roles = kAuditRoles,
        .parameters = api::window_fields() +
                      Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
+       .answer = "...LogPage",
        .handler = audit_log},
       {.method = "GET",
        .path = "/v1/audit/evidence",
@@ -178,6 +179,7 @@ std::vector<ApiRoute> evidence_routes() {
                                                    {"height", Field::number},
                                                    {"leaf", Field::number},
                                                    {"version", Field::number}},
+       .answer = "*:any",
        .handler = audit_evidence},
       {.method = "POST",
        .path = "/v1/audit/evidence",
@@ -187,6 +189,7 @@ std::vector<ApiRoute> evidence_routes() {
                                                 required({"id"}),
                                                 required({"statement"}),
                                                 {"version", Field::number}},
+       .answer = "*:any",
        .handler = person_evidence},
   };
 }

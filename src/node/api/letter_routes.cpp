@@ -40,12 +40,18 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .summary = "The letters of this insurer that wait.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
        .parameters = {{"limit", Field::count}, {"after"}},
+       .answer = "letters:[Letter={claim decision:int person about:'papers'|'decision' held:bool "
+                 "due_ms:int|null}] next:text|null",
        .handler = std::bind_front(&LetterRoutes::list, this)},
       {.method = "POST",
        .path = "/v1/letters/query",
        .summary = "The letters for a person at the counter.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {required(api::person_field())},
+       .answer =
+           "letters:[{claim insurer_name reporter_name filed_ms:int reviews:int state:ClaimState "
+           "due_ms:int|null letter:'none'|'waits'|'given'|'on_request'|'asks_for_papers'}] "
+           "access_height?:int",
        .handler = std::bind_front(&LetterRoutes::find, this)},
       {.method = "POST",
        .path = "/v1/claims/*/letter",
@@ -53,6 +59,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {{"decision", Field::number}, {"language"}, {"form"}},
        .records_access = true,
+       .answer = "claim decision:int language letter more:int height:int request_id",
        .handler = std::bind_front(&LetterRoutes::deliver, this)},
   };
 }

@@ -88,11 +88,14 @@ std::vector<ApiRoute> payment_routes() {
                                                    {"after", Field::number},
                                                    {"state"}},
        .records_access = true,
+       .allows_token = true,
+       .answer = "payments:[Payment] older_to_ms:int|null next:int|null access_height?:int",
        .handler = list_payments},
       {.method = "POST",
        .path = "/v1/payments/send",
        .summary = "Sends all payment orders that are not paid to the payment service now.",
        .roles = {Role::claims_adjuster},
+       .answer = "sent:int",
        .handler = send_payments},
   };
 }

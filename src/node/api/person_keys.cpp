@@ -149,12 +149,14 @@ std::vector<ApiRoute> person_key_routes() {
                    {"form"},
                    {"code"},
                    {"person_signs", Field::flag}},
+       .answer = "...Written? request_id to_sign?:ToSign",
        .handler = register_person_key},
       {.method = "POST",
        .path = "/v1/operations",
        .summary = "Sends an operation that a person has signed.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
+       .answer = "...Written consent? attestation?",
        .handler = send_cosigned},
   };
 }

@@ -152,12 +152,19 @@ std::vector<ApiRoute> policy_routes() {
        .summary = "Enrols persons in a product.",
        .roles = {Role::claims_adjuster, Role::data_officer},
        .members = api::enrolment_fields(),
+       .allows_token = true,
+       .answer = "...Written? height:int certified_ms:int attested:bool skipped_enrolled:int "
+                 "policies:[text] consents:[text] lines?:[EnrolmentLine]",
        .handler = enrol_persons},
       {.method = "GET",
        .path = "/v1/policies/*",
        .summary = "A policy with its claims and sums.",
        .roles = kAnyMember,
        .records_access = true,
+       .allows_token = true,
+       .answer = "policy product product_version:int premium_class:int from to state currency "
+                 "access_height?:int outcome?:'denied' code? paid_fen?:int accumulators?:[{id:int "
+                 "amount_fen:int}]",
        .handler = show_policy},
   };
 }

@@ -131,12 +131,14 @@ std::vector<ApiRoute> product_routes() {
                    {"premium_sources", Field::texts},
                    {"from"},
                    {"to"}},
+       .answer = "...Written product version?:int content?",
        .handler = std::bind_front(register_product, std::make_shared<std::mutex>())},
       {.method = "POST",
        .path = "/v1/catalog",
        .summary = "Publishes a code map.",
        .roles = {Role::compliance, Role::data_officer},
        .members = {required({"content_base64"}), {"catalog"}, {"version", Field::number}},
+       .answer = "...Written catalog version:int content",
        .handler = publish_catalog},
   };
 }

@@ -475,12 +475,17 @@ std::vector<ApiRoute> record_routes() {
                    {"class"},
                    {"level", Field::number},
                    required({"content_base64"})},
+       .allows_token = true,
+       .answer = "...Written record version:int commitment",
        .handler = put_record},
       {.method = "GET",
        .path = "/v1/records",
        .summary = "The records in the vault of this node.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
        .parameters = {{"limit", Field::count}, {"after"}},
+       .allows_token = true,
+       .answer = "records:[{record version:int class:RecordClass level:int custodian "
+                 "custodian_name held_as:'own'|'received'}] next:text|null",
        .handler = list_records},
       {.method = "POST",
        .path = "/v1/records/*/read",
@@ -489,6 +494,9 @@ std::vector<ApiRoute> record_routes() {
        .members = {{"purpose"}, {"version", Field::number}, {"registration"}},
        .records_access = true,
        .is_frequent = true,
+       .allows_token = true,
+       .answer = "...Written record version:int outcome:'read'|'denied' advice? papers?:[{record "
+                 "version:int}] content_base64?",
        .handler = read_record},
       {.method = "POST",
        .path = "/v1/records/*/request",
@@ -496,6 +504,9 @@ std::vector<ApiRoute> record_routes() {
        .roles = kAnyMember,
        .members = {{"purpose"}, {"version", Field::number}},
        .records_access = true,
+       .allows_token = true,
+       .answer = "...Written record version:int outcome:'granted'|'denied' advice? grant? "
+                 "stages_ms?:{granted:int received?:int} content_base64?",
        .handler = std::bind_front(request_record, std::make_shared<ArrivingRequests>())},
   };
 }

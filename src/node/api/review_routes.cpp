@@ -139,17 +139,20 @@ std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
        .members = ruling_fields() +
                   Fields{{"content_hash"}, {"with_bill", Field::flag}, {"access", Field::number}},
        .records_access = true,
+       .answer = "...ProposedDecision",
        .handler = std::bind_front(propose, std::ref(adjudicator))},
       {.method = "POST",
        .path = "/v1/claims/*/decision",
        .summary = "Signs a proposed decision.",
        .roles = {Role::claims_adjuster},
        .members = {required({"content_hash"}), {"cosignature"}, {"cosignature_alone"}},
+       .answer = "...Written? outcome:'decided'|'signed'|'another_person_must_sign' waits_for?",
        .handler = std::bind_front(approve, std::ref(adjudicator))},
       {.method = "POST",
        .path = "/v1/claims/*/to-person",
        .summary = "Takes a claim from the program.",
        .roles = {Role::claims_adjuster},
+       .answer = "claim state:ClaimState height:int request_id",
        .handler = std::bind_front(pass_to_person, std::ref(adjudicator))},
   };
 }

@@ -247,6 +247,22 @@ std::vector<ApiRoute> status_routes() {
        .summary = "The state of this node.",
        .roles = kAnyMember,
        .names_its_height = true,
+       .allows_token = true,
+       .answer =
+           "name institution institution_name chain_id height:int certified_height:int "
+           "durable_height:int stable_height:int first_block:int active:bool "
+           "role:'validator'|'observer' stopped:bool state_root header_hash peers:[Peer={name "
+           "connected:bool answers:bool validator:bool no_vote_because address height:int|null "
+           "clock_difference_ms:int|null version:text|null problem}] base_height:int "
+           "snapshot_transfer:{height:int chunks:int chunks_total:int fetched_bytes:int "
+           "snapshot_bytes:int sources:int}|null pending_stays:int log_syncs:int "
+           "executor_us:{*:int} consensus_events:{*:int} pushes_refused:int warnings:[text] "
+           "consensus view:int term:int|null leader:text|null is_primary:bool validators:int "
+           "quorum:int crashed_max:int lying_max:int trust ...Readiness version commit time_ms:int "
+           "clock_error_ms:int|null validators_reachable:int validators_voting:int reserve:int "
+           "has_leader:bool no_vote_because blocks_behind:int disk:{state:'enough'|'low'|'full' "
+           "path free_bytes:int size_bytes:int free_files:int size_files:int} "
+           "certificate_expires_ms:int|null",
        .handler = show_status},
       {.method = "GET",
        .path = "/v1/headers/*",
@@ -260,11 +276,15 @@ std::vector<ApiRoute> status_routes() {
        .summary = "The newest certified header with its certificate.",
        .roles = kAnyMember,
        .names_its_height = true,
+       .allows_token = true,
+       .answer = "header:object certificate:object",
        .handler = show_checkpoint},
       {.method = "GET",
        .path = "/v1/contradictions",
        .summary = "Validators that signed conflicting messages.",
        .roles = kAnyMember,
+       .answer = "contradictions:[{validator:int key signed_as epoch:int first:{body signature} "
+                 "second:{body signature}}]",
        .handler = list_contradictions},
   };
 }

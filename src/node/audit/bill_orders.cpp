@@ -214,6 +214,8 @@ std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
        .summary = "Prepares an order for the bill of a claim.",
        .roles = {Role::lawful_access},
        .members = {required({"order"})},
+       .answer = "claim order salt insurer_name reporter_name highest_nonce:int requests:[{record "
+                 "content}]",
        .handler = prepare_order},
       {.method = "POST",
        .path = "/v1/audit/orders",
@@ -223,6 +225,8 @@ std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
                    {"requests",
                     Field::objects,
                     {{"record"}, {"content"}, {"cosignatures", Field::texts}}}},
+       .answer = "claim? insurer_name? reporter_name? requests:[{...Written record? "
+                 "outcome?:'granted'|'received'|'denied' grant? custodian_name?}]",
        .handler = std::bind_front(approve_order, std::ref(reading))},
   };
 }

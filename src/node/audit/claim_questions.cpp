@@ -184,6 +184,8 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
        .members = {{"reason"}, {"openings", Field::flag}},
        .records_access = true,
+       .answer = "...AuditedClaim recorded:Recorded|null decisions:[{number:int ...Deciders "
+                 "...OpenedEscrow? sealed_base64? content?}]",
        .handler = std::bind_front(show_escrows, std::ref(escrows))},
       {.method = "POST",
        .path = "/v1/audit/claims/*/recompute",
@@ -191,6 +193,8 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
        .members = {{"opened", Field::object}, {"openings", Field::flag}},
        .records_access = true,
+       .answer = "...AuditedClaim bill:Bill bill_base64 holds:bool decisions:[{number:int "
+                 "...Deciders ...OpenedEscrow recomputed_fen:int explanation_zh explanation_en}]",
        .handler =
            std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows), show_bill)},
   };

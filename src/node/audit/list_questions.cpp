@@ -382,18 +382,25 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .summary = "The accesses to a record.",
        .roles = kAuditRoles,
        .parameters = api::window_fields(),
+       .answer = "...Coverage accesses:[Access] bases:[LegalBasis] record refused:int|null",
        .handler = with_staff(std::bind_front(list_record_accesses, std::ref(rights)))},
       {.method = "GET",
        .path = "/v1/audit/denials",
        .summary = "Accesses that the chain denied.",
        .roles = kAuditRoles,
        .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
+       .answer = "...Coverage accesses:[Access] record? not_in_evidence?:int",
        .handler = std::bind_front(list_denials, std::ref(rights))},
       {.method = "GET",
        .path = "/v1/audit/overdue",
        .summary = "Deadlines that were missed.",
        .roles = kAuditRoles | Role::claims_adjuster,
        .parameters = api::window_fields() + Fields{{"after", Field::number}},
+       .answer = "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
+                 "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
+                 "raised_ms:int height:int leaf:int insurer_name? reporter_name? open?:bool}] "
+                 "flags:[{index:int flag about raised_on raised_on_name raised_ms:int height:int "
+                 "leaf:int}]",
        .handler = list_overdue},
       {.method = "GET",
        .path = "/v1/audit/payouts",
@@ -401,6 +408,9 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAuditRoles | Role::claims_adjuster,
        .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
        .records_access = true,
+       .answer =
+           "...LogPage ...Period insurer_name currency amounts_shown:bool entries:[{...LogEntry "
+           "claim? decision?:int reporter_name? amount_fen?:int nothing_paid?:bool}]",
        .handler = std::bind_front(list_payouts, std::ref(rights))},
       {.method = "GET",
        .path = "/v1/audit/members",
@@ -408,12 +418,16 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAnyMember,
        .parameters =
            api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
+       .answer = "...Period created_ms:int institutions:[{institution name kinds:[text] region "
+                 "standing next:text|null members:[{member kind roles:[Role] valid_from_ms:int "
+                 "valid_to_ms:int software? responsible?}]}]",
        .handler = std::bind_front(list_members, std::ref(history))},
       {.method = "GET",
        .path = "/v1/audit/checkpoint",
        .summary = "The newest certified header, and proof of an older one.",
        .roles = kAnyMember,
        .parameters = {{"height", Field::number}},
+       .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
        .handler = prove_checkpoint},
       {.method = "GET",
        .path = "/v1/audit/genesis",

@@ -309,23 +309,36 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
        .members = about_person,
+       .answer = "...PersonQuestion accesses:[Access] consents_left_out?:int "
+                 "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
+                 "from_ms:int to_ms:int|null ended_ms?:int}]",
        .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",
        .summary = "Accesses after a consent of a person ended.",
        .roles = kAuditRoles,
        .members = about_person,
+       .answer =
+           "...PersonQuestion revocations:[EndedConsent={consent grantee grantee_name given_ms:int "
+           "revoked_ms?:int ended_ms?:int accesses:[{...Access asked_before:bool "
+           "same_consent:bool}]}] expired:[EndedConsent] consents_left_out?:int",
        .handler = std::bind_front(list_after_revocation, std::ref(rights))},
       {.method = "POST",
        .path = "/v1/audit/invoice",
        .summary = "Who reported an invoice, and who tried to.",
        .roles = kAuditRoles,
        .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
+       .answer = "...InvoiceReport others:[InvoiceReport={reported_ms:int reporter reporter_name "
+                 "claims:int}] refused:[{time_ms:int height:int leaf:int reporter reporter_name "
+                 "code}] searched_from:int searched_to:int first_block:int "
+                 "older_than_snapshot:bool next:int|null recorded:Recorded",
        .handler = find_invoice_reports},
       {.method = "GET",
        .path = "/v1/audit/questions/*/*",
        .summary = "What a recorded question was about.",
        .roles = {Role::audit_admin, Role::data_officer},
+       .answer =
+           "time_ms:int member purpose:Purpose question about reason salt canonical commitment",
        .handler = show_question},
   };
 }

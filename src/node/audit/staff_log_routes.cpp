@@ -171,6 +171,8 @@ std::vector<ApiRoute> staff_log_routes() {
        .parameters =
            api::window_fields() + Fields{{"limit", Field::count}, {"after", Field::number}},
        .records_access = true,
+       .answer = "...Period entries:[{time_ms:int member member_name? action about evidence "
+                 "commitment?}] next:int|null access_height:int left_out:[LeftOut]",
        .handler = list_entries},
   };
 }

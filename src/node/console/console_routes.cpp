@@ -128,18 +128,29 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .path = "/v1/me",
        .summary = "The member who asks.",
        .roles = kAnyMember,
+       .allows_token = true,
+       .answer = "member kind roles:[Role] valid_to_ms:int institution_kinds:[text]",
        .handler = show_caller},
       {.method = "GET",
        .path = "/v1/feed",
        .summary = "Events that concern this institution, in order.",
        .roles = kAnyMember,
        .parameters = {{"after"}, {"kinds"}, {"limit", Field::count}, {"wait_ms", Field::number}},
+       .allows_token = true,
+       .answer = "events:[FeedEvent={id type time_ms:int claim? stay? record? consent? proposal? "
+                 "reporter? reporter_name? insurer? insurer_name? reader? reader_name? custodian? "
+                 "custodian_name? grantee? grantee_name? reported_ms?:int code? roles?:[Role] "
+                 "read_by?:'person'|'program' purpose?:Purpose basis? basis_id?}] next more:bool",
        .handler = [&feed](const ApiCall& call) { return list_feed(feed, call); }},
       {.method = "GET",
        .path = "/v1/overview",
        .summary = "Counts and durations of recent stays, claims and accesses.",
        .roles = kAnyMember,
        .parameters = {{"from_ms", Field::number}},
+       .allows_token = true,
+       .answer = "from_ms:int complete:bool stays:StepCount={count:int median_ms:int|null} "
+                 "filed:StepCount received:StepCount decided:StepCount paid:StepCount accesses:int "
+                 "denied:int recent_steps:[FeedEvent] recent_accesses:[FeedEvent] next",
        .handler = [overview](const ApiCall& call) { return show_overview(*overview, call); }},
   };
 }

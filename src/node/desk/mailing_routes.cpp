@@ -148,6 +148,7 @@ std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& 
        .summary = "The letters that are due, by deadline; or those that were printed.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
        .parameters = {{"printed", Field::flag}, {"limit", Field::count}, {"after"}},
+       .answer = "letters:[{...Letter printed_ms?:int}] next:text|null",
        .handler = std::bind_front(list_mailings, std::cref(letters))},
       {.method = "POST",
        .path = "/v1/mailings",
@@ -157,6 +158,8 @@ std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& 
                    {"language"},
                    {"form"}},
        .records_access = true,
+       .answer = "letters:[{claim decision:int recipient letter height:int}] failed:[{claim "
+                 "decision:int message}]",
        .handler = std::bind_front(mail_letters, std::cref(letters), std::ref(counter))},
   };
 }

@@ -297,12 +297,28 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
        .roles = {Role::claims_adjuster},
        .members = ruling_fields() + Fields{{"answers", Field::texts}, {"access", Field::number}},
        .records_access = true,
+       .answer = "claim state:ClaimState access_height:int review_requested:bool product:{name_zh "
+                 "name_en liabilities:[{liability:int name_zh name_en deductible_fen:int}]} "
+                 "person_above_fen:int|null bill:Bill={person encounter admitted discharged "
+                 "department diagnoses:[text] invoices:[{number total_fen:int|null}] items:[{name "
+                 "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
+                 "total_fen:int basic_insurance_fen:int} doubts:[{code text_zh text_en}] "
+                 "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
+                 "liability:int choices:[{choice payable_fen:int lines:[PayoutLine={liability:int "
+                 "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "
+                 "item_classes:[{item:int class}] refused_items:[{item:int reason}] "
+                 "expenses:[{liability:int amount_fen:int}]}}]}] selected?:Preview={...Payout "
+                 "letter_zh letter_en persons_needed:int} decisions:[{...Payout ...Deciders "
+                 "number:int payment?:Payment explanation_zh explanation_en}] "
+                 "proposals:[{...Preview ...Signatures}] obstacle?:{code message} papers:[text] "
+                 "policy_note? correction?:'open'|'letters_held'|'same_person'",
        .handler = std::bind_front(show_options, std::cref(pending))},
       {.method = "GET",
        .path = "/v1/proposals",
        .summary = "The decisions that wait for a second signature.",
        .roles = {Role::claims_adjuster},
        .parameters = {{"limit", Field::count}, {"after"}},
+       .answer = "proposals:[{...Signatures claim due_ms:int}] next:text|null",
        .handler = std::bind_front(list_proposals, std::cref(pending))},
       {.method = "POST",
        .path = "/v1/proposals/*",
@@ -310,6 +326,7 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
        .roles = {Role::claims_adjuster},
        .members = {{"with_bill", Field::flag}, {"access", Field::number}},
        .records_access = true,
+       .answer = "...ProposedDecision",
        .handler = std::bind_front(show_signed, std::cref(pending))},
   };
 }

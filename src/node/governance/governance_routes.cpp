@@ -274,17 +274,29 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .path = "/v1/governance",
        .summary = "Proposals, votes and the nodes of the network.",
        .roles = kAnyMember,
+       .answer =
+           "protocol_version:int epoch:int first_height:int consensus validators:int nodes:[{node "
+           "institution institution_name address duty replaces connected:bool "
+           "protocol_version_max:int}] institutions:[{institution name kinds:[text] region "
+           "standing open_claims:int waiting_letters:int policies_in_force:int}] "
+           "parameters:[Parameter={id:int name value:int default:int}] proposals:[{proposal by "
+           "by_name reason outcome expired_because proposed_ms:int expires_ms:int approvals:[text] "
+           "rejections:[text] changes:object}] proposals_left_out:int voters:[text] "
+           "approvals_needed:int next_epoch_height?:int next_parameters?:[Parameter]",
        .handler = [&services, connected](const ApiCall&) { return overview(services, connected); }},
       {.method = "GET",
        .path = "/v1/members",
        .summary = "The members of this institution.",
        .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
                  Role::auditor},
+       .answer = "members:[Member={member kind key roles:[Role] software name valid_from_ms:int "
+                 "valid_to_ms:int valid:bool program}]",
        .handler = [](const ApiCall& call) { return own_members(call.services); }},
       {.method = "GET",
        .path = "/v1/network/card",
        .summary = "The present nodes with proofs, for a node that joins.",
        .roles = kAnyMember,
+       .answer = "*:any",
        .handler = show_network_card},
   };
 }

@@ -14,3 +14,33 @@
 ///
 /// It is a text because nested initializers of this size take long to compile.
 #pragma once
+
+#include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/result.h"
+
+namespace baolian::node {
+
+struct Shape {
+  std::string owner;  ///< "GET /v1/claims"
+  std::string members;
+};
+
+/// JSON Schemas, as in an OpenAPI document.
+struct Schemas {
+  nlohmann::json by_owner = nlohmann::json::object();
+  nlohmann::json by_name = nlohmann::json::object();
+
+  /// Returns: Errc::internal with the owner and the place of a mistake.
+  static Result<Schemas> read(const std::vector<Shape>& shapes);
+  /// One sentence for each member that is wrong, missing or not declared. They contain no values.
+  std::set<std::string> misfits(const std::string& owner, const nlohmann::json& answer) const;
+};
+
+/// The named types that routes of several files use.
+Shape shared_shapes();
+
+}  // namespace baolian::node

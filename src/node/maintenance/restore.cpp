@@ -15,6 +15,7 @@
 #include "node/base/node_keys.h"
 #include "node/base/staff_log.h"
 #include "node/base/start_check.h"
+#include "node/interfaces/tokens.h"
 #include "node/maintenance/stopped_node.h"
 #include "node/maintenance/verify_parts.h"
 #include "node/store/tables.h"
@@ -66,12 +67,14 @@ Result<void> change_store(const std::string& data, const std::vector<RowStore::C
   return ok();
 }
 
-/// No restore brings one-time codes back: nothing shows which were used after the backup.
-Result<void> erase_codes(const std::string& data) {
+/// No restore brings one-time codes or tokens back: nothing shows which were used or ended since.
+Result<void> erase_credentials(const std::string& data) {
   std::vector<RowStore::Change> changes;
   if (const auto store = RowStore::open(data + kLocal, RowStore::Access::read)) {
-    TRY(const auto rows, (*store)->scan({Bytes{kCodes.number}, {}, {}}, LocalStore::kAllRows));
-    for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
+    for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
+      TRY(const auto rows, (*store)->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
+      for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
+    }
   }
   return change_store(data, changes);
 }
@@ -90,7 +93,7 @@ class RestoreRun {
 
   /// Gives the file its name only after its content was compared. An existing file stays.
   Result<void> put(const BackedUpFile& file, const std::string& to) {
-    if (file.path.starts_with("data/authorizations/")) return ok();  // see erase_codes()
+    if (file.path.starts_with("data/authorizations/")) return ok();  // see erase_credentials()
     std::error_code error;
     if (fs::exists(to, error)) {
       ++out_.present;
@@ -216,7 +219,7 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
     const std::string& folder = file.path.starts_with(kDataFolder) ? data : target.directory;
     TRY(run.put(file, folder + file.path.substr(file.path.find('/'))));
   }
-  TRY(erase_codes(data));
+  TRY(erase_credentials(data));
   TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
   TRY(write_config(backup, target, data, run.summary()));
@@ -271,7 +274,7 @@ Result<void> restore_rows(const std::string& backup, const std::string& data,
   const AsOwner owner(data);
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
   for (const TableInfo& table : kTables) {
-    if (table.number == kCodes.number) continue;  // see erase_codes()
+    if (table.number == kCodes.number) continue;  // see erase_credentials()
     const bool is_wanted = std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
       return folder == table.folder || folder == "local";
     });
@@ -398,7 +401,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   if (!had_store) {
     remove_half_store(listed, data, run.summary());
-    TRY(erase_codes(data));
+    TRY(erase_credentials(data));
   }
   if (!has_staff_log) TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
