@@ -22,6 +22,7 @@ json consent_basis(const Services& services, const contracts::ConsentState& cons
               {"kind", "consent"},
               {"institution", consent.terms.grantee.hex()},
               {"institution_name", institution_name(services.state(), consent.terms.grantee)},
+              {"attested_by_name", institution_name(services.state(), consent.attested_by)},
               {"from_ms", std::max(consent.terms.from, consent.attested_at).value},
               {"to_ms", consent.terms.to.value}};
   if (end_of(consent) == consent.revoked_at) out["ended_ms"] = consent.revoked_at.value;

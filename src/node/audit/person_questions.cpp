@@ -311,7 +311,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .members = about_person,
        .answer = "...PersonQuestion accesses:[Access] consents_left_out?:int "
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
-                 "from_ms:int to_ms:int|null ended_ms?:int}]",
+                 "from_ms:int to_ms:int|null ended_ms?:int attested_by_name?}]",
        .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",

@@ -76,6 +76,9 @@ story('the verify page takes files that were saved again, and refuses changed on
   for (const [name] of files) assert.equal(await reportOf(page, name).getAttribute('data-verdict'), name.split(' ')[0], name);
   await see(page, 'Not verified: 14 of 20 files.');
   await see(page, 'Another program has saved this file again.');
+  // Paper has the limits that the screen folds away.
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await see(page, 'The certificate is worth what its signers are');
   await give(page, { 'genesis.json': readFileSync(GENESIS).subarray(0, -9) });
   await see(page, 'genesis.json is no valid genesis file');
   assert.equal(await page.locator('article').count(), 0);

@@ -105,8 +105,8 @@ export const gapWords = defineWords({
   ],
   tooLong: ['记录过多，未全部列出。请缩短期间。', 'The rest of this long list. Ask for shorter periods.'],
   behind: (since: string) => [
-    `查询时本节点未与链同步，可能缺少${since ? ` ${since} 之后` : '最近'}的记录。`,
-    `This node did not follow the chain when it answered. Whatever happened ${since ? `after ${since}` : 'lately'} may be missing.`,
+    `查询时本节点未与链同步，可能缺少 ${since} 之后的记录。`,
+    `This node did not follow the chain when it answered. Whatever happened after ${since} may be missing.`,
   ],
 });
 

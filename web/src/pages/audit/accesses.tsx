@@ -1,6 +1,6 @@
 // The table of accesses, the newest first.
 
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { link } from '../../core';
 import { type Column, Id, Table } from '../../ui';
 import {
@@ -13,6 +13,7 @@ import {
   readerRole,
   refusalText,
 } from './access_words';
+import { ConsentDialog } from './consent_dialog';
 import { isAfterConsent, isRefused } from './findings';
 import { RecordLink, timeColumn } from './parts';
 
@@ -23,7 +24,7 @@ export { Gaps } from './gaps';
 type Props = { accesses: Access[]; bases?: Basis[]; forAuditor?: boolean };
 
 function Reader({ access, withMember }: { access: Access; withMember?: boolean }) {
-  const member = access.asked_by ?? (access.read_by === 'person' && access.member);
+  const member = access.asked_by ?? access.member;
   return (
     <>
       {access.reader_name}{' '}
@@ -36,13 +37,21 @@ function Reader({ access, withMember }: { access: Access; withMember?: boolean }
 
 export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
   const rows = useMemo(() => accesses.map((access, place) => ({ ...access, place })).reverse(), [accesses]);
+  const [opened, setOpened] = useState<Basis>();
+  const linked = (row: Access) => {
+    if (row.basis === 'claim' && row.basis_id) return <a href={link('audit', { claim: row.basis_id })}>{basisText(row)}</a>;
+    const consent = bases.find((one) => one.kind === 'consent' && one.basis_id === row.basis_id);
+    return consent ? (
+      <button type="button" class="audit-link" onClick={() => setOpened(consent)}>
+        {basisText(row)}
+      </button>
+    ) : (
+      basisText(row)
+    );
+  };
   const basis = (row: Access) => (
     <>
-      {forAuditor && row.basis === 'claim' && row.basis_id ? (
-        <a href={link('audit', { claim: row.basis_id })}>{basisText(row)}</a>
-      ) : (
-        basisText(row)
-      )}
+      {forAuditor ? linked(row) : basisText(row)}
       {row.basis === 'care' && !row.basis_id && <p class="small soft">{accessWords.unregistered}</p>}
       {isRefused(row) && (row.basis_id || row.code !== 'consent_unknown') && <p class="small bad">{refusalText(row)}</p>}
       {isAfterConsent(row, bases) && <p class="small warn">{accessWords.afterEnd}</p>}
@@ -60,6 +69,7 @@ export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
   return (
     <div class="audit-accesses">
       <Table<(typeof rows)[number]> rows={rows} rowKey={(row) => row.place} columns={columns} empty={accessWords.none} />
+      {opened && <ConsentDialog consent={opened} onClose={() => setOpened(undefined)} />}
     </div>
   );
 }

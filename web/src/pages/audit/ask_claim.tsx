@@ -10,7 +10,7 @@ import { Decisions, type Opened, openedClaimText } from './decisions';
 import { TakeEvidence } from './evidence';
 import { Gaps } from './gaps';
 import { OrderedBill } from './ordered_bill';
-import { Beside, Card, Recorded, timeColumn, type WithTabs } from './parts';
+import { Beside, Card, explained, Recorded, timeColumn, type WithTabs } from './parts';
 import { words } from './words';
 
 const TIMELINE_MAX = 1000;
@@ -29,7 +29,9 @@ function OpenDecisions({ id, opened, onOpened }: { id: string; opened?: Opened; 
   const recompute = async (client: Client) =>
     onOpened({
       ...opened,
-      ...(await client.post('/v1/audit/claims/{id}/recompute', { path: { id }, body: { openings: true } })),
+      ...(await client
+        .post('/v1/audit/claims/{id}/recompute', { path: { id }, body: { openings: true } })
+        .catch(explained('not_found', claimWords.notArrived))),
     });
   if (opened && (opened.bill || !hasRole('lawful_access'))) return null;
   return (

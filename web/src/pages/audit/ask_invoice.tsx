@@ -6,14 +6,14 @@ import { Head, Panel, Select, Table, TextField, WriteButton, WriteState } from '
 import { accessWords } from './access_words';
 import { TakeEvidence } from './evidence';
 import { Gaps } from './gaps';
-import { Beside, Question, Recorded, timeColumn, useInstitutions, type WithTabs } from './parts';
+import { Beside, explained, Question, Recorded, timeColumn, useInstitutions, type WithTabs } from './parts';
 import { invoiceWords, words } from './words';
 
 type Answer = PostAnswer<'/v1/audit/invoice'>;
 
 /** The node searches its blocks in several calls. Under one request id they are one recorded question. */
 async function askNode(client: Client, body: PostBody<'/v1/audit/invoice'>): Promise<Answer> {
-  let answer = await client.post('/v1/audit/invoice', { body });
+  let answer = await client.post('/v1/audit/invoice', { body }).catch(explained('not_found', invoiceWords.unknown));
   while (answer.next !== null) {
     const more = await client.post('/v1/audit/invoice', {
       body: { ...body, after: answer.next, request_id: answer.recorded.request_id },

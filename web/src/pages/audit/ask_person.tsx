@@ -6,12 +6,13 @@ import { Head, Loading, TextField, WriteButton, WriteState } from '../../ui';
 import { AccessAnswer } from './access_answer';
 import type { PersonAnswer } from './access_words';
 import { personSummary } from './findings';
-import { ALL_DAYS, DayFields, periodOf, Question, type WithTabs } from './parts';
+import { ALL_DAYS, DayFields, explained, periodOf, Question, type WithTabs } from './parts';
 import { words } from './words';
 
 /** The bureau's statement comes with the answer, so that naming the person in evidence needs no second question. */
 function askNode(client: Client, body: PostBody<'/v1/audit/person'>) {
-  const post = (statement: boolean) => client.post('/v1/audit/person', { body: { ...body, statement } });
+  const post = (statement: boolean) =>
+    client.post('/v1/audit/person', { body: { ...body, statement } }).catch(explained('not_found', words.unknownPerson));
   if (!isKind('medical_insurance')) return post(false);
   // A node of the bureau that has no attestor key cannot make the statement.
   return post(true).catch((error: Problem) => (error.code === 'not_authorized' ? post(false) : Promise.reject(error)));

@@ -40,6 +40,10 @@ export const claimWords = defineWords({
     '账单须凭法律文书调取，经第二人批准后方可打开。',
     'The bill opens only under an order that a second person has approved.',
   ],
+  notArrived: [
+    '本节点还没有这份账单。请先申请调取并由第二人批准；已批准的，请联系医院。',
+    'This node does not have the bill. Request it and let a second person approve. If that is done, ask the hospital.',
+  ],
   requestBill: ['申请调取账单', 'Request the bill'],
   recompute: ['打开账单并重新核算', 'Open the bill and recompute'],
   recomputed: (sum: string) => [`按账单重新核算：${sum}`, `Recomputed from the bill: ${sum}`],
@@ -96,6 +100,7 @@ export const orderWords = defineWords({
     `申请文件已保存。请交第二人于 ${until} 前批准。`,
     `The request was saved as a file. A second person approves it until ${until}.`,
   ],
+  isHere: ['这份账单已经调取，可通过下方链接打开。', 'The bill is here already. Follow the link below.'],
   toClaim: ['已获批准？查阅决定与账单', 'Approved already? Go to the decisions and the bill'],
   approve: ['批准同事的申请', "Approve a colleague's request"],
   chooseRequest: ['选择申请文件', 'Choose the request'],

@@ -1,7 +1,7 @@
 // Every warning of `baolian audit` that an answer is incomplete.
 
 import { useMemo } from 'preact/hooks';
-import { dayTime, health, listed, readiness } from '../../core';
+import { answeredUpTo, dayTime, listed } from '../../core';
 import { Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
 
@@ -12,8 +12,8 @@ export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unread
 };
 
 function leftOutTexts(all: LeftOut[]): string[] {
-  const name = ({ institution_name: text = '', standing }: LeftOut) =>
-    standing === 'suspended' || standing === 'removed' ? gapWords.mute(text) : text;
+  const name = ({ institution_name: text, standing }: LeftOut) =>
+    standing === 'suspended' || standing === 'removed' ? gapWords.mute(text ?? '') : (text ?? '');
   return all.map(({ what, from_ms: from, to_ms: to }) => {
     switch (what) {
       case 'bills_without_claim':
@@ -46,9 +46,8 @@ export function gapTexts(answer: Gapped): string[] {
 
 /** The warning about a node that was behind stays with its answer, also when the node has caught up. */
 export function Gaps({ answer, also = [] }: { answer: Gapped; also?: (string | false)[] }) {
-  const [reason, freshMs] = useMemo(() => [readiness.value, health.value.freshMs] as const, [answer]);
-  const wasBehind = !['ok', 'no_keys', 'disk_full', 'suspended', 'replaced_keys'].includes(reason);
-  const texts = [wasBehind && gapWords.behind(freshMs ? dayTime(freshMs) : ''), ...gapTexts(answer), ...also].filter(Boolean);
+  const upToMs = useMemo(answeredUpTo, [answer]);
+  const texts = [upToMs !== undefined && gapWords.behind(dayTime(upToMs)), ...gapTexts(answer), ...also].filter(Boolean);
   if (texts.length === 0) return null;
   return (
     <Notice tone="warn">

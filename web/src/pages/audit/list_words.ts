@@ -118,6 +118,12 @@ export const actionWords = defineWords({
   'policy approve': ['批准追溯投保', 'approved past cover'],
   'policy enrol-past': ['申请追溯投保', 'requested past cover'],
   'policy manual-review': ['设置保单人工审核', 'set manual review'],
+  'policy list': ['查询保单', 'asked for policies'],
+  'phone list': ['查询已登记手机', 'asked for phones'],
+  'stay list': ['查询住院', 'asked for stays'],
+  'token new': ['签发令牌', 'made a token'],
+  'token end': ['停用令牌', 'ended a token'],
+  'token use': ['使用令牌', 'used a token'],
   'record read': ['调阅病历', 'read a record'],
 });
 

@@ -23,6 +23,7 @@ import { chainWord } from './access_words';
 import { type Claim, ClaimPicker } from './claim_search';
 import { claimWords, orderWords } from './claim_words';
 import { approveOrder, type Order, readOrder, signOrder } from './order_file';
+import { explained } from './parts';
 import { words } from './words';
 
 const getClaim = (id: string) => api.get('/v1/claims/{id}', { path: { id } });
@@ -44,7 +45,7 @@ function RequestForm({ claim }: { claim: Claim }) {
   const write = useWrite();
   const sign = async (client: Client) => {
     if (!reference.trim()) throw badInput(orderWords.needsReference);
-    const order = await signOrder(client, claim.claim, reference.trim());
+    const order = await signOrder(client, claim.claim, reference.trim()).catch(explained('already_exists', orderWords.isHere));
     download(`bill-request-${shortId(order.claim)}.json`, `${JSON.stringify(order, null, 1)}\n`, 'application/json');
     setSigned(order);
   };

@@ -13,6 +13,7 @@ import {
   isKind,
   link,
   now,
+  type Problem,
   startOfDay,
   timeOfDay,
   today,
@@ -124,6 +125,10 @@ export const Recorded = ({ height }: { height?: number }) =>
 /** All that ever took part. */
 export const useInstitutions = () =>
   useLoad(async () => (await api.get('/v1/audit/members', { query: { limit: 1 } })).institutions, []);
+
+/** Replaces a refusal whose meaning matters here, because the node says it in English or names a command. */
+export const explained = (code: string, text: string) => (error: Problem) =>
+  Promise.reject(error.code === code ? badInput(text) : error);
 
 const PAGES_MAX = 20;
 

@@ -39,6 +39,10 @@ export const words = defineWords({
   notBegun: ['起始日期晚于今天，请修改。', 'The period has not begun. Choose an earlier first day.'],
   period: (from: string, to: string) => (from ? [`${from} 至 ${to}`, `${from} to ${to}`] : [`截至 ${to}`, `until ${to}`]),
   personQuestion: ['谁访问过此人的数据？', "Who accessed a person's data?"],
+  unknownPerson: [
+    '链上没有与该号码关联的保单、授权、病历或访问，请核对号码。未立案的账单只有上报医院知道，请向该医院查询。',
+    'The chain connects no policy, consent, record or access with this number; check it. Bills that led to no claim are known only to the hospital that reported them: ask there.',
+  ],
   willBeRecorded: [
     '查询会先登记再答复，其他机构看不到您查询的对象。',
     'Your question is recorded first. Other institutions do not see what it is about.',
@@ -124,6 +128,21 @@ export const words = defineWords({
   ],
 });
 
+export const consentWords = defineWords({
+  grantee: ['被授权机构', 'Given to'],
+  attestor: ['见证机构', 'Confirmed by'],
+  revoked: ['撤销时间', 'Revoked'],
+  showForm: ['查看授权书与经办人', 'Show the form, and who took it down'],
+  form: ['授权书编号', 'Form'],
+  clerk: ['经办人', 'Taken down by'],
+  lists: ['名单登记', 'By agreed list'],
+  recordedIn: ['本次查看登记于区块', 'Your look is in block'],
+  noForm: [
+    '本单位没有这项授权的授权书。请向见证机构查询；凭一次性授权码办理的，见其工作人员日志。',
+    'No form of this consent is kept here. Ask the institution that confirmed it. For a one-time code, see its staff log.',
+  ],
+});
+
 export const invoiceWords = defineWords({
   question: ['这张票据是否重复报销？', 'Was an invoice submitted twice?'],
   kind: ['票据种类', 'Kind of invoice'],
@@ -131,6 +150,10 @@ export const invoiceWords = defineWords({
   own: (name: string) => [`${name}自编号`, `Own number of ${name}`],
   code: ['票据代码', 'Invoice code'],
   number: ['票据号码', 'Invoice number'],
+  unknown: [
+    '没有机构上报过该票据，或医院已撤回更正。请核对代码和号码。',
+    'No institution reported this invoice, or the hospital took the report back to correct it. Check code and number.',
+  ],
   once: ['该票据已受理一次，未发现重复提交。', 'Submitted once. No other attempt was found.'],
   several: ['该票据号码用于多次住院。', 'Accepted for several stays.'],
   again: (n: number) => [`该票据又被提交 ${n} 次，均被拒绝。`, `Submitted again and refused: ${plural(n, 'attempt')}.`],
