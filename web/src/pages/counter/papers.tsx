@@ -13,7 +13,7 @@ const FILE_MIB_MAX = 16;
 export async function bytesOf(file: File): Promise<Uint8Array> {
   if (file.size > FILE_MIB_MAX << 20) throw new Problem('file_too_large', `${file.name} > ${FILE_MIB_MAX} MiB`);
   if (file.size === 0) throw new Problem('file_empty', file.name);
-  return new Uint8Array(await file.arrayBuffer().catch(() => Promise.reject(badInput(words.fileChanged))));
+  return new Uint8Array(await file.arrayBuffer().catch(() => Promise.reject<never>(badInput(words.fileChanged))));
 }
 
 function bring(client: Client, id: string, content: Uint8Array, form?: string) {
