@@ -59,7 +59,7 @@ class Client:
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the fingerprint is checked below
         connection = http.client.HTTPSConnection(self.address, context=tls, timeout=70)
         connection.connect()
-        if hashlib.sha256(connection.sock.getpeercert(True)).digest() != self.server:
+        if hashlib.sha256(connection.sock.getpeercert(True) or b"").digest() != self.server:
             raise ConnectionError("this is not the node of the profile")
         header = authorization(self.key, self.chain_id, self.server, method, target, body,
                                int(time.time() * 1000), secrets.token_bytes(16))

@@ -306,7 +306,7 @@ Result<void> Node::State::open_api() {
   TRY(const HostPort listen, parse_host_port(config.api_listen));
   const Hash fingerprint = net::certificate_fingerprint(certificate->view());
   TRY(site, ConsoleSite::open(institution->services(), fingerprint));
-  tokens.emplace(institution->services());
+  TRY(tokens.emplace(institution->services()).erase_restored());
   auto routes = joined(
       {resource_routes(), institution->routes(), console_routes(institution->services(), *feed)});
   routes = with_list_of_routes(joined({routes, token_routes(*tokens, routes)}));

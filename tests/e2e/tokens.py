@@ -131,20 +131,34 @@ def check_clients(net, member):
             check("not the node" in net.run(*program, client, other, "GET", "/v1/me", fine=(1,)).stderr, client)
 
 
+def interrupt(net, restore):
+    """The restore fails after it has copied the store: a file is in the place of the vault."""
+    vault = net.data(NODE) / "vault"
+    vault.rename(net.root / "vault")
+    vault.touch()
+    net.run(*restore, fine=(1,))
+    check((net.data(NODE) / "local" / "CURRENT").exists(), "the store was not copied first")
+    vault.unlink()
+    (net.root / "vault").rename(vault)
+
+
 def check_restores(net, new):
     kept, ended = new(), new()
     config = net.directory / "nodes" / NODE / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
     net.cli(ADMIN, "token", "end", ended["id"][:12])
-    for is_lost, words, status in ((False, "was ended", 200), (True, "unknown", 401)):
+    restore = [net.programs.cli, "restore", backup, "--missing", "--config", config]
+    for store, words, status in (("kept", "was ended", 200), ("lost", "unknown", 401), ("interrupted", "unknown", 401)):
         net.kill(NODE)
-        if is_lost:
+        if store != "kept":
             shutil.rmtree(net.data(NODE) / "local")
-        net.run(net.programs.cli, "restore", backup, "--missing", "--config", config)
+        if store == "interrupted":
+            interrupt(net, restore)
+        net.run(*restore)
         net.start(NODE)
         net.equal_roots()
         refused(call(net, ended["token"], "GET /v1/me"), words)
-        check(call(net, kept["token"], "GET /v1/me")[0] == status, f"the other token; store lost: {is_lost}")
+        check(call(net, kept["token"], "GET /v1/me")[0] == status, f"the other token; store: {store}")
 
 
 def test(make, options):

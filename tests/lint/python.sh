@@ -7,7 +7,7 @@ if ! command -v pyflakes3 >/dev/null || ! command -v mypy >/dev/null; then
   exit 77
 fi
 untyped='^(bench/(flame_graph|large_files)|tools/(coverage_table|pick_corpus|demo/.*))\.py$'
-mapfile -t all < <(find bench tests tools -name '*.py' | sort)
+mapfile -t all < <(find bench examples tests tools -name '*.py' | sort)
 pyflakes3 "${all[@]}"
-mapfile -t typed < <(find bench tools -name '*.py' | grep -v -E "$untyped" | sort)
+mapfile -t typed < <(find bench examples tools -name '*.py' | grep -v -E "$untyped" | sort)
 mypy --disallow-untyped-defs --follow-imports=silent --ignore-missing-imports --cache-dir=/dev/null "${typed[@]}"

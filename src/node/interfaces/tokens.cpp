@@ -1,7 +1,9 @@
 #include "node/interfaces/tokens.h"
 
 #include <algorithm>
+#include <filesystem>
 
+#include "core/file.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "node/api/api.h"
@@ -21,6 +23,16 @@ Error token_refusal(const std::string& why) {
 }
 
 }  // namespace
+
+Result<void> Tokens::erase_restored() {
+  const std::string mark = services_.config.data_directory + kOldTokensMark;
+  if (!std::filesystem::exists(mark)) return ok();
+  TRY(const auto ids, services_.store.keys(kTokens, std::nullopt, LocalStore::kAllRows));
+  for (const TokenId& id : ids) services_.store.erase(kTokens, id);
+  std::error_code error;
+  if (!std::filesystem::remove(mark, error)) return fail(Errc::io_failed, "cannot remove " + mark);
+  return files::sync_directory(services_.config.data_directory);
+}
 
 Result<std::string> Tokens::add(const TokenId& id, KeptToken token) {
   std::string text = std::string(kTokenPrefix) + id.hex() + "_" + crypto::random_id<Hash>().hex();

@@ -44,12 +44,16 @@ struct KeptToken {
 
 /// Not in kTables, and erased by a restore: a backup does not show which were ended after it.
 inline constexpr Table<TokenId, KeptToken> kTokens{70, "tokens"};
+/// A file of the data directory from before a restore copies the store until the tokens are erased.
+inline constexpr const char* kOldTokensMark = "/old-tokens";
 
 /// Thread-safe.
 class Tokens {
  public:
   explicit Tokens(const Services& services) : services_(services) {}
 
+  /// Erases the tokens that an interrupted restore has left. Call it before any other function.
+  Result<void> erase_restored();
   /// Returns the token's text, which is not kept. Returns: Errc::already_exists.
   Result<std::string> add(const TokenId& id, KeptToken token);
   /// Returns: Errc::not_found.

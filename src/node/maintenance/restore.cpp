@@ -388,6 +388,10 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   // Files of a store that exists belong together: rows are added to it, one by one.
   const bool had_store = RowStore::exists(data + kLocal);
   const bool adds_rows = has_store && had_store;
+  if (!had_store) {
+    TRY(make_folders(data));
+    TRY(files::replace_file(data + kOldTokensMark, {}));
+  }
   if (adds_rows) TRY(restore_rows(backup, data, folders, run.summary()));
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
@@ -402,6 +406,8 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   if (!had_store) {
     remove_half_store(listed, data, run.summary());
     TRY(erase_credentials(data));
+    std::error_code ignored;  // the node removes it too
+    fs::remove(data + kOldTokensMark, ignored);
   }
   if (!has_staff_log) TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
