@@ -15,12 +15,26 @@ function likelyEncodings(bytes: Uint8Array): string[] {
   return [zeros(1) > zeros(0) ? 'utf-16le' : 'utf-16be'];
 }
 
-/** Reads UTF-8, UTF-16 and GB18030. The text has no byte order mark, and its lines end with \n. */
-export async function readTextFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>, mibMax = 16): Promise<string> {
+type Picked = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
+
+async function readBytes(file: Picked, mibMax: number): Promise<Uint8Array> {
   if (file.size > mibMax * MIB) throw new Problem('file_too_large', `${file.name} > ${mibMax} MiB`);
   if (file.size === 0) throw new Problem('file_empty', file.name);
-  const content = await file.arrayBuffer().catch(() => Promise.reject(new Problem('file_not_text', file.name)));
-  const bytes = new Uint8Array(content);
+  const content = await file.arrayBuffer().catch(() => Promise.reject(new Problem('file_unreadable', file.name)));
+  return new Uint8Array(content);
+}
+
+export async function readBase64(file: Picked, mibMax: number): Promise<string> {
+  const bytes = await readBytes(file, mibMax);
+  const PIECE = 8192;
+  let text = '';
+  for (let at = 0; at < bytes.length; at += PIECE) text += String.fromCharCode(...bytes.subarray(at, at + PIECE));
+  return btoa(text);
+}
+
+/** Reads UTF-8, UTF-16 and GB18030. The text has no byte order mark, and its lines end with \n. */
+export async function readTextFile(file: Picked, mibMax = 16): Promise<string> {
+  const bytes = await readBytes(file, mibMax);
   for (const encoding of likelyEncodings(bytes)) {
     try {
       const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
@@ -36,6 +50,18 @@ export function download(name: string, content: string | Uint8Array, type = 'app
   const href = URL.createObjectURL(new Blob([content as BlobPart], { type }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
+}
+
+const FILE_STARTS = { pdf: '%PDF', png: '\x89PNG', jpg: '\xff\xd8', tif: 'II*', zip: 'PK\x03' };
+
+/** A record has no file name, so its first bytes give the extension. */
+export function downloadRecord(name: string, base64: string) {
+  const content = atob(base64);
+  const [extension = 'txt'] = Object.entries(FILE_STARTS).find(([, start]) => content.startsWith(start)) ?? [];
+  download(
+    `${name}.${extension}`,
+    Uint8Array.from(content, (byte) => byte.charCodeAt(0)),
+  );
 }
 
 function csvCell(value: string | number): string {

@@ -16,7 +16,7 @@ export const readiness = new Store('ok');
 export const health = new Store<{ freshMs?: number; height?: number; message?: string }>({});
 
 async function askNode(): Promise<{ reason: string; message?: string; certified_height?: number }> {
-  if (session.value) return JSON.parse(await api.send({ method: 'GET', target: '/v1/status', timeoutMs: TIMEOUT_MS }));
+  if (session.value) return api.get('/v1/status', { timeoutMs: TIMEOUT_MS });
   return JSON.parse((await exchange({ method: 'GET', target: '/readyz', timeoutMs: TIMEOUT_MS })).text);
 }
 

@@ -29,7 +29,7 @@ export async function signIn(login: LoginFile, passphrase: string) {
     // The address can name a bill. Opening it would record an access that the next member never asked for.
     if (lastMember && lastMember !== login.member) go('');
     lastMember = login.member;
-    session.set({ ...JSON.parse(await api.send({ method: 'GET', target: '/v1/me' })), name: login.name, publicKey });
+    session.set({ ...(await api.get('/v1/me')), name: login.name, publicKey });
   } catch (error) {
     memberKey.close();
     throw isKeyRefused(error) ? new Problem('login_refused', error.message) : error;

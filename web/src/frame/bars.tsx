@@ -1,21 +1,6 @@
-import {
-  config,
-  count,
-  dayTime,
-  health,
-  listed,
-  lock,
-  Problem,
-  readiness,
-  session,
-  useIdleLock,
-  useStore,
-  wordFor,
-} from '../core';
-import { Brand, canWrite, LanguageSwitch, readinessWords, roleWords } from '../ui';
+import { config, count, dayTime, health, lock, Problem, readiness, session, useIdleLock, useStore, wordFor } from '../core';
+import { Brand, canWrite, LanguageSwitch, readinessWords, rolesText } from '../ui';
 import { words } from './words';
-
-export const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
 
 /** Says what is wrong and what still works. */
 export function HealthBar() {

@@ -1,8 +1,7 @@
 import { useState } from 'preact/hooks';
 import { asProblem, config, link, lockReason, readTextFile, signIn } from '../core';
 import { checkIsForThisNode, keepLogin, keptLogins, type LoginFile, parseLoginFile, removeLogin } from '../core/login_file';
-import { describeProblem, ErrorNote, FileButton, Form, Notice, Select, TextField } from '../ui';
-import { rolesText } from './bars';
+import { describeProblem, ErrorNote, FileButton, Form, Notice, rolesText, Select, TextField } from '../ui';
 import { allPages, isForMember } from './menu';
 import { words } from './words';
 

@@ -45,6 +45,7 @@ const ofConsole: Record<string, string> = defineWords({
     'This member is not enrolled, has expired, is suspended or has new keys. Ask your security administrator.',
   ],
   file_too_large: ['文件过大。请确认是否选错了文件。', 'The file is too large. Check that it is the right one.'],
+  file_unreadable: ['无法读取该文件。请重新选择。', 'The file cannot be read. Select it again.'],
   file_empty: ['文件是空的。请重新选择。', 'The file is empty. Select another one.'],
   file_not_text: [
     '无法按文本读取该文件。请另存为 UTF-8 文本后重试。',

@@ -1,6 +1,6 @@
 // Texts that several areas use.
 
-import { defineWords } from '../core/language';
+import { defineWords, listed, wordFor } from '../core/language';
 
 export const common = defineWords({
   cancel: ['取消', 'Cancel'],
@@ -33,6 +33,8 @@ export const roleWords = defineWords({
   vault: ['病历保管程序', 'vault'],
   escrow_reader: ['托管查阅', 'escrow reader'],
 });
+
+export const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
 
 export const institutionKindWords = defineWords({
   hospital: ['医院', 'hospital'],

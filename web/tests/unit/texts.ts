@@ -9,6 +9,7 @@ import {
   money,
   Problem,
   parseAmount,
+  readBase64,
   readTextFile,
   startOfDay,
 } from '../../src/core';
@@ -47,6 +48,12 @@ test('a file has the same text in every ordinary encoding', async () => {
   for (const bytes of [...variants, gb18030]) assert.equal(await read(bytes), '保链,1\n', bytes.toString('hex'));
   await assert.rejects(read(Buffer.from('504b0304140000000800', 'hex')), { code: 'file_not_text' });
   await assert.rejects(read(Buffer.alloc(17 << 20)), { code: 'file_too_large' });
+});
+
+test('a file keeps its bytes in base64', async () => {
+  const bytes = Uint8Array.from({ length: 20_000 }, (_, index) => index * 7);
+  const file = { name: 'x', size: bytes.length, arrayBuffer: async () => bytes.buffer };
+  assert.equal(await readBase64(file, 1), Buffer.from(bytes).toString('base64'));
 });
 
 test('a cell of a CSV file stays text', () => {
