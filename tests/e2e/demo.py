@@ -2,10 +2,12 @@
 
 import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import urllib.request
 
 import network
 
@@ -42,17 +44,40 @@ def check_nothing_leaked(place):
     network.check(len(files) > 100, "the nodes wrote less than expected: was the place right?")
 
 
+def check_running(options, place, output):
+    """Without --once, the printed address shows new payouts until the demonstration is stopped."""
+    def feed(*arguments):
+        return json.loads(subprocess.check_output([options.cli, "--profile", place / "profiles/bureau-auditor.json", "--json", "feed",
+                                                   "--kinds", "claim.paid", *arguments]))
+
+    after = feed()["next"]
+    network.wait_for("a payout after the scenes", 60, lambda: feed("--after", after)["events"], every=0.5)
+    if "No console" in output:
+        return
+    address = re.search(r"http://127.0.0.1:\d+/", output.partition("\n1. ")[0])
+    network.check(address, "the address is printed before the first scene")
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address[0]}console/config.json") as answer:
+        network.check(json.load(answer)["demo"]["logins"][0]["name"] == "auditor", "the bureau's page signs in by itself")
+
+
 def test(make, options):
     node = shutil.which("node")
     with tempfile.TemporaryDirectory(prefix="baolian-demo-") as directory:
         summary_file = pathlib.Path(directory) / "summary.json"
         place = pathlib.Path(directory) / "network"
         binaries = pathlib.Path(options.node).resolve().parent
-        done = subprocess.run([sys.executable, str(ROOT / "tools/demo/scenario.py"), "--network", str(place),
-                               "--bin", str(binaries), "--once", "--summary", str(summary_file),
+        scenario = [sys.executable, str(ROOT / "tools/demo/scenario.py"), "--network", str(place)]
+        once = ["--once"] if options.consensus == "raft" else []  # so each ending is tested once
+        done = subprocess.run([*scenario, "--bin", str(binaries), *once, "--summary", str(summary_file),
                                "--consensus", options.consensus],
                               capture_output=True, text=True, timeout=180)
         network.check(done.returncode == 0, f"the demonstration failed: {done.stdout[-2000:]}{done.stderr[-2000:]}")
+        if not once:
+            try:
+                check_running(options, place, done.stdout)
+            finally:
+                stopped = subprocess.check_output([*scenario, "--stop"], text=True)
+            network.check(stopped == "stopped 6 processes\n", f"five nodes and the discharges: {stopped}")
         summary = json.loads(summary_file.read_text(encoding="utf-8"))
         check_summary(summary)
         epoch = json.loads((place / "genesis.json").read_text(encoding="utf-8"))["epoch"]

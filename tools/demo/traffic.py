@@ -25,7 +25,9 @@ class Traffic:
         self.institution = institution
         self.folder = folder
         self.count = 0
-        product = self.write("product", bundles.product("full-indemnity"))
+        # The scenes publish the example too, and an insurer cannot publish the same terms twice.
+        last_day = bundles.today() + datetime.timedelta(days=300)
+        product = self.write("product", bundles.product("full-indemnity") | {"to": last_day.isoformat()})
         self.products = {insurer: ask(f"{insurer}-adjuster", "product", "publish", product)["product"]
                          for insurer in ("insurer-a", "insurer-b")}
 
@@ -48,13 +50,15 @@ class Traffic:
             bundle = bundles.stay(number, person, [("手术费", 4200.0, "A")], diagnosis=("K80.200", "胆囊结石"))
         report = self.ask(f"{hospital}-registrar", "discharge", self.write("stay", bundle))["discharges"][0]
         if turn in (4, 9):
-            self.ask_for_record(person, hospital, other, has_consent=turn == 9)
+            self.ask_for_record(person, hospital, other, gets_consent=turn == 9)
         return report
 
-    def ask_for_record(self, person: str, custodian: str, reader: str, has_consent: bool) -> None:
+    def ask_for_record(self, person: str, custodian: str, reader: str, gets_consent: bool) -> None:
         summary = self.write("summary", {"出院小结": "恢复良好，两周后复诊。"})
         put = self.ask(f"{custodian}-registrar", "record", "put", summary, "--person", person, "--class", "document")
-        if has_consent:
+        request = (f"{reader}-doctor", "record", "read", put["record"], "--purpose", "TREAT", "--request")
+        self.ask(*request)  # refused
+        if gets_consent:
             self.ask("bureau-officer", "consent", "give", "--person", person, "--grantee", self.institution(reader),
                      "--purpose", "TREAT", "--form", f"counter-{FIRST_STAY + self.count}")
-        self.ask(f"{reader}-doctor", "record", "read", put["record"], "--purpose", "TREAT", "--request")
+            self.ask(*request)

@@ -8,5 +8,6 @@ export { auditPages } from './audit';
 export { counterPages } from './counter';
 // Claims desk
 export { deskPages } from './desk';
+export { livePages } from './live';
 export { personPages } from './person';
 export { coverPages } from './products';

@@ -1,0 +1,17 @@
+"""The demonstration's discharges, for the stories of the live page."""
+
+import functools
+
+import network
+import traffic
+
+
+@functools.cache
+def traffic_of(net):
+    catalogue = network.bundles.EXAMPLES / "catalog" / "icd10-clinical-to-insurance.json"
+    net.cli("bureau-officer", "catalog", "publish", catalogue, fine=(0, 3))  # 3: another story has published it
+    return traffic.Traffic(lambda *command: net.cli(*command, fine=(0, 3)), net.institution, net.root)
+
+
+def discharge(net, count):
+    return [traffic_of(net).discharge() for _ in range(count)]

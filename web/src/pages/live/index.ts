@@ -1,0 +1,6 @@
+import type { Page } from '../../core';
+import { Live } from './live';
+import { words } from './words';
+import './live.css';
+
+export const livePages: Page[] = [{ path: 'live', title: () => words.menu, component: Live, group: 'network' }];

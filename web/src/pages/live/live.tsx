@@ -1,0 +1,122 @@
+import { useEffect } from 'preact/hooks';
+import {
+  api,
+  count,
+  type FeedEvent,
+  type GetAnswer,
+  readiness,
+  shortId,
+  timeOfDay,
+  useLoad,
+  useReloadOn,
+  useStore,
+  wordFor,
+} from '../../core';
+import { Empty, Head, Loaded, Panel } from '../../ui';
+import { basisWords, chainWord, rolesText } from '../audit/access_words';
+import { Stays } from './stays';
+import { eventWords, words } from './words';
+
+const ACCESSES = 8;
+/** For what causes no event: the state of the nodes, midnight, and counting after a start. */
+const REFRESH_MS = 3000;
+
+function Access({ event }: { event: FeedEvent }) {
+  const { purpose, basis, basis_id: id, code, roles = [] } = event;
+  const who = event.read_by === 'program' ? words.program : rolesText(roles);
+  const why = code ? chainWord('reason', code) : basis && `${wordFor(basisWords, basis)} ${shortId(id ?? '')}`;
+  return (
+    <li>
+      <time class="soft">{timeOfDay(event.time_ms)}</time>
+      <span>
+        <b>{event.reader_name}</b> <span class="soft">{who}</span>
+      </span>
+      <span class={`small strong ${code ? 'bad' : 'ok'}`}>{wordFor(eventWords, event.type)}</span>
+      {purpose && (
+        <p class="small soft">
+          {chainWord('purpose', purpose)} · {why}
+        </p>
+      )}
+    </li>
+  );
+}
+
+function Accesses({ overview }: { overview: GetAnswer<'/v1/overview'> }) {
+  const newest = overview.recent_accesses.slice(-ACCESSES).reverse();
+  return (
+    <Panel title={words.accesses} aside={words.accessCounts(overview.accesses, overview.denied)}>
+      {newest.length === 0 && <Empty>{words.noAccesses}</Empty>}
+      <ol class="live-accesses">
+        {newest.map((event) => (
+          <Access key={event.id} event={event} />
+        ))}
+      </ol>
+      <p class="small soft live-foot">
+        {words.nothingPersonal}{' '}
+        <a href="/verify" target="_blank" rel="noopener">
+          {words.verify}
+        </a>
+      </p>
+    </Panel>
+  );
+}
+
+function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
+  const answers = useStore(readiness) !== 'offline';
+  const own = {
+    name: status.institution_name,
+    address: '',
+    validator: status.role === 'validator',
+    answers,
+    height: status.certified_height,
+  };
+  const nodes = [...status.peers, own];
+  const trust =
+    status.consensus === 'raft'
+      ? words.raft(status.validators, status.crashed_max)
+      : words.pbft(status.validators, status.lying_max);
+  return (
+    <section class="panel live-nodes">
+      <div>
+        <h2>{words.institutions(new Set(nodes.map((node) => node.name)).size)}</h2>
+        <p class="small soft">{trust}</p>
+      </div>
+      <ul>
+        {nodes.map((node) => (
+          <li key={node.address} class={node.answers ? 'state' : 'state bad'}>
+            <div>
+              {node.name}
+              <p class="small soft">
+                {node.validator ? words.validator : words.observer}
+                {node.answers ? node.height !== null && ` · ${count(node.height)}` : ` · ${words.silent}`}
+              </p>
+            </div>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function Live() {
+  const load = useLoad(() => Promise.all([api.get('/v1/overview'), api.get('/v1/status')]), []);
+  useReloadOn(['stay.', 'claim.', 'record.'], load.reload);
+  useEffect(() => {
+    const timer = setInterval(() => !document.hidden && readiness.value !== 'offline' && load.reload(), REFRESH_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <>
+      <Head title={words.title} note={words.note} />
+      <Loaded of={load}>
+        {([overview, status]) => (
+          <div class="live">
+            <Stays overview={overview} />
+            <Accesses overview={overview} />
+            <Nodes status={status} />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
