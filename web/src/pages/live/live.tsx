@@ -12,8 +12,8 @@ import {
   useStore,
   wordFor,
 } from '../../core';
-import { Empty, Head, Loaded, Panel } from '../../ui';
-import { basisWords, chainWord, rolesText } from '../audit/access_words';
+import { Empty, Head, Loaded, Panel, rolesText } from '../../ui';
+import { basisWords, chainWord } from '../audit/access_words';
 import { Stays } from './stays';
 import { eventWords, words } from './words';
 
