@@ -1,7 +1,7 @@
 // What a claim waits for: a paper for an adjuster, or classes of items for the program.
 
 import { useState } from 'preact/hooks';
-import { badInput, type Client, money, Problem, useWrite } from '../../core';
+import { badInput, type Client, money, Problem, readBase64, useWrite } from '../../core';
 import { FileButton, Form, Panel, Select, WriteButton, WriteState } from '../../ui';
 import type { Bill } from './bill';
 import { FormAction } from './visit';
@@ -16,8 +16,8 @@ export async function bytesOf(file: File): Promise<Uint8Array> {
   return new Uint8Array(await file.arrayBuffer().catch(() => Promise.reject<never>(badInput(words.fileChanged))));
 }
 
-function bring(client: Client, id: string, content: Uint8Array, form?: string) {
-  const content_base64 = btoa(Array.from(content, (byte) => String.fromCharCode(byte)).join(''));
+async function bring(client: Client, id: string, content: File, form?: string) {
+  const content_base64 = await readBase64(content, FILE_MIB_MAX);
   return client.post('/v1/claims/{id}/supplement', { path: { id }, body: { content_base64, form } });
 }
 
@@ -25,7 +25,7 @@ export function TakePaper({ claim, onDone }: { claim: string; onDone: () => void
   const [file, setFile] = useState<File>();
   const act = async (client: Client, form: string) => {
     if (!file) throw badInput(words.selectPaper);
-    await bring(client, claim, await bytesOf(file), form);
+    await bring(client, claim, file, form);
     onDone();
   };
   return (
@@ -36,11 +36,11 @@ export function TakePaper({ claim, onDone }: { claim: string; onDone: () => void
 }
 
 /** The canonical BillSupplement with these classes, no lines and no note. */
-function supplementOf(classes: [item: number, itemClass: number][]): Uint8Array {
+function supplementOf(classes: [item: number, itemClass: number][]): File {
   const u16 = (value: number) => [value & 255, value >> 8];
   const length = (value: number) => [...u16(value), 0, 0];
   const version = 1;
-  return Uint8Array.from(
+  const bytes = Uint8Array.from(
     [
       version,
       length(classes.length),
@@ -49,6 +49,7 @@ function supplementOf(classes: [item: number, itemClass: number][]): Uint8Array 
       length(0),
     ].flat(),
   );
+  return new File([bytes], 'classes');
 }
 
 export function EnterClasses({ items, claims }: { items: Bill['items_without_class']; claims: string[] }) {
