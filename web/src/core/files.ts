@@ -17,7 +17,7 @@ function likelyEncodings(bytes: Uint8Array): string[] {
 
 type Picked = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
 
-async function readBytes(file: Picked, mibMax: number): Promise<Uint8Array> {
+export async function readBytes(file: Picked, mibMax: number): Promise<Uint8Array> {
   if (file.size > mibMax * MIB) throw new Problem('file_too_large', `${file.name} > ${mibMax} MiB`);
   if (file.size === 0) throw new Problem('file_empty', file.name);
   const content = await file.arrayBuffer().catch(() => Promise.reject(new Problem('file_unreadable', file.name)));

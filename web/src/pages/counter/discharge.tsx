@@ -1,11 +1,11 @@
 // Files of a hospital system: checked first, then reported.
 
 import { useState } from 'preact/hooks';
-import { amount, api, asProblem, type Client, type PostAnswer, Problem, useLoad, useWrite, wordFor } from '../../core';
+import { amount, api, asProblem, type Client, type PostAnswer, Problem, readBytes, useLoad, useWrite, wordFor } from '../../core';
 import { describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
-import { bytesOf } from './papers';
+import { FILE_MIB_MAX } from './papers';
 import { Stay } from './stay';
 import { Outcome } from './stays';
 import { masked, NextPerson } from './visit';
@@ -32,7 +32,7 @@ function joinExport(files: File[]): File[] {
 /** A file that cannot be read does not stop the others. */
 async function check(file: File): Promise<Checked> {
   try {
-    const content = await bytesOf(file);
+    const content = await readBytes(file, FILE_MIB_MAX);
     return { ...(await sendFile(api, '/v1/discharges/check', content)), name: file.name, content };
   } catch (error) {
     const { code, message, status } = asProblem(error);

@@ -1,20 +1,13 @@
 // What a claim waits for: a paper for an adjuster, or classes of items for the program.
 
 import { useState } from 'preact/hooks';
-import { badInput, type Client, money, Problem, readBase64, useWrite } from '../../core';
+import { badInput, type Client, money, readBase64, useWrite } from '../../core';
 import { FileButton, Form, Panel, Select, WriteButton, WriteState } from '../../ui';
 import type { Bill } from './bill';
 import { FormAction } from './visit';
 import { words } from './words';
 
-const FILE_MIB_MAX = 16;
-
-/** Unchanged: the node recognizes format and encoding. */
-export async function bytesOf(file: File): Promise<Uint8Array> {
-  if (file.size > FILE_MIB_MAX << 20) throw new Problem('file_too_large', `${file.name} > ${FILE_MIB_MAX} MiB`);
-  if (file.size === 0) throw new Problem('file_empty', file.name);
-  return new Uint8Array(await file.arrayBuffer().catch(() => Promise.reject<never>(badInput(words.fileChanged))));
-}
+export const FILE_MIB_MAX = 16;
 
 async function bring(client: Client, id: string, content: File, form?: string) {
   const content_base64 = await readBase64(content, FILE_MIB_MAX);

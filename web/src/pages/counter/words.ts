@@ -48,7 +48,6 @@ export const words = defineWords({
   confirmWithdraw: (name: string) => [`撤回在${name}的理赔`, `Withdraw the claim at ${name}`],
   takePaper: ['补交材料', 'Take in a paper'],
   selectPaper: ['请选择材料的扫描件或照片', 'Select a scan or photo of the paper'],
-  fileChanged: ['文件已移动或改动，请重新选择。', 'The file was moved or changed. Select it again.'],
   sendToInsurer: ['提交保险公司', 'Send to the insurer'],
   enterClasses: ['补填医保类别', 'Enter the missing classes'],
   classMissing: ['请为每个项目选择类别。', 'Select a class for each item.'],
