@@ -219,7 +219,7 @@ def person_routes(world):
         "POST /v1/claims/*/letter": Line(f"/v1/claims/{world.settled}/letter", {"form": "2026-0117"},
                                              (ADJUSTER, REGISTRAR, OFFICER), facts("amount")),
         "GET /v1/mailings": Line("/v1/mailings"),
-        "POST /v1/mailings": Line("/v1/mailings", {"letters": [{"claim": world.settled, "decision": 1}]},
+        "POST /v1/mailings": Line("/v1/mailings", {"letters": [{"claim": world.settled, "decision": 2}]},
                                   (ADJUSTER, "insurer-a-registrar"), facts("amount")),
         "POST /v1/claims/*/options": Line(f"/v1/claims/{world.settled}/options", {}, shows=facts("amount", "item")),
         "GET /v1/proposals": Line("/v1/proposals"),

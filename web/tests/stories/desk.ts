@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, type Json, net, type Page, see, signIn, story, waitFor } from '../harness';
+import { check, type Json, net, type Page, saveBy, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -32,10 +32,7 @@ async function newClaim(items: Json[], state: string, basic = 0) {
   return { claim: claim as string, person, stay };
 }
 
-async function saved(page: Page, name: string) {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
-  return readFileSync(await file.path(), 'utf8');
-}
+const saved = async (page: Page, name: string) => readFileSync(await saveBy(page, name), 'utf8');
 
 /** What the chain and the command line show of a claim, without ids and times. */
 async function history(claim: string) {

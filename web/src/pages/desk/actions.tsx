@@ -1,7 +1,7 @@
 // Work on a claim besides deciding it.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, download, hasRole, refreshCounts, shortId, useWrite } from '../../core';
+import { api, badInput, downloadRecord, hasRole, readBase64, refreshCounts, shortId, useWrite } from '../../core';
 import { FileButton, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { words } from './claim_words';
@@ -10,15 +10,8 @@ import { workWords } from './list_words';
 import { ListPolicy } from './manual_review';
 import { type Claim, checkedReason, type Look } from './model';
 
-const PAPER_BYTES_MAX = 16 << 20;
+const PAPER_MIB_MAX = 16;
 const PURPOSE = { purpose: 'HPAYMT' };
-/** A paper has no name. One of another type is saved as text, so that opening it runs nothing. */
-const FILE_TYPES = { pdf: '%PDF', png: '\x89PNG', jpg: '\xff\xd8', tif: 'II*', zip: 'PK\x03' };
-
-async function paperContent(file: File): Promise<string> {
-  if (file.size === 0 || file.size > PAPER_BYTES_MAX) throw badInput(words.badPaper);
-  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
-}
 
 export function Papers({ look }: { look: Look }) {
   const write = useWrite();
@@ -27,12 +20,7 @@ export function Papers({ look }: { look: Look }) {
       // A repeated request id would return no content.
       const { content_base64 } = await api.post('/v1/records/{id}/read', { path: { id }, body: PURPOSE });
       if (content_base64 === undefined) throw badInput(words.accessRefused);
-      const content = atob(content_base64);
-      const [type = 'txt'] = Object.entries(FILE_TYPES).find(([, start]) => content.startsWith(start)) ?? [];
-      download(
-        `${shortId(look.claim)}-${number}.${type}`,
-        Uint8Array.from(content, (letter) => letter.charCodeAt(0)),
-      );
+      downloadRecord(`${shortId(look.claim)}-${number}`, content_base64);
     });
   return (
     <>
@@ -107,7 +95,7 @@ export function WaitingActions({ claim: { claim: id, state }, reopen }: { claim:
     });
   const add = (file: File) =>
     upload.run(async (client) =>
-      client.post('/v1/claims/{id}/supplement', { path, body: { content_base64: await paperContent(file) } }),
+      client.post('/v1/claims/{id}/supplement', { path, body: { content_base64: await readBase64(file, PAPER_MIB_MAX) } }),
     );
   return (
     <>

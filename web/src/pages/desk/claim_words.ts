@@ -132,7 +132,6 @@ export const words = defineWords({
 
   paper: (n: number) => [`查看补充材料 ${n}`, `Read paper ${n}`],
   addPaper: ['上传补充材料', 'Add the paper'],
-  badPaper: ['请选择不超过 16 MB 的非空文件。', 'Select a file that is not empty and has at most 16 MB.'],
   paperAdded: ['材料已提交。', 'The paper was added.'],
   takeOver: ['转人工决定', 'Take over and decide'],
   requestBill: ['向医院调取账单', 'Request the bill'],
