@@ -93,7 +93,7 @@ def check_rules(text: str, source: pathlib.PurePath, rules: set[str]) -> Iterato
 def check(root: pathlib.Path) -> list[str]:
     """Every citation in src, tools and tests that leads nowhere, as "file:line: what"."""
     folders = [root / name for name in ("docs", "src", "tools", "tests", "examples")]
-    markdown = [*root.glob("*.md"), *(path for folder in folders for path in sorted(folder.rglob("*.md")))]
+    markdown = [*root.glob("*.md"), *root.glob("web/*.md"), *(path for folder in folders for path in sorted(folder.rglob("*.md")))]
     pages = {path.relative_to(root).as_posix(): path for path in markdown}
     rules = set(re.findall(r"(?m)^(?:\*\*|\| )([A-Z]\d{1,2})(?:\.| \|)", pages[RULES].read_text(encoding="utf-8"))) if RULES in pages else set()
     findings = [] if rules else [f"{RULES}: defines no rules"]
