@@ -2,6 +2,7 @@
 
 import base64
 import json
+import os
 import pathlib
 
 import network
@@ -87,8 +88,11 @@ def backups(net):
         return next(one for one in get(net, SYSTEM, "/v1/findings")["findings"] if one["subject"] == "backup")
     check(finding()["advice"]["zh"], "no backup is a problem")
     (net.data("insurer-a") / "backups.jsonl").write_text('\n{"time_ms": 17')  # as a crash leaves it
+    if os.geteuid() == 0:
+        os.chown(net.data("insurer-a"), 65534, 65534)
     made = net.cli(SYSTEM, "backup", "--config", net.data("insurer-a").parent / "node.toml", "--to", net.root / "backups")
     net.cli(SYSTEM, "restore", made["backup"], "--check")
+    check((net.data("insurer-a") / "backups.jsonl").stat().st_uid == net.data("insurer-a").stat().st_uid, "the node's user owns the list")
     [row] = net.cli(SYSTEM, "node", "backups")["backups"]
     check(row["size_bytes"] == made["bytes"] and row["checked_ms"] and not finding()["advice"]["en"], f"a whole backup: {row}")
     pathlib.Path(made["backup"], "config", "node.toml").write_text("changed")

@@ -126,6 +126,7 @@ struct TriedStay {
   std::string stay;
   contracts::Outcome outcome{};
   std::uint64_t billed_fen = 0;
+  std::uint64_t covered_fen = 0;
   std::uint64_t payable_fen = 0;
   std::string explanation_zh;
   std::string explanation_en;
@@ -134,6 +135,7 @@ struct TriedStay {
       FIELD(stay, at_most(256), "its number"),
       FIELD(outcome, "of the engine"),
       FIELD(billed_fen, "sum of its invoices"),
+      FIELD(covered_fen, "the part that counts for deductibles and tiers"),
       FIELD(payable_fen, "after the earlier stays of the file"),
       FIELD(explanation_zh, at_most(kProductTextMax), "as in the letter"),
       FIELD(explanation_en, at_most(kProductTextMax), "the same in English"),
@@ -266,7 +268,9 @@ Result<void> try_bill(const ledger::Genesis& genesis, const Product& product, By
     }
     const contracts::Decision decision = contracts::decide(facts);
     year = decision.after;
-    out.stays.push_back({payload.encounter_number, decision.outcome, decision.billed,
+    std::uint64_t covered = 0;
+    for (const auto& line : decision.lines) covered += line.expense_after - line.expense_before;
+    out.stays.push_back({payload.encounter_number, decision.outcome, decision.billed, covered,
                          decision.payable,
                          contracts::explain(product, payload, decision, Language::zh),
                          contracts::explain(product, payload, decision, Language::en)});

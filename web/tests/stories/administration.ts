@@ -8,8 +8,11 @@ story('an administrator sees that a backup is missing, and then that it was made
   const page = await signIn('hospital-a-system', '#/node');
   await see(page, 'No backup is known');
   await net.cli(SECURITY, 'backup', '--config', `${setting.directory}/nodes/hospital-a/node.toml`, '--to', `${net.root}/backups`);
-  await check(page, 'node');
+  await page.getByRole('link', { name: 'Members' }).click();
+  await see(page, 'Valid until');
+  await page.goBack();
   await see(page, 'Not checked');
+  await check(page, 'node');
   const report = JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8'));
   assert.deepEqual([report.backups.length, report.status.peers.length], [1, 4]);
 });
@@ -79,4 +82,25 @@ story('an administrator enrols a member, replaces its keys and suspends it', asy
     await page.keyboard.press('Escape');
   }
   assert.ok((await onChain()).valid_to_ms < Date.now() + 60_000);
+});
+
+story('an administrator issues a token for a system and ends it', async () => {
+  const program = ['--role', 'data_officer', '--program', 'HIS 5.2', '--responsible', 'hospital-a-system'];
+  const { request } = await net.cli(SECURITY, 'member', 'new', `${net.root}/HIS`, ...program);
+  await net.cli(SECURITY, 'member', 'enrol', request);
+  const page = await signIn(SECURITY, '#/systems');
+  await press(page, 'New token');
+  await page.getByLabel('Purpose').fill('出院上报');
+  await page.getByLabel('Network addresses').fill('127.0.0.1，127.1.0.0/16');
+  await page.getByLabel('POST /v1/discharges', { exact: true }).check();
+  await check(page, 'token');
+  await press(page, 'Issue the token');
+  await see(page, 'shown only now');
+  await press(page, 'Close');
+  await press(page, /^End$/);
+  await press(page, 'End this token');
+  await see(page, /^ended$/);
+  await check(page, 'systems');
+  const [{ routes, networks, state }] = (await net.get(SECURITY, '/v1/tokens')).tokens;
+  assert.deepEqual([routes, networks.length, state], [['POST /v1/discharges'], 2, 'ended']);
 });

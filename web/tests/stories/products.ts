@@ -27,6 +27,7 @@ story('an actuary checks a product, tries it on a bill and publishes two version
     ),
   );
   await see(page, '25,200.00');
+  await see(page, /^48,000.00$/);
   await check(page, 'product');
   await press(page, 'Publish as a new product');
   const saved = readFileSync(await saveBy(page, 'Save the file'), 'utf8');
@@ -54,7 +55,6 @@ story('an officer enrols a person with past cover, and the consent gets its effe
   }
   await page.getByLabel("Person's number").fill(person);
   await page.getByLabel('First day of cover').fill(dayIn(-30));
-  await page.getByLabel('Last day of cover').fill(dayIn(300));
   const prepared = await saveBy(page, 'Save a file for the bureau');
   await page.getByLabel('Send a signed file').setInputFiles(prepared);
   await see(page, 'No officer has signed');

@@ -1,8 +1,9 @@
 import type { Page } from '../../core';
 import { Members } from './members';
 import { NodeState } from './node';
+import { Systems } from './systems';
 import { countOpenVotes, Votes } from './votes';
-import { words } from './words';
+import { tokenWords, words } from './words';
 import './administration.css';
 
 const group = 'administration';
@@ -12,4 +13,5 @@ export const administrationPages: Page[] = [
   { path: 'node', title: () => words.node, component: NodeState, group, roles },
   { path: 'votes', title: () => words.votes, component: Votes, group, roles, count: countOpenVotes },
   { path: 'members', title: () => words.members, component: Members, group, roles },
+  { path: 'systems', title: () => tokenWords.systems, component: Systems, group, roles: ['security_admin', 'audit_admin'] },
 ];

@@ -7,14 +7,12 @@ import {
   fits,
   type GetAnswer,
   hasRole,
-  listed,
   memberKey,
   readTextFile,
   session,
   shortId,
   useLoad,
   useWrite,
-  wordFor,
 } from '../../core';
 import {
   Checkbox,
@@ -28,7 +26,7 @@ import {
   Loaded,
   Notice,
   Panel,
-  roleWords,
+  rolesText,
   SearchField,
   Table,
   TextField,
@@ -47,7 +45,6 @@ type Request = Awaited<ReturnType<typeof readRequest>>;
 type Done = 'enrolled' | 'rotated' | 'suspended' | 'named';
 type Ends = { onClose: () => void; onDone: (what: Done) => void };
 
-const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
 const endText = (ms: number) => (day(ms).startsWith('9999') ? words.noEnd : day(ms));
 export const nameOf = (member: Member) =>
   member.name || member.software || `${rolesText(member.roles.slice(0, 1))} ${shortId(member.member)}`;

@@ -13,9 +13,9 @@ export const said = (sentence: Sentence) =>
   sentence[language.value].trim().replace(/^[a-z](?=[a-z]*[ :;])/, (first) => first.toUpperCase());
 
 /** For what changes without an event in the feed. */
-export function useRefresh(reload: () => void) {
+export function useRefresh(reload: () => void, everyMs = REFRESH_MS) {
   useEffect(() => {
-    const timer = setInterval(reload, REFRESH_MS);
+    const timer = setInterval(() => document.hidden || reload(), everyMs);
     return () => clearInterval(timer);
   }, []);
 }

@@ -47,8 +47,9 @@ function transactionSender(): Send {
 
 export function useSigning() {
   const write = useWrite(useMemo(() => createClient(transactionSender()), []));
-  const sign = (act: Act, afterwards: () => unknown) =>
+  const sign = (act: Act, afterwards: () => unknown, before?: () => Promise<void>) =>
     write.run(async (client) => {
+      await before?.();
       await client.send({ method: 'POST', target: TARGET, body: act });
       await afterwards();
     });

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import {
   api,
+  badInput,
   config,
   dayTime,
   fits,
@@ -26,8 +27,17 @@ type Vote = keyof typeof voteWords;
 const isOpen = (proposal: Proposal) => proposal.outcome === 'open';
 const ownName = ({ institutions }: Governance) => institutions.find((one) => one.institution === config.institution)?.name ?? '';
 
+/** While an insurer leaves, the node reads all its policies for this answer. So it is asked seldom. */
+const GOVERNANCE_MS = 30_000;
+let newest: { answer: Promise<Governance>; askedMs: number } | undefined;
+
+function readGovernance() {
+  newest = { answer: api.get('/v1/governance'), askedMs: Date.now() };
+  return newest.answer;
+}
+
 export async function countOpenVotes() {
-  const network = await api.get('/v1/governance');
+  const network = await (newest && Date.now() - newest.askedMs < GOVERNANCE_MS ? newest.answer : readGovernance());
   const own = ownName(network);
   const waits = (one: Proposal) => isOpen(one) && ![...one.approvals, ...one.rejections].includes(own);
   return (network.voters.includes(own) && network.proposals.filter(waits).length) || '';
@@ -93,6 +103,12 @@ function Ballot({
     onSigned();
   };
   const isForbidden = (choice: Vote) => choice === 'approve' && forbids(told.objection, isConfirmed);
+  // Another administrator may have voted, or a validator may have failed, since the page was loaded.
+  const checkAgain = async () => {
+    if (vote !== 'approve') return;
+    const { objection } = await api.get('/v1/governance/{id}', { path: { id: proposal.proposal } });
+    if (objection && forbids(objection, isConfirmed)) throw badInput(said(objection.why));
+  };
   const offer = (choice: Vote) => (
     <WriteButton write={write} class="" disabled={isForbidden(choice)} onClick={() => setVote(choice)}>
       {voteWords[choice]}
@@ -113,7 +129,7 @@ function Ballot({
           <WriteButton
             write={write}
             disabled={isForbidden(vote)}
-            onClick={() => sign({ act: vote, id: proposal.proposal }, finish)}
+            onClick={() => sign({ act: vote, id: proposal.proposal }, finish, checkAgain)}
           >
             {signVoteWords[vote]}
           </WriteButton>
@@ -126,7 +142,7 @@ function Ballot({
 
 function OneProposal({ proposal, network, reload }: { proposal: Proposal; network: Governance; reload: () => void }) {
   const inWords = useLoad(() => api.get('/v1/governance/{id}', { path: { id: proposal.proposal } }), []);
-  useRefresh(inWords.reload);
+  useRefresh(inWords.reload, GOVERNANCE_MS);
   const onSigned = () => {
     inWords.reload();
     reload();
@@ -172,10 +188,10 @@ function OneProposal({ proposal, network, reload }: { proposal: Proposal; networ
 }
 
 export function Votes({ route }: PageProps) {
-  const governance = useLoad(() => api.get('/v1/governance'), []);
+  const governance = useLoad(readGovernance, []);
   const [search, setSearch] = useState('');
   useReloadOn(['proposal.'], governance.reload);
-  useRefresh(governance.reload);
+  useRefresh(governance.reload, GOVERNANCE_MS);
   const proposals = (governance.data?.proposals ?? [])
     .filter((one) => fits(search, one.reason, one.by_name, one.proposal))
     .sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.proposed_ms - a.proposed_ms);

@@ -47,7 +47,7 @@ export const words = defineWords({
   whoVoted: ['表决情况', 'Who voted'],
   needed: (have: number, need: number, end: string) => [
     `已有 ${have} 票赞成，需 ${need} 票 · ${end} 截止`,
-    `${have} of ${need} approvals needed · until ${end}`,
+    `approvals: ${have}, needed: ${need} · until ${end}`,
   ],
   votedFor: ['赞成', 'for'],
   votedAgainst: ['反对', 'against'],
@@ -118,6 +118,46 @@ export const words = defineWords({
   ],
   suspended: ['该成员已停用。', 'The member is suspended.'],
   named: ['名称已保存。', 'The name is saved.'],
+});
+
+export const tokenWords = defineWords({
+  systems: ['系统接入', 'Systems'],
+  about: ['业务系统凭令牌调用本节点', 'Your other systems call this node with tokens'],
+  none: [
+    '尚未签发令牌。安全管理员可为已登记的业务系统签发。',
+    'No token yet. A security administrator issues one for an enrolled program.',
+  ],
+  noPrograms: [
+    '还没有登记业务系统。请用 baolian member new --program 生成申请，再到“成员”中登记。',
+    'No program is enrolled yet. Make a request with baolian member new --program, and open it under Members.',
+  ],
+  newToken: ['新建令牌', 'New token'],
+  purpose: ['用途', 'Purpose'],
+  networks: ['来源地址', 'Network addresses'],
+  aboutNetworks: [
+    '只接受来自这些地址的调用，例如 10.2.0.0/16, 10.3.0.7',
+    'Only calls from these are accepted, for example 10.2.0.0/16, 10.3.0.7',
+  ],
+  routes: ['允许的接口', 'Allowed requests'],
+  noRoutes: ['请至少勾选一个接口。', 'Select at least one request.'],
+  issue: ['签发令牌', 'Issue the token'],
+  shownOnce: [
+    '令牌只显示这一次。请像口令一样妥善交给系统负责人。',
+    'The token is shown only now. Hand it over as you would a passphrase.',
+  ],
+  saveToken: ['保存为文件', 'Save as a file'],
+  lastUsed: ['最近使用', 'Last used'],
+  never: ['未使用', 'never'],
+  refused: ['被拒次数', 'Refused'],
+  valid: ['有效', 'valid'],
+  expired: ['已过期', 'expired'],
+  ended: ['已吊销', 'ended'],
+  end: ['吊销', 'End'],
+  endNow: ['吊销此令牌', 'End this token'],
+  aboutEnding: [
+    '吊销后，使用此令牌的调用立即被拒绝，不能恢复。',
+    'Calls with this token are refused from now on. This cannot be undone.',
+  ],
 });
 
 export const subjectWords = defineWords({

@@ -1,6 +1,6 @@
 // Requests and types that the pages of this folder share.
 
-import { amount, api, config, type GetAnswer, hasRole, isKind, language, Problem } from '../../core';
+import { amount, api, config, type GetAnswer, hasRole, isKind, language, readBase64 } from '../../core';
 import { words } from './words';
 
 export type Product = GetAnswer<'/v1/products'>['products'][number];
@@ -28,19 +28,8 @@ export async function allProducts(): Promise<Product[]> {
   return products.sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)) || time(b) - time(a));
 }
 
-function base64Of(file: File, mibMax: number): Promise<string> {
-  if (file.size === 0) throw new Problem('file_empty', file.name);
-  if (file.size > mibMax << 20) throw new Problem('file_too_large', `${file.name} > ${mibMax} MiB`);
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(String(reader.result).split(',')[1] ?? '');
-    reader.onerror = () => reject(new Problem('file_not_text', file.name));
-    reader.readAsDataURL(file);
-  });
-}
-
 /** The node gets the bytes, so that it reads them exactly as the command line does. */
 export async function checkProduct(file: File, bill?: File) {
-  const body = { file_base64: await base64Of(file, 1), bill_base64: bill && (await base64Of(bill, 16)) };
+  const body = { file_base64: await readBase64(file, 1), bill_base64: bill && (await readBase64(bill, 16)) };
   return api.post('/v1/products/check', { body });
 }

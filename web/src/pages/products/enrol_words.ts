@@ -3,23 +3,23 @@ import { count, defineWords, plural } from '../../core';
 export const enrolWords = defineWords({
   enrolment: ['参保', 'Enrolment'],
   noProduct: ['本机构还没有产品。请先在“产品”中发布。', 'Your institution has no product yet. Publish one under Products.'],
-  personNumber: ['身份证号', "Person's number"],
+  personNumber: ['证件号码', "Person's number"],
   from: ['起保日期', 'First day of cover'],
   to: ['终保日期', 'Last day of cover'],
   premiumClass: ['参保人群', 'Class'],
   adult: ['成年人', 'adult'],
   minor: ['未成年人', 'minor'],
   code: ['一次性授权码（选填）', 'One-time code (optional)'],
-  aboutCode: ['已在医保局同意名单中的，无需填写。', "Not needed for a person on the bureau's list."],
+  consentTo: ['授权截止日（选填）', 'Consent until (optional)'],
   aboutConsent: [
-    '参保人授权本公司为理赔查阅账单、病历摘要和相关材料，至保障期满后两年。保单生成后不能撤销。',
-    'The consent lets you read bills, summaries and papers for claims, until two years after the cover. A policy cannot be taken back.',
+    '已在医保局同意名单中的，无需授权码。授权范围：为理赔查阅账单、病历摘要和相关材料，默认至保障期满后两年。保单生成后不能撤销。',
+    "A person on the bureau's list needs no code. The consent covers bills, summaries and papers for claims, by default until two years after the cover. A policy cannot be taken back.",
   ],
   enrol: ['确认参保', 'Enrol'],
   prepare: ['生成追溯参保文件', 'Save a file for the bureau'],
   prepared: (person: string) => [
-    `${person} 尚未参保。文件已保存，请交医保局签字后在下方提交。`,
-    `${person} is not enrolled yet. Have the bureau sign the saved file, then send it below.`,
+    `${person} 的文件已保存。经医保局签字并在下方提交后，才算参保。`,
+    `The file for ${person} is saved. It counts once the bureau has signed it and you have sent it below.`,
   ],
   enrolledWithConsent: (person: string) => [
     `${person} 已参保，授权已生效。`,
@@ -94,7 +94,7 @@ export const enrolWords = defineWords({
 
   policies: ['保单查询', 'Policies'],
   askForPerson: [
-    '输入身份证号，查询此人在本公司的保单。每次查询都会以您的名义留痕。',
+    '输入证件号码，查询此人在本公司的保单。每次查询都会以您的名义留痕。',
     "Enter a person's number to see their policies with you. Each question is recorded in your name.",
   ],
   noPolicies: ['此人在本公司没有保单。可在“参保”中办理。', 'This person has no policy with you. Enrolment makes one.'],
@@ -129,7 +129,7 @@ export const consentWords = defineWords({
   beyond_evidence: ['超出本人同意的范围或期限', 'The person agreed to less, or for a shorter time'],
   revoked_since: ['本人同意后又已撤销', 'The person has revoked since agreeing'],
   needs_guardian: ['未满 18 周岁，须监护人同意', 'A guardian must agree'],
-  no_person_number: ['身份证号无效', "The person's number is not valid"],
+  no_person_number: ['证件号码无效', "The person's number is not valid"],
   form_differs: ['授权书与授权内容不符', 'Form and consent differ'],
   consent_unknown: ['见证机构未查到该授权', 'The attestor does not know the consent'],
   consent_over: ['授权已到期', 'The consent has ended'],

@@ -95,7 +95,7 @@ function PolicyCard({ policy, person }: { policy: Policy; person: string }) {
           [words.manualReview, policy.manual_review && words.allClaims],
         ]}
       />
-      {consent !== 'confirmed' && <p class="small soft">{consentAdvice(consent)}</p>}
+      {consent !== 'confirmed' && isFinal(consent) && <p class="small soft">{consentAdvice(consent)}</p>}
       {mayWrite() && !isFinal(consent) && <Confirm policy={policy.policy} person={person} onAnswer={setConsent} />}
       {showsSums && <Sums policy={policy} />}
       <div class="row">

@@ -81,24 +81,30 @@ function Values({ terms, liability, onSelect }: { terms: Terms; liability: numbe
 }
 
 function TriedStay({ stay }: { stay: PostAnswer<'/v1/products/check'>['stays'][number] }) {
-  const isPayable = stay.outcome === 'payable';
+  const figure = (title: string, fen: number, look = '') => (
+    <div class={look}>
+      <p class="small soft">{title}</p>
+      <p class="figure">{amount(fen)}</p>
+      <div class="share">
+        <i style={{ width: `${(100 * fen) / (stay.billed_fen || 1)}%` }} />
+      </div>
+    </div>
+  );
   return (
-    <div class="tried">
-      <div>
-        <p class="small soft">{words.billOf(stay.stay, currency())}</p>
-        <p class="figure">{amount(stay.billed_fen)}</p>
-        <p class="small soft">{words.payoutIn(currency())}</p>
-        <p class={isPayable ? 'figure paid' : 'warn strong'}>
-          {stay.outcome === 'payable' ? amount(stay.payable_fen) : words[stay.outcome]}
-        </p>
-        {isPayable && (
-          <div class="share">
-            <i style={{ width: `${(100 * stay.payable_fen) / (stay.billed_fen || 1)}%` }} />
-          </div>
+    <>
+      <div class="tried">
+        {figure(words.billOf(stay.stay, currency()), stay.billed_fen)}
+        {stay.outcome === 'payable' ? (
+          [figure(words.coveredIn(currency()), stay.covered_fen), figure(words.payoutIn(currency()), stay.payable_fen, 'paid')]
+        ) : (
+          <p class="warn strong">{words[stay.outcome]}</p>
         )}
       </div>
-      <p class="explanation">{stay[`explanation_${language.value}`].trim()}</p>
-    </div>
+      <details class="explanation" open={stay.payable_fen === 0}>
+        <summary>{words.explanation}</summary>
+        <p>{stay[`explanation_${language.value}`].trim()}</p>
+      </details>
+    </>
   );
 }
 

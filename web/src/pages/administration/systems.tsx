@@ -1,0 +1,201 @@
+// Tokens with which other systems of the institution call the node.
+
+import { useState } from 'preact/hooks';
+import {
+  api,
+  badInput,
+  count,
+  DAY_MS,
+  day,
+  dayTime,
+  download,
+  type GetAnswer,
+  hasRole,
+  listed,
+  normalized,
+  now,
+  today,
+  useLoad,
+  usePages,
+  useWrite,
+} from '../../core';
+import {
+  Checkbox,
+  Dialog,
+  Empty,
+  Form,
+  Head,
+  Id,
+  Loaded,
+  Notice,
+  Panel,
+  Select,
+  Table,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
+import { type Member, nameOf } from './members';
+import { tokenWords, words } from './words';
+
+const DAYS_MAX = 364;
+
+type Token = GetAnswer<'/v1/tokens'>['tokens'][number];
+type Choices = Awaited<ReturnType<typeof readChoices>>;
+
+async function readChoices() {
+  const [{ members }, { routes }] = await Promise.all([api.get('/v1/members'), api.get('/v1/routes')]);
+  return {
+    programs: members.filter((one) => one.kind === 'system' && one.valid && !one.program),
+    routes: routes.filter((one) => one.allows_token).map((one) => ({ ...one, name: `${one.method} ${one.path}` })),
+  };
+}
+
+function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token: string) => void }) {
+  const lastDay = day(now() + DAYS_MAX * DAY_MS);
+  const [entry, setEntry] = useState({ member: programs[0]?.member ?? '', name: '', networks: '', to: lastDay });
+  const [ticked, setTicked] = useState<Record<string, boolean>>({});
+  const write = useWrite();
+  const field = (name: keyof typeof entry) => ({
+    value: entry[name],
+    onChange: (value: string) => setEntry((old) => ({ ...old, [name]: value })),
+  });
+  const roles: string[] = programs.find((one) => one.member === entry.member)?.roles ?? [];
+  const allowed = routes.filter((route) => route.roles.some((role) => roles.includes(role)));
+  const issue = () =>
+    write.run(async () => {
+      const chosen = allowed.map(({ name }) => name).filter((name) => ticked[name]);
+      if (!chosen.length) throw badInput(tokenWords.noRoutes);
+      const networks = normalized(entry.networks)
+        .split(/[\s,;、]+/)
+        .filter(Boolean);
+      // Not repeated by itself: the node cannot show a token a second time.
+      onIssued((await api.post('/v1/tokens', { body: { ...entry, networks, routes: chosen } })).token);
+    });
+  if (!programs.length) return <Empty>{tokenWords.noPrograms}</Empty>;
+  return (
+    <Form onSubmit={issue}>
+      <div class="fields">
+        <Select label={words.program} {...field('member')} options={programs.map((one) => [one.member, nameOf(one)])} />
+        <TextField label={tokenWords.purpose} required {...field('name')} />
+        <TextField label={words.validTo} type="date" required min={today()} max={lastDay} {...field('to')} />
+      </div>
+      <TextField label={tokenWords.networks} hint={tokenWords.aboutNetworks} required {...field('networks')} />
+      <fieldset>
+        <legend>{tokenWords.routes}</legend>
+        <div class="routes">
+          {allowed.map(({ name, summary }) => (
+            <Checkbox
+              key={name}
+              label={
+                <span class="mono" title={summary}>
+                  {name}
+                </span>
+              }
+              value={ticked[name] ?? false}
+              onChange={(value) => setTicked((old) => ({ ...old, [name]: value }))}
+            />
+          ))}
+        </div>
+      </fieldset>
+      <WriteButton write={write}>{tokenWords.issue}</WriteButton>
+      <WriteState write={write} />
+    </Form>
+  );
+}
+
+function NewToken({ onClose }: { onClose: () => void }) {
+  const choices = useLoad(readChoices, []);
+  const [token, setToken] = useState('');
+  return (
+    <Dialog title={tokenWords.newToken} onClose={onClose} wide>
+      {token ? (
+        <>
+          <Notice tone="warn">{tokenWords.shownOnce}</Notice>
+          <p class="token mono">{token}</p>
+          <button type="button" class="button" onClick={() => download('baolian-token.txt', `${token}\n`)}>
+            {tokenWords.saveToken}
+          </button>
+        </>
+      ) : (
+        <Loaded of={choices}>{(all) => <TokenForm {...all} onIssued={setToken} />}</Loaded>
+      )}
+    </Dialog>
+  );
+}
+
+function EndToken({ token, onClose }: { token: Token; onClose: () => void }) {
+  const write = useWrite();
+  const end = () => write.run((client) => client.post('/v1/tokens/{id}/end', { path: { id: token.id } }).then(onClose));
+  return (
+    <Dialog title={token.name} onClose={onClose}>
+      <p>{tokenWords.aboutEnding}</p>
+      {/* No WriteButton: a stolen token must end also while the network has no quorum. */}
+      <button type="button" class="button danger" disabled={write.busy} onClick={end}>
+        {tokenWords.endNow}
+      </button>
+      <WriteState write={write} />
+    </Dialog>
+  );
+}
+
+function Holder({ token, members }: { token: Token; members?: Member[] }) {
+  const member = members?.find((one) => one.member === token.member);
+  return (
+    <>
+      <b>{token.name}</b>
+      <p class="small soft">{member ? nameOf(member) : <Id of={token.member} />}</p>
+    </>
+  );
+}
+
+export function Systems() {
+  const members = useLoad(() => api.get('/v1/members'), []).data?.members;
+  const tokens = usePages(async (query) => {
+    const page = await api.get('/v1/tokens', { query });
+    return { rows: page.tokens, next: page.next };
+  }, []);
+  const [opened, setOpened] = useState<Token | 'new' | null>(null);
+  const mayChange = hasRole('security_admin');
+  const close = () => {
+    setOpened(null);
+    tokens.reload();
+  };
+  const endButton = (token: Token) => (
+    <button type="button" class="button small" onClick={() => setOpened(token)}>
+      {tokenWords.end}
+    </button>
+  );
+  return (
+    <div class="administration stack">
+      <Head title={tokenWords.systems} note={tokenWords.about}>
+        {mayChange && (
+          <button type="button" class="button main" onClick={() => setOpened('new')}>
+            {tokenWords.newToken}
+          </button>
+        )}
+      </Head>
+      <Panel>
+        <Table
+          rows={tokens}
+          rowKey={(token) => token.id}
+          empty={tokenWords.none}
+          columns={[
+            { title: tokenWords.purpose, cell: (token) => <Holder token={token} members={members} /> },
+            { title: tokenWords.routes, cell: (token) => token.routes.map((route) => <p class="mono">{route}</p>) },
+            { title: tokenWords.networks, cell: (token) => listed(token.networks) },
+            { title: words.validTo, class: 'nowrap', cell: (token) => token.to },
+            { title: tokenWords.lastUsed, cell: ({ last_used_ms: ms }) => (ms ? dayTime(ms) : tokenWords.never) },
+            { title: tokenWords.refused, class: 'num', cell: (token) => count(token.refused) },
+            {
+              title: words.state,
+              cell: ({ state }) => <span class={`chip ${state === 'valid' ? 'ok' : ''}`}>{tokenWords[state]}</span>,
+            },
+            { title: '', class: 'num', cell: (token) => mayChange && token.state === 'valid' && endButton(token) },
+          ]}
+        />
+      </Panel>
+      {opened === 'new' ? <NewToken onClose={close} /> : opened && <EndToken token={opened} onClose={close} />}
+    </div>
+  );
+}
