@@ -1,7 +1,7 @@
 // Fields with their labels. The browser must not remember what is typed: much of it is personal.
 
 import type { ComponentChildren, InputHTMLAttributes } from 'preact';
-import { useEffect, useId, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useState } from 'preact/hooks';
 import { normalized } from '../core';
 import { common } from './words';
 
@@ -154,7 +154,7 @@ export function SearchField({
   onSearch: (text: string) => void;
 }) {
   const [typed, setTyped] = useState(value);
-  useEffect(() => setTyped(value), [value]);
+  useLayoutEffect(() => setTyped(value), [value]);
   const change = (text: string) => {
     setTyped(text);
     if (text === '') onSearch('');

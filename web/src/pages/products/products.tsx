@@ -58,10 +58,12 @@ function Draft({ file, follows, onFile }: { file: File; follows?: string; onFile
   return (
     <>
       <Head title={name ? nameOf(name) : file.name} note={<span class="chip accent">{words.draft}</span>}>
-        <FileButton class="small" label={words.otherFile} onFile={onFile} />
-        <button type="button" class="button small" onClick={() => onFile(null)}>
-          {common.cancel}
-        </button>
+        <div class="row">
+          <FileButton class="small" label={words.otherFile} onFile={onFile} />
+          <button type="button" class="button small" onClick={() => onFile(null)}>
+            {common.cancel}
+          </button>
+        </div>
       </Head>
       <Loaded of={checked}>
         {({ terms, errors, content_base64: content }) =>
