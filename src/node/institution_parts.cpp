@@ -15,9 +15,12 @@
 #include "node/base/attested_consents.h"
 #include "node/desk/case_json.h"
 #include "node/desk/desk_routes.h"
+#include "node/desk/search.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/event_dispatcher.h"
 #include "node/governance/governance_routes.h"
+#include "node/interfaces/fhir_routes.h"
+#include "node/interfaces/port_programs.h"
 #include "node/maintenance/required_files.h"
 #include "node/mesh/mesh_transport.h"
 #include "node/monitoring/monitor.h"
@@ -95,6 +98,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     openings,     readiness, send,
                     wall_clock,   directory, consents};
   std::optional<FileChannel> notice_channel;
+  NoticeProgram notice_program{config,
+                               std::bind_front(&Monitor::set_problem, &monitor, "notice program")};
   std::unique_ptr<NotificationOutbox> notices;
   std::unique_ptr<Attestor> attestor;
   std::optional<Phones> phones;
@@ -112,6 +117,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<DeliveryReceiver> receiver;
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
+  std::optional<PaymentProgram> payment_program;
   const std::function<void()> wake = [this] { dispatcher->wake(); };
   ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }, wake};
   ClaimIndex index{services};
@@ -135,7 +141,9 @@ struct InstitutionParts::State : Base, InstitutionStores {
 Result<void> InstitutionParts::State::open_discharges() {
   TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
   notice_channel.emplace(std::move(channel));
-  TRY(notices, NotificationOutbox::open(*local, *notice_channel));
+  NoticeChannel* chosen = &*notice_channel;
+  if (!config.notice_program.empty()) chosen = &notice_program;
+  TRY(notices, NotificationOutbox::open(*local, *chosen));
   TRY(attestor, Attestor::open(services, *notices));
   phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
@@ -160,8 +168,17 @@ Result<void> InstitutionParts::State::open_claims() {
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
   };
-  TRY(payments, PaymentOutbox::open(*local, *payment_service, wall_clock,
-                                    {.is_owed = is_owed, .on_answer = wake}));
+  PaymentService* service = payment_service.get();
+  if (!config.payment_program.empty()) {
+    const auto is_still_owed = [this, is_owed](const Hash& decision) {
+      const auto order = payments->find(decision);
+      return order && !order->answer && is_owed(*order);
+    };
+    service = &payment_program.emplace(
+        config, is_still_owed, std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
+  }
+  TRY(payments,
+      PaymentOutbox::open(*local, *service, wall_clock, {.is_owed = is_owed, .on_answer = wake}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services, ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work},
       kAdjudicationThreads);
@@ -230,9 +247,11 @@ void InstitutionParts::stop() {
   state_->adjudication->stop();
   state_->attestor->stop();
   state_->letters->stop();
+  state_->notice_program.stop();
   state_->claims->stop();
   state_->dispatcher->stop();
   state_->payment_service->stop();
+  if (state_->payment_program) state_->payment_program->stop();
 }
 
 void InstitutionParts::on_certified(Height height) { state_->dispatcher->on_certified(height); }
@@ -280,7 +299,8 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  all.audit->routes(desk::bill_json), governance, administrator_routes(governance),
                  product_terms_routes(), insured_routes(),
                  stay_routes(*all.reported, *all.stays, *all.filings), phone_routes(*all.phones),
-                 my_routes(*all.phones, *all.letter_counter)});
+                 my_routes(*all.phones, *all.letter_counter), search_routes(), fhir_claim_routes(),
+                 fhir_audit_routes(all.audit->routes(desk::bill_json))});
 }
 
 }  // namespace baolian::node

@@ -299,6 +299,12 @@ def routes(world):
         "POST /v1/discharges": Line("/v1/discharges", world.stay(77, PERSON, mismatch=AMOUNT), (REGISTRAR,), own_body=True),
         "GET /v1/claims": Line("/v1/claims"),
         "GET /v1/claims/*": Line(f"/v1/claims/{settled}"),
+        "POST /v1/claims/search": Line("/v1/claims/search", {"person": {"value": PERSON}}),
+        "GET /v1/ids": Line(f"/v1/ids?kinds=claim&digits={settled[:8]}"),
+        "POST /v1/fhir/ClaimResponse/_search": None,  # fhir_out.py checks its entry: its sums are in yuan
+        "POST /v1/fhir/ExplanationOfBenefit/_search": Line("/v1/fhir/ExplanationOfBenefit/_search", {"claim": settled}, overseen,
+                                                           shows=facts("diagnosis", "item")),
+        "POST /v1/fhir/AuditEvent/_search": Line("/v1/fhir/AuditEvent/_search", {"record": record}, (COMPLIANCE,)),
         "GET /v1/claims/*/timeline": Line(f"/v1/claims/{settled}/timeline"),
         "GET /v1/claims/*/explanation": Line(f"/v1/claims/{settled}/explanation", profiles=overseen,
                                              shows=facts("amount", "reason")),

@@ -265,7 +265,7 @@ Result<json> request_bill(Context& context, const OrderOptions& options) {
   order["first_member"] = profile.member.hex();
   order["valid_until_ms"] = not_after.value;
   const std::string file = options.output.empty()
-                               ? fmt::format("bill-request-{}.json", short_id(order["claim"]))
+                               ? fmt::format("bill-request-{:.12}.json", text_at(order, "claim"))
                                : options.output;
   TRY(write_text_file(file, order.dump(1) + "\n", Readers::owner));
   order["file"] = file;

@@ -5,6 +5,7 @@
 #include "cli/audit_query.h"
 #include "cli/commands.h"
 #include "cli/institutions.h"
+#include "cli/interface_commands.h"
 #include "cli/output.h"
 #include "cli/record_reading.h"
 #include "input/table.h"
@@ -13,15 +14,6 @@ namespace baolian::cli {
 namespace {
 
 using nlohmann::json;
-
-void print_claims(const json& answer) {
-  input::Table table({{"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}});
-  for (const auto& claim : answer["claims"]) {
-    table.add_row({text_at(claim, "claim"), text_at(claim, "state"), text_at(claim, "insurer_name"),
-                   text_at(claim, "reporter_name"), iso_time(number_at(claim, "filed_ms"))});
-  }
-  fmt::print("{}", table.text());
-}
 
 struct ClaimListOptions {
   std::string state;
@@ -124,6 +116,15 @@ void add_bill(CLI::App& group, Context& context) {
 }
 
 }  // namespace
+
+void print_claims(const json& answer) {
+  input::Table table({{"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}});
+  for (const auto& claim : answer["claims"]) {
+    table.add_row({text_at(claim, "claim"), text_at(claim, "state"), text_at(claim, "insurer_name"),
+                   text_at(claim, "reporter_name"), iso_time(number_at(claim, "filed_ms"))});
+  }
+  fmt::print("{}", table.text());
+}
 
 void add_claim_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "claim", "Claims of the node's institution");

@@ -141,8 +141,16 @@ void learn_from(const net::HttpHeaders& headers) {
 Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
   // An insured person is no member.
   const std::string holder = profile.member.is_zero() ? "person" : "member";
-  TRY(const crypto::Secret seed,
-      read_seed(profile.keystore_file, profile.passphrase_file, holder, "the " + holder + " key"));
+  // A command connects several times, and opening a keystore takes up to seconds.
+  thread_local std::string opened;
+  thread_local crypto::Secret seed;
+  const auto keystore = read_text_file(profile.keystore_file, 1024 * 1024);
+  const std::string wanted = keystore ? holder + profile.passphrase_file + *keystore : "";
+  if (wanted.empty() || wanted != opened) {
+    TRY(seed, read_seed(profile.keystore_file, profile.passphrase_file, holder,
+                        "the " + holder + " key"));
+    opened = wanted;
+  }
   return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
 }
 

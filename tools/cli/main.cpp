@@ -8,7 +8,9 @@
 #include "cli/counter_commands.h"
 #include "cli/desk_commands.h"
 #include "cli/feed_commands.h"
+#include "cli/interface_commands.h"
 #include "cli/output.h"
+#include "cli/short_ids.h"
 #include "cli/terminal.h"
 #include "cli/token_commands.h"
 #include "crypto/random.h"
@@ -59,12 +61,17 @@ int run(int argc, char** argv) {
   baolian::cli::add_letter_commands(app, context);
   baolian::cli::add_desk_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
+  baolian::cli::add_search_commands(app, context);
+  baolian::cli::add_port_commands(app, context);
   baolian::cli::add_audit_commands(app, context);
   baolian::cli::add_verify_command(app, context);
   baolian::cli::add_archive_commands(app, context);
 
   try {
+    baolian::cli::accept_short_ids(app, context);
     app.parse(argc, argv);
+  } catch (const baolian::cli::UnknownId& unknown) {
+    context.failed(unknown.error);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : static_cast<int>(baolian::cli::Exit::usage);
   } catch (const std::exception& error) {

@@ -57,7 +57,8 @@ Result<MemberId> find_member(const json& answer, const std::string& text) {
     const bool is_meant = id.starts_with(text) || exact_text_at(row, "name") == text;
     if (text.empty() || !is_meant) continue;
     if (!found.empty()) {
-      return fail(Errc::bad_argument, "more than one member has the name or first digits " + text);
+      return fail(Errc::bad_argument, "more than one member has the name or first digits " + text +
+                                          ": " + found + ", " + id);
     }
     found = id;
   }

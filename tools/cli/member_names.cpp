@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "cli/output.h"
 #include "core/file.h"
 
 namespace baolian::cli {
@@ -48,7 +49,7 @@ std::string decided_by(const json& decision, const Profile& profile, const std::
   for (const json& one : decision.value("adjusters", json::array())) {
     const std::string id = one.is_string() ? one.get<std::string>() : "";
     const auto name = names.find(id);
-    out += (out.empty() ? "" : ", ") + (name == names.end() ? id.substr(0, 12) : name->second);
+    out += (out.empty() ? "" : ", ") + (name == names.end() ? short_id(one) : name->second);
   }
   if (language == "zh") return out.empty() ? "由程序作出" : "理赔人员：" + out;
   return out.empty() ? "by the insurer's program" : "by adjuster " + out;

@@ -83,11 +83,6 @@ Result<std::uint64_t> parse_end_time(const std::string& text) {
   return parsed.at.value + (has_fraction ? 0 : 1'000);
 }
 
-std::string short_id(const nlohmann::json& value) {
-  return value.is_string() ? input::printable(value.get_ref<const std::string&>().substr(0, 12))
-                           : "-";
-}
-
 std::string text_at(const nlohmann::json& object, const char* name) {
   const auto found = object.find(name);
   if (found == object.end() || found->is_null()) return "-";

@@ -31,7 +31,10 @@ Result<std::uint64_t> parse_time(const std::string& text);
 /// without fraction that second, as tables show it.
 Result<std::uint64_t> parse_end_time(const std::string& text);
 
-/// The first 12 hexadecimal digits: enough for people to tell things apart.
+inline constexpr std::size_t kShortIdDigits = 8;
+/// The answer for people: its ids have only the digits that a command needs (short_ids.h).
+nlohmann::json with_short_ids(const Context& context, nlohmann::json answer);
+/// The first digits of any id, for a narrow column.
 std::string short_id(const nlohmann::json& value);
 /// A member as text for people: "-" if absent or null, control characters as '?', so that another
 /// system's text stays on its line.
@@ -75,7 +78,7 @@ void show(Context& context, const Result<nlohmann::json>& answer, Print people) 
     if (shown.is_object() && !node_is_behind().empty()) shown["node_is_behind"] = node_is_behind();
     std::puts(shown.dump(1).c_str());
   } else {
-    people(*answer);
+    people(with_short_ids(context, *answer));
   }
 }
 /// The same with a text for print_filled().

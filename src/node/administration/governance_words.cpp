@@ -36,7 +36,8 @@ Result<std::string> find_unique(const json& rows, const char* name, const std::s
     if (text.empty() || !value.starts_with(text)) continue;
     if (!found.empty() && found != value) {
       return fail(Errc::bad_argument,
-                  fmt::format("more than one {} begins with '{}'; give more digits", what, text));
+                  fmt::format("more than one {} begins with '{}'; give more digits: {}, {}", what,
+                              text, found, value));
     }
     found = value;
   }

@@ -6,6 +6,25 @@ namespace baolian::node {
 
 using nlohmann::json;
 
+json claim_json(const ledger::StateReader& state, const ClaimId& id,
+                const contracts::ClaimState& claim) {
+  return {{"claim", id.hex()},
+          {"state", std::string(enum_name(claim.phase))},
+          {"insurer", claim.insurer().hex()},
+          {"insurer_name", institution_name(state, claim.insurer())},
+          {"reporter", claim.reporter.hex()},
+          {"reporter_name", institution_name(state, claim.reporter)},
+          {"policy", claim.policy.hex()},
+          {"product", claim.product.hex()},
+          {"consent", claim.consent.hex()},
+          {"encounter", claim.encounter.hex()},
+          {"filed_ms", claim.filed_at.value},
+          {"due", std::string(enum_name(claim.due_kind))},
+          {"due_ms", claim.due.value},
+          {"record", claim.payload.record.hex()},
+          {"version", claim.payload.version}};
+}
+
 json decision_json(const contracts::Decision& decision) {
   json reasons = json::array();
   for (const auto& reason : decision.reasons) {

@@ -9,6 +9,8 @@
 
 namespace baolian::node {
 
+nlohmann::json claim_json(const ledger::StateReader& state, const ClaimId& id,
+                          const contracts::ClaimState& claim);
 nlohmann::json decision_json(const contracts::Decision& decision);
 
 /// Adds when the decision was posted and which adjusters signed it. None: the program decided.

@@ -9,6 +9,7 @@
 #include "core/normalized_text.h"
 #include "node/records/claim_records.h"
 #include "node/records/record_access.h"
+#include "node/records/search_words.h"
 #include "node/store/commitment_openings.h"
 
 namespace baolian::node {
@@ -230,6 +231,8 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
   }
   TRY(add_bill(services, person, look, file));
   TRY(check_against_chain(services, file));
+  // An insurer learns the number only from the bill, which no index may open unrecorded.
+  index_stay_number(services, file.payload.encounter_number, claim.encounter);
   return file;
 }
 

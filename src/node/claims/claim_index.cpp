@@ -5,6 +5,7 @@
 
 #include "node/base/decision_id.h"
 #include "node/records/record_index.h"
+#include "node/records/search_words.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -44,7 +45,7 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
     }
   }
   if (claim.insurer() == services.self) add_letter_keys(rows, out);
-  if (claim.insurer() == services.self) out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
+  out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;
 }
 
@@ -59,6 +60,7 @@ bool may_see(const Services& services, const contracts::ClaimState& claim) {
 
 void ClaimIndex::update(const claims::ClaimRows& rows,
                         const std::vector<claims::Step>& steps) const {
+  index_payouts(services_, rows.id, rows.claim);
   const std::set<Bytes> wanted = index_keys(services_, rows, steps);
   const IndexKeys keys{{}, {wanted.begin(), wanted.end()}};
   // If the row cannot be read, keys remain that readers skip.
@@ -87,6 +89,7 @@ void ClaimIndex::open(Height cursor) {
   if (!is_complete) {
     services_.store.erase(kIndexedUpTo, kIndexVersion);
     build_record_index(services_);
+    index_reported_stays(services_);
   }
   const MutexLock lock(mutex_);
   is_complete_ = is_complete;

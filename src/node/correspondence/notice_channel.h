@@ -86,6 +86,8 @@ class NoticeChannel {
   /// for some seconds. Not safe for concurrent use. Returns: a receipt of 1 to kReceiptBytesMax
   /// bytes; after any error the caller tries again.
   virtual Result<std::string> deliver(const Notice& notice) = 0;
+  /// If not, each person of a group gets a notice of their own.
+  virtual bool takes_groups() const { return true; }
   /// Like deliver(), for a group.
   virtual Result<std::string> deliver_to_group(const GroupNotice& notice) = 0;
 };

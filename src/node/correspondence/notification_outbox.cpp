@@ -78,7 +78,28 @@ Result<void> NotificationOutbox::deliver(const Hash& id, TimeMs now) {
   return ok();
 }
 
+void NotificationOutbox::post_to_each(const GroupNotice& notice, TimeMs now) {
+  const std::lock_guard lock(mutex_);
+  if (store_.has(kNoticeReceipts, notice.id)) return;
+  Changes changes;
+  std::vector<Hash> ids;
+  for (const std::string& person : notice.recipients) {
+    ids.push_back(notice_id(notice.kind, notice.id, static_cast<std::uint32_t>(ids.size())));
+    changes.put(kWaitingNotices, ids.back(), {{}, ids.back(), notice.kind, person, notice.text});
+  }
+  changes.put(kNoticeReceipts, notice.id, {{}, notice.id, notice.kind, "one by one", now});
+  store_.commit(std::move(changes));
+  for (const Hash& id : ids) {
+    waiting_.emplace(id, 0);
+    attempts_.add(id, now);  // notices about claims have the time 0, so they go first
+  }
+}
+
 Result<void> NotificationOutbox::deliver_to_group(const GroupNotice& notice, TimeMs now) {
+  if (!channel_.takes_groups()) {
+    post_to_each(notice, now);
+    return ok();
+  }
   const std::lock_guard calling(calling_);
   if (store_.has(kNoticeReceipts, notice.id)) return ok();
   TRY(std::string receipt, channel_.deliver_to_group(notice));

@@ -53,7 +53,7 @@ class NotificationOutbox {
 
   /// Delivers a notice immediately and stores the receipt. Does nothing if the group already has
   /// one. The caller must store the recipients and try again after an error. Returns: the errors of
-  /// the channel.
+  /// the channel. For a channel without groups it posts a notice for each recipient.
   Result<void> deliver_to_group(const GroupNotice& notice, TimeMs now);
 
   /// Delivers some of the notices that are due.
@@ -64,6 +64,7 @@ class NotificationOutbox {
  private:
   NotificationOutbox(const LocalStore& store, NoticeChannel& channel)
       : store_(store), channel_(channel) {}
+  void post_to_each(const GroupNotice& notice, TimeMs now);
   Result<void> deliver(const Hash& id, TimeMs now);
   void keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt, TimeMs now);
 

@@ -4,9 +4,11 @@
 #include <signal.h>
 #include <spawn.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <thread>
@@ -18,6 +20,14 @@ namespace baolian::node {
 namespace {
 
 constexpr auto kExitPollEvery = std::chrono::milliseconds(20);
+constexpr std::size_t kOutputBytesMax = 64 * 1024;
+constexpr int kNoOutput = -1;
+
+bool is_output_too_long(int output) {
+  struct stat facts {};
+  return output != kNoOutput && ::fstat(output, &facts) == 0 &&
+         static_cast<std::size_t>(facts.st_size) > kOutputBytesMax;
+}
 
 /// An anonymous file in memory. Unlike a pipe it never blocks the writer.
 Result<files::Descriptor> memory_file(BytesView bytes) {
@@ -31,8 +41,8 @@ Result<files::Descriptor> memory_file(BytesView bytes) {
   return out;
 }
 
-/// Starts the program in its own process group, with default signals and only its input open.
-Result<pid_t> start_program(const std::vector<std::string>& command, int input) {
+/// Starts the program in its own process group, with default signals and no file of the node.
+Result<pid_t> start_program(const std::vector<std::string>& command, int input, int output) {
   std::vector<char*> arguments;
   for (const std::string& one : command) arguments.push_back(const_cast<char*>(one.c_str()));
   arguments.push_back(nullptr);
@@ -40,9 +50,10 @@ Result<pid_t> start_program(const std::vector<std::string>& command, int input) 
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
   ::posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
-  // Discard the output: it may contain personal data.
+  // Output must not reach the log: it may contain personal data.
   ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
   ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
+  if (output != kNoOutput) ::posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO);
   ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
 
   posix_spawnattr_t attributes;
@@ -74,26 +85,48 @@ Result<void> judge_exit(int status) {
   return fail(Errc::rejected, "ended by signal " + std::to_string(WTERMSIG(status)));
 }
 
-}  // namespace
-
-Result<void> run_program(const std::vector<std::string>& command, BytesView input,
-                         std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
+Result<void> run_to_end(const std::vector<std::string>& command, BytesView input, int output,
+                        std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
   ASSERT(!command.empty());
+  if (stopping) return fail(Errc::timed_out, "the node stops");
   TRY(const files::Descriptor file, memory_file(input));
-  TRY(const pid_t pid, start_program(command, file.value()));
+  TRY(const pid_t pid, start_program(command, file.value(), output));
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
-  while (true) {
+  for (std::chrono::milliseconds pause(1); !is_output_too_long(output);
+       pause = std::min(2 * pause, kExitPollEvery)) {
     int status = 0;
     const pid_t ended = ::waitpid(pid, &status, WNOHANG);
     if (ended == pid) return judge_exit(status);
     if (ended < 0 && errno != EINTR) return fail(Errc::rejected, "its exit code was lost");
     if (stopping || std::chrono::steady_clock::now() >= deadline) break;
-    std::this_thread::sleep_for(kExitPollEvery);
+    std::this_thread::sleep_for(pause);
   }
   ::kill(-pid, SIGKILL);
   while (::waitpid(pid, nullptr, 0) < 0 && errno == EINTR) {
   }
   return fail(Errc::timed_out, stopping ? "the node stops" : "it ran into its time limit");
+}
+
+}  // namespace
+
+Result<void> run_program(const std::vector<std::string>& command, BytesView input,
+                         std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
+  return run_to_end(command, input, kNoOutput, limit_ms, stopping);
+}
+
+Result<std::string> ask_program(const std::vector<std::string>& command, BytesView input,
+                                std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
+  TRY(const files::Descriptor output, memory_file({}));
+  const Result<void> ended = run_to_end(command, input, output.value(), limit_ms, stopping);
+  if (is_output_too_long(output.value())) {
+    return fail(Errc::limit_exceeded, "it wrote more than 64 KiB");
+  }
+  if (!ended) return ended.error();
+  std::string out(kOutputBytesMax, '\0');
+  const ssize_t size = ::pread(output.value(), out.data(), out.size(), 0);
+  if (size < 0) return fail(Errc::io_failed, "its output cannot be read");
+  out.resize(static_cast<std::size_t>(size));
+  return out;
 }
 
 }  // namespace baolian::node

@@ -1,4 +1,4 @@
-/// Runs a program without a shell. It gets the input on stdin; its output is discarded.
+/// Runs a program without a shell. It gets the input on stdin.
 #pragma once
 
 #include <atomic>
@@ -17,5 +17,8 @@ namespace baolian::node {
 /// Errc::rejected with the exit code or signal in the text.
 Result<void> run_program(const std::vector<std::string>& command, BytesView input,
                          std::uint64_t limit_ms, const std::atomic<bool>& stopping);
+/// The same, but returns its standard output. Returns also: Errc::limit_exceeded above 64 KiB.
+Result<std::string> ask_program(const std::vector<std::string>& command, BytesView input,
+                                std::uint64_t limit_ms, const std::atomic<bool>& stopping);
 
 }  // namespace baolian::node

@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/records/search_words.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -207,6 +208,8 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
     if (!spellings.empty()) changes.put(kSentInvoices, spellings.back(), invoices[i]);
   }
   put_copy_name(bill, hashes.stripped, stay, changes);
+  index_stay_number(services_, bill.encounter_number,
+                    contracts::encounter_id(services_.self, stay));
   services_.store.commit(std::move(changes));
 }
 

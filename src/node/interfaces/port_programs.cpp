@@ -1,0 +1,110 @@
+#include "node/interfaces/port_programs.h"
+
+#include <spdlog/spdlog.h>
+
+#include <nlohmann/json.hpp>
+
+#include "core/clock.h"
+#include "node/base/json_file.h"
+#include "node/correspondence/program_run.h"
+
+namespace baolian::node {
+namespace {
+
+using nlohmann::json;
+
+Result<std::optional<PaymentAnswer>> read_payment_answer(const std::string& output) {
+  const auto text = json_file_text(output);
+  const json object = text ? json::parse(*text, nullptr, false) : json();
+  if (!object.is_object())
+    return fail(Errc::bad_json, "its output is not one JSON object in UTF-8");
+  const auto member = [&](const char* name) {
+    const json value = object.value(name, json());
+    return value.is_string() ? value.get<std::string>() : std::string();
+  };
+  if (member("outcome") == "pending") return std::optional<PaymentAnswer>();
+  if (member("outcome") == "refused") {
+    std::string reason = member("reason").substr(0, PaymentAnswer::kReasonBytesMax);
+    while (!is_utf8(reason)) reason.pop_back();
+    return std::optional(PaymentAnswer{PaymentOutcome::refused, "", reason, wall_clock()});
+  }
+  if (member("outcome") != "paid") {
+    return fail(Errc::bad_json, "its 'outcome' is none of paid, refused and pending");
+  }
+  if (!is_text_within(member("reference"), PaymentAnswer::kReferenceBytesMax)) {
+    return fail(Errc::bad_json, "its 'reference' is no text of 1 to 128 bytes");
+  }
+  return std::optional(PaymentAnswer{PaymentOutcome::paid, member("reference"), "", wall_clock()});
+}
+
+template <typename T>
+std::optional<std::string> port_problem(const std::string& port, const Result<T>& result) {
+  if (result) return std::nullopt;
+  return port + "_program failed: " + result.error().context +
+         ". The node tries again; check it with `baolian port test " + port + "`";
+}
+
+}  // namespace
+
+Result<void> run_notice_program(const PortRun& run, const Notice& notice) {
+  const json input = {{"id", notice.id.hex()},
+                      {"kind", enum_name(notice.kind)},
+                      {"recipient", notice.recipient},
+                      {"text", notice.text},
+                      {"test", run.is_test}};
+  return run_program(run.config.notice_program, as_bytes(input.dump() + "\n"),
+                     run.config.notice_program_limit_ms, run.stopping);
+}
+
+Result<std::optional<PaymentAnswer>> run_payment_program(const PortRun& run,
+                                                         const PaymentInstruction& instruction) {
+  const json input = {{"decision", instruction.decision.hex()},
+                      {"payee_kind", enum_name(instruction.kind)},
+                      {"payee", instruction.payee},
+                      {"amount_fen", instruction.amount},
+                      {"currency", instruction.currency},
+                      {"test", run.is_test}};
+  TRY(const std::string output,
+      ask_program(run.config.payment_program, as_bytes(input.dump() + "\n"),
+                  run.config.payment_program_limit_ms, run.stopping));
+  return read_payment_answer(output);
+}
+
+Result<std::string> NoticeProgram::deliver(const Notice& notice) {
+  const Result<void> sent = run_notice_program({config_, stopping_}, notice);
+  if (!stopping_) report_(port_problem("notice", sent));
+  if (!sent) return sent.error();
+  return std::string("notice_program");
+}
+
+Result<std::string> NoticeProgram::deliver_to_group(const GroupNotice&) {
+  return fail(Errc::bad_argument, "the notice program takes one recipient at a time");
+}
+
+void PaymentProgram::instruct(const PaymentInstruction& instruction, Done done) {
+  const std::lock_guard lock(mutex_);
+  if (!begun_.insert(instruction.decision).second) return;
+  runs_.post([this, instruction, tell = std::move(done)] {
+    if (const auto answer = run(instruction)) tell(*answer);
+    const std::lock_guard ending(mutex_);
+    begun_.erase(instruction.decision);
+  });
+}
+
+std::optional<PaymentAnswer> PaymentProgram::run(const PaymentInstruction& instruction) const {
+  if (stopping_ || !is_owed_(instruction.decision)) return std::nullopt;
+  const auto answer = run_payment_program({config_, stopping_}, instruction);
+  if (!stopping_) report_(port_problem("payment", answer));
+  if (answer) return *answer;
+  // No refusal: staff would take it for "not paid" and might pay by hand.
+  spdlog::warn("payment of decision {}: no answer of the program ({}); asked again",
+               instruction.decision.hex(), answer.error().context);
+  return std::nullopt;
+}
+
+void PaymentProgram::stop() {
+  stopping_ = true;
+  runs_.close();
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,76 @@
+/// Programs of the institution that send notices and pay (docs/integration.md). Each run gets one
+/// JSON object on its standard input.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "node/base/config.h"
+#include "node/claims/payment_service.h"
+#include "node/correspondence/notice_channel.h"
+#include "replica/work_queue.h"
+
+namespace baolian::node {
+
+struct PortRun {
+  const Config& config;
+  const std::atomic<bool>& stopping;
+  bool is_test = false;
+};
+/// Returns: the errors of run_program().
+Result<void> run_notice_program(const PortRun& run, const Notice& notice);
+/// nullopt: pending. After an error nobody knows whether the program has paid. Errors have none of
+/// its output, which may name a person.
+Result<std::optional<PaymentAnswer>> run_payment_program(const PortRun& run,
+                                                         const PaymentInstruction& instruction);
+
+/// Tells the operator why the last run failed; nullopt: it did not.
+using ReportProblem = std::function<void(std::optional<std::string>)>;
+
+class NoticeProgram final : public NoticeChannel {
+ public:
+  NoticeProgram(const Config& config, ReportProblem report)
+      : config_(config), report_(std::move(report)) {}
+
+  Result<std::string> deliver(const Notice& notice) override;
+  bool takes_groups() const override { return false; }
+  Result<std::string> deliver_to_group(const GroupNotice& notice) override;
+  void stop() { stopping_ = true; }
+
+ private:
+  const Config& config_;
+  const ReportProblem report_;
+  std::atomic<bool> stopping_ = false;
+};
+
+/// Invariant: at most one run for a decision at a time.
+class PaymentProgram final : public PaymentService {
+ public:
+  static constexpr std::size_t kRunsAtOnce = 4;
+  /// Asked just before a run: a decision can become void while it waits behind slow runs.
+  using IsOwed = std::function<bool(const Hash& decision)>;
+
+  PaymentProgram(const Config& config, IsOwed is_owed, ReportProblem report)
+      : config_(config), is_owed_(std::move(is_owed)), report_(std::move(report)) {}
+
+  void instruct(const PaymentInstruction& instruction, Done done) override;
+  /// Kills the runs. Their orders stay open.
+  void stop();
+
+ private:
+  std::optional<PaymentAnswer> run(const PaymentInstruction& instruction) const;
+
+  const Config& config_;
+  const IsOwed is_owed_;
+  const ReportProblem report_;
+  std::atomic<bool> stopping_ = false;
+  std::mutex mutex_;
+  std::set<Hash> begun_;  ///< waiting or running
+  WorkQueue runs_{"payments", kRunsAtOnce};
+};
+
+}  // namespace baolian::node
