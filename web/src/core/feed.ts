@@ -16,6 +16,11 @@ type Listener = (events: FeedEvent[]) => void;
 const listeners = new Set<Listener>();
 let polling: AbortController | undefined;
 
+/** Not part of poll(): a function that waits keeps its last listener in memory, with the data of that page. */
+function announce(events: FeedEvent[]) {
+  for (const listener of listeners) listener(events);
+}
+
 async function poll(signal: AbortSignal) {
   let after: string | undefined;
   while (!signal.aborted) {
@@ -24,7 +29,7 @@ async function poll(signal: AbortSignal) {
       const wait_ms = after && !document.hidden ? WAIT_MS : 0;
       const { events, next } = await api.get('/v1/feed', { query: { after, wait_ms }, signal, timeoutMs: 2 * WAIT_MS });
       after = next ?? after;
-      if (events.length) for (const listener of listeners) listener(events);
+      if (events.length) announce(events);
       await pause(document.hidden ? AFTER_ERROR_MS : BETWEEN_POLLS_MS);
     } catch (error) {
       if (asProblem(error).code === 'pruned') after = undefined;
