@@ -1,8 +1,8 @@
 // Words for accesses, and for what a list of them lacks.
 
 import { nameOf } from '../../../../tests/verifier/texts.mjs';
-import { day, defineWords, language, listed, type PostAnswer, plural, shortId, wordFor } from '../../core';
-import { roleWords } from '../../ui';
+import { day, defineWords, language, type PostAnswer, plural, shortId, wordFor } from '../../core';
+import { rolesText } from '../../ui';
 
 export type PersonAnswer = PostAnswer<'/v1/audit/person'>;
 export type Access = PersonAnswer['accesses'][number];
@@ -63,7 +63,7 @@ export const gapWords = defineWords({
     `Accesses to bills for which no claim was filed, or that were corrected. Only the institution that reported such a bill knows whose it is. Ask ${names}.`,
   ],
   letters_and_decisions: (names: string) => [
-    `医保、监管机构的工作人员送达通知书、查阅理赔决定的记录。请向${names || '该机构'}查询。`,
+    `医保、监管机构的工作人员送达信函、查阅理赔决定的记录。请向${names || '该机构'}查询。`,
     `An authority's own staff who handed out letters or read decisions. Ask ${names || 'that authority'}.`,
   ],
   denials_elsewhere: [
@@ -84,7 +84,7 @@ export const gapWords = defineWords({
     `This institution lost its staff log ${from && `from ${from} `}until ${to}.`,
   ],
   unnamed: (names: string) => [
-    `程序是代谁调阅的。链上没有记载，请向${names}查询；送达通知书的经办人见其所在机构的工作人员日志。`,
+    `程序是代谁调阅的。链上没有记载，请向${names}查询；送达信函的经办人见其所在机构的工作人员日志。`,
     `For whom a program read. The chain does not name that person; ask ${names}. The clerk who handed out a letter is in the staff log of the clerk's institution.`,
   ],
   missing: (n: number) => [
@@ -113,7 +113,6 @@ export const gapWords = defineWords({
 export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
 export const outcomeText = (access: Access) => wordFor(outcomeWords, access.outcome);
 export const refusalText = ({ code, why }: Access) => (code ? chainWord('reason', code, why || code) : '');
-export const rolesText = (roles: string[]) => listed(roles.map((role) => wordFor(roleWords, role)));
 
 /** A program that reads for an auditor or clerk is not the reader: that person is. */
 export function readerRole(access: Access): string {

@@ -15,8 +15,8 @@ import {
   usePages,
   wordFor,
 } from '../../core';
-import { Head, Id, institutionKindWords, Loaded, SearchField, Table, TextField } from '../../ui';
-import { accessWords, rolesText } from './access_words';
+import { Head, Id, institutionKindWords, Loaded, rolesText, SearchField, Table, TextField } from '../../ui';
+import { accessWords } from './access_words';
 import { Gaps } from './gaps';
 import { memberWords, standingWords } from './list_words';
 import { AskButton, Filtered, type Period, periodOf, Question } from './parts';

@@ -1,14 +1,11 @@
 // The bill and the papers that came under an order.
 
-import { amount, badInput, type Client, download, listed, money, shortId, useWrite } from '../../core';
+import { amount, badInput, type Client, downloadRecord, listed, money, shortId, useWrite } from '../../core';
 import { Facts, Panel, Table, WriteButton, WriteState } from '../../ui';
 import { chainWord } from './access_words';
 import { claimWords, classWords } from './claim_words';
 import type { Opened } from './decisions';
 import { words } from './words';
-
-/** A record has no file name, so its first bytes tell which program opens it. */
-const EXTENSIONS = { '%PDF': '.pdf', '\x89PNG': '.png', '\xff\xd8': '.jpg' };
 
 async function savePaper(client: Client, id: string) {
   const { content_base64: content, code } = await client.post('/v1/records/{id}/read', {
@@ -16,12 +13,7 @@ async function savePaper(client: Client, id: string) {
     body: { purpose: 'HLEGAL' },
   });
   if (content === undefined) throw badInput(claimWords.notOpened(chainWord('reason', code)));
-  const bytes = atob(content);
-  const [, extension = ''] = Object.entries(EXTENSIONS).find(([start]) => bytes.startsWith(start)) ?? [];
-  download(
-    `paper-${shortId(id)}${extension}`,
-    Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)),
-  );
+  downloadRecord(`paper-${shortId(id)}`, content);
 }
 
 export function OrderedBill({ bill, papers }: Required<Pick<Opened, 'bill' | 'papers'>>) {

@@ -94,7 +94,7 @@ export const words = defineWords({
     'Accesses outside of the system, such as a photograph of a screen, and whether a stated purpose is true.',
   ],
   refusedElsewhere: [
-    '通知书被拒发、就诊登记不符的，见各机构的工作人员日志。',
+    '信函被拒发、就诊登记不符的，见各机构的工作人员日志。',
     "Refused letters and registrations are in each institution's staff log.",
   ],
   takeEvidence: ['导出证据', 'Take evidence'],
