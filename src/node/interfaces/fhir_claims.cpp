@@ -3,6 +3,7 @@
 #include <map>
 
 #include "contracts/adjudication/explain.h"
+#include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
