@@ -6,11 +6,9 @@
 #include <vector>
 
 #include "node/api/api_route.h"
-#include "node/store/local_store.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
-
-using TokenId = FixedBytes<struct TokenIdTag, 16>;
 
 struct KeptToken {
   static constexpr std::uint32_t kTextBytesMax = 128;
@@ -42,8 +40,6 @@ struct KeptToken {
   };
 };
 
-/// Not in kTables, and erased by a restore: a backup does not show which were ended after it.
-inline constexpr Table<TokenId, KeptToken> kTokens{70, "tokens"};
 /// A file of the data directory from before a restore copies the store until the tokens are erased.
 inline constexpr const char* kOldTokensMark = "/old-tokens";
 

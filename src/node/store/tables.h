@@ -25,6 +25,7 @@ struct KeptForms;
 struct KeptOrder;
 struct KeptQuestion;
 struct KeptStay;
+struct KeptToken;
 struct Letter;
 struct Notice;
 struct NoticeReceipt;
@@ -144,6 +145,10 @@ constexpr TimeMs day_of_lapse(TimeMs lapses_at) {
 
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
 inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
+
+using TokenId = FixedBytes<struct TokenIdTag, 16>;
+/// Not in kTables, and erased by a restore: a backup does not show which were ended after it.
+inline constexpr Table<TokenId, KeptToken> kTokens{70, "tokens"};
 
 /// What the institution calls its members. The chain has no names.
 inline constexpr Table<MemberId, std::string> kMemberNames{95, "member_names"};
