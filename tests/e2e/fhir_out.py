@@ -83,7 +83,7 @@ def check_patient_read(event):
 
 def check_accesses(net, paid, waiting):
     claim = net.cli(ADJUSTER, "claim", "show", paid)
-    net.cli(HOSPITAL, "claim", "withdraw", waiting[:8], "--form", "2026-0118")
+    net.cli(HOSPITAL, "claim", "withdraw", waiting[:8], "--reference", "2026-0118")
     for command in ("claim-response", "explanation"):
         check(not fetch(net, ADJUSTER, command, waiting, fine=(3,)), "nothing after a withdrawal")
     events = fetch(net, AUDITOR, "audit-event", "--person", PERSON)
