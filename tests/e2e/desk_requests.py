@@ -1,12 +1,13 @@
 """The requests behind the claims desk: options with one recorded look, the second signature, filters, mailings, payments."""
 
+import json
 import time
 
 import insured_stays
 import network
 from network import check
 
-PERSONS = ["999999198504040046", "999999197003030038"]
+PERSONS = ["999999198504040046", "999999197003030038", "999999198001010011"]
 ADJUSTER, REVIEWER, REGISTRAR = "insurer-a-adjuster", "insurer-a-reviewer", "insurer-a-registrar"
 SHORT_LOOK_S = 10
 
@@ -110,6 +111,28 @@ def second_signature(net, claim):
     post(net, f"/v1/proposals/{waiting['content_hash']}", {}, status=404)
 
 
+def later_returns(net):
+    """Each answer deducts a return that is on another invoice than its charge."""
+    bundles, bed = network.bundles, ("bed", 6000.0, "A", "B1")
+    for number, code, return_class, wanted in ((10, "W1", "C", {"accept": 80000}), (12, "W1", "A", {"accept": 80000}),
+                                               (14, "XL01EB", "C", {"belongs": 80000, "accept": 80000, "refuse": 0})):
+        stay = bundles.stay(number, PERSONS[2], [("item", 15000.0, "C", code)])
+        later = bundles.resources(bundles.stay(number, PERSONS[2], [("item", -5000.0, return_class, code), bed]), "Claim")[0]
+        later["id"] += "-later"
+        later["identifier"][1]["value"] = f"77000000{number}"
+        stay["entry"].append({"resource": later})
+        file = net.root / "two-invoices.json"
+        file.write_text(json.dumps(stay), encoding="utf-8")
+        claim = net.cli("hospital-a-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
+        wait(net, claim, "in_review")
+        options = f"/v1/claims/{claim}/options"
+        (question,) = post(net, options, {})["questions"]
+        check(payouts(question) == wanted, question)
+        check(post(net, f"/v1/claims/{claim}/proposal", question["choices"][0]["ruling"])["payable_fen"] == 80000, "as shown")
+        own = post(net, options, {"answers": ["accept"], "expenses": [{"liability": 1, "amount_fen": 700000}]})
+        check(own["selected"]["payable_fen"] == 20000, "the adjuster's entry takes precedence")
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -131,6 +154,7 @@ def test(make, _):
     network.wait_for("pages of payments", 30, lambda: paged(net, "/v1/payments?amounts=0&state=posted&limit=1", "payments") == [drug, paid])
     check(not net.cli(ADJUSTER, "payment", "list", "--state", "refused")["payments"], "none was refused")
     check(net.cli(ADJUSTER, "payment", "send")["sent"] == 0, "what is paid is not sent again")
+    later_returns(net)
 
 
 network.main(test)

@@ -1,12 +1,19 @@
 #include "node/desk/claim_questions.h"
 
 #include <algorithm>
+#include <deque>
+#include <set>
+#include <string>
+#include <tuple>
 #include <utility>
+
+#include "contracts/adjudication/bill.h"
 
 namespace baolian::node::desk {
 namespace {
 
 using contracts::AssembledBill;
+using contracts::BillItem;
 using contracts::CatalogueClass;
 using contracts::DecisionInput;
 using contracts::Liability;
@@ -49,19 +56,93 @@ void keep_first(std::vector<Entry>& entries, std::uint16_t Entry::*number) {
   entries.erase(std::unique(entries.begin(), entries.end(), is_same), entries.end());
 }
 
-/// Sets the expenses from `first` on to what other payers left of their liabilities' items.
+/// The charges that a return may reverse, the likeliest first.
+std::vector<std::size_t> charges_of(std::size_t index, const AssembledBill& bill,
+                                    const std::vector<std::set<std::string>>& marks) {
+  std::set<std::tuple<bool, bool, bool, std::size_t>> ranked;
+  const BillItem& credit = bill.items[index];
+  const auto is_shared = [&](const std::string& mark) { return marks[index].contains(mark); };
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    const BillItem& one = bill.items[i];
+    if (one.is_credit || std::ranges::none_of(marks[i], is_shared)) continue;
+    ranked.emplace(one.codes != credit.codes, one.item->name != credit.item->name,
+                   one.item->invoice != credit.item->invoice, i);
+  }
+  std::vector<std::size_t> out;
+  for (const auto& one : ranked) out.push_back(std::get<std::size_t>(one));
+  return out;
+}
+
+/// The engine counts a return only within its invoice, liability and cover. In this bill each
+/// unclear return has those of its charges. `lines` owns the new items.
+AssembledBill with_returns_at_charges(const Compared& compared,
+                                      std::deque<contracts::Item>& lines) {
+  const AssembledBill& bill = compared.bill;
+  contracts::Findings found;
+  contracts::check_returns(compared.input, bill, found);
+  if (found.persons.empty()) return bill;
+  std::set<std::size_t> unclear;
+  for (const auto& doubt : found.persons) unclear.insert(doubt.detail);
+  std::vector<std::uint64_t> left;
+  std::vector<std::set<std::string>> marks;
+  std::vector<std::size_t> returns;
+  for (const BillItem& one : bill.items) {
+    if (one.is_credit && !one.is_refused) returns.push_back(left.size());
+    left.push_back(one.item->amount.value_or(0));
+    marks.push_back(contracts::codes_and_name(*one.item, one.codes));
+  }
+  const auto credit_like = [&](BillItem one, std::uint64_t amount) {
+    lines.emplace_back(*one.item).amount = amount;
+    one.item = &lines.back();
+    one.is_credit = true;
+    one.rounding = 0;
+    return one;
+  };
+  // Clear returns stay where they are, and use up their charges first.
+  std::stable_partition(returns.begin(), returns.end(),
+                        [&](std::size_t i) { return !unclear.contains(i); });
+  AssembledBill out = bill;
+  for (const std::size_t credit : returns) {
+    const bool moves = unclear.contains(credit);
+    for (const std::size_t charge : charges_of(credit, bill, marks)) {
+      const std::uint64_t part = std::min(left[credit], left[charge]);
+      left[credit] -= part;
+      left[charge] -= part;
+      if (moves && part > 0) out.items.push_back(credit_like(bill.items[charge], part));
+    }
+    if (moves) out.items[credit] = credit_like(bill.items[credit], left[credit]);
+  }
+  return out;
+}
+
+/// What other payers left of each liability's items.
+std::vector<std::uint64_t> counted_by_liability(const DecisionInput& input,
+                                                const AssembledBill& bill) {
+  contracts::Findings unused;
+  const auto dates = contracts::check_dates(input, bill, unused);
+  std::vector<std::uint64_t> out;
+  for (const auto& invoices : contracts::expenses(input, bill, dates)) {
+    std::uint64_t& sum = out.emplace_back();
+    for (const contracts::Expense& one : invoices) sum = contracts::add_limited(sum, one.counted);
+  }
+  return out;
+}
+
+/// Computes the expenses from `first` on, and adds those that an unclear return changes.
 void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& ruling) {
   input.ruling = ruling;
-  if (first == ruling.entries.expenses.size() || !contracts::check_ruling(input)) return;
+  if (!contracts::check_ruling(input)) return;
   const Compared compared(input);
-  contracts::Findings unused;
-  const auto dates = contracts::check_dates(compared.input, compared.bill, unused);
-  const auto by_liability = contracts::expenses(compared.input, compared.bill, dates);
-  for (std::size_t i = first; i < ruling.entries.expenses.size(); ++i) {
-    contracts::RecognizedExpense& expense = ruling.entries.expenses[i];
-    for (const contracts::Expense& one : by_liability[expense.liability - 1U]) {
-      expense.amount = contracts::add_limited(expense.amount, one.counted);
-    }
+  if (!contracts::amounts_computable(compared.input, compared.bill)) return;
+  std::deque<contracts::Item> lines;
+  const auto as_billed = counted_by_liability(compared.input, compared.bill);
+  const auto net = counted_by_liability(compared.input, with_returns_at_charges(compared, lines));
+  auto& entered = ruling.entries.expenses;
+  for (std::size_t i = first; i < entered.size(); ++i)
+    entered[i].amount = net[entered[i].liability - 1U];
+  for (const Liability& one : compared.product.liabilities) {
+    if (net[one.id - 1U] != as_billed[one.id - 1U] && !contracts::entered_expense(input, one.id))
+      entered.push_back({one.id, net[one.id - 1U]});
   }
 }
 

@@ -218,6 +218,13 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   assert.deepEqual(await history(claim), await history(twin));
 });
 
+story('a declined claim is not headed as paid', async () => {
+  const { claim } = await newClaim(DRUG_BILL, 'in_review');
+  await net.cli(ADJUSTER, 'claim', 'review', claim, '--verdict', 'decline', '--reason', '不属于保障范围');
+  await reaches(claim, 'paid');
+  await see(await signIn(ADJUSTER, `#/claims/${claim}`), 'Decided: no payout');
+});
+
 story('a queue of 10,000 cases opens with its first page and keeps few rows in the document', async () => {
   const page = await signIn(ADJUSTER, '#/letters');
   const idOf = (index: number) => String(index).padStart(8, '0').padEnd(64, 'a');

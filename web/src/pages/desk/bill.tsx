@@ -60,6 +60,7 @@ const SumRow = ({ title, fen, look }: { title: string; fen: number | null; look:
 export function Bill({ look, payout }: Props) {
   const { bill } = look;
   const [most, setMost] = useState(FIRST_ITEMS);
+  const lacksSplit = look.doubts.some((one) => one.code === 'payment_split_missing');
   const doubted = new Set(look.questions.flatMap((one) => one.items.slice(0, most)));
   const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
   return (
@@ -98,7 +99,7 @@ export function Bill({ look, payout }: Props) {
           {bill.invoices.length > 1 &&
             bill.invoices.map((one) => <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />)}
           <SumRow title={words.total} fen={bill.total_fen} look="strong" />
-          <SumRow title={words.basicPaid} fen={-bill.basic_insurance_fen} look="soft" />
+          <SumRow title={words.basicPaid} fen={lacksSplit ? null : -bill.basic_insurance_fen} look="soft" />
         </tfoot>
       </table>
     </Panel>

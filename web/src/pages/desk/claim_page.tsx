@@ -34,10 +34,11 @@ function Heading({ claim, steps, look, signed }: Facts & { look?: Look; signed?:
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => title.current?.focus(), [signed]);
   const payouts = [...(look?.decisions ?? []), ...(signed ? [signed.payout] : [])].filter((one) => one.outcome === 'payable');
+  const paysNothing = payouts.length > 0 && payouts.every((one) => one.payable_fen === 0);
   return (
     <div>
       <h1 ref={title} tabIndex={-1}>
-        {titleOf(claim, look, signed)}
+        {paysNothing && claim.state === 'paid' ? words.nothingPaid : titleOf(claim, look, signed)}
       </h1>
       <p class="soft">
         {look && `${nameOf(look.product)} · `}
@@ -46,7 +47,7 @@ function Heading({ claim, steps, look, signed }: Facts & { look?: Look; signed?:
           {words.claim} <Id of={claim.claim} />
         </span>
       </p>
-      <Steps claim={claim} steps={steps} paysNothing={payouts.length > 0 && payouts.every((one) => one.payable_fen === 0)} />
+      <Steps claim={claim} steps={steps} paysNothing={paysNothing} />
     </div>
   );
 }

@@ -18,6 +18,7 @@ export const words = defineWords({
   adjusterDecides: ['人工决定', 'An adjuster decides'],
   countersigns: ['医院会签', 'Hospital signs'],
   payout: ['到账', 'Payout'],
+  nothingPaid: ['已决定，无赔款', 'Decided: no payout'],
   closing: ['结案', 'Settled'],
   until: (day: string) => [`截止 ${day}`, `until ${day}`],
   countersigned: ['已会签', 'signed'],
@@ -39,7 +40,7 @@ export const words = defineWords({
   whoBears: (sum: string) => [`${sum}由谁承担`, `Who bears the ${sum}`],
   asSelected: ['按所选方案', 'as selected'],
   selectFirst: ['选定处理方式后，这里显示各方承担的金额。', 'The shares appear once there is a payout to show.'],
-  paidBefore: ['本年度此前已赔付', 'Paid this year'],
+  paidBefore: ['本年度此前已赔付', 'Paid earlier this year'],
   deductibleOf: (mark: string) => [`${mark} 免赔额`, `Deductible of ${mark}`],
   accessNote: (block: string) => [
     `您打开账单已记录在链上（区块 ${block}）。本人可查到机构、时间和用途。`,
