@@ -306,7 +306,6 @@ Result<void> Node::State::open_api() {
   TRY(const HostPort listen, parse_host_port(config.api_listen));
   const Hash fingerprint = net::certificate_fingerprint(certificate->view());
   TRY(site, ConsoleSite::open(institution->services(), fingerprint));
-  TRY(tokens.emplace(institution->services()).erase_restored());
   auto routes = joined(
       {resource_routes(), institution->routes(), console_routes(institution->services(), *feed)});
   routes = with_list_of_routes(joined({routes, token_routes(*tokens, routes)}));
@@ -497,6 +496,7 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
       InstitutionParts::open({state->config, state->genesis, *state->keys, *state->subjects,
                               *state->replica, *state->directory, *state->mesh, *state->monitor,
                               *state->submitter}));
+  TRY(state->tokens.emplace(state->institution->services()).erase_restored());
   state->open_transactions();
   state->run();
   std::unique_ptr<Node> out(new Node(std::move(state)));

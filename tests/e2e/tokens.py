@@ -161,6 +161,29 @@ def check_restores(net, new):
         check(call(net, kept["token"], "GET /v1/me")[0] == status, f"the other token; store: {store}")
 
 
+def check_restored_code(net):
+    """A one-time code that was used after the backup does not hold again after an interrupted restore."""
+    scope = ["--person", "999999198001010018", "--grantee", net.institution("insurer-a")]
+    code, config = net.root / "code.txt", net.directory / "nodes" / NODE / "node.toml"
+    code.write_text(net.cli("hospital-a-registrar", "consent", "authorize", *scope, "--to", day(400))["code"])
+    backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "with-code").stdout)["backup"]
+
+    def give():  # after a start the nodes need a moment to connect
+        answer = net.cli("insurer-a-registrar", "consent", "give", *scope, "--code-file", code, fine=(0, 1, 3))
+        return "did not answer" not in answer.get("message", "") and answer
+
+    check(network.wait_for("the attestor answers", 60, give)["attestation"] == "attested", "the first use")
+    net.kill(NODE)
+    shutil.rmtree(net.data(NODE) / "local")
+    restore = [net.programs.cli, "restore", backup, "--missing", "--config", config]
+    interrupt(net, restore)
+    net.run(*restore)
+    net.start(NODE)
+    net.equal_roots()
+    again = network.wait_for("the attestor answers", 60, give)
+    check("never given out" in again.get("message", ""), f"the second use: {again}")
+
+
 def test(make, options):
     net = make(options=["--console"])
     clock = shifted_clock.install(options, net.root)
@@ -180,6 +203,7 @@ def test(make, options):
     check_limits(net, new, member)
     check_clients(net, member)
     check_restores(net, new)
+    check_restored_code(net)
     token = new()["token"]
     net.cli(ADMIN, "member", "suspend", member)
     refused(call(net, token, "GET /v1/me"), "no valid member", 403)

@@ -29,6 +29,8 @@ Result<void> Tokens::erase_restored() {
   if (!std::filesystem::exists(mark)) return ok();
   TRY(const auto ids, services_.store.keys(kTokens, std::nullopt, LocalStore::kAllRows));
   for (const TokenId& id : ids) services_.store.erase(kTokens, id);
+  TRY(const auto codes, services_.store.keys(kCodes, std::nullopt, LocalStore::kAllRows));
+  for (const Hash& code : codes) services_.store.erase(kCodes, code);
   std::error_code error;
   if (!std::filesystem::remove(mark, error)) return fail(Errc::io_failed, "cannot remove " + mark);
   return files::sync_directory(services_.config.data_directory);

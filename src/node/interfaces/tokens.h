@@ -48,7 +48,8 @@ class Tokens {
  public:
   explicit Tokens(const Services& services) : services_(services) {}
 
-  /// Erases the tokens that an interrupted restore has left. Call it before any other function.
+  /// Erases the tokens and one-time codes that an interrupted restore has left. Call it before the
+  /// node takes requests or messages: other nodes ask about codes.
   Result<void> erase_restored();
   /// Returns the token's text, which is not kept. Returns: Errc::already_exists.
   Result<std::string> add(const TokenId& id, KeptToken token);
