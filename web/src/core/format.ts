@@ -51,6 +51,8 @@ export const day = (ms: number) => civil(ms).slice(0, 10);
 export const timeOfDay = (ms: number) => civil(ms).slice(11, 19);
 /** 2026-12-19 10:05 */
 export const dayTime = (ms: number) => civil(ms).slice(0, 16).replace('T', ' ');
+/** 2026-03-01 – 03-05 */
+export const dayRange = (from: string, to: string) => `${from} – ${to.startsWith(from.slice(0, 5)) ? to.slice(5) : to}`;
 export const today = () => day(now());
 export const startOfDay = (civilDay: string) => Date.parse(`${civilDay}T00:00:00Z`) - zoneMs();
 /** Civil days from today; negative for the past. */

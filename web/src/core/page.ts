@@ -3,7 +3,7 @@ import type { Route } from './router';
 import { Store } from './store';
 
 /** The groups of the menu, in its order. */
-export const GROUPS = ['work', 'products', 'checks', 'administration', 'network'] as const;
+export const GROUPS = ['work', 'products', 'checks', 'evidence', 'administration', 'network'] as const;
 
 export type PageProps = { route: Route };
 

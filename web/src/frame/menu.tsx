@@ -24,7 +24,7 @@ export function Menu({ current }: { current?: Page }) {
   }, [current]);
   return (
     <nav class="tasks" aria-label={words.menu}>
-      {GROUPS.filter((group) => group === 'checks' || pagesOf(group).length).map((group) => (
+      {GROUPS.filter((group) => group === 'evidence' || pagesOf(group).length).map((group) => (
         <Fragment key={group}>
           {group !== 'work' && <p>{groupWords[group]}</p>}
           {pagesOf(group).map((page) => (
@@ -33,7 +33,7 @@ export function Menu({ current }: { current?: Page }) {
               {page.count && <Count ask={page.count} />}
             </a>
           ))}
-          {group === 'checks' && (
+          {group === 'evidence' && (
             <a href="/verify" target="_blank" rel="noopener">
               {words.verify}
             </a>

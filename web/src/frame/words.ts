@@ -3,6 +3,7 @@ import { defineWords, plural } from '../core';
 export const groupWords = defineWords({
   products: ['产品与参保', 'Products and persons'],
   checks: ['核查', 'Checks'],
+  evidence: ['证据', 'Evidence'],
   administration: ['管理', 'Administration'],
   network: ['网络', 'Network'],
 });
@@ -12,7 +13,7 @@ export const words = defineWords({
   skip: ['跳到正文', 'Skip to the content'],
   lock: ['锁定', 'Lock'],
   verify: ['验证证据', 'Verify evidence'],
-  demonstration: ['演示', 'Demonstration'],
+  demonstration: ['演示', 'Demo'],
   block: (height: string) => [`区块 ${height}`, `Block ${height}`],
   upToDate: ['已同步', 'up to date'],
   notReady: ['未就绪', 'not ready'],

@@ -33,7 +33,7 @@ export const accessWords = defineWords({
     `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,
   ],
   onlyRefused: (refused: number) => [`${refused} 次访问被拒绝。`, `${plural(refused, 'access', 'accesses')} refused.`],
-  nobodyAfter: ['授权终止后，该机构没有再调阅。', 'No institution read after its consent ended.'],
+  nobodyAfter: ['各机构在其授权终止后均未再调阅。', 'No institution read after its consent ended.'],
   noneListedAfter: ['已列出的访问中，没有授权终止后的调阅。', 'No listed access follows the end of a consent.'],
   someAfter: (n: number) => [`其中 ${n} 次发生在一项授权终止之后。`, `${n} came after a consent had ended.`],
   afterEnd: ['一项授权终止之后', 'after a consent ended'],

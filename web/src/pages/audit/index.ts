@@ -30,6 +30,19 @@ export const auditPages: Page[] = [
   { path: 'payouts', title: () => payoutWords.title, component: Payouts, group, roles: [...roles, 'claims_adjuster'] },
   { path: 'membership', title: () => memberWords.title, component: Membership, group, roles },
   { path: 'staff-log', title: () => staffWords.title, component: StaffLog, group, roles },
-  { path: 'orders', title: () => orderWords.title, component: Orders, group, roles: ORDER_ROLES, kinds: ['regulator'] },
-  { path: 'checkpoints', title: () => checkpointWords.title, component: Checkpoints, group, roles: [...roles, 'system_admin'] },
+  {
+    path: 'orders',
+    title: () => orderWords.title,
+    component: Orders,
+    group: 'evidence',
+    roles: ORDER_ROLES,
+    kinds: ['regulator'],
+  },
+  {
+    path: 'checkpoints',
+    title: () => checkpointWords.title,
+    component: Checkpoints,
+    group: 'evidence',
+    roles: [...roles, 'system_admin'],
+  },
 ];

@@ -1,7 +1,7 @@
 // Parts of the screens before and after a report.
 
 import type { ComponentChildren } from 'preact';
-import { amount, type PostAnswer, wordFor } from '../../core';
+import { amount, dayRange, type PostAnswer, wordFor } from '../../core';
 import { Head, Panel, Table } from '../../ui';
 import { masked, NextPerson } from './visit';
 import { problemWords, words } from './words';
@@ -50,7 +50,7 @@ export function Faults({ bill, isDecided }: { bill: Bill; isDecided?: boolean })
             { title: words.where, cell: (row) => <b>{row.where}</b> },
             { title: words.fault, cell: (row) => row.what, class: 'soft' },
             { title: words.effect, cell: (row) => (row.waits ? delay : words.onlyNote) },
-            { title: words.amount, cell: (row) => row.fen !== undefined && amount(row.fen), class: 'num' },
+            { title: words.amount(), cell: (row) => row.fen !== undefined && amount(row.fen), class: 'num' },
           ]}
         />
       )}
@@ -68,9 +68,7 @@ export function BillHead({ title, bill, steps }: { title: ComponentChildren; bil
         {bill && (
           <p class="soft">
             {masked(bill.person)} · {words.stayNumber} <span class="mono">{bill.number}</span> ·{' '}
-            <span class="nowrap">
-              {bill.admitted} – {bill.discharged}
-            </span>
+            <span class="nowrap">{dayRange(bill.admitted, bill.discharged)}</span>
           </p>
         )}
       </div>

@@ -103,7 +103,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
               </>
             ),
           },
-          { title: words.amount, cell: (row) => amount(row.total_fen), class: 'num' },
+          { title: words.amount(), cell: (row) => amount(row.total_fen), class: 'num' },
         ]}
       />
     </Panel>

@@ -107,7 +107,7 @@ function PayerTable({ stay }: { stay: Payers }) {
             <th>{words.payer}</th>
             <th>{words.remark}</th>
             <th>{words.state}</th>
-            <th class="num">{words.amount}</th>
+            <th class="num">{words.amount()}</th>
           </tr>
         </thead>
         <tbody>

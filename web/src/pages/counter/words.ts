@@ -1,10 +1,10 @@
-import { defineWords, plural } from '../../core';
+import { currency, defineWords, plural } from '../../core';
 
 export const words = defineWords({
   counter: ['窗口服务', 'Counter'],
   discharge: ['出院上报', 'Report a discharge'],
   stays: ['住院记录', 'Stays'],
-  nextPerson: ['下一位', 'Next person'],
+  nextPerson: ['下一位患者', 'Next person'],
   personNumber: ['证件号码', "Person's number"],
   typeOrScan: ['输入或扫描，按回车', 'Type or scan it, then press Enter'],
   checkCard: ['请先核对本人身份证件。', "Check the person's identity card first."],
@@ -26,7 +26,7 @@ export const words = defineWords({
   refresh: ['刷新', 'Refresh'],
   state: ['状态', 'State'],
   actions: ['办理', 'Actions'],
-  amount: ['金额', 'Amount'],
+  amount: () => [`金额（${currency()}）`, `Amount (${currency()})`],
   remark: ['说明', 'Remark'],
 
   claims: ['理赔', 'Claims'],
@@ -130,13 +130,14 @@ export const words = defineWords({
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
   corrected: ['已更正，原理赔作废。', 'Corrected. The earlier claims are void.'],
-  billCheck: ['账单核对', 'Check of the bill'],
+  billCheck: ['账单核对', 'Bill check'],
   stepReport: ['出院上报', 'Report'],
   stepClaim: ['自动报案', 'Claims'],
   stepDecision: ['商保核定', 'Decisions'],
   stepPayment: ['支付赔款', 'Payouts'],
   notYet: ['尚未上报', 'not yet'],
-  someOf: (done: number, all: number) => [`${all} 笔中 ${done} 笔已完成`, `${done} of ${all} done`],
+  someOf: (done: number, all: number) =>
+    all > 0 && done === all ? ['已完成', 'done'] : [`${all} 笔中 ${done} 笔已完成`, `${done} of ${all} done`],
   faultCount: (n: number) => (n ? [`${n} 处问题`, plural(n, 'fault')] : ['没有问题', 'no fault']),
   itemCount: (n: number) => [`共 ${n} 项费用`, plural(n, 'item')],
   noFaults: ['金额、类别和日期均未发现问题。', 'No fault was found in amounts, classes and dates.'],

@@ -1,7 +1,7 @@
 // The bill, and who bears it.
 
 import { useState } from 'preact/hooks';
-import { amount, count, currency, money, wordFor } from '../../core';
+import { amount, count, currency, dayRange, money, wordFor } from '../../core';
 import { Panel } from '../../ui';
 import { Button } from './claim_list';
 import { bearerWords, classWords, words } from './claim_words';
@@ -66,9 +66,7 @@ export function Bill({ look, payout }: Props) {
   return (
     <Panel
       title={words.bill}
-      aside={[`${bill.admitted} – ${bill.discharged.slice(5)}`, bill.department, ...new Set(bill.diagnoses)]
-        .filter(Boolean)
-        .join(' · ')}
+      aside={[dayRange(bill.admitted, bill.discharged), bill.department, ...new Set(bill.diagnoses)].filter(Boolean).join(' · ')}
     >
       <table class="desk-bill">
         <thead>

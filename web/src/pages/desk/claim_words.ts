@@ -11,6 +11,7 @@ export const words = defineWords({
   openAgain: ['重新打开', 'Open again'],
   nextCase: ['下一件', 'Next case'],
 
+  secondsLater: (n: number) => (n < 0.005 ? ['即时', 'at once'] : [`+${n.toFixed(2)} 秒`, `+${n.toFixed(2)} s`]),
   discharge: ['出院', 'Discharge'],
   filed: ['报案', 'Filed'],
   received: ['账单送达', 'Bill received'],
@@ -65,7 +66,7 @@ export const words = defineWords({
     `${mark}: eligible ${expense} → ${paid}`,
   ],
   askPaper: ['请补充一份材料', 'Ask for a paper'],
-  askPaperNote: ['例如药品处方。等待期间期限暂停', 'for example the prescription. The deadline pauses meanwhile'],
+  askPaperNote: ['例如药品处方。补材料期间不计入时限', 'for example the prescription. The deadline pauses meanwhile'],
   decline: ['整案不予赔付', 'Decline the claim'],
   confirm: ['维持原决定', 'Confirm the earlier decision'],
   confirmNote: ['账单已计入保单年度，不能追加赔付', 'The policy year has counted this bill, so nothing can be added'],

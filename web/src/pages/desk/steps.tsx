@@ -7,7 +7,7 @@ export function Steps({ claim, steps, paysNothing }: { claim: Claim; steps: Time
   const time = (ms: number) => dayTime(ms).slice(5);
   const after = (ms: number) => {
     const seconds = (ms - steps.reported_ms) / 1000;
-    return ms && (seconds >= 0 && seconds < 60 ? `+${seconds.toFixed(2)} s` : time(ms));
+    return ms && (seconds >= 0 && seconds < 60 ? words.secondsLater(seconds) : time(ms));
   };
   const waiting: Record<string, string> = { in_review: words.adjusterDecides, waiting_paper: claimStateWords.waiting_paper };
   const isDecided = !waiting[claim.state];

@@ -201,7 +201,7 @@ export const consentStateWords = defineWords({
 });
 
 export const lineWords = defineWords({
-  paid_by_others: ['医保和其他保险已付', 'Paid by funds and other policies'],
+  paid_by_others: ['医保和其他保险已付', 'Paid by other insurance'],
   not_covered: ['不在保障范围', 'Items that are not covered'],
   own_share: ['免赔额和自付比例', 'Deductible and your share'],
   not_paid: ['未赔付，原因见信函', 'Not paid: the letter says why'],

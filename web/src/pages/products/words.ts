@@ -1,4 +1,4 @@
-import { defineWords, plural } from '../../core';
+import { dayRange, defineWords, plural } from '../../core';
 
 export const words = defineWords({
   products: ['产品', 'Products'],
@@ -7,7 +7,7 @@ export const words = defineWords({
   versionNumber: (n: number) => [`第 ${n} 版`, `Version ${n}`],
   insurer: ['保险公司', 'Insurer'],
   coverStarts: ['可起保日期', 'Cover may start'],
-  startsBetween: (from: string, to: string) => [`可起保日期 ${from} – ${to}`, `cover may start ${from} – ${to}`],
+  startsBetween: (from: string, to: string) => [`可起保日期 ${dayRange(from, to)}`, `cover may start ${dayRange(from, to)}`],
   publishedAt: ['发布时间', 'Published'],
   hash: ['链上的条款哈希', 'Hash on the chain'],
   searchProducts: ['产品名称、保险公司或编号', 'Name, insurer or id'],
