@@ -168,3 +168,23 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
   await press(page, 'Issue the code');
   await see(page, 'Valid once');
 });
+
+story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
+  const [first, second] = [net.newPerson(), net.newPerson()];
+  await net.enrol([first, second]);
+  const fileOf = async (person: string) => {
+    const bundle = await net.call('insured_stays.settled_bundle', 6312, person, [['吻合器', 9000, null]], { 'basic-pool': 1000 });
+    return { name: 'stay.json', mimeType: '', buffer: Buffer.from(JSON.stringify(bundle)) };
+  };
+  const page = await signIn(CLERK, '#/discharge');
+  await page.locator('input[type=file]').setInputFiles([await fileOf(first), await fileOf(second)]);
+  await see(page, 'occurs more than once');
+  assert.doesNotMatch(await page.locator('main').innerText(), /1[68],000/);
+  await press(page, 'Report 2 stays');
+  await see(page, 'earlier claims are void');
+  await page.getByRole('link', { name: 'Stays' }).click();
+  await enter(page, 'Stay, person', first);
+  await see(page, 'has reported no such stay');
+  await enter(page, 'Stay, person', second);
+  await page.getByRole('row', { name: /06312/ }).waitFor();
+});

@@ -95,6 +95,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
             cell: (row) => (
               <>
                 {wordFor(reportWords, row.report)}
+                {bills.some((one) => one !== row && one.number === row.number) && <p class="warn small">{words.numberTwice}</p>}
                 {faultsOf(row).map((one) => (
                   <p class="warn small">
                     {one.where} · {one.what}
@@ -163,6 +164,23 @@ function stepsBefore(faults: number): Step[] {
   ];
 }
 
+/** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
+function PatientsShare({ bill }: { bill: Checked['bills'][number] }) {
+  const total = bill.total_fen;
+  const funds = fundsOf(bill);
+  return (
+    <div>
+      <LargeSum fen={Math.max(0, total - funds)} />
+      <dl class="counter-sums">
+        <dt>{words.total}</dt>
+        <dd>{amount(total)}</dd>
+        <dt>{words.funds}</dt>
+        <dd>− {amount(funds)}</dd>
+      </dl>
+    </div>
+  );
+}
+
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   // Kept across attempts: a file that is sent again would undo the correction in a later one.
   const [reports] = useState(new Map<Checked, Report>());
@@ -182,8 +200,6 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const bills = files.flatMap((file) => file.bills);
   const only = bills.length === 1 ? bills[0] : undefined;
   const faults = bills.flatMap(faultsOf).length + files.flatMap((file) => file.skipped).length;
-  const total = bills.reduce((sum, one) => sum + one.total_fen, 0);
-  const funds = bills.reduce((sum, one) => sum + fundsOf(one), 0);
   const checked = faults ? words.hasFaults(faults) : words.readyToReport;
   return (
     <>
@@ -201,18 +217,10 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
             )),
           )}
         </div>
-        <Panel title={bills.length ? words.afterFunds : undefined} padded>
+        <Panel title={only ? words.afterFunds : undefined} padded>
           {bills.length > 0 && (
             <>
-              <div>
-                <LargeSum fen={Math.max(0, total - funds)} />
-                <dl class="counter-sums">
-                  <dt>{words.total}</dt>
-                  <dd>{amount(total)}</dd>
-                  <dt>{words.funds}</dt>
-                  <dd>− {amount(funds)}</dd>
-                </dl>
-              </div>
+              {only && <PatientsShare bill={only} />}
               <WriteState write={write} />
               <WriteButton write={write} onClick={() => write.run(report)}>
                 {words.report(bills.length)}

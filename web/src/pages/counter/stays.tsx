@@ -63,6 +63,8 @@ async function search(text: string): Promise<Row[]> {
     if (found?.stays.length) return found.stays;
   }
   const found = await api.post('/v1/claims/search', { body: { text } }).catch(unlessUnfit);
+  // A claim keeps its person when the stay is corrected to another one, so it must not lead to that stay.
+  if (found?.searched_by.includes('person')) return [];
   const ids = [...new Set(found?.claims.map((one) => one.encounter))];
   const stays = await Promise.all(ids.map((id) => api.get('/v1/stays/{id}', { path: { id } }).catch(unlessUnfit)));
   return stays.filter((one) => one !== null);

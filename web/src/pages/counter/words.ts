@@ -110,7 +110,10 @@ export const words = defineWords({
   searchStays: ['住院号、证件号码、保单、理赔号或赔付金额', 'Stay, person, policy, claim or payout'],
   openingIsRecorded: ['点开查看金额，会记一次访问。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
-  noStayFound: ['本院没有上报过相符的住院。请核对号码。', 'This hospital has reported no such stay. Check the number.'],
+  noStayFound: [
+    '本院没有上报过相符的住院。请核对完整号码；不能按姓名查找。',
+    'This hospital has reported no such stay. Check the whole number; names find nothing.',
+  ],
 
   checkedFirst: ['先核对账单，确认后才上报。', 'The bill is checked first. Nothing is reported until you say so.'],
   selectFiles: ['选择出院文件，或拖到这里', 'Select discharge files, or drop them here'],
@@ -122,6 +125,10 @@ export const words = defineWords({
   hasFaults: (n: number) => [`查出 ${n} 处问题，尚未上报`, `${plural(n, 'fault')} found. Nothing is reported yet`],
   readyToReport: ['账单核对无误，可以上报', 'No fault found. Ready to report'],
   report: (n: number) => (n === 1 ? ['上报出院', 'Report the discharge'] : [`上报 ${n} 次住院`, `Report ${n} stays`]),
+  numberTwice: [
+    '此住院号出现多次，后面的账单可能替换前面的。',
+    'This stay number occurs more than once. A later bill may replace an earlier one.',
+  ],
   reportAnyway: [
     '不更正也可以上报，但保险公司可能要求补材料，赔付会推迟。',
     'You can report it as it is. Insurers may then ask for papers and pay later.',
@@ -161,8 +168,8 @@ export const words = defineWords({
     `This stay waits for ${what}. Until ${date} its claim is then filed by itself.`,
   ],
   wasCorrectedLate: [
-    '核定后收到过更正。这里是原账单，请与保险公司核实。',
-    'A correction came after the decision. This is the first bill; speak with the insurer.',
+    '核定后收到过更正。这里是原账单，患者和金额都可能有误。交给患者前，请与保险公司核实。',
+    'A correction came after the decision. This is the first bill: its person and amounts may be wrong. Speak with the insurer before you hand it over.',
   ],
   whoBears: (sum: string) => [`${sum}由谁承担`, `Who bears the ${sum}`],
   payer: ['付款方', 'Payer'],
