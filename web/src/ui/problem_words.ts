@@ -110,5 +110,6 @@ export function describeProblem({ code, message, whatToDo }: Problem): { text: s
   if (code === 'input') return { text: message, detail: '' };
   if (ofConsole[code]) return { text: ofConsole[code], detail: message };
   if (language.value === 'en') return { text: sentence(message || code), detail: sentence(whatToDo) };
-  return { text: OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE, detail: `${message} (${code})` };
+  const text = OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE;
+  return { text, detail: `${message} (${code}). ${sentence(whatToDo)}`.trim() };
 }

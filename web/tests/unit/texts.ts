@@ -66,6 +66,6 @@ test("an error of the node has a sentence in the user's language", () => {
   assert.deepEqual(describeProblem(problem), { text: 'No such claim here.', detail: 'Check the id.' });
   language.set('zh');
   assert.match(describeProblem(problem).text, /^未找到/);
-  assert.match(describeProblem(problem).detail, /no such claim here/);
+  assert.equal(describeProblem(problem).detail, 'no such claim here (not_found). Check the id.');
   assert.match(describeProblem(new Problem('of_a_newer_node')).text, /^节点未受理/);
 });
