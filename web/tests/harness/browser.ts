@@ -71,5 +71,10 @@ export async function saveBy(page: Page, button: string): Promise<string> {
   return saved.path();
 }
 
+export async function search(page: Page, text: string) {
+  await page.getByRole('searchbox').fill(text);
+  await page.keyboard.press('Enter');
+}
+
 export const see = (page: Page, text: string | RegExp) => page.getByText(text).filter({ visible: true }).first().waitFor();
 export const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { check, type Json, net, newPage, type Page, press, saveBy, see, signIn, story, waitFor } from '../harness';
+import { check, type Json, net, newPage, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
 import { assertSaysAsCommand, reportOf } from '../harness/evidence';
 
 const AUDITOR = 'bureau-auditor';
@@ -47,6 +47,7 @@ async function handOver(page: Page) {
 }
 
 const open = (page: Page, name: string) => page.getByRole('link', { name }).first().click();
+const claimLink = (page: Page, id: string) => page.getByRole('link', { name: id.slice(0, 8) }).first();
 const ask = (page: Page) => press(page, /^Ask$/);
 const give = (page: Page, content: object, name = 'changed.json') =>
   page.locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(JSON.stringify(content)) });
@@ -146,6 +147,40 @@ story('two persons request a bill under an order, and a court verifies the amoun
   }
 });
 
+/** Searches the claims of an insurer for a new person, which hides `claim`. Returns the new claim. */
+async function findOtherClaim(page: Page, claim: string) {
+  const other = net.newPerson();
+  await net.enrol([other]);
+  const otherClaim: string = (await net.reportStay(other, [['手术费', 100, 'A']])).claims[0].claim;
+  await net.get(OFFICER, `/v1/status?min_height=${(await net.get('hospital-a-registrar', '/v1/status')).height}`);
+  await page.getByLabel('Institution').selectOption(await net.institution('insurer-a'));
+  await page.getByLabel('List').selectOption('claims_of_insurer');
+  await ask(page);
+  await search(page, other);
+  await claimLink(page, claim).waitFor({ state: 'detached' });
+  await claimLink(page, otherClaim).waitFor();
+  return otherClaim;
+}
+
+async function readLists(page: Page, claim: string) {
+  await open(page, 'Check payouts');
+  await page.getByLabel('Insurer').selectOption(await net.institution('insurer-a'));
+  await ask(page);
+  await see(page, claim.slice(0, 8));
+  await see(page, 'sealed');
+  await check(page, 'audit-payouts');
+  await open(page, 'Who took part');
+  await see(page, /\d institutions on/);
+  await search(page, 'legal orders');
+  await see(page, 'officer for legal orders');
+  await check(page, 'audit-members');
+  await open(page, 'Staff log');
+  await see(page, 'What did our staff do');
+  await ask(page);
+  await see(page, '2026-0118');
+  await check(page, 'audit-staff');
+}
+
 story('an auditor asks about institutions, invoices, payouts, members, staff and deadlines', async () => {
   const [{ person, claim, record }, page] = await Promise.all([history(), signIn(OFFICER, '#/audit?about=institution')]);
   await page.getByLabel('List').selectOption('denials_by_institution');
@@ -158,6 +193,8 @@ story('an auditor asks about institutions, invoices, payouts, members, staff and
   await page.locator('dialog dl').waitFor();
   await page.keyboard.press('Escape');
 
+  const otherClaim = await findOtherClaim(page, claim);
+
   const invoice = await net.call('console_audit.report_invoice_twice', net.newPerson());
   await press(page, 'An invoice');
   await page.getByLabel('Invoice code').fill(invoice.code);
@@ -166,20 +203,7 @@ story('an auditor asks about institutions, invoices, payouts, members, staff and
   await see(page, 'Submitted again and refused: 1 attempt.');
   await saveBy(page, 'Save the evidence');
 
-  await open(page, 'Check payouts');
-  await page.getByLabel('Insurer').selectOption(await net.institution('insurer-a'));
-  await ask(page);
-  await see(page, claim.slice(0, 8));
-  await see(page, 'sealed');
-  await open(page, 'Who took part');
-  await see(page, /\d institutions on/);
-  await page.getByRole('searchbox').fill('legal orders');
-  await page.keyboard.press('Enter');
-  await see(page, 'officer for legal orders');
-  await open(page, 'Staff log');
-  await see(page, 'What did our staff do');
-  await ask(page);
-  await see(page, '2026-0118');
+  await readLists(page, claim);
 
   const { insurer, insurer_name, reporter_name, filed_ms } = await net.get(AUDITOR, `/v1/claims/${claim}`);
   const missed = {
@@ -193,11 +217,16 @@ story('an auditor asks about institutions, invoices, payouts, members, staff and
     reporter_name,
     open: true,
   };
-  await changeAnswers(page, '/v1/audit/overdue', () => ({ deadlines: [missed], missing: 3 }));
+  const flags = [claim, otherClaim].map((about) => ({ index: 0, about, flag: 'corrected_too_late', raised_ms: filed_ms }));
+  await changeAnswers(page, '/v1/audit/overdue', () => ({ deadlines: [missed], flags, missing: 3 }));
   await open(page, 'Overdue and flags');
   await see(page, '1 deadline missed, 1 still owed.');
   await see(page, '3 entries older than the snapshot');
   await check(page, 'audit-overdue');
+  await claimLink(page, otherClaim).waitFor();
+  await search(page, person);
+  await claimLink(page, otherClaim).waitFor({ state: 'detached' });
+  assert.equal(await page.getByRole('link', { name: claim.slice(0, 8) }).count(), 2);
   await open(page, claim.slice(0, 8));
   await see(page, 'claim decided');
 
@@ -225,6 +254,7 @@ story('the browser compares a checkpoint, and does not take the word of the node
   const saved = readJson(file);
   await give(page, saved, 'checkpoint.json');
   await see(page, 'Same: the saved block');
+  await check(page, 'checkpoints');
   await give(page, { ...saved, header: { ...saved.header, state_root: '0'.repeat(64) } });
   await see(page, 'This file was changed');
   await changeAnswers(page, '/v1/audit/checkpoint', ({ history: path }) => ({ history: path.slice(1) }));

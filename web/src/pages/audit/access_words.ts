@@ -22,6 +22,7 @@ export const accessWords = defineWords({
   record: ['病历', 'Record'],
   outcome: ['结果', 'Outcome'],
   program: ['程序', 'program'],
+  forLetter: (place: string) => [`程序（经${place}出示信函）`, `program, for a letter at ${place}`],
   forPerson: ['程序（代工作人员）', 'program, for a person'],
   unregistered: ['未注明就诊登记', 'no registration named'],
   noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
@@ -117,6 +118,7 @@ export const refusalText = ({ code, why }: Access) => (code ? chainWord('reason'
 /** A program that reads for an auditor or clerk is not the reader: that person is. */
 export function readerRole(access: Access): string {
   if (access.asked_by) return rolesText(access.asked_by_roles ?? []);
+  if (access.letter_for_name) return accessWords.forLetter(access.letter_for_name);
   if (access.for_unnamed_person) return accessWords.forPerson;
   return access.read_by === 'program' ? accessWords.program : rolesText(access.roles);
 }

@@ -5,6 +5,7 @@ import { api, config, count, dayTime, type GetAnswer, hasRole, useLoad, usePages
 import { common, Dialog, ErrorNote, Facts, Head, Id, Loaded, Panel, Select, Table } from '../../ui';
 import { AccessAnswer } from './access_answer';
 import { chainWord } from './access_words';
+import { useClaimFilter } from './claim_search';
 import { TakeEvidence } from './evidence';
 import { accessSummary } from './findings';
 import { Gaps } from './gaps';
@@ -79,6 +80,7 @@ function Steps({ asked }: { asked: Asked }) {
   const { kind, id } = asked;
   const [log, setLog] = useState<Log>();
   const [opened, setOpened] = useState<Entry>();
+  const filter = useClaimFilter();
   const entries = usePages(
     async ({ after, limit }) => {
       const page = await api.get('/v1/audit/log', {
@@ -108,11 +110,12 @@ function Steps({ asked }: { asked: Asked }) {
       />
       <Beside side={<TakeEvidence answer={{ ...log, ...period, lists: [{ kind, id }] }} />}>
         <Gaps answer={log} />
+        {kind === 'claims_of_insurer' && filter.field}
         <Panel>
           <Table<Entry>
-            rows={entries}
+            rows={{ ...entries, data: entries.data.filter(filter.keeps) }}
             rowKey={(row) => row.index}
-            empty={words.noEntry}
+            empty={filter.isOn ? words.noMatch : words.noEntry}
             columns={[
               timeColumn(),
               { title: words.institution, cell: (row) => row.institution_name },
@@ -152,7 +155,7 @@ export function AskInstitution({ tabs }: WithTabs) {
       </Question>
       <ErrorNote error={institutions.error} retry={institutions.reload} />
       {!asked && <Head title={words.institutionQuestion} />}
-      {asked && (asked.kind === 'denials_by_institution' ? <Denials asked={asked} /> : <Steps asked={asked} />)}
+      {asked && (asked.kind === 'denials_by_institution' ? <Denials asked={asked} /> : <Steps key={asked.kind} asked={asked} />)}
     </>
   );
 }

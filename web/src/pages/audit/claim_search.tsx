@@ -61,11 +61,11 @@ export function useClaimFilter() {
   return {
     field: (
       <>
-        <SearchField label={words.searchClaims} onSearch={setText} />
+        <SearchField label={words.searchClaims} value={text} onSearch={setText} />
         <Loaded of={found}>{() => <Filtered by={text} />}</Loaded>
       </>
     ),
     isOn: Boolean(found.data),
-    keeps: ({ claim }: { claim?: string }) => found.data?.has(claim ?? '') ?? true,
+    keeps: ({ claim }: { claim?: string | null }) => found.data?.has(claim ?? '') ?? true,
   };
 }

@@ -46,12 +46,13 @@ export async function countOwed() {
   return next === null ? owed || '' : `${owed}+`;
 }
 
-const Flags = ({ flags }: Pick<Answer, 'flags'>) => (
+const Flags = ({ flags, filter }: Pick<Answer, 'flags'> & { filter: ReturnType<typeof useClaimFilter> }) => (
   <Panel title={overdueWords.flags}>
     <Table
-      rows={flags}
+      // A mismatch names an access, whose claim the page does not know, so no search hides it.
+      rows={flags.filter((row) => row.flag === 'receive_mismatch' || filter.keeps({ claim: row.about }))}
       rowKey={(row) => row.index + row.about + row.flag}
-      empty={overdueWords.noFlag}
+      empty={filter.isOn ? words.noMatch : overdueWords.noFlag}
       columns={[
         { title: overdueWords.raised, cell: (row) => dayTime(row.raised_ms) },
         { title: words.institution, cell: (row) => row.raised_on_name },
@@ -117,7 +118,7 @@ function Missed({ answer }: { answer: Answer }) {
             ]}
           />
         </Panel>
-        <Flags flags={flags} />
+        <Flags flags={flags} filter={filter} />
       </Beside>
     </>
   );
