@@ -15,6 +15,17 @@ story('an administrator sees that a backup is missing, and then that it was made
   await check(page, 'node');
   const report = JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8'));
   assert.deepEqual([report.backups.length, report.status.peers.length], [1, 4]);
+
+  const contradictions = [{ validator: 2, key: 'ab'.repeat(32), first: { signature: '01' }, second: { signature: '02' } }];
+  await page.route('**/v1/contradictions', (route) => route.fulfill({ json: { contradictions } }));
+  await page.getByRole('link', { name: 'Members' }).click();
+  await see(page, 'Valid until');
+  await page.goBack();
+  await see(page, 'Validator 2 (key abababab) signed two conflicting messages. Save the report');
+  assert.deepEqual(
+    JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8')).contradictions,
+    contradictions,
+  );
 });
 
 story('administrators read a proposal with its warning, vote and withdraw', async () => {

@@ -133,12 +133,17 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   await phone.goto(`${net.url(CLERK)}/?as=registrar#/my?claim=${claims[0].claim}`);
   for (const sum of ['− 44,000.00', '− 12,000.00', '− 21,200.00', '18,800.00']) await see(phone, sum);
   await check(phone, 'phone-claim');
+  await phone.getByRole('link', { name: 'Reminders' }).click();
+  await phone.getByRole('link', { name: 'Show' }).first().waitFor();
+  await check(phone, 'phone-reminders');
+  await phone.goBack();
   await press(phone, 'Ask two adjusters');
   await press(phone, 'Yes, ask');
   await see(phone, 'Adjusters are reviewing');
   await page.getByRole('link', { name: 'Stays' }).click();
   await enter(page, 'Stay, person', person);
   await page.getByRole('row', { name: /06311.*In review/ }).waitFor();
+  await check(page, 'stays');
 });
 
 story("the bureau's counter takes in a paper, withdraws the claim, revokes the consent and issues a code", async () => {
@@ -167,6 +172,21 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
   await page.getByLabel('Institution').selectOption(await net.institution('insurer-a'));
   await press(page, 'Issue the code');
   await see(page, 'Valid once');
+  await page.keyboard.press('Escape');
+
+  const own = ['--person-key', `${net.root}/unproven.key`, '--key-passphrase-file', `${net.root}/unproven.passphrase`];
+  writeFileSync(`${net.root}/unproven.passphrase`, 'a passphrase of a person');
+  await net.cli(CLERK, 'consent', 'new-key', ...own.slice(1));
+  await net.cli(CLERK, 'consent', 'register-key', '--person', person, '--form', '2026-0119', ...own);
+  const { key } = await waitFor('the key', async () => (await net.get('bureau-officer', '/v1/person-keys?all=1')).keys[0]);
+  await page.getByRole('link', { name: 'Keys without evidence' }).click();
+  await see(page, 'No key lacks evidence');
+  await page.getByLabel('others vouched for').check();
+  await see(page, key.slice(0, 8));
+  await check(page, 'person-keys');
+  await page.locator(`tr:has([title="${key}"]) button`).click();
+  await enter(page, 'Number of the signed form', '2026-0120');
+  await page.getByTitle(key).waitFor({ state: 'detached' });
 });
 
 story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {

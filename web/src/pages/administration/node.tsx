@@ -6,6 +6,7 @@ import {
   download,
   type GetAnswer,
   now,
+  shortId,
   timeOfDay,
   today,
   useLoad,
@@ -20,9 +21,18 @@ const MIB = 1 << 20;
 
 type Finding = GetAnswer<'/v1/findings'>['findings'][number];
 
+const contradicted = ({ validator, key }: GetAnswer<'/v1/contradictions'>['contradictions'][number]): Finding => {
+  const found = words.contradicted(validator, shortId(key));
+  return { subject: 'contradiction', found: { zh: found, en: found }, advice: { zh: words.informAll, en: words.informAll } };
+};
+
 async function examine() {
-  const [{ findings }, status] = await Promise.all([api.get('/v1/findings'), api.get('/v1/status')]);
-  return { time_ms: now(), findings, status };
+  const [{ findings }, status, { contradictions }] = await Promise.all([
+    api.get('/v1/findings'),
+    api.get('/v1/status'),
+    api.get('/v1/contradictions'),
+  ]);
+  return { time_ms: now(), findings, status, contradictions };
 }
 
 function Verdict({ findings }: { findings: Finding[] }) {
@@ -85,12 +95,12 @@ export function NodeState() {
         </button>
       </Head>
       <Loaded of={node}>
-        {({ findings, status }) => (
+        {({ findings, status, contradictions }) => (
           <>
-            <Verdict findings={findings} />
+            <Verdict findings={[...contradictions.map(contradicted), ...findings]} />
             <div class="beside">
               <Panel title={words.checks}>
-                <Findings findings={findings} />
+                <Findings findings={[...contradictions.map(contradicted), ...findings]} />
               </Panel>
               <div class="stack">
                 <Panel title={subjectWords.peers}>

@@ -13,6 +13,14 @@ export const words = defineWords({
   checks: ['检查结果', 'Checks'],
   well: ['正常', 'OK'],
   problem: ['需处理', 'Problem'],
+  contradicted: (validator: number, key: string) => [
+    `${validator} 号验证节点（密钥 ${key}）签署了两条相互矛盾的消息`,
+    `Validator ${validator} (key ${key}) signed two conflicting messages`,
+  ],
+  informAll: [
+    '请保存诊断报告（内含两份签名），并通报各机构',
+    'Save the report, which has both signatures, and inform all institutions',
+  ],
   saveReport: ['保存诊断报告', 'Save a report for support'],
   aboutReport: [
     '诊断报告包含本页内容、节点地址和运行计数，不含密钥和参保人信息。',
@@ -173,6 +181,7 @@ export const subjectWords = defineWords({
   backup: ['备份', 'Backup'],
   refusals: ['拒绝连接', 'Refusals'],
   warnings: ['警告', 'Warning'],
+  contradiction: ['签名冲突', 'Conflict'],
 });
 
 export const outcomeWords = defineWords({

@@ -31,18 +31,20 @@ type Props = {
   /** On the button that writes. It names the effect. */
   confirm: string;
   class?: string;
+  /** For a correction of the institution's own act. */
+  needsNoForm?: boolean;
   act: (client: Client, form: string) => Promise<unknown>;
   children: ComponentChildren;
 };
 
-function SignedForm({ label, confirm, act, children, onClose }: Props & { onClose: () => void }) {
+function SignedForm({ label, confirm, needsNoForm, act, children, onClose }: Props & { onClose: () => void }) {
   const [form, setForm] = useState('');
   const write = useWrite();
   return (
     <Dialog title={label} onClose={onClose}>
-      <Form onSubmit={() => write.run((client) => act(client, formNumber(form)).then(onClose))}>
+      <Form onSubmit={() => write.run((client) => act(client, needsNoForm ? '' : formNumber(form)).then(onClose))}>
         {children}
-        <TextField label={words.form} hint={words.formHint} value={form} onChange={setForm} />
+        {!needsNoForm && <TextField label={words.form} hint={words.formHint} value={form} onChange={setForm} />}
         <WriteState write={write} />
         <WriteButton write={write}>{confirm}</WriteButton>
       </Form>
