@@ -33,9 +33,13 @@ def events_of(net, node="bureau", query="limit=1000"):
     return events
 
 
-def read_until_killed(net, after, count):
+def follow(net, after):
     command = [net.programs.cli, "--profile", net.profile("bureau-system"), "--json", "feed", "--follow", "--after", after, "--limit", "2"]
-    with subprocess.Popen(command, stdout=subprocess.PIPE) as client:
+    return subprocess.Popen(command, stdout=subprocess.PIPE)
+
+
+def read_until_killed(net, after, count):
+    with follow(net, after) as client:
         lines = [client.stdout.readline() for _ in range(count)]
         client.kill()
     return [json.loads(line) for line in lines]
@@ -151,11 +155,17 @@ def test(make, _):
         check_overview(net, events)
         check_waiting(net, pool)
     check_refusals(net)
-    net.kill("bureau")
-    net.start("bureau")
-    network.wait_for("the same events after a crash", 30, lambda: events_of(net)[:len(events)] == events)
-    check_overview(net, events)
-    check_other_types(net)
+    with follow(net, events[-2]["id"]) as client:
+        try:
+            client.stdout.readline()
+            net.kill("bureau")
+            net.start("bureau")
+            network.wait_for("the same events after a crash", 30, lambda: events_of(net)[:len(events)] == events)
+            check_overview(net, events)
+            check_other_types(net)
+            check("id" in json.loads(client.stdout.readline()), "a client follows the feed through a restart")
+        finally:
+            client.kill()
 
 
 network.main(test)

@@ -6,6 +6,7 @@
 
 #include "cli/person_file.h"
 #include "cli/person_key.h"
+#include "cli/short_ids.h"
 #include "input/table.h"
 
 namespace baolian::cli {
@@ -46,7 +47,9 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       std::vector<std::string> cells;
       for (const std::string& name : columns) {
         const bool is_time = name.ends_with("_ms") && row.contains(name);
+        const bool is_id = (name == "claim" || name == "consent") && row.contains(name);
         cells.push_back(is_time ? iso_time(number_at(row, name.c_str()))
+                        : is_id ? short_id(row[name])
                                 : text_at(row, name.c_str()));
       }
       table.add_row(cells);
@@ -74,10 +77,10 @@ Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
 /// The number is what a clerk has; several stays with one number need their ids.
 Result<json> ask_for_payers(Context& context, const CounterOptions& options) {
   TRY(const json found, context.post("/v1/stays/query", {{"number", options.id}}));
-  const bool is_id = options.id.find_first_not_of("0123456789abcdef") == std::string::npos;
-  if (found["stays"].empty() && !is_id) return fail(Errc::not_found, "no stay has this number");
-  const std::string id =
-      found["stays"].empty() ? options.id : exact_text_at(found["stays"][0], "id");
+  TRY(const std::string id, found["stays"].empty()
+                                ? whole_id(context, "encounter", /*must_exist=*/false, options.id)
+                                : Result<std::string>(exact_text_at(found["stays"][0], "id")));
+  if (!Hash::from_hex_text(id)) return fail(Errc::not_found, "no stay has this number or id");
   return context.post("/v1/stays/" + id + "/payers", json::object());
 }
 

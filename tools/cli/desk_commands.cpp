@@ -57,7 +57,9 @@ void print_claim_options(const json& answer, const BillMoney& unit) {
 void print_open_proposals(const json& answer) {
   input::Table table({{"claim"}, {"proposal"}, {"signed by"}, {"due"}});
   for (const json& one : answer["proposals"]) {
-    table.add_row({text_at(one, "claim"), text_at(one, "content_hash"), listed(one["signed_by"]),
+    json signers = json::array();
+    for (const json& signer : one["signed_by"]) signers.push_back(short_id(signer));
+    table.add_row({text_at(one, "claim"), short_id(one["content_hash"]), listed(signers),
                    iso_time(number_at(one, "due_ms"))});
   }
   fmt::print("{}",

@@ -4,7 +4,9 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <cstdio>
+#include <thread>
 
 #include "input/table.h"
 #include "net/http_target.h"
@@ -48,12 +50,14 @@ std::string feed_target(const FeedOptions& options) {
   return out;
 }
 
-/// Ends only with an error.
-Result<void> follow_feed(const Context& context, FeedOptions options) {
+/// Ends only with an error. `has_answer` says whether the node answered before that.
+Result<void> print_feed(const Context& context, FeedOptions& options, bool& has_answer) {
   TRY(ApiClient client, context.connect());
   const std::string wait = "&wait_ms=" + std::to_string(std::min(25'000U, context.timeout_ms / 2));
   while (true) {
-    TRY(const nlohmann::json page, client.request_json("GET", feed_target(options) + wait));
+    TRY(const nlohmann::json page,
+        client.request_json("GET", feed_target(options) + (has_answer ? wait : "")));
+    has_answer = true;
     for (const auto& event : page["events"]) {
       if (context.json) {
         std::puts(event.dump().c_str());
@@ -63,6 +67,20 @@ Result<void> follow_feed(const Context& context, FeedOptions options) {
       if (std::fflush(stdout) != 0) return fail(Errc::io_failed, "cannot write the output");
     }
     options.after = exact_text_at(page, "next");
+  }
+}
+
+/// Goes on after a restart of the node. A node that never answered is an error.
+Result<void> follow_feed(const Context& context, FeedOptions options) {
+  constexpr std::array kPassing = {Errc::connect_failed, Errc::tls_failed, Errc::timed_out,
+                                   Errc::closed, Errc::busy};
+  for (bool was_reached = false;; std::this_thread::sleep_for(std::chrono::seconds(1))) {
+    bool has_answer = false;
+    const Error error = print_feed(context, options, has_answer).error();
+    was_reached = was_reached || has_answer;
+    const bool is_passing = std::ranges::count(kPassing, error.code) > 0;
+    if (!was_reached || !is_passing) return error;
+    if (has_answer) fmt::print(stderr, "baolian: the node does not answer; trying again\n");
   }
 }
 

@@ -121,7 +121,7 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
     TRY(const json waiting, client.request_list("/v1/proposals", "proposals"));
     for (const json& one : waiting["proposals"]) {
       const std::string hash = exact_text_at(one, "content_hash");
-      if (!hash.starts_with(options.proposal)) continue;
+      if (one["claim"] != options.claim || !hash.starts_with(options.proposal)) continue;
       return client.request_json("POST", "/v1/proposals/" + hash, {{"with_bill", true}});
     }
   }

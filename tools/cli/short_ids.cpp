@@ -36,6 +36,7 @@ std::string id_kinds_of(const std::string& name, bool is_option) {
                                  {"after", "record,claim"},
                                  {"id", "record,claim,policy,institution"}};
   static const Kinds kMembers = {{"encounter", "encounter"},
+                                 {"id", "encounter"},
                                  {"papers", "record,claim"},
                                  {"next", "record,claim"},
                                  {"about", "claim,consent"}};
@@ -47,35 +48,10 @@ std::string ids_target(const std::string& kinds, const std::string& digits) {
   return fmt::format("/v1/ids?kinds={}&digits={}", kinds, digits);
 }
 
-/// `must_exist`: false if the command can make something else of the text, such as a name.
-Result<std::string> whole_id(const Context& context, const std::string& kinds, bool must_exist,
-                             const std::string& text) {
-  const auto digits = node::id_digits(text);
-  if (!digits || digits->size() == kWholeIdDigits) return text;
-  const auto answer = context.get(ids_target(kinds, *digits));
-  if (!answer && answer.error().code == Errc::not_found) return text;  // an earlier program
-  if (!answer) return answer.error();
-  const json& ids = answer->at("ids");
-  const std::string kind = kinds.substr(0, kinds.find(','));
-  if (ids.size() > 1) {
-    return fail(Errc::bad_argument,
-                fmt::format("more than one {} begins with {}; give more digits: {}", kind, text,
-                            listed(ids)));
-  }
-  if (!ids.empty() && ids[0].get<std::string>().starts_with(*digits)) {
-    return ids[0].get<std::string>();
-  }
-  if (!must_exist) return text;
-  return fail(Errc::not_found,
-              fmt::format("no {} that this institution may see begins with {}; check the digits, "
-                          "or give all 64",
-                          kind, text));
-}
-
 void complete_id_options(CLI::App& command, const Context& context) {
-  // These work on files, or find all ids that begin so.
-  static const std::set<std::string> kLeftAlone = {"archive", "emergency", "genesis", "keys",
-                                                   "network", "verify",    "search",  "my"};
+  // These work on files, find all ids that begin so, or have a cursor that is no id.
+  static const std::set<std::string> kLeftAlone = {
+      "archive", "emergency", "genesis", "keys", "network", "verify", "search", "my", "feed"};
   if (kLeftAlone.contains(command.get_name())) return;
   for (CLI::Option* option : command.get_options()) {
     const std::string kinds = id_kinds_of(option->get_single_name(), /*is_option=*/true);
@@ -139,6 +115,30 @@ Result<void> cut_ids(const Context& context, const IdPlaces& places) {
 }
 
 }  // namespace
+
+Result<std::string> whole_id(const Context& context, const std::string& kinds, bool must_exist,
+                             const std::string& text) {
+  const auto digits = node::id_digits(text);
+  if (!digits || digits->size() == kWholeIdDigits) return text;
+  const auto answer = context.get(ids_target(kinds, *digits));
+  if (!answer && answer.error().code == Errc::not_found) return text;  // an earlier program
+  if (!answer) return answer.error();
+  const json& ids = answer->at("ids");
+  const std::string kind = kinds.substr(0, kinds.find(','));
+  if (ids.size() > 1) {
+    return fail(Errc::bad_argument,
+                fmt::format("more than one {} begins with {}; give more digits: {}", kind, text,
+                            listed(ids)));
+  }
+  if (!ids.empty() && ids[0].get<std::string>().starts_with(*digits)) {
+    return ids[0].get<std::string>();
+  }
+  if (!must_exist) return text;
+  return fail(Errc::not_found,
+              fmt::format("no {} that this institution may see begins with {}; check the digits, "
+                          "or give all 64",
+                          kind, text));
+}
 
 void accept_short_ids(CLI::App& app, const Context& context) {
   app.add_flag("--whole-ids", prints_whole_ids, "do not shorten ids that commands take")

@@ -15,6 +15,11 @@ struct UnknownId {
   Error error;
 };
 
+/// The id of these kinds that begins with `text`. `must_exist`: false if the command can make
+/// something else of the text, such as a name.
+Result<std::string> whole_id(const Context& context, const std::string& kinds, bool must_exist,
+                             const std::string& text);
+
 /// Commands then get whole ids, so what they sign and compare is whole. Call it after all commands
 /// were added.
 void accept_short_ids(CLI::App& app, const Context& context);
