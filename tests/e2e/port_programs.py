@@ -25,7 +25,7 @@ WRAPPER = '"$0" "$1" "$2/$$" "$3" && if rm "$3.$$"; then kill -9 $$; fi'
 class Bank(http.server.BaseHTTPRequestHandler):
     fates, booked, messages, runs = {}, [], [], collections.Counter()
     lock, goes_on = threading.Lock(), threading.Event()
-    accounts = None
+    accounts, garbled_fen, rejected = None, 0, set()
 
     def log_message(self, *_):
         pass
@@ -42,6 +42,8 @@ class Bank(http.server.BaseHTTPRequestHandler):
             self.fates[number] = FATES.pop(0) if FATES and self.runs[number] == 1 else None
         if self.fates[number] == "killed before":
             os.killpg(int(process), signal.SIGKILL)
+        elif number in self.rejected:
+            self.answer({"state": "rejected", "reason": "account closed"})
         elif any(one["number"] == number for one in self.booked):
             self.answer({"state": "booked", "reference": f"回单{number[:10]}"})
         else:
@@ -52,6 +54,11 @@ class Bank(http.server.BaseHTTPRequestHandler):
         if self.path == "/messages":
             self.messages.append(body)
             return self.answer({})
+        if body["account"] == "closed":
+            self.rejected.add(body["number"])
+            return self.answer({"state": "rejected", "reason": "account closed"})
+        if body["amount_fen"] == self.garbled_fen:
+            return self.answer({"state": "booked", "reference": ""})
         process, fate = int(self.path.split("/")[1]), self.fates[body["number"]]
         self.booked.append(body)
         if fate == "killed after booking":
@@ -86,8 +93,23 @@ def check_paid_once(net):
 def check_refusal(net):
     claim = insured_stays.report(net, 9, WITHOUT_ACCOUNT, [("surgery", 300.0, "A")])["claims"][0]["claim"]
     wait_for("the refusal", 60, lambda: any("no account" in one["reason"] for one in payments(net)), 0.5)
+    Bank.accounts.write_text(f"{PERSON},6200\n{WITHOUT_ACCOUNT},closed\n")
+    wait_for("the bank's rejection", 60, lambda: any("account closed" in one["reason"] for one in payments(net)), 0.5)
     Bank.accounts.write_text(f"{PERSON},6200\n{WITHOUT_ACCOUNT},6201\n")
     wait_for("the payment", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed", 0.5)
+
+
+def check_unusable_answer(net):
+    """The warning stays, although a later payment succeeds."""
+    def warnings():
+        return [one for one in net.status("insurer-a")["warnings"] if "payment_program" in one]
+
+    Bank.garbled_fen = 77700
+    insured_stays.report(net, 10, PERSON, [("surgery", 777.0, "A")])
+    wait_for("the warning", 60, warnings, 0.5)
+    claim = insured_stays.report(net, 11, PERSON, [("surgery", 300.0, "A")])["claims"][0]["claim"]
+    wait_for("the next payment", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed", 0.5)
+    check("without a usable answer: 1" in str(warnings()), f"the warning: {warnings()}")
 
 
 def check_port_test(net):
@@ -127,6 +149,7 @@ def test(make, _):
     wait_for("a notice to each enrolled person", 60, lambda: sorted(one["to"] for one in Bank.messages) == ["100", "101"])
     check_paid_once(net)
     check_refusal(net)
+    check_unusable_answer(net)
     wait_for("a notice of the insurer", 60, lambda: len({one["id"] for one in Bank.messages if one["to"] == "101"}) > 1)
     check(not list((net.data("insurer-a") / "notices").iterdir()), "no notice went to a file")
     check_port_test(net)

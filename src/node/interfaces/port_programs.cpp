@@ -20,6 +20,7 @@ Result<std::optional<PaymentAnswer>> read_payment_answer(const std::string& outp
     return fail(Errc::bad_json, "its output is not one JSON object in UTF-8");
   const auto member = [&](const char* name) {
     const json value = object.value(name, json());
+    if (value.is_number_integer()) return value.dump();  // a bank's reference may be a number
     return value.is_string() ? value.get<std::string>() : std::string();
   };
   if (member("outcome") == "pending") return std::optional<PaymentAnswer>();
@@ -91,10 +92,25 @@ void PaymentProgram::instruct(const PaymentInstruction& instruction, Done done) 
   });
 }
 
-std::optional<PaymentAnswer> PaymentProgram::run(const PaymentInstruction& instruction) const {
+/// The money of such a payment may have left, so the success of another must not end the warning.
+void PaymentProgram::report_failures(const Hash& decision,
+                                     const Result<std::optional<PaymentAnswer>>& answer) {
+  const std::lock_guard lock(failures_mutex_);
+  failures_.erase(decision);
+  if (!answer) failures_.emplace(decision, answer.error());
+  while (!failures_.empty() && !is_owed_(failures_.begin()->first))
+    failures_.erase(failures_.begin());
+  if (failures_.empty()) return report_(std::nullopt);
+  const auto& [first, error] = *failures_.begin();
+  const std::string cause = fmt::format("{} (decision {}; payments without a usable answer: {})",
+                                        error.context, first.hex(), failures_.size());
+  report_(port_problem("payment", Result<void>(fail(error.code, cause))));
+}
+
+std::optional<PaymentAnswer> PaymentProgram::run(const PaymentInstruction& instruction) {
   if (stopping_ || !is_owed_(instruction.decision)) return std::nullopt;
   const auto answer = run_payment_program({config_, stopping_}, instruction);
-  if (!stopping_) report_(port_problem("payment", answer));
+  if (!stopping_) report_failures(instruction.decision, answer);
   if (answer) return *answer;
   // No refusal: staff would take it for "not paid" and might pay by hand.
   spdlog::warn("payment of decision {}: no answer of the program ({}); asked again",

@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -62,7 +63,8 @@ class PaymentProgram final : public PaymentService {
   void stop();
 
  private:
-  std::optional<PaymentAnswer> run(const PaymentInstruction& instruction) const;
+  std::optional<PaymentAnswer> run(const PaymentInstruction& instruction);
+  void report_failures(const Hash& decision, const Result<std::optional<PaymentAnswer>>& answer);
 
   const Config& config_;
   const IsOwed is_owed_;
@@ -70,6 +72,8 @@ class PaymentProgram final : public PaymentService {
   std::atomic<bool> stopping_ = false;
   std::mutex mutex_;
   std::set<Hash> begun_;  ///< waiting or running
+  std::mutex failures_mutex_;
+  std::map<Hash, Error> failures_;  ///< payments whose last run gave no usable answer
   WorkQueue runs_{"payments", kRunsAtOnce};
 };
 
