@@ -81,6 +81,9 @@ def filters(net, drug, mixed, paper):
 
 def mailing(net, declined, paper, preview):
     network.wait_for("letters by deadline", 30, lambda: paged(net, "/v1/mailings?limit=1", "letters") == [declined, paper])
+    for claim, about in ((declined, "decision"), (paper, "papers")):
+        (letter,) = get(net, f"/v1/mailings?claim={claim}")["letters"]
+        check(letter["about"] == about and "printed_ms" not in letter, f"the letter of one claim: {letter}")
     post(net, "/v1/mailings", {"letters": []}, status=400)
     post(net, "/v1/mailings", {"letters": [{"claim": paper, "decision": 1}]}, "hospital-b-registrar", 404)
     check(post(net, "/v1/mailings", {"letters": [{"claim": paper, "decision": 9}]})["failed"], "a letter that does not exist")
@@ -89,6 +92,8 @@ def mailing(net, declined, paper, preview):
         check(sent["sent"] == 2 and preview in (net.root / name).read_text(encoding="utf-8"), f"as previewed: {sent}")
     wait(net, declined, "closed")
     check(not get(net, "/v1/letters")["letters"] and not get(net, "/v1/mailings")["letters"], "no letter waits")
+    check(get(net, f"/v1/mailings?claim={declined}")["letters"][0]["printed_ms"], "a claim's letter that was sent")
+    check(not get(net, f"/v1/payments?amounts=0&claim={paper}")["payments"], "a claim without a payment")
 
 
 def one_look(net, claim, look):
@@ -109,6 +114,7 @@ def second_signature(net, claim):
     net.cli(REVIEWER, "claim", "review", claim, "--proposal", waiting["content_hash"][:8])
     wait(net, claim, "closed")
     post(net, f"/v1/proposals/{waiting['content_hash']}", {}, status=404)
+    check([one["amount_fen"] for one in get(net, f"/v1/payments?claim={claim}")["payments"]] == [5943000], "the payment of one claim")
 
 
 def later_returns(net):
@@ -133,6 +139,20 @@ def later_returns(net):
         check(own["selected"]["payable_fen"] == 20000, "the adjuster's entry takes precedence")
 
 
+def outdated_answers(net):
+    """An answer overrides an expense that contradicts it, and a colleague is not offered what can no longer be signed."""
+    first, second = (report(net, number, PERSONS[0], [("drug", 90000.0, "C", "XL01EB")], "in_review") for number in (20, 21))
+    entered = {"expenses": [{"liability": 2, "amount_fen": 5000000}]}
+    (question,) = post(net, f"/v1/claims/{first}/options", entered)["questions"]
+    check(payouts(question)["refuse"] == 0 < payouts(question)["belongs"], question)
+    for claim in (first, second):
+        net.cli(ADJUSTER, "claim", "review", claim, "--reason", "属于特定药品目录", "--expense", "2=90000.00")
+    name = post(net, f"/v1/claims/{first}/options", {}, REVIEWER)["proposals"][0]["content_hash"]
+    net.cli(REVIEWER, "claim", "review", first, "--proposal", name[:8])
+    check(not post(net, f"/v1/claims/{second}/options", {}, REVIEWER)["proposals"], "the year's sums have changed")
+    check([one["work"] for one in get(net, "/v1/cases", REVIEWER)["cases"] if one["claim"] == second] == ["decision"], "decide again")
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -155,6 +175,7 @@ def test(make, _):
     check(not net.cli(ADJUSTER, "payment", "list", "--state", "refused")["payments"], "none was refused")
     check(net.cli(ADJUSTER, "payment", "send")["sent"] == 0, "what is paid is not sent again")
     later_returns(net)
+    outdated_answers(net)
 
 
 network.main(test)

@@ -132,6 +132,8 @@ def test(make, options):
         network.wait_for(state, 60, lambda: net.cli(ADJUSTER, "claim", "show", claims[-1])["state"] == state)
     check_claims(net, *claims)
     check_accesses(net, *claims)
+    small = insured_stays.report(net, 2, PERSON, [("bed", 100.0, "A")])["claims"][0]["claim"]
+    network.wait_for("a payout of 0", 60, lambda: fetch(net, HOSPITAL, "claim-response", small)[0]["disposition"] == "nothing_payable")
     check_schema(pathlib.Path(options.data) / "fhir-r4" / "fhir.schema.r4.json")
     print(f"{len(seen)} bundles fit the schema of R4")
 

@@ -47,6 +47,10 @@ def counter(net, claim):
     bills = [net.post(REGISTRAR, "/v1/discharges/check", bundles.stay(number, PERSON, items))[1]["bills"][0]
              for number, items in ((1, ITEMS), (1, ITEMS[:1]), (9, ITEMS[:1]))]
     check([one["report"] for one in bills] == ["repeated", "too_late", "new"], f"checked: {bills}")
+    unsplit = bundles.stay(9, PERSON, ITEMS)
+    bundles.resources(unsplit, "Claim")[0].pop("extension")
+    check(bills[0]["has_payment_split"] and not net.post(REGISTRAR, "/v1/discharges/check", unsplit)[1]["bills"][0]["has_payment_split"],
+          "a bill that does not say what basic insurance paid")
     report(net, 2, UNINSURED, ITEMS)
 
     def stays(*options):
@@ -63,6 +67,9 @@ def own_data_only(phone, other, claim, payable):
     rest = sum(line["amount_fen"] for line in letter["lines"])
     check(0 < payable == letter["payable_fen"] == 3100010 - rest and f"{payable / 100:,.2f}" in letter["letter"], f"{letter}")
     check(["data_officer"] in [one["roles"] for one in phone.rows("accesses")], "the clerk's look at the payers is listed")
+    opened = network.wait_for("the letter's entry", 30, lambda: [one for one in phone.rows("accesses") if "letter_for_name" in one])
+    staff = [one for one in phone.rows("accesses") if one["read_by"] == "person" and not one["roles"]]
+    check(opened[0]["read_by"] == "program" and not staff, f"the own letter is no reading by the insurer's staff: {opened}, {staff}")
     check(other.rows("claims") == other.rows("accesses") == other.rows("reminders") == [], "nothing of another person")
     revoke = f"consents/{phone.rows('consents')[0]['consent']}/revoke"
     for path in (revoke, *(f"claims/{claim}/{what}" for what in ("letter", "review", "withdraw"))):
@@ -84,6 +91,7 @@ def corrections(net, phone, other, paid):
     check(phone.rows("claims") == phone.rows("accesses") == phone.rows("reminders") == [], "the hospital knows whose they are")
     (moved,) = other.rows("claims")
     other.write(other.ask(f"claims/{moved['claim']}/withdraw", {})["to_sign"])
+    check(net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00003")["stays"][0]["withdrawn_from"], "the stay shows the withdrawal")
     for claim in (paid, waiting):
         refused(phone.send(f"/v1/my/claims/{claim}/letter", {}), 404)
         refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)

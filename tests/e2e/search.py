@@ -73,6 +73,10 @@ def check_short_ids(net, claim):
         check(not re.search("[0-9a-f]{64}", text), f"{command} prints a whole id: {text}")
     check(f"{claim[:8]} " in printed(net, "claim", "list"), "eight digits are printed")
     check(claim in printed(net, "claim", "list", "--whole-ids"), "unless all are wanted")
+    stay = net.cli(HOSPITAL, "stay", "list", "--number", "ZY-2")["stays"][0]["id"]
+    check(f"{stay[:8]} " in net.run(net.programs.cli, "--profile", net.profile(HOSPITAL), "stay", "list").stdout, "a stay's digits")
+    check(net.cli(HOSPITAL, "stay", "payers", stay[:8])["bill"]["number"] == "ZY-2", "a stay by its first digits")
+    check("begins with" not in str(net.cli(ADJUSTER, "feed", "--after", "10000000", fine=(0, 1, 2))), "a block is no id")
     net.cli(HOSPITAL, "consent", "revoke", row["consent"][:8], "--form", "2026-0118")
     hidden = net.cli("insurer-b-adjuster", "claim", "show", claim[:8], fine=(1,))
     check(hidden["code"] == "not_found" and claim not in hidden["message"], f"the claim of another insurer: {hidden}")

@@ -67,7 +67,9 @@ void add_access_row(input::Table& table, const json& access) {
       {table_time(number_at(access, "time_ms")), text_at(access, "reader_name"),
        short_id(access.value(is_for_person ? "asked_by" : "member", json())),
        listed(access.value(is_for_person ? "asked_by_roles" : "roles", json::array()), "-"),
-       is_for_person                               ? "person"
+       is_for_person ? "person"
+       : access.contains("letter_for_name")
+           ? "program, letter for " + text_at(access, "letter_for_name")
        : access.value("for_unnamed_person", false) ? "program, for a person"
                                                    : text_at(access, "read_by"),
        purpose_words(access), basis_words(access), outcome_words(access),

@@ -104,6 +104,11 @@ class Explanation {
     if (decision_.reasons.empty() && left.empty()) return;
     line({"原因：", "Reasons:"}, {});
     for (std::size_t i = 0; i < std::min(kReasonsShown, decision_.reasons.size()); ++i) {
+      if (paid_before_ > 0 && decision_.reasons[i].code == ReasonCode::declined_by_person) {
+        reason(pick({"经工作人员复核，维持原决定",
+                     "the insurer's staff has reviewed the claim; the earlier decision stands"}));
+        continue;
+      }
       reason(reason_text(product_, payload_, decision_.reasons[i], language_, is_decided()) +
              cover_text(decision_.reasons[i].code));
     }
@@ -144,6 +149,11 @@ class Explanation {
   }
 
   std::string shortfall_text(const Shortfall& one) const {
+    // An adjuster may have entered a smaller expense for any reason, and has stated it.
+    if (one.liability == nullptr && !person_said_.empty()) {
+      return filled(pick({"{} 未计入可赔付的费用", "{} was not counted as a covered expense"}),
+                    {money(one.amount)});
+    }
     if (one.liability == nullptr) {
       return filled(pick(computed_liabilities() == 1
                              ? Words{"{} 的费用不属于本产品的保障范围",

@@ -77,6 +77,10 @@ struct Findings {
 /// them.
 bool amounts_computable(const DecisionInput& input, const AssembledBill& bill);
 
+/// Whether the invoice states what basic insurance paid, even if that is 0. `rest` does not count:
+/// readers of a bill compute it from the parts that are not stated.
+bool has_payment_split(const Invoice& invoice);
+
 /// Rule 1: parts and items add up to each invoice's total, and the classes that matter are known.
 void check_amounts(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
 

@@ -36,14 +36,6 @@ bool parts_add_up(std::uint16_t engine, const Invoice& invoice) {
   return invoice.rest ? parts == *invoice.total : parts <= *invoice.total;
 }
 
-/// Whether the invoice states what basic insurance paid, even if that is 0. `rest` does not count:
-/// readers of a bill compute it from the parts that are not stated.
-bool has_payment_split(const Invoice& invoice) {
-  const std::uint64_t by_patient = invoice.account.value_or(0) + invoice.cash.value_or(0);
-  return invoice.basic_pool || invoice.serious_illness || invoice.aid ||
-         by_patient == *invoice.total;
-}
-
 /// Checks one invoice. Returns: whether it adds up; then an item without amount can only be 0.
 bool check_invoice(std::uint16_t engine, std::size_t index, const Invoice& invoice,
                    const ItemSums& sums, Findings& findings) {
@@ -98,6 +90,12 @@ void check_classes(const DecisionInput& input, const AssembledBill& bill, Findin
 }
 
 }  // namespace
+
+bool has_payment_split(const Invoice& invoice) {
+  const std::uint64_t by_patient = invoice.account.value_or(0) + invoice.cash.value_or(0);
+  return invoice.basic_pool || invoice.serious_illness || invoice.aid ||
+         by_patient == invoice.total;
+}
 
 std::uint64_t add_limited(std::uint64_t a, std::uint64_t b) {
   return std::min(a + b, kExpenseMax + 1);

@@ -47,7 +47,8 @@ const char* work_name(const Staff& staff, const claims::Step& step, const claims
                       const MemberId& member) {
   if (step.kind == claims::StepKind::check_correction) return case_name(step, rows.claim);
   const char* signed_work = nullptr;
-  for (const auto& [name, proposal] : open_proposals(staff.pending, rows.id, rows.claim)) {
+  for (const auto& [name, proposal] :
+       open_proposals(staff.services, staff.pending, rows.id, rows.claim)) {
     if (proposal.is_approved()) return "waits_for_hospital";
     const bool is_own = std::ranges::count(signers_of(staff.services, proposal), member) > 0;
     if (!is_own) signed_work = "second_signature";

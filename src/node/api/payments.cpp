@@ -6,6 +6,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
+#include "node/base/decision_id.h"
 #include "node/claims/payment_outbox.h"
 #include "node/records/record_access.h"
 
@@ -33,6 +34,20 @@ PaymentOutbox::Page newest_open(const PaymentOutbox& outbox, PaymentState state,
   return out;
 }
 
+/// The orders of one claim are few, so they are one page.
+Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, TimeMs to) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.http.query.at("claim"), "'claim'"));
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  PaymentOutbox::Page out;
+  for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
+    auto order = call.node.payments.find(decision_id(id, number));
+    if (!order && order.error().code == Errc::not_found) continue;
+    if (!order) return order.error();
+    if (from <= order->ordered_at && order->ordered_at < to) out.orders.push_back(*order);
+  }
+  return out;
+}
+
 Result<std::string> list_payments(const ApiCall& call) {
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
   TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
@@ -45,7 +60,9 @@ Result<std::string> list_payments(const ApiCall& call) {
   }
   const TimeMs to{std::min(to_ms, after)};
   PaymentOutbox::Page page;
-  if (state && state != PaymentState::posted) {
+  if (call.http.query.contains("claim")) {
+    TRY(page, orders_of_claim(call, TimeMs{from_ms}, to));
+  } else if (state && state != PaymentState::posted) {
     page = newest_open(call.node.payments, *state, TimeMs{from_ms}, to, limit);
   } else {
     TRY(page, call.node.payments.newest(TimeMs{from_ms}, to, limit));
@@ -86,7 +103,8 @@ std::vector<ApiRoute> payment_routes() {
        .parameters = api::window_fields() + Fields{{"amounts", Field::flag},
                                                    {"limit", Field::count},
                                                    {"after", Field::number},
-                                                   {"state"}},
+                                                   {"state"},
+                                                   {"claim"}},
        .records_access = true,
        .allows_token = true,
        .answer = "payments:[Payment] older_to_ms:int|null next:int|null access_height?:int",

@@ -110,13 +110,14 @@ Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
   return out.dump();
 }
 
-std::map<Hash, SignedProposal> open_proposals(const PendingDecisions& pending, const ClaimId& id,
+std::map<Hash, SignedProposal> open_proposals(const Services& services,
+                                              const PendingDecisions& pending, const ClaimId& id,
                                               const contracts::ClaimState& claim) {
   if (claim.phase != contracts::ClaimPhase::in_review) return {};
   std::map<Hash, SignedProposal> out = pending.signed_for(id);
   std::erase_if(out, [&](const auto& one) {
     const auto content = decode<contracts::ClaimsDecide>(one.second.content);
-    return !content || content->number != claim.next_decision;
+    return !content || !is_current(services, claim, *content);
   });
   return out;
 }

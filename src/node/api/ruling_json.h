@@ -22,8 +22,9 @@ Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
 // In review_routes.cpp.
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
                                     const Proposal& proposal);
-/// The signed proposals for the decision that the claim waits for, by content hash.
-std::map<Hash, SignedProposal> open_proposals(const PendingDecisions& pending, const ClaimId& id,
+/// The signed proposals for the decision that the claim waits for, by content hash. Those whose sums have changed are left out: nobody can sign them.
+std::map<Hash, SignedProposal> open_proposals(const Services& services,
+                                              const PendingDecisions& pending, const ClaimId& id,
                                               const contracts::ClaimState& claim);
 std::vector<MemberId> signers_of(const Services& services, const SignedProposal& proposal);
 

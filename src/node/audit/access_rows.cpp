@@ -10,7 +10,9 @@
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "node/api/api_json.h"
+#include "node/audit/ask.h"
 #include "node/base/services.h"
+#include "node/correspondence/letter_outbox.h"
 
 namespace baolian::node {
 namespace {
@@ -42,6 +44,24 @@ void take_request(AccessRow& row, const auto& request) {
   row.purpose = request.purpose;
   row.basis = request.basis;
   row.mode = request.mode;
+}
+
+/// The chain has no trigger for letters, but their request ids follow from public facts.
+InstitutionId place_of_letter(const ledger::StateReader& state, const AccessRow& row,
+                              const RequestId& request) {
+  constexpr std::uint64_t kClockMarginMs = 1'800'000;  // the id has the hour of the insurer's clock
+  const auto id = contracts::id_cast<ClaimId>(row.basis.id);
+  const auto claim = contracts::find_claim(state, id);
+  if (!claim) return {};
+  for (const InstitutionId& place : audit::all_institutions(state)) {
+    for (std::uint16_t number = 0; number < claim->next_decision; ++number) {
+      for (const TimeMs time :
+           {TimeMs{row.time.value - kClockMarginMs}, row.time + kClockMarginMs}) {
+        if (request == letter_request_id(place, id, number, time)) return place;
+      }
+    }
+  }
+  return {};
 }
 
 class AccessCollector {
@@ -123,6 +143,9 @@ class AccessCollector {
     row.for_unnamed =
         row.asked_by.is_zero() && (reading->trigger == contracts::Trigger::audit ||
                                    reading->trigger == contracts::Trigger::person_action);
+    if (!row.for_unnamed) return;
+    row.letter_for = place_of_letter(chain_.state(), row, operation.request_id);
+    row.for_unnamed = row.letter_for.is_zero();
   }
 
   /// The person for whom a program read a bill. The person's question directly precedes the
@@ -269,6 +292,7 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
         roles_json(member_by_id(state, row.originator.institution, row.asked_by));
   }
   if (row.for_unnamed) out["for_unnamed_person"] = true;
+  if (!row.letter_for.is_zero()) out["letter_for_name"] = institution_name(state, row.letter_for);
   if (row.grant) out["grant"] = row.grant->hex();
   if (row.delivered.value > 0) out["delivered_ms"] = row.delivered.value;
   if (row.outcome == AccessOutcome::denied) {

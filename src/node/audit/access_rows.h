@@ -40,6 +40,8 @@ struct AccessRow {
   /// A program read for a person whom the chain does not name: before protocol version 2, or if the
   /// person's role cannot be recorded.
   bool for_unnamed = false;
+  /// The insurer's program opened a letter for a counter or phone of this institution; zeros: no.
+  InstitutionId letter_for;
   contracts::Purpose purpose{contracts::Purpose::treat};
   contracts::Basis basis;
   contracts::ReadMode mode{contracts::ReadMode::human};

@@ -61,6 +61,9 @@ struct CaseLook {
   std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
 };
 
+/// Whether the claim and its sums are as when this decision was computed.
+bool is_current(const Services& services, const contracts::ClaimState& claim,
+                const contracts::ClaimsDecide& content);
 /// How many adjusters must sign this decision.
 std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision);
 

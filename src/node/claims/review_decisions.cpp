@@ -164,6 +164,11 @@ Result<void> check_decider(const Services& services, const contracts::ClaimState
 
 }  // namespace
 
+bool is_current(const Services& services, const contracts::ClaimState& claim,
+                const ClaimsDecide& content) {
+  return static_cast<bool>(check_current(services, claim, content));
+}
+
 std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision) {
   const auto& person_above = file.product.additions.person_above;
   const bool is_large = person_above && decision.payable > *person_above;

@@ -74,17 +74,15 @@ Result<Height> height_of_access(const OperationOutcome& outcome) {
   return outcome.height;
 }
 
-/// The same for each question of one counter about one letter within an hour. Otherwise an
-/// institution could make the insurer record any number of accesses to a person's claim.
-RequestId request_of_hour(const InstitutionId& from, const LetterQuestion& question, TimeMs now) {
+}  // namespace
+
+RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, std::uint16_t number,
+                            TimeMs now) {
   constexpr std::uint64_t kHourMs = 3'600'000;
-  const Hash hash =
-      crypto::hash_in_domain("step", {as_bytes("letter"), from.view(), question.claim.view(),
-                                      encode(question.number), encode(now.value / kHourMs)});
+  const Hash hash = crypto::hash_in_domain("step", {as_bytes("letter"), place.view(), claim.view(),
+                                                    encode(number), encode(now.value / kHourMs)});
   return RequestId::from(hash.view().first(RequestId::kSize));
 }
-
-}  // namespace
 
 LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config)
     : services_(services),
@@ -390,10 +388,14 @@ Result<LetterAnswer> LetterOutbox::answer(const InstitutionId& from,
   // The insurer's program opens the letter. The receipt names the clerk at the counter.
   const auto agent = member_of_key(services_.state(), services_.agent_key().public_key());
   if (!agent) return fail(Errc::not_authorized, "the agent's key is no member of the chain");
-  return open(question.claim, question.number, question.language,
+  std::uint16_t number = question.number;
+  if (number == 0) {
+    TRY(number, choose(question.claim, claim));
+  }
+  return open(question.claim, number, question.language,
               {{services_.self, agent->member.id, contracts::SignedBy::member},
                contracts::ReadMode::automatic,
-               request_of_hour(from, question, services_.clock())});
+               letter_request_id(from, question.claim, number, services_.clock())});
 }
 
 }  // namespace baolian::node

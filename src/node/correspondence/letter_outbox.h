@@ -26,6 +26,12 @@ struct LetterReader {
   std::function<Result<Height>()> record = nullptr;
 };
 
+/// The id of the access with which an insurer opens a letter for the counter of `place`. It is the
+/// same within an hour; otherwise an institution could make the insurer record any number of
+/// accesses to a person's claim.
+RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, std::uint16_t number,
+                            TimeMs now);
+
 /// The receipt of a letter at a counter.
 struct LetterGiven {
   ClaimId claim;

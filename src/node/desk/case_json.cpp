@@ -4,6 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/calendar.h"
 #include "node/desk/claim_questions.h"
@@ -87,6 +88,7 @@ json bill_json(const CaseFile& file) {
           {"invoices", invoices},
           {"items", items},
           {"total_fen", contracts::billed_total(bill)},
+          {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
           {"basic_insurance_fen", paid_by_basic(bill)}};
 }
 

@@ -189,6 +189,13 @@ contracts::Ruling with_answers(const DecisionInput& input, contracts::Ruling ent
                                const std::vector<Question>& questions,
                                const std::vector<Choice>& answers) {
   contracts::RulingEntries& entries = entered.entries;
+  // An expense that was entered before must not pay what the answer excludes.
+  for (std::size_t i = 0; i < questions.size(); ++i) {
+    if (questions[i].topic != Topic::liability) continue;
+    if (answers[i] != Choice::accept && answers[i] != Choice::refuse) continue;
+    std::erase_if(entries.expenses,
+                  [&](const auto& one) { return one.liability == questions[i].liability; });
+  }
   const std::size_t own_expenses = entries.expenses.size();
   for (std::size_t i = 0; i < questions.size(); ++i) {
     const Question& question = questions[i];

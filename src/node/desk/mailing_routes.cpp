@@ -35,7 +35,34 @@ Result<std::optional<LetterKey>> read_letter_cursor(const ApiCall& call) {
   return std::optional(LetterKey(TimeMs{*time}, decision));
 }
 
+json mailing_row(const Services& services, const Letter& letter) {
+  return {{"claim", letter.claim.hex()},
+          {"decision", letter.number},
+          {"person", masked_recipient(letter.person)},
+          {"about", letter.asks_for_papers ? "papers" : "decision"},
+          {"held", are_letters_held(services, letter.claim)},
+          {"due_ms", letter.due == TimeMs{} ? json() : json(letter.due.value)}};
+}
+
+Result<std::string> letters_of_claim(const LetterStore& letters, const ApiCall& call) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.http.query.at("claim"), "'claim'"));
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  json out = {{"letters", json::array()}, {"next", nullptr}};
+  for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
+    const Hash decision = decision_id(id, number);
+    const auto letter = letters.find(decision);
+    if (!letter && letter.error().code == Errc::not_found) continue;
+    if (!letter) return letter.error();
+    json row = mailing_row(call.services, *letter);
+    if (letter->handover && letters.is_given(decision))
+      row["printed_ms"] = letter->handover->at.value;
+    out["letters"].push_back(std::move(row));
+  }
+  return out.dump();
+}
+
 Result<std::string> list_mailings(const LetterStore& letters, const ApiCall& call) {
+  if (call.http.query.contains("claim")) return letters_of_claim(letters, call);
   TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(const std::uint64_t printed, api::query_number(call.http, "printed", 0));
   TRY(const std::optional<LetterKey> after, read_letter_cursor(call));
@@ -54,12 +81,7 @@ Result<std::string> list_mailings(const LetterStore& letters, const ApiCall& cal
     const auto letter = letters.find(decision);
     if (!letter && letter.error().code == Errc::not_found) continue;
     if (!letter) return letter.error();
-    json row = {{"claim", letter->claim.hex()},
-                {"decision", letter->number},
-                {"person", masked_recipient(letter->person)},
-                {"about", letter->asks_for_papers ? "papers" : "decision"},
-                {"held", are_letters_held(call.services, letter->claim)},
-                {"due_ms", letter->due == TimeMs{} ? json() : json(letter->due.value)}};
+    json row = mailing_row(call.services, *letter);
     if (printed == 1) row["printed_ms"] = newest_first(time).value;
     out["letters"].push_back(std::move(row));
   }
@@ -147,7 +169,7 @@ std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& 
        .path = "/v1/mailings",
        .summary = "The letters that are due, by deadline; or those that were printed.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .parameters = {{"printed", Field::flag}, {"limit", Field::count}, {"after"}},
+       .parameters = {{"printed", Field::flag}, {"limit", Field::count}, {"after"}, {"claim"}},
        .answer = "letters:[{...Letter printed_ms?:int}] next:text|null",
        .handler = std::bind_front(list_mailings, std::cref(letters))},
       {.method = "POST",

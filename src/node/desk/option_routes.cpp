@@ -192,7 +192,7 @@ json signatures_json(const Services& services, const Hash& name, const SignedPro
 Result<json> signed_proposals(const Services& services, const PendingDecisions& pending,
                               const CaseFile& file) {
   json out = json::array();
-  for (const auto& [name, proposal] : open_proposals(pending, file.id, file.claim)) {
+  for (const auto& [name, proposal] : open_proposals(services, pending, file.id, file.claim)) {
     TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
     TRY(const KeptDecision kept, services.openings.find(content.decision));
     TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
@@ -258,7 +258,7 @@ Result<std::string> list_proposals(const PendingDecisions& pending, const ApiCal
   for (auto id = signed_claims.upper_bound(after); id != signed_claims.end(); ++id) {
     const auto claim = contracts::find_claim(call.services.state(), *id);
     if (!claim) continue;
-    for (const auto& [name, proposal] : open_proposals(pending, *id, *claim)) {
+    for (const auto& [name, proposal] : open_proposals(call.services, pending, *id, *claim)) {
       if (proposal.is_approved()) continue;
       json row = signatures_json(call.services, name, proposal);
       row["claim"] = id->hex();
@@ -302,7 +302,8 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
                  "person_above_fen:int|null bill:Bill={person encounter admitted discharged "
                  "department diagnoses:[text] invoices:[{number total_fen:int|null}] items:[{name "
                  "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
-                 "total_fen:int basic_insurance_fen:int} doubts:[{code text_zh text_en}] "
+                 "total_fen:int has_payment_split:bool basic_insurance_fen:int} doubts:[{code "
+                 "text_zh text_en}] "
                  "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
                  "liability:int choices:[{choice payable_fen:int lines:[PayoutLine={liability:int "
                  "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "

@@ -39,9 +39,12 @@ bool concerns_us(const Services& services, IdKind kind, const Hash& id) {
       return consent && (consent->terms.grantee == services.self ||
                          services.subjects.can_derive(consent->terms.subject.audience));
     }
-    case IdKind::encounter:
-      return std::ranges::any_of(claims::claims_of_stay(state, id_cast<EncounterId>(id)),
+    case IdKind::encounter: {
+      const auto stay = contracts::find_encounter(state, id_cast<EncounterId>(id));
+      return (stay && stay->reporter == services.self) ||
+             std::ranges::any_of(claims::claims_of_stay(state, id_cast<EncounterId>(id)),
                                  [&](const auto& one) { return may_see(services, one.claim); });
+    }
     case IdKind::record:  // any member may ask for any record; the chain decides
     case IdKind::product:
     case IdKind::catalog:

@@ -67,6 +67,14 @@ const char* processing_outcome(ClaimPhase phase) {
   return waits ? "partial" : "complete";
 }
 
+/// The chain calls a claim paid also if its payout is 0, which other systems would misread.
+std::string disposition(ClaimPhase phase, const Settlement& settled) {
+  const bool is_decided =
+      phase == ClaimPhase::decided || phase == ClaimPhase::paid || phase == ClaimPhase::closed;
+  if (is_decided && settled.is_known && settled.payable == 0) return "nothing_payable";
+  return std::string(enum_name(phase));
+}
+
 /// The elements that both resources have.
 json claim_resource(const Services& services, const char* type, const ClaimOfStay& one,
                     const Settlement& settled) {
@@ -80,7 +88,7 @@ json claim_resource(const Services& services, const char* type, const ClaimOfSta
               {"created", instant(services, std::max(claim.filed_at, settled.decided_at))},
               {"insurer", organization(services, claim.insurer())},
               {"outcome", processing_outcome(claim.phase)},
-              {"disposition", enum_name(claim.phase)}};
+              {"disposition", disposition(claim.phase, settled)}};
   out["insurance"].push_back(
       {{"focal", true}, {"coverage", reference("Coverage", "policy", claim.policy.hex())}});
   if (!settled.is_known) {

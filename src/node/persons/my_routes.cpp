@@ -56,7 +56,7 @@ Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
 json access_for_owner(const Services& services, const json& row) {
   json out = {{"repeated", 1}, {"class", "document"}};
   for (const char* name : {"time_ms", "height", "leaf", "outcome", "reader_name", "roles",
-                           "read_by", "purpose", "basis", "code"}) {
+                           "read_by", "purpose", "basis", "code", "letter_for_name"}) {
     if (row.contains(name)) out[name] = row[name];
   }
   if (row.contains("asked_by") || row.contains("for_unnamed_person")) {
@@ -77,7 +77,8 @@ bool is_repetition(const json& earlier, const json& later) {
   return earlier["read_by"] == "program" &&
          earlier["time_ms"].get<std::uint64_t>() + kFoldedMs >
              later["time_ms"].get<std::uint64_t>() &&
-         std::ranges::all_of(std::array{"read_by", "reader", "record", "purpose", "basis", "code"},
+         std::ranges::all_of(std::array{"read_by", "reader", "record", "purpose", "basis", "code",
+                                        "letter_for_name"},
                              is_same) &&
          !earlier.contains("asked_by") && !later.contains("asked_by") &&
          !earlier.contains("for_unnamed_person") && !later.contains("for_unnamed_person");
@@ -254,7 +255,8 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .parameters = api::window_fields(),
        .answer =
            "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
-           "read_by:'person'|'program' purpose basis class code? repeated:int}] left_out:[{what "
+           "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
+           "left_out:[{what "
            "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null",
        .handler = for_owner(phones, my_accesses)},
       {.method = "GET",

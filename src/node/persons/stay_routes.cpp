@@ -1,6 +1,8 @@
 // What a hospital's counter asks about stays: before the report, and what came of it.
 #include <algorithm>
 
+#include "claims/claim_rows.h"
+#include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
@@ -36,6 +38,12 @@ json stay_row(const StayParts& parts, const Services& services, const EarlierRep
                       {"insurer_name", institution_name(services.state(), claim.insurer())},
                       {"state", enum_name(claim.phase)}});
   }
+  json withdrawn_from = json::array();
+  for (const auto& [id, claim] :
+       baolian::claims::claims_of_stay(services.state(), report.encounter)) {
+    if (claim.phase == contracts::ClaimPhase::withdrawn)
+      withdrawn_from.push_back(institution_name(services.state(), claim.insurer()));
+  }
   const auto waiting = parts.unfiled.waiting(report.state.record_list);
   const auto left = waiting ? parts.filer.find(*waiting) : ClaimFiler::Fileable{};
   const char* waits_for = "nothing";
@@ -50,6 +58,7 @@ json stay_row(const StayParts& parts, const Services& services, const EarlierRep
                       : left.lacks_consent ? "invited"
                                            : "unfiled"},
           {"waits_for", waits_for},
+          {"withdrawn_from", withdrawn_from},
           {"claims", claims}};
 }
 
@@ -176,6 +185,7 @@ json bill_summary(const contracts::ClaimPayload& bill) {
           {"basic_pool_fen", sum(&Invoice::basic_pool)},
           {"serious_illness_fen", sum(&Invoice::serious_illness)},
           {"aid_fen", sum(&Invoice::aid)},
+          {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
           {"items", bill.items.size()},
           {"items_without_class", unclassified},
           {"problems", problems}};
@@ -187,7 +197,9 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   TRY(call.node.monitor.expect_blocks());
   contracts::RecordsRead reading;
   reading.record = {asked.state.payload.record, asked.state.payload.version};
-  reading.purpose = contracts::Purpose::patrqt;
+  // Nobody need have asked for this look, but a clinician's role serves no other fitting purpose.
+  reading.purpose = call.member.has(Role::data_officer) ? contracts::Purpose::hoperat
+                                                        : contracts::Purpose::patrqt;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(asked.encounter)};
   reading.vault = services.vault_member;
   reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
@@ -265,7 +277,8 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .answer =
            "stays:[Stay={id number reported_ms:int lapses_ms:int "
            "outcome:'filed'|'invited'|'unfiled' waits_for:'nothing'|'consent'|'policy'|'insurer' "
-           "claims:[{claim insurer_name state payable_fen?:int}]}] next:text|null",
+           "withdrawn_from:[text] claims:[{claim insurer_name state payable_fen?:int}]}] "
+           "next:text|null",
        .handler = std::bind_front(list_stays, parts)},
       {.method = "POST",
        .path = "/v1/stays/query",
@@ -288,7 +301,8 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .records_access = true,
        .answer = "...Stay currency corrected_too_late:bool access_height:int "
                  "bill:BillSummary={number person admitted discharged total_fen:int "
-                 "basic_pool_fen:int serious_illness_fen:int aid_fen:int items:int problems:[text] "
+                 "basic_pool_fen:int serious_illness_fen:int aid_fen:int has_payment_split:bool "
+                 "items:int problems:[text] "
                  "items_without_class:[{item:int name amount_fen:int}]}",
        .handler = std::bind_front(show_payers, parts)},
   };

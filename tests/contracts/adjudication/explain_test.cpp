@@ -171,7 +171,18 @@ TEST_CASE("explain: a review that confirms says what was paid before", "[adjudic
       explain(one.product, one.payload, one.decide(), Language::en, "confirmed", 290'000);
   INFO(text);
   CHECK(has(text, "2,900.00 CNY was paid before; this decision adds 0.00 CNY"));
-  CHECK(has(text, "declined it"));
+  CHECK(has(text, "the earlier decision stands"));
+  CHECK_FALSE(has(text, "declined"));
+}
+
+TEST_CASE("explain: what an adjuster leaves out is not blamed on the product", "[adjudication]") {
+  Case one{full_indemnity(), bill_of(300'000)};
+  one.ruling = Ruling{ReviewDecision::accept, "paid by others"};
+  one.ruling->entries.expenses = {{1, 120'000}};
+  const std::string text =
+      explain(one.product, one.payload, one.decide(), Language::en, one.ruling->reason);
+  INFO(text);
+  CHECK(has(text, "1,800.00 CNY was not counted as a covered expense"));
 }
 
 TEST_CASE("explain: a text that is too long to store ends with a note", "[adjudication]") {

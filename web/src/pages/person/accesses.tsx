@@ -12,6 +12,7 @@ const RECENT_DAYS = 30;
 const isRefused = ({ outcome }: Access) => outcome === 'denied';
 
 function sentence(access: Access): string {
+  if (access.letter_for_name && !isRefused(access)) return words.openedLetter(access.letter_for_name);
   const role = access.read_by === 'program' ? 'program' : (access.roles.find((one) => one in readerWords) ?? 'staff');
   const say = isRefused(access) || access.outcome === 'granted' ? words.askedFor : words.didRead;
   return say(wordFor(readerWords, role), wordFor(classWords, access.class), wordFor(purposeWords, access.purpose));

@@ -64,6 +64,10 @@ export const words = defineWords({
     `${who}读取了您的${what}，用于${why}`,
     `${who} read your ${what} for ${why}`,
   ],
+  openedLetter: (place: string) => [
+    `程序调出了您的理赔信函，供${place}的窗口或您的手机显示`,
+    `A program opened your letter, for the counter of ${place} or for your phone`,
+  ],
   askedFor: (who: string, what: string, why: string) => [
     `${who}想看您的${what}，用于${why}`,
     `${who} asked to see your ${what} for ${why}`,
