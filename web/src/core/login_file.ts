@@ -29,4 +29,8 @@ export function checkIsForThisNode(login: LoginFile) {
 export const keptLogins = () => recall<LoginFile[]>('logins', []);
 const otherLogins = (login: LoginFile) => keptLogins().filter(({ member }) => member !== login.member);
 export const keepLogin = (login: LoginFile) => remember('logins', [login, ...otherLogins(login)]);
-export const removeLogin = (login: LoginFile) => remember('logins', otherLogins(login));
+
+export function removeLogin(login: LoginFile) {
+  remember('logins', otherLogins(login));
+  remember('filters', null);
+}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, type Json, net, type Page, saveBy, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, net, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -14,6 +14,7 @@ let lastStay = 6100;
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const select = (page: Page, name: string) => page.getByRole('radio', { name }).check();
 const menu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
+const found = (page: Page) => page.locator('.panel', { has: page.getByRole('heading', { name: 'Found' }) });
 const openCase = (page: Page, claim: string, work: string) =>
   page.getByRole('link', { name: new RegExp(`${work}.*${claim.slice(0, 8)}`) }).click();
 const reaches = (claim: string, state: string) =>
@@ -45,7 +46,17 @@ async function history(claim: string) {
 async function paperAndRefusedItem(page: Page, claim: string) {
   await page.getByLabel('State').selectOption('waiting_paper');
   await see(page, claim.slice(0, 8));
+  await menu(page, 'Payments');
+  await page.getByRole('heading', { name: 'Payments' }).waitFor();
+  await search(page, claim.slice(0, 8));
+  await see(page, 'No payment was found');
+  await menu(page, 'All claims');
+  await see(page, 'This browser keeps the filters');
+  assert.equal(await page.getByLabel('State').inputValue(), 'waiting_paper');
+  await see(page, claim.slice(0, 8));
   await check(page, 'claims');
+  await button(page, 'Reset the filters').click();
+  assert.equal(await page.getByLabel('State').inputValue(), '');
   await page.getByText(claim.slice(0, 8)).click();
   await button(page, 'Take over').click();
   await select(page, 'Ask for a paper');
@@ -86,6 +97,16 @@ async function postLetters(page: Page, claim: string, person: string) {
   await button(page, 'Record and print').click();
   await button(page, 'Print again').waitFor();
   await page.keyboard.press('Escape');
+  await search(page, person);
+  await found(page)
+    .getByRole('row', { name: /Given on.*Decision.*Print a copy/ })
+    .waitFor();
+  assert.equal(
+    await found(page)
+      .getByRole('row', { name: /Decision.*Hand over/ })
+      .count(),
+    0,
+  );
 }
 
 async function closeMonth(page: Page, claim: string) {
@@ -98,6 +119,20 @@ async function closeMonth(page: Page, claim: string) {
   await see(page, 'The list agrees with the chain');
   await check(page, 'payments');
   assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},Paid,.*,10800.00`));
+
+  await page.getByLabel('Month').selectOption({ index: 1 });
+  await see(page, 'This browser keeps the filters');
+  await button(page, 'Show amounts').waitFor();
+  await search(page, '10,800.00');
+  await found(page)
+    .getByRole('row', { name: new RegExp(`${claim.slice(0, 8)} Paid \\S`) })
+    .waitFor();
+
+  expectError(page, /400.*policies/);
+  await menu(page, 'Policies');
+  await see(page, "Enter a person's number");
+  await search(page, (await net.get(ADJUSTER, `/v1/claims/${claim}`)).policy.slice(0, 8));
+  await see(page, claim.slice(0, 8));
 }
 
 story("a claims officer's month takes no command", async () => {
@@ -137,11 +172,16 @@ story("a claims officer's month takes no command", async () => {
 
   await menu(page, 'Manual review');
   await page.getByRole('heading', { name: 'Manual review' }).waitFor();
-  await page.getByRole('searchbox').fill(person);
-  await page.keyboard.press('Enter');
+  await search(page, person);
   await button(page, 'List the policy').click();
   await page.getByLabel('Reason').fill('重复投保');
   await page.keyboard.press('Enter');
+  await found(page).getByRole('button', { name: 'Return to the program' }).first().click();
+  await button(page, 'List the policy').click();
+  await page.getByLabel('Reason').fill('重复投保');
+  await page.keyboard.press('Enter');
+  await see(page, '重复投保');
+  await page.getByRole('searchbox').fill('');
   await see(page, '重复投保');
   await check(page, 'manual-review');
   await page.getByRole('row', { name: '重复投保' }).getByRole('button').click();
@@ -242,10 +282,14 @@ story('a queue of 10,000 cases opens with its first page and keeps few rows in t
         : { cases: cases.slice(0, 50), next: '50' },
     }),
   );
-  const start = Date.now();
+  const asked: string[] = [];
+  page.on('request', (request) => request.url().includes('/v1/cases?') && asked.push(request.url()));
   await menu(page, 'To do');
   await see(page, '00000001');
-  console.log(`the queue opened in ${Date.now() - start} ms`);
+  assert.deepEqual(
+    asked.filter((url) => url.includes('after=') || !/limit=(50|100)\b/.test(url)),
+    [],
+  );
   assert.equal(await page.locator('[data-row]').count(), 50);
   await waitFor('the last case', async () => {
     await page.locator('.scrolls').evaluate((queue) => queue.scrollTo(0, queue.scrollHeight));

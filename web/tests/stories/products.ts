@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, net, type Page, press, saveBy, see, signIn, story } from '../harness';
+import { check, expectError, net, type Page, press, saveBy, search, see, signIn, story } from '../harness';
 
 const OFFICER = 'insurer-b-registrar';
 const NAME = { zh: '天一甬宁保（示例）', en: 'Tianyi Yongning (example)' };
@@ -80,8 +80,7 @@ story('an officer enrols a person with past cover, and the consent gets its effe
     to: dayIn(1100),
   });
   await page.getByRole('link', { name: 'Policies' }).click();
-  await page.getByRole('searchbox').fill(person);
-  await page.keyboard.press('Enter');
+  await search(page, person);
   await see(page, 'Recorded in block');
   await press(page, 'Show amounts');
   await see(page, 'CNY 3,000,000.00');

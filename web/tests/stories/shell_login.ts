@@ -57,9 +57,10 @@ story('a member signs in on a computer whose clock is wrong', async () => {
   const stored = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage, document.cookie]));
   assert.match(await stored(), /keystore/);
   assert.ok(!(await stored()).includes(PASSPHRASE));
+  await page.evaluate(() => localStorage.setItem('baolian.filters', '{}'));
   await press(page, 'Remove from this computer');
   await see(page, 'Select your login file');
-  assert.doesNotMatch(await stored(), /keystore/);
+  assert.doesNotMatch(await stored(), /keystore|filters/);
 });
 
 story('a member who is suspended is locked out', async () => {

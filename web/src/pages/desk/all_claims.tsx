@@ -1,7 +1,6 @@
-import { useState } from 'preact/hooks';
 import { api, DAY_MS, link, type PageProps, startOfDay, useLoad, usePages, useReloadOn } from '../../core';
 import { claimStateWords, common, Panel, Select, TextField } from '../../ui';
-import { ClaimTable, ListPage } from './claim_list';
+import { ClaimTable, FoundClaims, ListPage, useFilters } from './claim_list';
 import { ClaimPage } from './claim_page';
 import { listWords } from './list_words';
 
@@ -9,26 +8,19 @@ import { listWords } from './list_words';
 const timeOf = (civilDay: string, laterMs = 0) => (startOfDay(civilDay) > 0 ? startOfDay(civilDay) + laterMs : undefined);
 
 function ClaimList() {
-  const [filter, setFilter] = useState({ state: '', reporter: '', from: '', to: '', due: '' });
-  const field = (name: keyof typeof filter) => ({
-    value: filter[name],
-    onChange: (value: string) => setFilter({ ...filter, [name]: value }),
-  });
+  const { filter, field, note } = useFilters('claims', { state: '', reporter: '', from: '', to: '', due: '' });
   const members = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
   const hospitals = (members.data?.institutions ?? []).filter((one) => one.kinds.includes('hospital'));
-  const claims = usePages(
-    async (page) => {
-      const { state, reporter, from, to, due } = filter;
-      const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
-      const answer = await api.get('/v1/claims', { query: { newest: 1, state, reporter, ...times, ...page } });
-      return { rows: answer.claims.reverse(), next: answer.next };
-    },
-    [filter],
-  );
+  const claims = usePages(async (page) => {
+    const { state, reporter, from, to, due } = filter;
+    const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
+    const answer = await api.get('/v1/claims', { query: { newest: 1, state, reporter, ...times, ...page } });
+    return { rows: answer.claims.reverse(), next: answer.next };
+  }, Object.values(filter));
   useReloadOn(['claim.'], claims.reload);
   const states = Object.entries(claimStateWords).filter(([state]) => state !== 'recovering');
   return (
-    <ListPage title={listWords.allClaims}>
+    <ListPage title={listWords.allClaims} found={(text) => <FoundClaims text={text} />}>
       <div class="fields">
         <Select label={listWords.state} {...field('state')} options={[['', common.all], ...states]} />
         <Select
@@ -40,6 +32,7 @@ function ClaimList() {
         <TextField type="date" label={listWords.filedTo} {...field('to')} />
         <TextField type="date" label={listWords.dueBy} {...field('due')} />
       </div>
+      {note}
       <Panel>
         <ClaimTable claims={claims} empty={listWords.noClaims} />
       </Panel>

@@ -1,9 +1,9 @@
 // Tables of claims, and the search that every list of the desk has.
 
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { api, daysUntil, dayTime, go, now, type Pages, usePages, wordFor } from '../../core';
-import { type Column, claimStateWords, Head, Id, Panel, SearchField, Table } from '../../ui';
+import { useMemo, useState } from 'preact/hooks';
+import { api, daysUntil, dayTime, go, now, type Pages, type PostAnswer, recall, remember, usePages, wordFor } from '../../core';
+import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, Table } from '../../ui';
 import { listWords } from './list_words';
 import type { Claim } from './model';
 
@@ -49,23 +49,65 @@ export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; em
   return <Table rows={claims} rowKey={(row) => row.claim} empty={empty} onOpen={openClaim} columns={columns} />;
 }
 
-export function useFound(text: string): Pages<Claim> {
+/** The rows of the claims that a search finds. A reload asks only for the rows again, because a search is recorded. */
+export function useFound<T>(text: string, rowsOf: (claim: Claim) => T[] | Promise<T[]>): Pages<T> {
+  const searched = useMemo(() => new Map<string | undefined, PostAnswer<'/v1/claims/search'>>(), [text]);
   return usePages(
     async (page) => {
       if (!text) return { rows: [] };
-      const { claims, next } = await api.post('/v1/claims/search', { body: { text, ...page } });
-      return { rows: claims, next };
+      const found = searched.get(page.after) ?? (await api.post('/v1/claims/search', { body: { text, ...page } }));
+      searched.set(page.after, found);
+      return { rows: (await Promise.all(found.claims.map(rowsOf))).flat(), next: found.next };
     },
     [text],
   );
 }
 
-type ListPageProps = { title: string; note?: string; button?: ComponentChildren; action?: Action; children: ComponentChildren };
+export function FoundClaims({ text, empty = listWords.nothingFound, action }: { text: string; empty?: string; action?: Action }) {
+  return <ClaimTable claims={useFound(text, (claim) => [claim])} empty={empty} action={action} />;
+}
 
-/** While there is a search, the claims that it found stand in place of the list. */
-export function ListPage({ title, note, button, action, children }: ListPageProps) {
+/** Filters that the browser keeps, so they must hold no personal data. `note` says that some are set. */
+export function useFilters<T extends Record<string, string>>(page: string, unset: T) {
+  const kept = () => recall<Record<string, Partial<T>>>('filters', {});
+  const [chosen, setChosen] = useState(kept()[page]);
+  const filter: T = { ...unset, ...chosen };
+  const keep = (all: T) => {
+    // Only what differs is kept: this month will not be the usual one next month.
+    const differing = Object.fromEntries(Object.entries(all).filter(([name, value]) => value !== unset[name])) as Partial<T>;
+    remember('filters', { ...kept(), [page]: differing });
+    setChosen(differing);
+  };
+  return {
+    filter,
+    field: (name: keyof T) => ({
+      value: filter[name] as string,
+      onChange: (value: string) => keep({ ...filter, [name]: value }),
+    }),
+    note: Object.keys(unset).some((name) => filter[name] !== unset[name]) && (
+      <Notice>
+        <div class="row">
+          <span class="grow">{listWords.filtered}</span>
+          <Button class="small no-print" onClick={() => keep(unset)}>
+            {listWords.resetFilters}
+          </Button>
+        </div>
+      </Notice>
+    ),
+  };
+}
+
+type ListPageProps = {
+  title: string;
+  note?: string;
+  button?: ComponentChildren;
+  found: (text: string) => ComponentChildren;
+  children: ComponentChildren;
+};
+
+/** While there is a search, what it found stands in place of the list. */
+export function ListPage({ title, note, button, found, children }: ListPageProps) {
   const [text, setText] = useState('');
-  const found = useFound(text);
   return (
     <div class="stack desk-list">
       <Head title={title} note={note}>
@@ -74,7 +116,7 @@ export function ListPage({ title, note, button, action, children }: ListPageProp
       </Head>
       {text && (
         <Panel title={listWords.found} aside={listWords.searchRecorded}>
-          <ClaimTable claims={found} empty={listWords.nothingFound} action={action} />
+          {found(text)}
         </Panel>
       )}
       <div class="stack" hidden={Boolean(text)}>

@@ -7,6 +7,7 @@ import {
   type GetAnswer,
   hasRole,
   type Language,
+  type Pages,
   type PostAnswer,
   refreshCounts,
   startOfDay,
@@ -16,7 +17,7 @@ import {
   useWrite,
 } from '../../core';
 import { Dialog, Id, Loaded, Notice, Panel, printOnly, Select, Table, Tabs, TextField, WriteButton, WriteState } from '../../ui';
-import { Button, Deadline, ListPage, openClaim } from './claim_list';
+import { Button, Deadline, ListPage, openClaim, useFound } from './claim_list';
 import { listWords } from './list_words';
 import { allRows } from './model';
 
@@ -179,6 +180,34 @@ function LetterActions({ letter, start }: { letter: Letter; start: (job: Job) =>
   );
 }
 
+function LetterTable({ letters, empty, start }: { letters: Pages<Letter>; empty: string; start: (job: Job) => void }) {
+  useReloadOn(['letter.', 'claim.', 'stay.corrected'], letters.reload);
+  useEffect(() => countsChanged.subscribe(letters.reload), [letters.reload]);
+  return (
+    <Table
+      rows={letters}
+      rowKey={(row) => `${row.claim}.${row.decision}.${row.printed_ms}`}
+      empty={empty}
+      onOpen={openClaim}
+      columns={[
+        {
+          title: listWords.state,
+          cell: (row) => (row.printed_ms ? listWords.givenAt(dayTime(row.printed_ms)) : <Deadline ms={row.due_ms} />),
+        },
+        { title: listWords.about, cell: (row) => (row.about === 'papers' ? listWords.paperLetter : listWords.decisionLetter) },
+        { title: listWords.recipient, cell: (row) => row.person },
+        { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
+        { title: '', class: 'num', cell: (row) => <LetterActions letter={row} start={start} /> },
+      ]}
+    />
+  );
+}
+
+function FoundLetters({ text, start }: { text: string; start: (job: Job) => void }) {
+  const letters = useFound(text, async ({ claim }) => (await api.get('/v1/mailings', { query: { claim } })).letters);
+  return <LetterTable letters={letters} empty={listWords.noLetterFound} start={start} />;
+}
+
 export function Letters() {
   const [tab, setTab] = useState<'due' | 'printed'>('due');
   const [job, setJob] = useState<Job>();
@@ -190,8 +219,6 @@ export function Letters() {
     },
     [tab],
   );
-  useReloadOn(['letter.', 'claim.', 'stay.corrected'], letters.reload);
-  useEffect(() => countsChanged.subscribe(letters.reload), [tab]);
   const sendAll = (
     <Button class="main" disabled={!isDue || !letters.data?.length} onClick={() => setJob({ kind: 'post', letters: dueLetters })}>
       {listWords.sendAll}
@@ -202,13 +229,7 @@ export function Letters() {
       <ListPage
         title={listWords.letters}
         button={maySend() && sendAll}
-        action={(claim) =>
-          maySend() && (
-            <Button class="small" onClick={() => setJob({ kind: 'counter', letters: async () => [claim] })}>
-              {listWords.handOver}
-            </Button>
-          )
-        }
+        found={(text) => <FoundLetters text={text} start={setJob} />}
       >
         <Tabs
           value={tab}
@@ -219,25 +240,7 @@ export function Letters() {
           ]}
         />
         <Panel>
-          <Table
-            rows={letters}
-            rowKey={(row) => `${row.claim}.${row.decision}.${row.printed_ms}`}
-            empty={isDue ? listWords.noLetters : listWords.nonePrinted}
-            onOpen={openClaim}
-            columns={[
-              {
-                title: isDue ? listWords.deadline : listWords.sentAt,
-                cell: (row) => (row.printed_ms ? dayTime(row.printed_ms) : <Deadline ms={row.due_ms} />),
-              },
-              {
-                title: listWords.about,
-                cell: (row) => (row.about === 'papers' ? listWords.paperLetter : listWords.decisionLetter),
-              },
-              { title: listWords.recipient, cell: (row) => row.person },
-              { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
-              { title: '', class: 'num', cell: (row) => <LetterActions letter={row} start={setJob} /> },
-            ]}
-          />
+          <LetterTable letters={letters} empty={isDue ? listWords.noLetters : listWords.nonePrinted} start={setJob} />
         </Panel>
       </ListPage>
       {job && <Mailing job={job} onClose={() => setJob(undefined)} />}

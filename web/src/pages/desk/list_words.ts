@@ -24,7 +24,7 @@ export const listWords = defineWords({
 
   search: ['证件号、住院号、保单号、理赔号或赔付金额', 'Person, stay number, policy, claim or payout'],
   searchShort: ['查找理赔', 'Find a claim'],
-  found: ['搜索到的理赔', 'Claims found'],
+  found: ['搜索结果', 'Found'],
   searchRecorded: ['按证件号、住院号或金额的搜索均有记录', 'Searches by person, stay or amount are recorded'],
   nothingFound: [
     '没有找到理赔。请输入完整的证件号、住院号或赔付金额，或保单号、理赔号的前 8 位。',
@@ -39,6 +39,8 @@ export const listWords = defineWords({
   filedFrom: ['报案日期（起）', 'Filed from'],
   filedTo: ['报案日期（止）', 'Filed until'],
   dueBy: ['到期日不晚于', 'Due by'],
+  filtered: ['已按上述条件筛选，下次打开时仍会沿用。', 'The list is filtered as above. This browser keeps the filters.'],
+  resetFilters: ['重置筛选', 'Reset the filters'],
   noClaims: [
     '没有符合条件的理赔。医院报告出院后会自动报案。',
     'No claim fits these filters. Claims are filed when hospitals report discharges.',
@@ -50,7 +52,7 @@ export const listWords = defineWords({
   about: ['类型', 'About'],
   decisionLetter: ['理赔决定通知书', 'Decision'],
   paperLetter: ['补充材料通知书', 'Papers needed'],
-  sentAt: ['登记时间', 'Recorded'],
+  givenAt: (time: string) => [`已送达（${time}）`, `Given on ${time}`],
   held: ['账单已更正，暂缓送达', 'Held: the bill was corrected'],
   noLetters: [
     '没有待送达的信函。减赔、拒赔或要求补充材料后，信函会自动出现。',
@@ -59,6 +61,10 @@ export const listWords = defineWords({
   nonePrinted: [
     '还没有批量寄出的信函。寄出后可在此补打。',
     'No letter was sent by post yet. Sent ones can be printed again here.',
+  ],
+  noLetterFound: [
+    '没有找到信函。请核对搜索内容；理赔核定或要求补充材料后才有信函。',
+    'No letter was found. Check what you typed. A claim has a letter once it is decided or a paper is asked for.',
   ],
   sendAll: ['全部打印并寄出', 'Print and send all'],
   handOver: ['当面交付', 'Hand over'],
@@ -110,6 +116,10 @@ export const listWords = defineWords({
     n
       ? [`已发送 ${n} 笔，支付后自动登记上链。`, `${plural(n, 'payment')} sent. The chain records each one when it is paid.`]
       : ['没有未付的指令。', 'No payment is open.'],
+  noPaymentFound: [
+    '没有找到赔付记录。请核对搜索内容；理赔核定后才会下达付款指令。',
+    'No payment was found. Check what you typed. A claim has a payment once it is decided.',
+  ],
   noPayments: [
     '本月没有符合条件的赔付。理赔核定后会自动下达付款指令。',
     'This month has no such payment. Each decision orders its payment by itself.',

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { api, dayTime, go, type PageProps, usePages, useWrite } from '../../core';
-import { Dialog, Form, Id, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
-import { Button, ListPage } from './claim_list';
+import { api, dayTime, go, type PageProps, useLoad, usePages, useWrite } from '../../core';
+import { Dialog, Form, Id, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { Button, FoundClaims, ListPage } from './claim_list';
 import { listWords } from './list_words';
-import { checkedReason } from './model';
+import { allRows, checkedReason } from './model';
 
 type Listing = { policy: string; onListed: (reason: string) => void };
 
@@ -46,35 +46,57 @@ export function ListPolicy(listing: Listing) {
   );
 }
 
+function EndReview({ policy, onEnded }: { policy: string; onEnded: () => void }) {
+  const write = useWrite();
+  const end = () =>
+    write.run((client) => client.post('/v1/manual-reviews', { body: { policies: [policy], end: true } }).then(onEnded));
+  return (
+    <>
+      <WriteButton write={write} class="small" onClick={end}>
+        {listWords.unlist}
+      </WriteButton>
+      <WriteState write={write} />
+    </>
+  );
+}
+
+const listedPolicies = () =>
+  allRows(async (after) => {
+    const { policies, next } = await api.get('/v1/manual-reviews', { query: { after, limit: 1000 } });
+    return [policies, next];
+  });
+
+function FoundPolicies({ text, onChange }: { text: string; onChange: () => void }) {
+  const listed = useLoad(listedPolicies, []);
+  const changed = () => {
+    listed.reload();
+    onChange();
+  };
+  const action = ({ policy }: { policy: string }) => {
+    const entry = listed.data?.find((one) => one.policy === policy);
+    if (!entry) return <ListPolicy policy={policy} onListed={changed} />;
+    return (
+      <>
+        {entry.reason} <EndReview policy={policy} onEnded={changed} />
+      </>
+    );
+  };
+  return <Loaded of={listed}>{() => <FoundClaims text={text} action={action} />}</Loaded>;
+}
+
 export function ManualReview({ route }: PageProps) {
   const named = route.query.get('policy');
-  const [added, setAdded] = useState(0);
-  const write = useWrite();
-  const policies = usePages(
-    async (query) => {
-      const answer = await api.get('/v1/manual-reviews', { query });
-      return { rows: answer.policies, next: answer.next };
-    },
-    [added],
-  );
-  const end = (policy: string) =>
-    write.run(async (client) => {
-      await client.post('/v1/manual-reviews', { body: { policies: [policy], end: true } });
-      policies.reload();
-    });
+  const policies = usePages(async (query) => {
+    const answer = await api.get('/v1/manual-reviews', { query });
+    return { rows: answer.policies, next: answer.next };
+  }, []);
   return (
     <>
       <ListPage
-        key={added}
         title={listWords.manualReview}
         note={listWords.manualNote}
-        action={({ policy }) => (
-          <Button class="small" onClick={() => go('manual-review', { policy })}>
-            {listWords.listPolicy}
-          </Button>
-        )}
+        found={(text) => <FoundPolicies text={text} onChange={policies.reload} />}
       >
-        <WriteState write={write} />
         <Panel>
           <Table
             rows={policies}
@@ -84,20 +106,12 @@ export function ManualReview({ route }: PageProps) {
               { title: listWords.policy, cell: (row) => <Id of={row.policy} /> },
               { title: listWords.since, cell: (row) => dayTime(row.since_ms) },
               { title: listWords.reason, cell: (row) => row.reason },
-              {
-                title: '',
-                class: 'num',
-                cell: (row) => (
-                  <WriteButton write={write} class="small" onClick={() => end(row.policy)}>
-                    {listWords.unlist}
-                  </WriteButton>
-                ),
-              },
+              { title: '', class: 'num', cell: (row) => <EndReview policy={row.policy} onEnded={policies.reload} /> },
             ]}
           />
         </Panel>
       </ListPage>
-      {named && <ListingDialog policy={named} onListed={() => setAdded(added + 1)} onClose={() => go('manual-review')} />}
+      {named && <ListingDialog policy={named} onListed={policies.reload} onClose={() => go('manual-review')} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import {
   amount,
   api,
@@ -12,16 +12,18 @@ import {
   hasRole,
   money,
   type Pages,
+  Store,
   startOfDay,
   today,
   useLoad,
   usePages,
   useReloadOn,
+  useStore,
   useWrite,
   wordFor,
 } from '../../core';
 import { type Column, common, Id, Loaded, Notice, Panel, PrintButton, Select, Table, WriteButton, WriteState } from '../../ui';
-import { Button, ListPage, openClaim } from './claim_list';
+import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list';
 import { listWords, paymentWords } from './list_words';
 import { allRows } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
@@ -65,7 +67,7 @@ function saveCsv(month: string, rows: Payment[]) {
   download(`payments-${month}.csv`, csvText([heading, ...cells]), 'text/csv');
 }
 
-function PaymentTable({ rows }: { rows: Payment[] | Pages<Payment> }) {
+function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] | Pages<Payment>; empty?: string }) {
   const columns: Column<Payment>[] = [
     { title: listWords.ordered, cell: (row) => dayTime(row.ordered_ms) },
     { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
@@ -79,14 +81,16 @@ function PaymentTable({ rows }: { rows: Payment[] | Pages<Payment> }) {
   if (Array.isArray(rows))
     columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });
   return (
-    <Table
-      rows={rows}
-      rowKey={(row) => `${row.claim}.${row.decision}`}
-      empty={listWords.noPayments}
-      onOpen={openClaim}
-      columns={columns}
-    />
+    <Table rows={rows} rowKey={(row) => `${row.claim}.${row.decision}`} empty={empty} onOpen={openClaim} columns={columns} />
   );
+}
+
+function FoundPayments({ text }: { text: string }) {
+  const payments = useFound(text, async ({ claim }) =>
+    (await api.get('/v1/payments', { query: { claim, amounts: 0 } })).payments.reverse(),
+  );
+  useReloadOn(['claim.'], payments.reload);
+  return <PaymentTable rows={payments} empty={listWords.noPaymentFound} />;
 }
 
 function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
@@ -169,8 +173,11 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
 
 export function Payments() {
   const thisMonth = today().slice(0, 7);
-  const [{ month, hasAmounts }, setShown] = useState({ month: thisMonth, hasAmounts: false });
-  const [state, setState] = useState('');
+  const { filter, field, note } = useFilters('payments', { month: thisMonth, state: '' });
+  const { month, state } = filter;
+  // Amounts are accesses, so each change of the month asks for them anew.
+  const amounts = useMemo(() => new Store(false), [month]);
+  const hasAmounts = useStore(amounts);
   const [sent, setSent] = useState(0);
   const write = useWrite();
   const payments = usePages(
@@ -188,6 +195,7 @@ export function Payments() {
   return (
     <ListPage
       title={listWords.payments}
+      found={(text) => <FoundPayments text={text} />}
       button={
         hasRole('claims_adjuster') && (
           <WriteButton write={write} class="" onClick={send}>
@@ -198,27 +206,18 @@ export function Payments() {
     >
       <WriteState write={write} done={listWords.paymentsSent(sent)} />
       <div class="fields">
-        <Select
-          label={listWords.month}
-          value={month}
-          onChange={(other) => setShown({ month: other, hasAmounts: false })}
-          options={months.map((one) => [one, one])}
-        />
-        <Select
-          label={listWords.state}
-          value={state}
-          onChange={setState}
-          options={[['', common.all], ...Object.entries(paymentWords)]}
-        />
+        <Select label={listWords.month} {...field('month')} options={months.map((one) => [one, one])} />
+        <Select label={listWords.state} {...field('state')} options={[['', common.all], ...Object.entries(paymentWords)]} />
         {!hasAmounts && (
           <div class="row no-print">
-            <Button class="main" onClick={() => setShown({ month, hasAmounts: true })}>
+            <Button class="main" onClick={() => amounts.set(true)}>
               {listWords.showAmounts}
             </Button>
             <span class="soft small">{listWords.amountsAdvice}</span>
           </div>
         )}
       </div>
+      {note}
       {hasAmounts ? (
         <MonthWithAmounts month={month} state={state} />
       ) : (

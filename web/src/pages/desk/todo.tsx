@@ -65,7 +65,7 @@ function Stalled({
 export function ToDo({ route }: PageProps) {
   const [id] = route.parts;
   const [text, setText] = useState('');
-  const found = useFound(text);
+  const found = useFound(text, (claim) => [claim]);
   const cases = usePages(async (query) => {
     const answer = await api.get('/v1/cases', { query });
     return { rows: answer.cases, next: answer.next };

@@ -94,8 +94,8 @@ export const enrolWords = defineWords({
 
   policies: ['保单查询', 'Policies'],
   askForPerson: [
-    '输入证件号码，查询此人在本公司的保单。每次查询都会以您的名义留痕。',
-    "Enter a person's number to see their policies with you. Each question is recorded in your name.",
+    '输入证件号码，查询此人在本公司的保单；输入保单号、理赔号、住院号或赔付金额，查询相关理赔。每次查询都会以您的名义留痕。',
+    "Enter a person's number to see their policies with you. A policy, claim, stay number or payout finds claims. Each question is recorded in your name.",
   ],
   noPolicies: ['此人在本公司没有保单。可在“参保”中办理。', 'This person has no policy with you. Enrolment makes one.'],
   recordedIn: (height: number) => [`本次查询已记入区块 ${count(height)}`, `Recorded in block ${count(height)}`],

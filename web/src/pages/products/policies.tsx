@@ -1,6 +1,21 @@
 import { useState } from 'preact/hooks';
-import { api, hasRole, link, listed, money, normalized, type PostAnswer, today, useLoad, useWrite, wordFor } from '../../core';
+import {
+  api,
+  hasRole,
+  link,
+  listed,
+  money,
+  normalized,
+  type PostAnswer,
+  type Problem,
+  today,
+  useLoad,
+  useWrite,
+  wordFor,
+} from '../../core';
 import { Empty, Facts, Form, Head, Id, Loaded, Notice, Panel, SearchField, TextField, WriteButton, WriteState } from '../../ui';
+import { FoundClaims } from '../desk/claim_list';
+import { listWords } from '../desk/list_words';
 import { mayWrite, nameOf } from './data';
 import { consentAdvice, consentWords, isFinal, enrolWords as words } from './enrol_words';
 import { words as termWords } from './words';
@@ -114,14 +129,20 @@ function PolicyCard({ policy, person }: { policy: Policy; person: string }) {
   );
 }
 
+/** Null if the text is no person's number. The node refuses it before it records a question. */
+const policiesOf = (person: { value: string }) =>
+  api
+    .post('/v1/policies/query', { body: { person } })
+    .catch((error: Problem) => (error.status === 400 ? null : Promise.reject(error)));
+
 export function Policies() {
   const [person, setPerson] = useState({ value: '' });
-  const found = useLoad(person.value ? () => api.post('/v1/policies/query', { body: { person } }) : null, [person]);
+  const found = useLoad(person.value ? () => policiesOf(person) : null, [person]);
   const height = found.data?.access_height;
   return (
     <div class="products stack">
       <Head title={words.policies} note={found.data && (height ? words.recordedIn(height) : words.recordedHere)}>
-        <SearchField label={words.personNumber} onSearch={(value) => setPerson({ value })} />
+        <SearchField label={listWords.search} onSearch={(value) => setPerson({ value })} />
       </Head>
       {!person.value && (
         <Panel>
@@ -129,16 +150,16 @@ export function Policies() {
         </Panel>
       )}
       <Loaded of={found}>
-        {({ policies }) =>
-          policies.length ? (
+        {(answer) =>
+          answer?.policies.length ? (
             <div class="policies">
-              {policies.map((policy) => (
+              {answer.policies.map((policy) => (
                 <PolicyCard key={policy.policy} policy={policy} person={person.value} />
               ))}
             </div>
           ) : (
             <Panel>
-              <Empty>{words.noPolicies}</Empty>
+              <FoundClaims text={person.value} empty={answer ? words.noPolicies : undefined} />
             </Panel>
           )
         }
