@@ -1,5 +1,6 @@
 /// Checks the values that a person entered for a bill, and finds the expense of a liability.
 #include <algorithm>
+#include <set>
 
 #include "contracts/adjudication/rules.h"
 
@@ -10,6 +11,38 @@ Result<void> check_item(std::size_t count, std::uint16_t item) {
   if (item < count) return ok();
   return fail(Errc::bad_argument, "the bill has no item " + std::to_string(item) +
                                       "; items count from 0, and it has " + std::to_string(count));
+}
+
+/// A refused return is not deducted, so refusing it alone would pay what the patient got back.
+Result<void> check_refused_returns(const AssembledBill& bill, const RulingEntries& entries) {
+  struct Charge {
+    std::set<std::string> marks;
+    std::uint64_t left = 0;
+  };
+  std::vector<Charge> charges;
+  for (const BillItem& one : bill.items) {
+    if (one.is_refused && !one.is_credit)
+      charges.push_back({codes_and_name(*one.item, one.codes), one.item->amount.value_or(0)});
+  }
+  for (const RefusedItem& refused : entries.refused_items) {
+    const BillItem& credit = bill.items[refused.item];
+    if (!credit.is_credit) continue;
+    const auto marks = codes_and_name(*credit.item, credit.codes);
+    const auto is_shared = [&](const std::string& mark) { return marks.contains(mark); };
+    std::uint64_t left = credit.item->amount.value_or(0);
+    for (Charge& charge : charges) {
+      if (std::ranges::none_of(charge.marks, is_shared)) continue;
+      const std::uint64_t part = std::min(left, charge.left);
+      left -= part;
+      charge.left -= part;
+    }
+    if (left == 0) continue;
+    return fail(Errc::bad_argument,
+                "a returned item cannot be refused without its charge, because that raises the "
+                "payout: item " +
+                    std::to_string(refused.item));
+  }
+  return ok();
 }
 
 /// The items that count for liabilities without an entered expense.
@@ -66,7 +99,8 @@ Result<void> check_ruling(const DecisionInput& input) {
     return fail(Errc::bad_argument,
                 "classes, expenses and refused items go with the verdict accept only");
   }
-  const std::size_t count = assemble(input).items.size();
+  const AssembledBill bill = assemble(input);
+  const std::size_t count = bill.items.size();
   for (std::size_t i = 0; i < entries.item_classes.size(); ++i) {
     TRY(check_item(count, entries.item_classes[i].item));
     if (i > 0 && entries.item_classes[i].item == entries.item_classes[i - 1].item) {
@@ -75,6 +109,7 @@ Result<void> check_ruling(const DecisionInput& input) {
     }
   }
   for (const RefusedItem& refused : entries.refused_items) TRY(check_item(count, refused.item));
+  TRY(check_refused_returns(bill, entries));
   return check_expenses(input);
 }
 

@@ -169,8 +169,11 @@ std::vector<Question> questions_about(const DecisionInput& input) {
   for (const auto& doubt : doubts) {
     if (doubt.code != ReasonCode::class_unknown) continue;
     if (out.empty() || unknown <= kClassQuestionsMax) {
-      out.push_back({Topic::item_class, {Choice::a, Choice::b, Choice::c, Choice::refuse}});
+      out.push_back({Topic::item_class, {Choice::a, Choice::b, Choice::c}});
     }
+    std::vector<Choice>& choices = out.back().choices;
+    if (!compared.bill.items[doubt.detail].is_credit && choices.back() != Choice::refuse)
+      choices.push_back(Choice::refuse);
     out.back().items.push_back(static_cast<std::uint16_t>(doubt.detail));
   }
   for (const auto& doubt : doubts) {
@@ -197,12 +200,15 @@ contracts::Ruling with_answers(const DecisionInput& input, contracts::Ruling ent
                   [&](const auto& one) { return one.liability == questions[i].liability; });
   }
   const std::size_t own_expenses = entries.expenses.size();
+  const AssembledBill bill = contracts::assemble(input);
   for (std::size_t i = 0; i < questions.size(); ++i) {
     const Question& question = questions[i];
     const auto item_class = enum_from_name<CatalogueClass>(enum_name(answers[i]));
     for (const std::uint16_t item : question.items) {
       if (item_class) entries.item_classes.push_back({item, *item_class});
-      if (answers[i] == Choice::refuse) entries.refused_items.push_back({item, "不予赔付"});
+      // A return follows its charge.
+      if (answers[i] == Choice::refuse && !bill.items[item].is_credit)
+        entries.refused_items.push_back({item, "不予赔付"});
     }
     const bool is_entered = std::ranges::count(entries.expenses, question.liability,
                                                &contracts::RecognizedExpense::liability) > 0;

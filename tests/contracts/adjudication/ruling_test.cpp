@@ -114,6 +114,9 @@ TEST_CASE("ruling: a refused item is not paid, and what was returned of it neith
   CHECK(decision.payable == 900 * kYuan);
   CHECK(decision.withheld == Withheld::provisional);
   CHECK(codes(decision) == std::vector{ReasonCode::item_refused});
+  CHECK(error_of(accepted(one, {.refused_items = {{1, "x"}, {2, "x"}}})).empty());
+  CHECK(error_of(accepted(one, {.refused_items = {{0, "x"}, {2, "x"}}})).find("returned item") !=
+        std::string::npos);
   const std::string said = said_by_person(refused.ruling, refused.payload);
   CHECK(said == "已核实; 项目: 重复收费");
   CHECK(explain(one.product, one.payload, decision, Language::zh, said).find("重复收费") !=
