@@ -117,26 +117,61 @@ def second_signature(net, claim):
     check([one["amount_fen"] for one in get(net, f"/v1/payments?claim={claim}")["payments"]] == [5943000], "the payment of one claim")
 
 
+def report_return(net, number, charge, later_items, state):
+    bundles = network.bundles
+    stay = bundles.stay(number, PERSONS[2], [charge])
+    later = bundles.resources(bundles.stay(number, PERSONS[2], later_items), "Claim")[0]
+    later["id"] += "-later"
+    later["identifier"][1]["value"] = f"77000000{number}"
+    stay["entry"].append({"resource": later})
+    file = net.root / "two-invoices.json"
+    file.write_text(json.dumps(stay), encoding="utf-8")
+    claim = net.cli("hospital-a-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
+    wait(net, claim, state)
+    return claim
+
+
 def later_returns(net):
     """Each answer deducts a return that is on another invoice than its charge."""
-    bundles, bed = network.bundles, ("bed", 6000.0, "A", "B1")
+    bed = ("bed", 6000.0, "A", "B1")
     for number, code, return_class, wanted in ((10, "W1", "C", {"accept": 80000}), (12, "W1", "A", {"accept": 80000}),
                                                (14, "XL01EB", "C", {"belongs": 80000, "accept": 80000, "refuse": 0})):
-        stay = bundles.stay(number, PERSONS[2], [("item", 15000.0, "C", code)])
-        later = bundles.resources(bundles.stay(number, PERSONS[2], [("item", -5000.0, return_class, code), bed]), "Claim")[0]
-        later["id"] += "-later"
-        later["identifier"][1]["value"] = f"77000000{number}"
-        stay["entry"].append({"resource": later})
-        file = net.root / "two-invoices.json"
-        file.write_text(json.dumps(stay), encoding="utf-8")
-        claim = net.cli("hospital-a-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
-        wait(net, claim, "in_review")
+        claim = report_return(net, number, ("item", 15000.0, "C", code), [("item", -5000.0, return_class, code), bed], "in_review")
         options = f"/v1/claims/{claim}/options"
         (question,) = post(net, options, {})["questions"]
         check(payouts(question) == wanted, question)
         check(post(net, f"/v1/claims/{claim}/proposal", question["choices"][0]["ruling"])["payable_fen"] == 80000, "as shown")
         own = post(net, options, {"answers": ["accept"], "expenses": [{"liability": 1, "amount_fen": 700000}]})
         check(own["selected"]["payable_fen"] == 20000, "the adjuster's entry takes precedence")
+
+
+def refused_return(net):
+    """What the hospital has paid back is never paid."""
+    later = [("stent", -10000.0, None, "W2"), ("bed", 12000.0, "A", "B1")]
+    claim = report_return(net, 16, ("stent", 30000.0, None, "W2"), later, "waiting_paper")
+    net.cli(ADJUSTER, "claim", "to-person", claim)
+    charge, returned = post(net, f"/v1/claims/{claim}/options", {"answers": ["C"]})["questions"]
+    check("refuse" in payouts(charge) and payouts(returned) == {"A": 280000, "B": 280000, "C": 280000}, returned)
+    ruling = {"verdict": "accept", "reason": "x", "item_classes": [{"item": 0, "class": "C"}], "refused_items": [{"item": 1, "reason": "x"}]}
+    check("returned item" in post(net, f"/v1/claims/{claim}/proposal", ruling, status=400)["message"], "refused without its charge")
+
+
+def repeated_letter(net):
+    """A client that lost the answer gets the same letter again, although another one waits."""
+    claim = report(net, 18, PERSONS[1], [("drug", 9000.0, "C", "XL01EB")], "in_review")
+    decline = ("claim", "review", claim, "--verdict", "decline", "--reason", "不属于保障范围")
+    net.cli(ADJUSTER, *decline)
+    wait(net, claim, "paid")
+    net.cli("hospital-a-registrar", "claim", "request-review", claim, "--reference", "R-1")
+    wait(net, claim, "in_review")
+    net.cli(REVIEWER, "claim", "review", claim, "--proposal", net.cli(ADJUSTER, *decline)["content_hash"])
+    network.wait_for("two letters", 30, lambda: [one["claim"] for one in get(net, "/v1/letters")["letters"]].count(claim) == 2)
+    letters = []
+    for profile, request in (("hospital-a-registrar", "1a"), (ADJUSTER, "2b")):
+        first, again = (post(net, f"/v1/claims/{claim}/letter", {"request_id": request * 16}, profile) for _ in range(2))
+        check(again["letter"] == first["letter"] and (first["repeated"], again["repeated"]) == (False, True), again)
+        letters.append(first["letter"])
+    check(["以本通知为准" in one for one in letters] == [False, True], f"the later letter replaces the earlier one: {letters}")
 
 
 def outdated_answers(net):
@@ -175,6 +210,8 @@ def test(make, _):
     check(not net.cli(ADJUSTER, "payment", "list", "--state", "refused")["payments"], "none was refused")
     check(net.cli(ADJUSTER, "payment", "send")["sent"] == 0, "what is paid is not sent again")
     later_returns(net)
+    refused_return(net)
+    repeated_letter(net)
     outdated_answers(net)
 
 

@@ -200,7 +200,7 @@ def check_declined(net):
     net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", REASON)
     wait(net, claim, "paid")
     letter = net.cli(OFFICER, "letter", "deliver", claim)["letter"]
-    network.check(REASON in letter and "这是最终决定" in letter, f"the person reads why: {letter}")
+    network.check(REASON in letter and "本决定已生效" in letter, f"the person reads why: {letter}")
     wait(net, claim, "closed")
 
 

@@ -66,6 +66,8 @@ def own_data_only(phone, other, claim, payable):
     letter = phone.ask(f"claims/{claim}/letter", {"language": "en"})
     rest = sum(line["amount_fen"] for line in letter["lines"])
     check(0 < payable == letter["payable_fen"] == 3100010 - rest and f"{payable / 100:,.2f}" in letter["letter"], f"{letter}")
+    (number,) = phone.rows("claims")[0]["decisions"]
+    check(phone.ask(f"claims/{claim}/letter", {"decision": number, "language": "en"})["letter"] == letter["letter"], "by its number")
     check(["data_officer"] in [one["roles"] for one in phone.rows("accesses")], "the clerk's look at the payers is listed")
     opened = network.wait_for("the letter's entry", 30, lambda: [one for one in phone.rows("accesses") if "letter_for_name" in one])
     staff = [one for one in phone.rows("accesses") if one["read_by"] == "person" and not one["roles"]]

@@ -132,7 +132,7 @@ TEST_CASE("letter: it says which claim, the decision, and how to have people loo
           "[letter]") {
   const std::string zh = letter_text(facts(), "本次赔付 0.00 元。\n", Language::zh);
   INFO(zh);
-  CHECK(contains(zh, "示例保险公司 理赔决定通知书\n"));
+  CHECK(contains(zh, "示例保险公司理赔决定通知书\n"));
   CHECK(contains(zh, "日期：2026-03-02\n"));
   CHECK(contains(zh, "理赔编号：" + numbered<ClaimId>(1).hex() + "\n"));
   CHECK(contains(zh, "本次赔付 0.00 元。\n"));

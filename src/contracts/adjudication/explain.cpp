@@ -235,7 +235,7 @@ class Explanation {
             "A member of the insurer's staff decides; no program refuses your claim."},
            {});
     } else if (decision_.withheld != Withheld::none) {
-      line({"这是最终决定。您仍有权要求保险公司的工作人员复核；复核不会减少已决定的赔付。",
+      line({"本决定已生效。您仍有权要求保险公司的工作人员复核；复核不会减少已决定的赔付。",
             "This decision is final. You still have the right to a review by the insurer's staff; "
             "a review takes nothing back."},
            {});

@@ -28,8 +28,8 @@ constexpr auto kReasonWords = std::to_array<ReasonWords>({
       "the payments stated on invoice {} do not give its total"}},
     {ReasonCode::items_total_mismatch,
      Subject::invoice,
-     {"票据 {} 的费用明细之和与合计金额不符，请补充缺少的明细",
-      "the items of invoice {} do not give its total; bring the lines that are missing"},
+     {"票据 {} 的费用明细之和与合计金额不符，请提供完整、正确的明细",
+      "the items of invoice {} do not give its total; bring the complete and correct list"},
      {"票据 {} 的费用明细之和与合计金额不符，缺少的明细没有计入赔付",
       "the items of invoice {} do not give its total; the missing ones were not counted"}},
     {ReasonCode::item_without_amount,
@@ -174,7 +174,7 @@ std::string outcome_text(Outcome outcome, Language language) {
   const bool zh = language == Language::zh;
   switch (outcome) {
     case Outcome::payable:
-      return zh ? "已决定" : "decided";
+      return zh ? "审核完毕" : "decided";
     case Outcome::needs_paper:
       return zh ? "需要补充材料" : "papers are missing";
     case Outcome::needs_person:
@@ -212,6 +212,12 @@ std::string filled(std::string_view pattern, std::initializer_list<std::string> 
     // Names come from a bill. Without line breaks they cannot imitate a line of the explanation.
     for (const char c : value) out += static_cast<unsigned char>(c) < 0x20 || c == 0x7F ? ' ' : c;
     pattern.remove_prefix(gap + 2);
+    // Chinese has a space after a digit or a Latin letter, but not between two characters.
+    const auto is_wide = [](char c) { return static_cast<unsigned char>(c) >= 0x80; };
+    if (pattern.size() > 1 && pattern[0] == ' ' && is_wide(pattern[1]) && !out.empty() &&
+        is_wide(out.back())) {
+      pattern.remove_prefix(1);
+    }
   }
   return out += pattern;
 }

@@ -1,10 +1,12 @@
 #include "node/api/letter_routes.h"
 
+#include "crypto/random.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
 #include "node/correspondence/corrected_cases.h"
 #include "node/records/record_access.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -59,7 +61,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {{"decision", Field::number}, {"language"}, {"form"}},
        .records_access = true,
-       .answer = "claim decision:int language letter more:int height:int request_id",
+       .answer = "claim decision:int language letter more:int height:int repeated:bool request_id",
        .handler = std::bind_front(&LetterRoutes::deliver, this)},
   };
 }
@@ -108,7 +110,7 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
 
 Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
   LetterVisit visit;
-  TRY(visit.request, api::request_id(call, call.body));
+  TRY(const RequestId request, api::request_id(call, call.body));
   TRY(visit.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 0, UINT16_MAX));
   visit.number = static_cast<std::uint16_t>(number);
@@ -118,6 +120,15 @@ Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
   visit.language = *known;
   TRY(visit.form, api::form_reference(call.body));
   visit.member = call.member;
+  // A retry gets the same letter, not the next one. It is another access, so it needs another id.
+  const std::pair key(visit.claim, request);
+  TRY(const auto earlier, services_.store.get(kLettersOfRequests, key));
+  visit.request = earlier ? crypto::random_id<RequestId>() : request;
+  if (earlier) {
+    visit.number = earlier->number;
+  } else if (call.body.contains("request_id")) {
+    visit.chosen = [&](std::uint16_t one) { services_.store.put(kLettersOfRequests, key, {one}); };
+  }
   const api::StaffAction action{call, "letter deliver", visit.claim.hex()};
   visit.log = [&] { return action.log(api::logged_form(visit.form)); };
   visit.record = [&] { return services_.access.record_letter(call.member, visit.claim); };
@@ -128,7 +139,8 @@ Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
               {"letter", letter.text},
               {"more", letter.more},
               {"height", letter.height.value},
-              {"request_id", visit.request.hex()}}
+              {"repeated", earlier.has_value()},
+              {"request_id", request.hex()}}
       .dump();
 }
 

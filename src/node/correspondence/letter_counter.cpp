@@ -67,6 +67,7 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
   TRY(LetterAnswer letter, ask(claim->insurer(), question));
   TRY(visit.log());
   TRY(visit.record());
+  visit.chosen(letter.number);
   question.number = letter.number;
   question.receipt =
       LetterReceipt{crypto::sha256(as_bytes(letter.text)), visit.member.member.id, visit.form};
@@ -83,6 +84,7 @@ Result<LetterAnswer> LetterCounter::hand_over_own(const LetterVisit& visit) {
   // Another clerk may not read claims, so the node's program opens the letter for him.
   if (!visit.member.has(ledger::Role::claims_adjuster)) reader.record = visit.record;
   TRY(LetterAnswer letter, letters_.open(visit.claim, visit.number, visit.language, reader));
+  visit.chosen(letter.number);
   const LetterReceipt receipt{crypto::sha256(as_bytes(letter.text)), visit.member.member.id,
                               visit.form};
   TRY(letter.height,

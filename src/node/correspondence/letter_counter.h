@@ -22,6 +22,8 @@ struct LetterVisit {
   /// whose access is recorded with `request`.
   std::function<Result<void>()> log;
   std::function<Result<Height>()> record;
+  /// Called with the letter's number before the receipt.
+  std::function<void(std::uint16_t)> chosen = [](std::uint16_t) {};
 };
 
 /// Threads: safe for concurrent use. hand_over() blocks; do not call it on the dispatcher's thread.

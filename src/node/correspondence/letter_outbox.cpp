@@ -121,6 +121,7 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   facts.insurer = institution_name(services_.state(), services_.self);
   facts.day = contracts::civil_day(source.asked_at, zone);
   if (asks_for_papers) facts.paper_day = contracts::civil_day(claim.due, zone);
+  facts.earlier_decisions = decisions_before(services_.state(), id, number).size();
   facts.review_ms =
       contracts::parameter(services_.epoch(), contracts::ParameterId::second_review_ms);
   facts.counters = service_counters(services_, claim.reporter, services_.self);

@@ -2,6 +2,7 @@
 
 #include "contracts/adjudication/explain_words.h"
 #include "contracts/calendar.h"
+#include "contracts/state.h"
 #include "node/correspondence/notice_channel.h"
 
 namespace baolian::node {
@@ -31,6 +32,15 @@ std::string span_text(std::uint64_t ms, Language language) {
 
 }  // namespace
 
+std::vector<std::uint16_t> decisions_before(const ledger::StateReader& state, const ClaimId& claim,
+                                            std::uint16_t number) {
+  std::vector<std::uint16_t> out;
+  for (std::uint16_t n = 1; n < number; ++n) {
+    if (contracts::find_decision(state, claim, n)) out.push_back(n);
+  }
+  return out;
+}
+
 std::string letter_text(const LetterFacts& facts, std::string_view explanation, Language language) {
   std::string out;
   const auto line = [&](const Words& words, std::initializer_list<std::string> values) {
@@ -42,6 +52,12 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
   line({"致：{}", "To: {}"}, {masked_recipient(facts.person)});
   line({"日期：{}", "Date: {}"}, {contracts::civil_date_text(facts.day)});
   line({"理赔编号：{}", "Claim number: {}"}, {facts.claim.hex()});
+  if (facts.earlier_decisions > 0) {
+    line({"这是本次理赔的第 {} 份决定；与此前的通知不一致之处，以本通知为准。",
+          "This is decision {} on this claim. Where it differs from earlier letters, it replaces "
+          "them."},
+         {std::to_string(facts.earlier_decisions + 1)});
+  }
   out += '\n';
   out += explanation;
   out += '\n';

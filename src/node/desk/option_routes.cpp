@@ -58,6 +58,8 @@ void add_letter_preview(const Services& services, const CaseFile& file,
     facts.paper_day =
         day_after(contracts::parameter(services.epoch(), ParameterId::person_paper_ms));
   }
+  facts.earlier_decisions =
+      decisions_before(services.state(), file.id, file.claim.next_decision).size();
   facts.review_ms = contracts::parameter(services.epoch(), ParameterId::second_review_ms);
   facts.counters = service_counters(services, file.claim.reporter, services.self);
   const auto [zh, en] = explanations(services, file, file.claim.next_decision, decision, ruling);

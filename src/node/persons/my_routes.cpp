@@ -9,6 +9,7 @@
 #include "node/audit/person_accesses.h"
 #include "node/base/audit_log_page.h"
 #include "node/correspondence/letter_counter.h"
+#include "node/correspondence/letter_text.h"
 #include "node/correspondence/notice_channel.h"
 #include "node/monitoring/monitor.h"
 #include "node/persons/own_data.h"
@@ -150,6 +151,7 @@ Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
     json row = letter_state(services, id, claim);
     row["in_doubt"] = is_in_doubt;
     row["letter_here"] = is_bureau || claim.reporter == services.self;
+    row["decisions"] = decisions_before(services.state(), id, claim.next_decision);
     row["steps"] = is_in_doubt ? json::array() : steps_of_claim(services, id);
     if (is_in_doubt) {
       row.erase("reporter_name");
@@ -167,6 +169,8 @@ Result<std::string> my_letter(LetterCounter& letters, const ApiCall& call,
   TRY(const OwnClaim claim, claim_of_owner(call.services, owner, visit.claim));
   TRY(visit.language,
       api::one_of<contracts::Language>(api::text_or(call.body, "language", "zh"), "language"));
+  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 0, UINT16_MAX));
+  visit.number = static_cast<std::uint16_t>(number);
   TRY(call.node.monitor.expect_blocks());
   visit.form = "key " + owner.key.hex();
   // No member reads it here. The insurer's node records that its program opens the letter.
@@ -271,13 +275,14 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .roles = kPerson,
        .answer =
            "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
-           "filed_ms?:int in_doubt:bool letter_here:bool steps:[{time_ms:int operation}]}]",
+           "filed_ms?:int in_doubt:bool letter_here:bool decisions:[int] "
+           "steps:[{time_ms:int operation}]}]",
        .handler = for_owner(phones, my_claims)},
       {.method = "POST",
        .path = "/v1/my/claims/*/letter",
        .summary = "The letter about an own claim, with its amounts.",
        .roles = kPerson,
-       .members = {{"language"}},
+       .members = {{"decision", Field::number}, {"language"}},
        .records_access = true,
        .answer =
            "claim decision:int letter more:int height:int billed_fen?:int payable_fen?:int "

@@ -37,6 +37,11 @@ struct Handover {
   };
 };
 
+struct LetterNumber {
+  std::uint16_t number = 0;
+  FIELDS(LetterNumber){FIELD(number, "number of the decision")};
+};
+
 /// Contains medical facts and identifies a person: stored only sealed.
 struct Letter {
   static constexpr std::uint32_t kTextBytesMax = 1024 * 1024 + 16 * 1024;

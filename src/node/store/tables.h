@@ -27,6 +27,7 @@ struct KeptQuestion;
 struct KeptStay;
 struct KeptToken;
 struct Letter;
+struct LetterNumber;
 struct Notice;
 struct NoticeReceipt;
 struct OtherVersion;
@@ -124,6 +125,9 @@ inline constexpr Table<Hash, Notice> kWaitingNotices{29, "waiting_notices"};
 inline constexpr Table<Hash, NoticeReceipt> kNoticeReceipts{30, "notice_receipts"};
 /// Of the letters that wait.
 inline constexpr Table<std::pair<ClaimId, Hash>, Mark> kLettersOfClaims{35, "letters_of_claims"};
+/// The number of the decision whose letter a request got. Not in kTables: it serves only retries.
+inline constexpr Table<std::pair<ClaimId, RequestId>, LetterNumber> kLettersOfRequests{
+    84, "letters_of_requests"};
 /// Letters that were printed together, by newest_first() of that time.
 inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kPrintedLetters{81, "printed_letters"};
 /// By newest_first() of the time of the order.

@@ -38,8 +38,8 @@ TEST_CASE("explain: the published case in both languages", "[adjudication]") {
   INFO(zh);
   CHECK(has(zh, "住院：2026-03-02 至 2026-03-05"));
   CHECK(has(zh, "本次赔付 3,112.90 元。"));
-  CHECK(has(zh, "142.10 元 的费用不属于本产品的保障范围"));
-  CHECK(has(zh, "这是最终决定。您仍有权要求保险公司的工作人员复核"));
+  CHECK(has(zh, "142.10 元的费用不属于本产品的保障范围"));
+  CHECK(has(zh, "本决定已生效。您仍有权要求保险公司的工作人员复核"));
   CHECK(is_utf8(zh));
   CHECK_FALSE(has(zh, "CNY"));
   CHECK_FALSE(has(zh, "{}"));
@@ -94,7 +94,7 @@ TEST_CASE("explain: deductible, tiers and limits of a second bill", "[adjudicati
   CHECK_FALSE(has(en, "went to the deductible"));
   const std::string zh = explained(one, Language::zh);
   INFO(zh);
-  CHECK(has(zh, "由 10,000.00 元 增至 1,910,000.00 元"));
+  CHECK(has(zh, "由 10,000.00 元增至 1,910,000.00 元"));
   CHECK(has(zh, "实付 999,200.00 元"));
 }
 
@@ -126,7 +126,7 @@ TEST_CASE("explain: a stay outside of the cover is told with the days of the cov
   INFO(zh);
   CHECK(has(zh, "不在保障期间内（保障期间 2026-04-01 至 2026-12-31）"));
   CHECK(has(zh, "本次赔付 0.00 元。"));
-  CHECK(has(zh, "这是最终决定"));
+  CHECK(has(zh, "本决定已生效"));
 }
 
 TEST_CASE("explain: what is missing, who decides, and the way open to the person",
