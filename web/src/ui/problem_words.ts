@@ -53,23 +53,121 @@ const ofConsole: Record<string, string> = defineWords({
   ],
 });
 
-/** The node's messages are English. These are the Chinese sentences for its codes; the first match counts. */
+/**
+ * Ordinary mistakes, by a part of the node's message; the first match counts. English stands here only where the message
+ * speaks of the API or the command line. A unit test looks for each part in the C++ sources.
+ */
+export const CAUSES: [part: string, zh: string, en?: string][] = [
+  ['your roles on the chain do not allow this', '当前账号的角色不能办理此项业务。请交由有权限的人员办理。'],
+
+  [
+    'the person is under 18',
+    '本人未满 18 岁，须由监护人同意。请填写监护人证件号码。',
+    "The person is under 18. Enter the guardian's number.",
+  ],
+  [
+    "'guardian' is the number of a person under 18",
+    '监护人须年满 18 岁。请核对监护人证件号码。',
+    'A guardian must be 18 or older. Check the number.',
+  ],
+  [
+    "'guardian' is the person's own number",
+    '监护人不能是本人。请填写监护人的证件号码。',
+    "The guardian's number is the person's own.",
+  ],
+  ["'guardian': ", '监护人证件号码有误。请对照证件更正。', "The guardian's number is not valid. Compare it with the card."],
+  [
+    'is an adult and consents alone',
+    '本人已成年，应自行签署。请清空监护人证件号码。',
+    "An adult consents alone. Empty the guardian's field.",
+  ],
+  ['is the last day and lies in the past', '有效期不能早于今天。请修改日期。', 'The last day is in the past.'],
+  [
+    'The consent would never hold',
+    '有效期已过，或早于起始日。请修改日期。',
+    'The last day is in the past or before the first day.',
+  ],
+  ["'agreed_on' is yet to come", '签署日期不能晚于今天。', 'The day of signing is in the future.'],
+  ['has no evidence that this person agreed', '见证机构没有本人同意的凭据。请本人提供一次性验证码，或到医保局、医院窗口签字。'],
+  ['the person agreed to less', '用途、资料范围、密级或期限超出了本人同意的范围。'],
+  ['the person revoked a consent for this institution after', '本人此后撤回过对该机构的同意，须重新签署。'],
+  ['is the one that would read', '本机构不能为自己见证。请本人到医保局或其他医院领取验证码。'],
+
+  ['a resident number has 18 characters', '身份证号码应为 18 位。'],
+  ['a resident number has 17 digits and then', '身份证号码应为 17 位数字加一位数字或 X，请留意字母 O 与数字 0。'],
+  ["the number's last character does not fit", '身份证号码的校验位不符。'],
+  ['the birth date in the number is no date', '身份证号码中的出生日期无效。'],
+  ['the number is masked', '证件号码含有星号，须提供完整号码。'],
+  ["this text is no person's number", '这不是有效的证件号码。'],
+
+  ['this code was used before; the person', '该验证码已使用过。请本人重新领取。'],
+  ['this code was used for something else', '该验证码已用于其他业务。请本人重新领取。'],
+  ['this code is past its last day', '该验证码已过期。请本人重新领取。'],
+  ['this code was never given out', '该验证码与此人或该机构不符。请核对验证码和证件号码。'],
+  ['too many wrong codes', '验证码输错次数过多。请一小时后再试。'],
+  ['a code has 16 letters and digits', '验证码应为 16 位字母和数字。请核对。'],
+  ['the code has a typing error', '验证码输入有误。请逐位核对。'],
+  ['a character that no code has', '验证码含有无效字符。请逐位核对。'],
+
+  ['under 18 cannot register a phone', '未满 18 岁不能登记手机。请监护人在窗口代为办理。'],
+  [
+    'this code was scanned for another person',
+    '此登记码刚才扫到了另一人名下，本次未登记。请本人在手机上点“不是我”，重设口令后扫描新的登记码。',
+    'This code was scanned for another person. Ask the person to press "Not me" on the phone, then scan its new code.',
+  ],
+  ['let the phone start again', '此登记码已使用过。请本人在手机上点“重新设置”，再扫描新的登记码。'],
+  ['this phone has no key for that insurer', '这部手机登记时该保险公司尚未加入。请到窗口办理，或重新登记手机。'],
+  ['may send 60 requests a minute', '操作过于频繁。请稍后再试。'],
+  ['so no letter was given', '保险公司的系统暂无应答，信函未能调出。请稍后重试。'],
+  ['this stay was corrected to another person', '这次住院已更正到另一人名下，信函不能领取。'],
+  ['the hospital corrected this stay, perhaps', '医院更正过这次住院，患者可能有变。保险公司核实后才能领取信函。'],
+
+  ['the expenses entered are more than the whole bill', '录入的费用超过了账单总额。请核对金额。'],
+  [
+    'the expenses entered include items',
+    '录入的费用与其他责任的费用合计超过账单总额。请调低金额、剔除相关项目，或一并录入其他责任的费用。',
+  ],
+  ['has changed since the decision was signed', '签字后，账单、票据余额或保单累计金额已有变动。请重新打开，核对后再签字。'],
+  ['another verdict was signed since', '此后已有人签署了另一项结论。请重新打开查看。'],
+  ['the claim was decided meanwhile', '该理赔刚刚已被核定。请重新打开查看。'],
+  ['you enrolled this person', '此人的参保由您经办，须回避。请交由其他理赔员审核。'],
+  ['a review that the person requested ends with', '复核须作出赔付或不予赔付的结论。如需材料，请去函或电话索取。'],
+  ['provenance: the source of these values is missing', '产品文件中有数值未注明出处。请在 provenance 中补齐下方所列各项。'],
+  ['provenance: the product has no value', 'provenance 中列出了产品没有的数值。请删除或更正下方所列一项。'],
+
+  ['the file is empty', '文件是空的。请重新导出。'],
+  ['the file is damaged', '文件已损坏。请重新导出。'],
+  ['the file is no FHIR Bundle', '这不是 FHIR Bundle 文件。如按资源类型分别导出，请一次选中全部文件。'],
+  ['the file is no JSON', '这不是 FHIR 格式的出院文件。请确认是否选错了文件。'],
+  ['the file has several Bundles', '一个文件里有多个 Bundle。请分别导出。'],
+  ["one page of a server's answer", '文件只是查询结果中的一页。请导出完整数据。'],
+  ['the file has this stay in two versions', '文件里有这次住院的两个版本。请只导出正确的一份。'],
+  ['the stay has no invoice', '这次住院没有有效票据。请结算后重新导出。'],
+  ['the stay ends before it begins', '出院时间早于入院时间。请更正后重新导出。'],
+  ['the subject leads to no Patient', '文件里没有这次住院的患者信息。'],
+  ['a time is not of the form', '时间格式有误，应如 2026-03-05T10:00:00+08:00。'],
+  ['an amount is no plain decimal number', '金额格式有误，应如 123.45。'],
+  ['more digits after the point than its currency', '金额的小数位过多，系统不会自动四舍五入。请更正后重新导出。'],
+  ['an amount is negative', '总额和支付金额不能为负数，退费请列在费用明细中。'],
+];
+
+export function causeOf(message: string): string | undefined {
+  const [, zh, en] = CAUSES.find(([part]) => message.includes(part)) ?? [];
+  return language.value === 'zh' ? zh : en;
+}
+
+/** Chinese for the node's codes; the first match counts. One code has many causes, so a sentence says only what holds for all. */
 const OF_NODE: [codes: RegExp, text: string][] = [
-  [/^(bad_argument|bad_hex|bad_number|bad_utf8)$/, '填写的内容有误。请核对后重新提交。'],
-  [/^(bad_json|truncated|trailing_bytes|not_canonical|content_malformed)$/, '文件或数据的格式有误。请按下方指出的位置更正。'],
-  [/^bad_amount$/, '金额有误。请核对数额、小数位和币种。'],
-  [/^(limit_exceeded|fhir_too_large|proposal_too_large)$/, '内容超出上限。请缩短内容或分批办理。'],
-  [/^fhir_/, '出院数据不符合要求。请按下方指出的位置更正。'],
-  [
-    /^(not_found|(claim|consent|record|product|proposal|member|decision)_unknown)$/,
-    '未找到相应记录。请核对；如刚刚办理，请稍后再试。',
-  ],
-  [/_exists$/, '该记录已存在，无需重复办理。请刷新查看。'],
-  [
-    /^(not_authorized|role_not_allowed|institution_kind_not_allowed|\w+_role)$/,
-    '您无权办理此项业务。请交由有权限的人员办理，或联系安全管理员。',
-  ],
-  [/^busy$/, '节点繁忙，本次未办理。请稍后重试。'],
+  [/^(bad_argument|bad_hex|bad_number|bad_utf8)$/, '提交的内容未被接受，原因见下方。'],
+  [/^(bad_json|truncated|trailing_bytes|not_canonical|content_malformed)$/, '文件或数据的格式有误，详见下方。'],
+  [/^bad_amount$/, '金额不符合要求，详见下方。'],
+  [/^(limit_exceeded|fhir_too_large|proposal_too_large)$/, '超出了系统的上限，详见下方。'],
+  [/^fhir_/, '出院数据不符合要求，详见下方。'],
+  [/^(not_found|(claim|consent|record|product|proposal|member|decision)_unknown)$/, '未找到相应记录。'],
+  [/_exists$/, '与已有记录冲突，本次未办理。原因见下方。'],
+  [/^not_authorized$/, '此项业务未获准办理，原因见下方。'],
+  [/^(role_not_allowed|institution_kind_not_allowed|\w+_role)$/, '账号的角色或机构类型不符合此项业务的要求。'],
+  [/^busy$/, '暂时无法办理。请稍后重试。'],
   [/^timed_out$/, '等待答复超时。请重试。'],
   [/^not_certified$/, '网络暂时无法确认，结果未知。请稍后重试。'],
   [/^(connect_failed|tls_failed|closed)$/, '无法连接对方机构的节点。请稍后重试。'],
@@ -78,22 +176,22 @@ const OF_NODE: [codes: RegExp, text: string][] = [
   [/^pruned$/, '该时段的数据已归档。请缩短查询期间，或请系统管理员调取归档。'],
   [/^(unsupported|unknown_version|\w+_reserved)$/, '当前版本不支持此项业务。请联系系统管理员。'],
   [/^wrong_chain$/, '该数据属于另一条链。请核对文件。'],
-  [/^(request_conflict|decision_number_wrong|stale_\w+)$/, '数据已有变动。请重新打开，核对后再办理。'],
+  [/^(request_conflict|decision_number_wrong|stale_\w+)$/, '与当前记录不一致，原因见下方。'],
   [/^(cosignature|transaction)_expired$/, '签字已过期。请重新签字。'],
-  [/^(bad_signature|cosignature_invalid)$/, '签名无效。请重新登录后再签字。'],
+  [/^(bad_signature|cosignature_invalid)$/, '签名未通过验证。'],
   [/^(cosignature_duplicate|persons_needed|second_approver_missing)$/, '还需另一位工作人员签字。请其用本人账号登录办理。'],
   [/^(sender|cosigner|originator)_(unknown|not_valid)$/, '签字人的账号未登记或已失效。请联系安全管理员。'],
   [/^(sender_institution_suspended|institution_leaving)$/, '机构已暂停或正在退出，不能办理此项业务。请联系管理员。'],
   [/^(claim_state|outcome_not_allowed)$/, '该理赔的当前状态不允许此操作。请重新打开，查看最新进度。'],
-  [/^(decision_already_paid|payable_already_decided)$/, '该理赔已核定或已赔付。请查看最新进度。'],
+  [/^(decision_already_paid|payable_already_decided)$/, '该理赔已核定或已结算。请查看最新进度。'],
   [/^(countersignature_missing|uncountersigned_too_early|invoice_frozen)$/, '正在等待医院会签。请稍后重试。'],
   [/^consent_revoked$/, '该授权已撤销。如有需要，请本人重新授权。'],
   [/^(consent|person)_not_attested$/, '尚未经见证确认。请本人到医保局或医院窗口办理。'],
   [/^(consent_not_in_period|consent_excepted|\w+_not_consented)$/, '超出了授权的范围或期限。请本人重新授权。'],
   [/^(basis|purpose)_not_allowed$/, '所选依据不允许此次访问。请核对依据和用途。'],
-  [/^person_key_/, '这部手机的密钥不可用。请到窗口重新登记。'],
-  [/^cover_/, '保障期间不符合规定。请核对起止日期。'],
-  [/^product_/, '产品或其版本不符合要求。请核对版本号和有效期。'],
+  [/^person_key_/, '参保人的密钥不符合要求，详见下方。'],
+  [/^cover_/, '保障期间不符合规定，详见下方。'],
+  [/^product_/, '产品或其版本不符合要求，详见下方。'],
   [/^already_voted$/, '本机构已表决，不能更改。'],
   [/^proposal_(closed|expired)$/, '该提案已结束或已过期。如有需要，请重新提案。'],
   [/^no_vote$/, '本机构没有验证节点，不参与表决。'],
@@ -101,7 +199,7 @@ const OF_NODE: [codes: RegExp, text: string][] = [
   [/^last_security_admin$/, '机构至少要有一名安全管理员。请先登记另一名。'],
   [/^administrator_roles$/, '系统、安全、审计管理员不得兼任。请分别登记。'],
 ];
-const OTHER_OF_NODE = '节点未受理此请求。请核对后重试，或将以下信息告知管理员。';
+const OTHER_OF_NODE = '节点未受理此请求，原因见下方。';
 
 const sentence = (text: string) =>
   text.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1)).replace(/[^.?]$/, '$&.');
@@ -109,6 +207,9 @@ const sentence = (text: string) =>
 export function describeProblem({ code, message, whatToDo }: Problem): { text: string; detail: string } {
   if (code === 'input') return { text: message, detail: '' };
   if (ofConsole[code]) return { text: ofConsole[code], detail: message };
+  const cause = causeOf(message);
+  // The message can name the line or the item. The advice of its code would contradict the cause.
+  if (cause) return { text: cause, detail: `${message} (${code})` };
   if (language.value === 'en') return { text: sentence(message || code), detail: sentence(whatToDo) };
   const text = OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE;
   return { text, detail: `${message} (${code}). ${sentence(whatToDo)}`.trim() };

@@ -18,6 +18,7 @@ import {
 } from '../../core';
 import {
   Checkbox,
+  causeOf,
   common,
   Dialog,
   ErrorNote,
@@ -219,7 +220,7 @@ export function Consents({ person }: ForPerson) {
   );
   return (
     <Panel title={words.whoMaySee} aside={buttons}>
-      {warning && <Notice tone="warn">{warning}</Notice>}
+      {warning && <Notice tone="warn">{causeOf(warning) ?? warning}</Notice>}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
-import { Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
+import { causeOf, Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { Consents } from './consents';
 import { Letters } from './letters';
@@ -86,7 +86,7 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
         {fault && (
           <Notice tone="bad">
             <p class="strong">{words.wrongNumber}</p>
-            <p class="small soft">{fault}</p>
+            <p class="small soft">{causeOf(fault) ?? fault}</p>
           </Notice>
         )}
       </Panel>

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { amount, api, asProblem, type Client, type PostAnswer, Problem, readBytes, useLoad, useWrite, wordFor } from '../../core';
-import { describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
+import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
 import { FILE_MIB_MAX } from './papers';
@@ -61,7 +61,10 @@ function SelectFiles({ label, class: look = '', onFiles }: OnFiles & { label: st
 }
 
 function Refusal({ of, code, message }: { of: string; code: string; message: string }) {
-  const text = code in refusalWords ? wordFor(refusalWords, code) : describeProblem(new Problem(code, message)).text;
+  const text =
+    code in refusalWords
+      ? `${causeOf(message) ?? ''}${wordFor(refusalWords, code)}`
+      : describeProblem(new Problem(code, message)).text;
   return (
     <Notice tone="bad">
       <p>
