@@ -16,16 +16,27 @@ async function onSignedForm(page: Page, button: string) {
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
 }
 
+async function newCode(phone: Page): Promise<string> {
+  await phone.getByLabel('Passphrase').fill('八个字以上的口令啊');
+  await enter(phone, 'Type it again', '八个字以上的口令啊');
+  return phone.locator('code').innerText();
+}
+
+/** The first scan is made while another person is open. */
 async function registerPhone(counter: Page): Promise<Page> {
   const phone = await newPage({ viewport: PHONE });
   expectError(phone, /401/);
+  expectError(counter, /409/);
   await phone.goto(`${net.url(CLERK)}/#/my`);
-  await phone.getByLabel('Passphrase').fill('八个字以上的口令啊');
-  await enter(phone, 'Type it again', '八个字以上的口令啊');
+  const code = await newCode(phone);
+  await net.post(CLERK, '/v1/phones', { person: { value: net.newPerson() }, key: code.replace(/\s/g, ''), form: '2026-0114' });
   await press(counter, /^Phone$/);
   await counter.getByLabel('checked the identity card').check();
   await counter.getByLabel('Number of the signed form').fill('2026-0116');
-  await enter(counter, 'Scan the code', await phone.locator('code').innerText());
+  await enter(counter, 'Scan the code', code);
+  await see(counter, 'press "Not me" on the phone');
+  await press(phone, 'Not me');
+  await enter(counter, 'Scan the code', await newCode(phone));
   await press(phone, 'Yes, register');
   await see(counter, 'A phone was registered');
   return phone;

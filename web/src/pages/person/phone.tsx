@@ -93,7 +93,7 @@ function Unlocked({ route, publicKey, onLock }: PageProps & { publicKey: string;
       <Loaded of={status}>
         {(found) =>
           found ? (
-            <ConfirmPerson person={found.person} onDone={status.reload} />
+            <ConfirmPerson person={found.person} onDone={status.reload} onForgotten={onLock} />
           ) : (
             <NotRegistered publicKey={publicKey} onForgotten={onLock} />
           )

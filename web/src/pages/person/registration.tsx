@@ -9,12 +9,13 @@ const PASSPHRASE_MIN = 8;
 
 const kept = () => recall<{ keystore: string; wasRegistered?: boolean } | null>('phone', null);
 
+function forget(then: () => void) {
+  remember('phone', null);
+  then();
+}
+
 function StartAgain({ onForgotten }: { onForgotten: () => void }) {
   const [isAsked, setAsked] = useState(false);
-  const forget = () => {
-    remember('phone', null);
-    onForgotten();
-  };
   return (
     <>
       <button type="button" class="button" onClick={() => setAsked(true)}>
@@ -23,7 +24,7 @@ function StartAgain({ onForgotten }: { onForgotten: () => void }) {
       {isAsked && (
         <Dialog title={words.startAgain} onClose={() => setAsked(false)}>
           <p>{words.startAgainEffect}</p>
-          <button type="button" class="button danger" onClick={forget}>
+          <button type="button" class="button danger" onClick={() => forget(onForgotten)}>
             {words.deleteKey}
           </button>
         </Dialog>
@@ -85,7 +86,7 @@ export function NotRegistered({ publicKey, onForgotten }: { publicKey: string; o
   );
 }
 
-export function ConfirmPerson({ person, onDone }: { person: string; onDone: () => void }) {
+export function ConfirmPerson({ person, onDone, onForgotten }: { person: string; onDone: () => void; onForgotten: () => void }) {
   const write = useWrite(my);
   const register = () =>
     write.run(async (client) => {
@@ -97,11 +98,14 @@ export function ConfirmPerson({ person, onDone }: { person: string; onDone: () =
     <>
       <h1>{words.isItYou}</h1>
       <p class="my-card strong">{person}</p>
-      <p class="soft">{words.notYou}</p>
       <WriteState write={write} />
       <WriteButton write={write} onClick={register}>
         {words.register}
       </WriteButton>
+      <button type="button" class="button" disabled={write.busy} onClick={() => forget(onForgotten)}>
+        {words.notMe}
+      </button>
+      <p class="soft">{words.notMeEffect}</p>
     </>
   );
 }

@@ -39,7 +39,11 @@ export const words = defineWords({
   ],
   code: ['登记码', 'Code of this phone'],
   isItYou: ['这是您的证件号码吗？', 'Is this your number?'],
-  notYou: ['如果不是，请告诉窗口工作人员。', 'If it is not, tell the clerk.'],
+  notMe: ['不是我', 'Not me'],
+  notMeEffect: [
+    '点“不是我”会作废这个登记码。请告诉工作人员，重设口令后出示新码。',
+    '"Not me" discards this code. Tell the clerk, choose a passphrase again and show the new code.',
+  ],
   register: ['是我，登记这部手机', 'Yes, register this phone'],
 
   summary: (days: number, read: number, refused: number) => [
