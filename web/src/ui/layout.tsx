@@ -1,7 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { shortId } from '../core';
+import { Notice } from './states';
 import { common } from './words';
+import './dialog.css';
 
 type Titled = { title: ComponentChildren; children?: ComponentChildren };
 
@@ -50,7 +52,10 @@ export const Id = ({ of }: { of: string }) => (
   </span>
 );
 
-/** Open while it is rendered. Esc closes it, and the focus returns to where it was. */
+/**
+ * Open while it is rendered. Esc closes it, and the focus returns to where it was. A write that is sent cannot be taken back:
+ * closed meanwhile, the dialog only moves to the edge of the screen, where it shows the wait and then the outcome.
+ */
 export function Dialog({ title, onClose, wide, children }: Titled & { onClose: () => void; wide?: boolean }) {
   const ref = useRef<HTMLDialogElement>(null);
   const id = useId();
@@ -60,15 +65,20 @@ export function Dialog({ title, onClose, wide, children }: Titled & { onClose: (
     dialog?.querySelector<HTMLElement>('input, select, textarea')?.focus();
     return () => dialog?.close();
   }, []);
+  const isWriting = () => ref.current?.querySelector('[aria-busy="true"]');
+  const onClosed = () => (isWriting() ? ref.current?.show() : ref.current && onClose());
   return (
-    <dialog ref={ref} class={wide ? 'panel wide' : 'panel'} aria-labelledby={id} onClose={() => ref.current && onClose()}>
+    <dialog ref={ref} class={wide ? 'panel wide' : 'panel'} aria-labelledby={id} onClose={onClosed}>
       <div class="title">
         <h2 id={id}>{title}</h2>
-        <button type="button" class="button small" onClick={onClose}>
+        <button type="button" class="button small" onClick={() => (isWriting() ? ref.current?.close() : onClose())}>
           {common.close}
         </button>
       </div>
       <div class="padded stack">{children}</div>
+      <div class="dialog-waits">
+        <Notice tone="warn">{common.stillRuns}</Notice>
+      </div>
     </dialog>
   );
 }

@@ -14,6 +14,7 @@ export const common = defineWords({
   loading: ['正在加载…', 'Loading…'],
   slow: ['节点尚未答复，请稍候。', 'The node has not answered yet.'],
   open: ['已提交，尚未确认。', 'Sent, not confirmed yet.'],
+  stillRuns: ['已提交，无法取消。正在等待结果，请勿重复办理。', 'This is sent and cannot be cancelled. Wait for its outcome.'],
   openAdvice: ['本页会自动查询结果，请勿重复办理。', 'This page keeps asking until the outcome is known. Do not enter it again.'],
 });
 

@@ -68,7 +68,15 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await phone.getByRole('link', { name: 'Consents' }).click();
   await press(phone, 'Revoke');
   await check(phone, 'phone-consents');
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await phone.route('**/v1/my/operations', (route) => released.then(() => route.continue()), { times: 1 });
   await press(phone, 'Yes, revoke');
+  await press(phone, 'Close');
+  await see(phone, 'cannot be cancelled');
+  release();
   await see(phone, 'revoked on');
   assert.equal(await access('request'), 'denied');
   await phone.getByRole('link', { name: 'Accesses' }).click();

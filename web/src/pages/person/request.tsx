@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { useWrite } from '../../core';
 import { common, Dialog, WriteButton, WriteState } from '../../ui';
 import { my, type Request, sendRequest } from './own_key';
-import { requestWords, signWords } from './words';
+import { requestWords, signWords, words } from './words';
 
 type Props = { request: Request; id: string; question: string; effect: string; class?: string; onDone: () => void };
 
@@ -22,8 +22,8 @@ export function RequestButton({ request, id, question, effect, class: look = '',
           <p>{effect}</p>
           <WriteState write={write} />
           <div class="my-pair">
-            <button type="button" class="button" onClick={close}>
-              {common.cancel}
+            <button type="button" class="button" onClick={(event) => event.currentTarget.closest('dialog')?.close()}>
+              {write.busy ? common.close : request === 'review' ? common.cancel : words.keep}
             </button>
             <WriteButton write={write} class={request === 'review' ? 'main' : 'danger'} onClick={sign}>
               {signWords[request]}

@@ -128,6 +128,7 @@ export const words = defineWords({
   scope: (what: string, why: string) => [`${what}，用于${why}`, `${what.charAt(0).toUpperCase()}${what.slice(1)}, for ${why}`],
   until: (date: string) => [`至 ${date}`, `until ${date}`],
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
+  keep: ['保留', 'Keep'],
   revokeQuestion: (name: string) => [`撤回对${name}的同意？`, `Revoke the consent to ${name}?`],
   revokeEffectOnClaims: [
     '以后出院不再凭这份同意自动理赔。保险公司已收到账单的理赔继续办理。',
