@@ -173,6 +173,8 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
     waitFor(state, async () => (await net.cli('bureau-officer', 'claim', 'show', claim)).state === state);
   const page = await signIn('bureau-officer', '#/counter');
   expectError(page, /400/);
+  await page.getByLabel("Person's number").press('/');
+  assert.equal(await page.getByLabel("Person's number").inputValue(), '');
   await enter(page, "Person's number", '9.99999E+17');
   await see(page, 'not valid');
   await reach('waiting_paper');
@@ -225,5 +227,15 @@ story('a stay that is corrected to another person is not summed twice, and not f
   await enter(page, 'Stay, person', first);
   await see(page, 'has reported no such stay');
   await enter(page, 'Stay, person', second);
-  await page.getByRole('row', { name: /06312/ }).waitFor();
+  await page.getByRole('row', { name: /06312/ }).click();
+  await press(page, 'Next person');
+  await page.getByRole('searchbox').waitFor();
+  await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        addEventListener('hashchange', resolve);
+        history.back();
+      }),
+  );
+  await page.waitForURL(/#\/stays$/);
 });

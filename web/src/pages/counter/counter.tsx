@@ -6,7 +6,7 @@ import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { Consents } from './consents';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
-import { Stay } from './stay';
+import { StayOnce } from './stay';
 import { StaysOf } from './stays';
 import { type ForPerson, masked, NextPerson, Visit } from './visit';
 import { taskHints, taskWords, words } from './words';
@@ -104,7 +104,7 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
 
 export function FindPerson({ route }: PageProps) {
   const claim = route.query.get('claim');
-  return claim ? <Stay key={claim} id={claim} /> : <NumberField />;
+  return claim ? <StayOnce key={claim} id={claim} /> : <NumberField />;
 }
 
 /** Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for. */
@@ -120,8 +120,10 @@ function useClearing(clear: () => void) {
     }, 1000);
     const used = (event: Event) => {
       usedMs = Date.now();
-      if ((event as KeyboardEvent).key !== '/' || (event.target as Element).closest('input, select, dialog')) return;
-      if (isWriting() || document.querySelector('[type="search"]')) return;
+      if ((event as KeyboardEvent).key !== '/') return;
+      const target = event.target as Element;
+      if (target.matches('.counter-number :placeholder-shown')) return event.preventDefault();
+      if (target.closest('input, select, dialog') || isWriting() || document.querySelector('[type="search"]')) return;
       event.preventDefault();
       clear();
     };

@@ -1,15 +1,17 @@
 // What came of a reported stay, and who bears its bill.
 
-import { useContext } from 'preact/hooks';
+import { useContext, useLayoutEffect, useState } from 'preact/hooks';
 import {
   amount,
   api,
   day,
   dayTime,
   type GetAnswer,
+  link,
   money,
   type PostAnswer,
   pause,
+  route,
   useLoad,
   useReloadOn,
   wordFor,
@@ -199,6 +201,13 @@ async function afterPrograms(id: string): Promise<Progress> {
     if (look === PROGRAM_LOOKS || !stay.claims.some(({ state }) => ['filed', 'opened', 'decided'].includes(state))) return stay;
     await pause(LOOK_EVERY_MS);
   }
+}
+
+/** A stay in the address is shown once. Back, a reload or unlocking would show its bill to the next person and record an access. */
+export function StayOnce({ id }: { id: string }) {
+  const [wasShown] = useState(history.state === 'shown');
+  useLayoutEffect(() => (wasShown ? location.replace(link(route.value.page)) : history.replaceState('shown', '')), []);
+  return wasShown ? null : <Stay id={id} />;
 }
 
 /** `id`: of the stay, its bill or one of its claims. */

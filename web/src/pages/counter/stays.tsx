@@ -14,7 +14,7 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
-import { Stay } from './stay';
+import { StayOnce } from './stay';
 import type { ForPerson } from './visit';
 import { outcomeWords, waitWords, words } from './words';
 
@@ -106,4 +106,4 @@ export const Stays = ({
   route: {
     parts: [id],
   },
-}: PageProps) => (id ? <Stay key={id} id={id} /> : <List />);
+}: PageProps) => (id ? <StayOnce key={id} id={id} /> : <List />);
