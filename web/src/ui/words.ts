@@ -52,7 +52,8 @@ export const claimStateWords = defineWords({
   waiting_paper: ['待补材料', 'Waits for a paper'],
   in_review: ['人工审核中', 'In review'],
   decided: ['已核定', 'Decided'],
-  paid: ['已赔付', 'Paid'],
+  // A claim that pays nothing reaches this state too.
+  paid: ['已结算', 'Settled'],
   closed: ['已结案', 'Closed'],
   withdrawn: ['已撤回', 'Withdrawn'],
   void: ['已作废', 'Void'],

@@ -125,6 +125,8 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   expectError(page, /400|ERR_FAILED/);
   await selectStay('9.99999E+17', 300);
   await see(page, 'number is missing or wrong');
+  await select(JSON.stringify(await net.call('insured_stays.settled_bundle', 6311, person, [['手术费', 56000, 'A']], {})));
+  await see(page, 'The amount is unknown');
   await selectStay(person, 300);
   await see(page, 'has no class');
   await check(page, 'counter-check');
@@ -163,6 +165,13 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   await enter(page, 'Stay, person', person);
   await page.getByRole('row', { name: /06311.*In review/ }).waitFor();
   await check(page, 'stays');
+
+  // Declined, the review settles nothing more. Neither screen may call that a payment.
+  for (const adjuster of ['insurer-a-adjuster', 'insurer-a-adjuster2']) {
+    await net.cli(adjuster, 'claim', 'review', claims[0].claim, '--verdict', 'decline', '--reason', '维持原决定');
+  }
+  await page.getByRole('row', { name: /06311.*Settled/ }).waitFor();
+  await phone.getByRole('listitem').filter({ hasText: 'Settled' }).nth(1).waitFor();
 });
 
 story("the bureau's counter takes in a paper, withdraws the claim, revokes the consent and issues a code", async () => {

@@ -2,7 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { amount, dayRange, type PostAnswer, wordFor } from '../../core';
-import { Head, Panel, Table } from '../../ui';
+import { Head, Notice, Panel } from '../../ui';
+import { LargeSum } from '../person/parts';
 import { masked, NextPerson } from './visit';
 import { problemWords, words } from './words';
 
@@ -14,6 +15,32 @@ const WAITING = ['items_total_mismatch', 'invoice_without_total', 'payment_parts
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
+
+/** What the patient pays the hospital. */
+export const AmountDue = ({ bill }: { bill: Bill }) =>
+  bill.has_payment_split ? (
+    <LargeSum fen={Math.max(0, bill.total_fen - fundsOf(bill))} />
+  ) : (
+    <Notice tone="warn">{words.dueUnknown}</Notice>
+  );
+
+export type Line = { name: string; why?: string; state?: string; tone?: string; sum?: string; part?: string };
+
+/** Tables of these lines have the same columns, so that they align. */
+export const Lines = ({ of }: { of: Line[] }) => (
+  <tbody>
+    {of.map(({ name, why, state, tone = 'ok', sum, part }) => (
+      <tr data-part={part}>
+        <td>
+          <b class={part && 'counter-key'}>{name}</b>
+        </td>
+        <td class="soft">{why}</td>
+        <td class={`strong ${tone}`}>{state}</td>
+        <td class="num">{sum}</td>
+      </tr>
+    ))}
+  </tbody>
+);
 
 export function faultsOf(bill: Bill) {
   const ofItems = bill.items_without_class.map(({ item, name, amount_fen }) => ({
@@ -31,28 +58,26 @@ export function faultsOf(bill: Bill) {
       fen: WITH_AMOUNT.includes(code) ? Number(detail) : undefined,
     };
   });
-  return [...ofBill, ...ofItems];
+  const ofSplit = bill.has_payment_split ? [] : [{ where: words.funds, what: words.hasNoSplit, waits: true, fen: undefined }];
+  return [...ofSplit, ...ofBill, ...ofItems];
 }
 
 export function Faults({ bill, isDecided }: { bill: Bill; isDecided?: boolean }) {
-  const delay = isDecided ? <b class="ok">{words.cleared}</b> : <b class="warn">{words.mayWait}</b>;
-  const faults = faultsOf(bill);
+  const delay = isDecided ? { state: words.cleared } : { state: words.mayWait, tone: 'warn' };
+  const faults = faultsOf(bill).map(({ where, what, waits, fen }) => ({
+    name: where,
+    why: what,
+    sum: fen === undefined ? '' : amount(fen),
+    ...(waits ? delay : { state: words.onlyNote, tone: 'soft' }),
+  }));
   return (
-    <Panel title={words.billCheck} aside={words.itemCount(bill.items)} padded={faults.length === 0}>
+    <Panel title={words.billCheck} aside={words.checkSummary(bill.items, faults.length)} padded={faults.length === 0}>
       {faults.length === 0 ? (
         <p class="ok">{words.noFaults}</p>
       ) : (
-        <Table
-          rows={faults}
-          rowKey={(row) => faults.indexOf(row)}
-          empty=""
-          columns={[
-            { title: words.where, cell: (row) => <b>{row.where}</b> },
-            { title: words.fault, cell: (row) => row.what, class: 'soft' },
-            { title: words.effect, cell: (row) => (row.waits ? delay : words.onlyNote) },
-            { title: words.amount(), cell: (row) => row.fen !== undefined && amount(row.fen), class: 'num' },
-          ]}
-        />
+        <table class="counter-payers">
+          <Lines of={faults} />
+        </table>
       )}
     </Panel>
   );
@@ -67,8 +92,14 @@ export function BillHead({ title, bill, steps }: { title: ComponentChildren; bil
         </Head>
         {bill && (
           <p class="soft">
-            {masked(bill.person)} · {words.stayNumber} <span class="mono">{bill.number}</span> ·{' '}
-            <span class="nowrap">{dayRange(bill.admitted, bill.discharged)}</span>
+            {masked(bill.person)} ·{' '}
+            <span class="nowrap">
+              {words.stayNumber} <span class="mono">{bill.number}</span>
+            </span>{' '}
+            ·{' '}
+            <span class="nowrap">
+              {bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)}
+            </span>
           </p>
         )}
       </div>

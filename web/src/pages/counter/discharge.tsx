@@ -3,8 +3,7 @@
 import { useState } from 'preact/hooks';
 import { amount, api, asProblem, type Client, type PostAnswer, Problem, readBytes, useLoad, useWrite, wordFor } from '../../core';
 import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
-import { LargeSum } from '../person/parts';
-import { BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
+import { AmountDue, BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
 import { FILE_MIB_MAX } from './papers';
 import { Stay } from './stay';
 import { Outcome } from './stays';
@@ -169,16 +168,14 @@ function stepsBefore(faults: number): Step[] {
 
 /** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
 function PatientsShare({ bill }: { bill: Checked['bills'][number] }) {
-  const total = bill.total_fen;
-  const funds = fundsOf(bill);
   return (
     <div>
-      <LargeSum fen={Math.max(0, total - funds)} />
+      <AmountDue bill={bill} />
       <dl class="counter-sums">
         <dt>{words.total}</dt>
-        <dd>{amount(total)}</dd>
+        <dd>{amount(bill.total_fen)}</dd>
         <dt>{words.funds}</dt>
-        <dd>− {amount(funds)}</dd>
+        <dd>{bill.has_payment_split ? `− ${amount(fundsOf(bill))}` : words.notStated}</dd>
       </dl>
     </div>
   );

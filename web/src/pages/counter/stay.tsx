@@ -7,7 +7,9 @@ import {
   day,
   dayTime,
   type GetAnswer,
+  language,
   link,
+  listed,
   money,
   type PostAnswer,
   pause,
@@ -18,63 +20,99 @@ import {
 } from '../../core';
 import { claimStateWords, Head, Loaded, Notice, Panel, PrintButton } from '../../ui';
 import { useCurrent } from '../person/current';
-import { LargeSum } from '../person/parts';
 import { progressWords } from '../person/words';
-import { BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
+import { AmountDue, BillHead, Faults, faultsOf, fundsOf, type Line, Lines, type Step } from './bill';
 import { EnterClasses } from './papers';
 import { NextPerson, Visit } from './visit';
 import { outcomeWords, waitWords, words } from './words';
 
 type Progress = GetAnswer<'/v1/stays/{id}'>;
-type Payers = PostAnswer<'/v1/stays/{id}/payers'>;
-type Share = { name: string; part: string; fen?: number; why?: string; state?: string };
+type Details = Awaited<ReturnType<typeof detailsOf>>;
+type Answer = PostAnswer<'/v1/stays/{id}/payers'>;
+type Claim = Answer['claims'][number] & Partial<Details>;
+type Payers = Omit<Answer, 'claims'> & { claims: Claim[] };
+type Share = Line & { fen?: number };
 
 const PROGRAM_LOOKS = 8;
 const LOOK_EVERY_MS = 200;
 
-const isPaid = ({ state }: { state: string }) => state === 'paid' || state === 'closed';
-const isDecided = (claim: { state: string }) => claim.state === 'decided' || isPaid(claim);
+const isSettled = ({ state }: { state: string }) => state === 'paid' || state === 'closed';
+const isDecided = (claim: { state: string }) => claim.state === 'decided' || isSettled(claim);
 const insuredFen = ({ claims }: Payers) => claims.reduce((sum, one) => sum + (one.payable_fen ?? 0), 0);
 const ownFen = (stay: Payers) => Math.max(0, stay.bill.total_fen - fundsOf(stay.bill) - insuredFen(stay));
+const stepTime = (ms: number) => dayTime(ms).slice(5);
+const unbroken = (fen: number) => money(fen).replace(' ', '\u00A0');
 
-function headline({ claims, outcome }: Payers, fen: number): string {
-  if (claims.length === 0) return outcome === 'invited' ? words.needsConsent : words.noClaimFiled;
+/** The node names a missing consent also for a further policy, long after the claims of the stay have ended. */
+export const waitsFor = ({ waits_for, claims }: Progress) =>
+  waits_for === 'consent' && claims.length > 0 && claims.every(isSettled) ? 'nothing' : waits_for;
+export const waitText = (stay: Progress) =>
+  stay.waits_for === 'consent' && stay.claims.length > 0 ? words.furtherConsent : wordFor(waitWords, stay.waits_for);
+export const withdrawnFrom = ({ withdrawn_from, claims }: Progress) =>
+  [...new Set(withdrawn_from)].filter((name) => !claims.some((one) => one.insurer_name === name));
+
+function headline(stay: Payers): string {
+  const { claims, outcome } = stay;
+  if (claims.length === 0) {
+    if (withdrawnFrom(stay).length > 0) return words.withdrawn;
+    return outcome === 'invited' ? words.needsConsent : words.noClaimFiled;
+  }
   const open = claims.filter((one) => !isDecided(one)).length;
   if (open > 0) return words.undecided(open);
-  return claims.some((one) => one.payable_fen === undefined) ? words.sumInLetter : words.insurersPay(money(fen));
+  if (claims.some((one) => one.payable_fen === undefined)) return words.sumInLetter;
+  return insuredFen(stay) ? words.insurersPay(unbroken(insuredFen(stay))) : words.insurersPayNothing;
 }
 
-function stepsOf({ bill, claims, outcome, reported_ms }: Payers): Step[] {
-  const counted = (name: string, done: number, isDue: boolean): Step =>
-    claims.length
-      ? { name, note: words.someOf(done, claims.length), state: done === claims.length ? 'done' : isDue ? 'open' : undefined }
-      : { name };
+function stepsOf(stay: Payers): Step[] {
+  const { bill, claims, outcome, reported_ms } = stay;
+  const lastTime = (step: 'filed_ms' | 'decided_ms' | 'paid_ms') => {
+    const times = claims.map((one) => one[step] ?? 0);
+    return times.length > 0 && times.every(Boolean) ? stepTime(Math.max(...times)) : undefined;
+  };
+  const counted = (name: string, done: number, isDue: boolean, time?: string): Step => {
+    if (claims.length === 0) return { name };
+    if (done === claims.length) return { name, note: time ?? words.someOf(done, done), state: 'done' };
+    return { name, note: words.someOf(done, claims.length), state: isDue ? 'open' : undefined };
+  };
+  const unfiled =
+    withdrawnFrom(stay).length > 0 && claims.length === 0 ? claimStateWords.withdrawn : wordFor(outcomeWords, outcome);
   return [
     { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
-    { name: words.stepReport, note: dayTime(reported_ms).slice(5), state: 'done' },
-    { name: words.stepClaim, note: wordFor(outcomeWords, outcome), state: claims.length ? 'done' : 'open' },
-    counted(words.stepDecision, claims.filter(isDecided).length, true),
-    counted(words.stepPayment, claims.filter(isPaid).length, claims.every(isDecided)),
+    { name: words.stepReport, note: stepTime(reported_ms), state: 'done' },
+    { name: words.stepClaim, note: lastTime('filed_ms') ?? unfiled, state: claims.length ? 'done' : 'open' },
+    counted(words.stepDecision, claims.filter(isDecided).length, true, lastTime('decided_ms')),
+    counted(words.stepPayment, claims.filter(isSettled).length, claims.every(isDecided), lastTime('paid_ms')),
   ];
 }
 
+function insurersShare(claim: Claim, at: number): Share {
+  const { insurer_name: name, payable_fen: fen, state } = claim;
+  const isPaid = isSettled(claim) && Boolean(fen);
+  const paysNothing = isDecided(claim) && fen === 0;
+  const progress = paysNothing ? words.reasonInLetter : isPaid ? words.paidToPerson : wordFor(progressWords, state);
+  return {
+    name,
+    fen,
+    part: isDecided(claim) ? `insurer-${at % 2}` : 'open',
+    why: [claim.product?.[language.value], progress].filter(Boolean).join(' · '),
+    state: paysNothing ? words.noPayout : isPaid ? words.paid : wordFor(claimStateWords, state),
+    tone: isPaid ? 'ok' : isDecided(claim) ? 'soft' : 'warn',
+    sum: fen !== undefined ? amount(fen) : isDecided(claim) ? words.seeLetter : words.notKnown,
+  };
+}
+
 function privateShares(stay: Payers): Share[] {
-  const insurers = stay.claims.map((one, at) => ({
-    name: one.insurer_name,
-    part: isDecided(one) ? `insurer-${at % 2}` : 'open',
-    fen: one.payable_fen,
-    why: isPaid(one) && one.payable_fen ? words.paidToPerson : wordFor(progressWords, one.state),
-    state: wordFor(claimStateWords, one.state),
-  }));
-  return [...insurers, { name: words.patient, part: 'own', fen: ownFen(stay), why: words.theRest }];
+  const fen = ownFen(stay);
+  const sum = stay.bill.has_payment_split ? amount(fen) : words.notKnown;
+  return [...stay.claims.map(insurersShare), { name: words.patient, part: 'own', fen, sum, why: words.theRest }];
 }
 
 function Bar({ stay }: { stay: Payers }) {
   const total = stay.bill.total_fen;
   const shares = [{ name: words.funds, part: 'fund', fen: fundsOf(stay.bill) }, ...privateShares(stay)].filter(({ fen }) => fen);
-  if (total === 0) return null;
+  if (total === 0 || !stay.bill.has_payment_split) return null;
   return (
-    <Panel title={words.whoBears(money(total))} aside={<PrintButton />}>
+    <Panel title={words.whoBears(unbroken(total))} aside={<PrintButton />}>
       <div class="counter-bar">
         {shares.map(({ part, fen }) => (
           <i data-part={part} style={{ flexGrow: fen }} />
@@ -96,11 +134,14 @@ function Bar({ stay }: { stay: Payers }) {
 }
 
 function PayerTable({ stay }: { stay: Payers }) {
-  const funds: Share[] = [
+  const funds = [
     { name: words.basicPool, fen: stay.bill.basic_pool_fen },
     { name: words.seriousIllness, fen: stay.bill.serious_illness_fen },
     { name: words.aid, fen: stay.bill.aid_fen },
-  ].map((one) => ({ ...one, part: 'fund', why: words.asBilled, state: words.settled }));
+  ]
+    .filter(({ fen }) => fen)
+    .map(({ name, fen }): Line => ({ name, sum: amount(fen), part: 'fund', why: words.asBilled, state: words.settled }));
+  if (!stay.bill.has_payment_split) funds.push({ name: words.funds, sum: words.notStated, part: 'fund', why: words.addSplit });
   return (
     <Panel>
       <table class="counter-payers">
@@ -112,18 +153,7 @@ function PayerTable({ stay }: { stay: Payers }) {
             <th class="num">{words.amount()}</th>
           </tr>
         </thead>
-        <tbody>
-          {[...funds.filter(({ fen }) => fen), ...privateShares(stay)].map(({ name, part, fen, why, state }) => (
-            <tr data-part={part}>
-              <td>
-                <b class="counter-key">{name}</b>
-              </td>
-              <td class="soft">{why}</td>
-              <td class={`strong ${part === 'open' ? 'warn' : 'ok'}`}>{state}</td>
-              <td class="num">{fen === undefined ? words.notKnown : amount(fen)}</td>
-            </tr>
-          ))}
-        </tbody>
+        <Lines of={[...funds, ...privateShares(stay)]} />
         <tfoot>
           <tr>
             <td colSpan={3}>{words.total}</td>
@@ -138,18 +168,20 @@ function PayerTable({ stay }: { stay: Payers }) {
 function Result({ stay, remark }: { stay: Payers; remark?: string }) {
   const { bill, claims } = stay;
   const { serve } = useContext(Visit);
-  const isFinal = claims.every((one) => isDecided(one) && one.payable_fen !== undefined) && stay.waits_for !== 'consent';
+  const isFinal = claims.every((one) => isDecided(one) && one.payable_fen !== undefined) && waitsFor(stay) !== 'consent';
+  const withdrawn = withdrawnFrom(stay);
   const waiting = claims.filter(({ state }) => state === 'waiting_paper').map(({ claim }) => claim);
   return (
     <>
-      <BillHead title={headline(stay, insuredFen(stay))} bill={bill} steps={stepsOf(stay)} />
+      <BillHead title={headline(stay)} bill={bill} steps={stepsOf(stay)} />
       {stay.corrected_too_late && <Notice tone="warn">{words.wasCorrectedLate}</Notice>}
-      {stay.waits_for !== 'nothing' && (
-        <Notice>{words.filedLater(wordFor(waitWords, stay.waits_for), day(stay.lapses_ms))}</Notice>
+      {withdrawn.length > 0 && <Notice tone="warn">{words.withdrawnFrom(listed(withdrawn))}</Notice>}
+      {waitsFor(stay) !== 'nothing' && (withdrawn.length === 0 || stay.outcome === 'invited') && (
+        <Notice>{words.filedLater(waitText(stay), day(stay.lapses_ms))}</Notice>
       )}
       {remark && <Notice>{remark}</Notice>}
-      <Bar stay={stay} />
       <div class="counter-columns">
+        <Bar stay={stay} />
         <div class="stack">
           <PayerTable stay={stay} />
           {waiting.length > 0 && bill.items_without_class.length > 0 && (
@@ -159,16 +191,16 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
         </div>
         <Panel title={words.afterFunds} padded>
           <div>
-            <LargeSum fen={Math.max(0, bill.total_fen - fundsOf(bill))} />
+            <AmountDue bill={bill} />
             <dl class="counter-sums">
               <dt class="counter-key" data-part="insurer-0">
                 {words.backFromInsurers}
               </dt>
-              <dd>{amount(insuredFen(stay))}</dd>
+              <dd>{isFinal || insuredFen(stay) ? amount(insuredFen(stay)) : words.notKnown}</dd>
               <dt class="counter-key" data-part="own">
                 {isFinal ? words.patientBears : words.patientBearsAtMost}
               </dt>
-              <dd class="strong">{amount(ownFen(stay))}</dd>
+              <dd class="strong">{bill.has_payment_split ? amount(ownFen(stay)) : words.notKnown}</dd>
             </dl>
           </div>
           <p class="small soft">
@@ -184,13 +216,28 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
   );
 }
 
+/** Times and the product's name, which record no access. A claim does not say which version of the product it is under. */
+async function detailsOf({ claim: id }: { claim: string }) {
+  const [{ filed_ms, product }, { steps }] = await Promise.all([
+    api.get('/v1/claims/{id}', { path: { id } }),
+    api.get('/v1/claims/{id}/timeline', { path: { id } }),
+  ]);
+  const { versions } = (await api.get('/v1/products/{id}', { path: { id: product } })).published;
+  const name = versions[0]?.name;
+  return { claim: id, filed_ms, ...steps, product: versions.every((one) => one.name?.zh === name?.zh) ? name : null };
+}
+
 /** States are free to ask for. Amounts are an access, so they are read again only after a new decision. */
 function Opened({ progress, remark }: { progress: Progress; remark?: string }) {
   const decided = progress.claims.filter(isDecided).map(({ claim }) => claim);
   const payers = useCurrent(() => api.post('/v1/stays/{id}/payers', { path: { id: progress.id } }), decided.join(), [
     progress.reported_ms,
   ]);
-  const claims = progress.claims.map((one) => ({ ...payers.data?.claims.find(({ claim }) => claim === one.claim), ...one }));
+  const details = useCurrent(() => Promise.all(progress.claims.map(detailsOf)), JSON.stringify(progress.claims));
+  const claims = progress.claims.map((one) => {
+    const isIt = ({ claim }: { claim: string }) => claim === one.claim;
+    return { ...details.data?.find(isIt), ...payers.data?.claims.find(isIt), ...one };
+  });
   return <Loaded of={payers}>{(stay) => <Result remark={remark} stay={{ ...stay, ...progress, claims }} />}</Loaded>;
 }
 

@@ -14,9 +14,9 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
-import { StayOnce } from './stay';
+import { StayOnce, waitsFor, waitText, withdrawnFrom } from './stay';
 import type { ForPerson } from './visit';
-import { outcomeWords, waitWords, words } from './words';
+import { outcomeWords, words } from './words';
 
 type Row = GetAnswer<'/v1/stays/{id}'>;
 
@@ -37,9 +37,13 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
           { title: words.result, cell: (row) => <Outcome of={row.outcome} /> },
           {
             title: words.claims,
-            cell: (row) => listed(row.claims.map((one) => `${one.insurer_name} · ${wordFor(claimStateWords, one.state)}`)),
+            cell: (row) =>
+              listed([
+                ...row.claims.map((one) => `${one.insurer_name} · ${wordFor(claimStateWords, one.state)}`),
+                ...withdrawnFrom(row).map((name) => `${name} · ${claimStateWords.withdrawn}`),
+              ]),
           },
-          { title: words.waitsFor, cell: (row) => row.waits_for !== 'nothing' && wordFor(waitWords, row.waits_for) },
+          { title: words.waitsFor, cell: (row) => waitsFor(row) !== 'nothing' && waitText(row) },
         ]}
       />
     </Panel>

@@ -21,7 +21,7 @@ import { lineWords, progressWords, stepWords, words } from './words';
 type Claim = GetAnswer<'/v1/my/claims'>['claims'][number];
 type Letter = PostAnswer<'/v1/my/claims/{id}/letter'>;
 
-const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : ['paid', 'closed'].includes(state) ? 'ok' : 'soft');
+const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : 'soft');
 
 function Computation({ letter: { billed_fen, payable_fen, lines } }: { letter: Letter }) {
   if (billed_fen === undefined || payable_fen === undefined) return null;
@@ -48,17 +48,20 @@ function Computation({ letter: { billed_fen, payable_fen, lines } }: { letter: L
   );
 }
 
-function Steps({ claim, paysNothing }: { claim: Claim; paysNothing: boolean }) {
+function Steps({ claim, isPaid }: { claim: Claim; isPaid: boolean }) {
   const received = claim.steps.find(({ operation }) => operation === 'records.receive');
   const steps = claim.steps
     .filter((step) => step === received || step.operation !== 'records.receive')
-    .filter(({ operation }) => operation in stepWords && !(paysNothing && operation === 'claims.pay'));
+    .filter(({ operation }) => operation in stepWords);
+  // The sum is that of all decisions. Of several settlements, any may be one of nothing.
+  const isPayment = isPaid && steps.filter(({ operation }) => operation === 'claims.pay').length === 1;
   if (steps.length === 0) return null;
   const text = (operation: string, at: number) => {
     if (at === 0 && claim.reporter_name) return words.filedBy(claim.reporter_name);
     const next = steps[at + 1]?.operation ?? claim.state;
     if (operation === 'claims.decide' && ['claims.supplement', 'waiting_paper'].includes(next)) return words.askedForPaper;
-    return wordFor(stepWords, operation);
+    if (operation === 'claims.decide' && next === 'in_review') return words.toAdjuster;
+    return operation === 'claims.pay' && isPayment ? words.payment : wordFor(stepWords, operation);
   };
   return (
     <section class="my-card">
@@ -85,8 +88,8 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const letter = load.data;
   const isHeld =
     load.error?.status === 403 && (claim.in_doubt || claim.steps.some(({ operation }) => operation === 'claims.amend_discharge'));
-  const paysNothing = letter?.payable_fen === 0;
-  const isPaid = toneOf(claim) === 'ok' && Boolean(letter?.payable_fen);
+  const isPaid = ['paid', 'closed'].includes(claim.state) && Boolean(letter?.payable_fen);
+  const progress = letter?.payable_fen === 0 && canReview(claim) ? words.noPayout : wordFor(progressWords, claim.state);
   return (
     <>
       <div>
@@ -95,9 +98,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           {claim.filed_ms && ` · ${day(claim.filed_ms)}`}
         </h1>
         {letter?.payable_fen !== undefined && <LargeSum fen={letter.payable_fen} />}
-        <p class={`strong ${paysNothing ? 'soft' : toneOf(claim)}`}>
-          {isPaid ? words.paid : wordFor(progressWords, claim.state)}
-        </p>
+        <p class={`strong ${isPaid ? 'ok' : toneOf(claim)}`}>{isPaid ? words.paid : progress}</p>
       </div>
       {(isHeld || (claim.in_doubt && !letter)) && <Notice tone="warn">{words.inDoubt}</Notice>}
       {hasLetter && !claim.letter_here && <Notice>{words.letterElsewhere}</Notice>}
@@ -107,7 +108,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           {words.newerLetter}
         </button>
       )}
-      <Steps claim={claim} paysNothing={paysNothing} />
+      <Steps claim={claim} isPaid={isPaid} />
       {canReview(claim) && (
         <RequestButton
           request="review"
