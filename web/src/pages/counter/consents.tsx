@@ -33,9 +33,9 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
-import { type Consent, canRevoke, periodText, revocationEffect, scopeText } from '../person/parts';
+import { type Consent, canRevoke, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
-import { FormAction, type ForPerson, formNumber } from './visit';
+import { FormAction, type ForPerson, formNumber, hasWrongCheckDigit } from './visit';
 import { codeWords, words } from './words';
 
 type RecordClass = keyof typeof classWords;
@@ -108,19 +108,31 @@ function TermsFields({
             onChange={(to) => onChange({ ...terms, to })}
           />
         )}
-        <TextField label={words.guardian} value={terms.guardian} onChange={(guardian) => onChange({ ...terms, guardian })} />
+        <TextField
+          label={words.guardian}
+          error={hasWrongCheckDigit(normalized(terms.guardian)) && words.wrongCheckDigit}
+          value={terms.guardian}
+          onChange={(guardian) => onChange({ ...terms, guardian })}
+        />
       </div>
     </>
   );
 }
 
-function NewConsent({ person, onGiven }: ForPerson & { onGiven: (reason?: string) => void }) {
+function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; onGiven: (reason?: string) => void }) {
   const [terms, setTerms] = useTerms();
   const [evidence, setEvidence] = useState('');
   const [stay, setStay] = useState('');
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
   const isForClaims = terms.purposes.includes('HPAYMT') && config.institution_kinds.includes('hospital');
+  const equal = given.find(
+    ({ state, grantee, purposes, classes }) =>
+      state === 'effective' &&
+      grantee === terms.grantee &&
+      terms.purposes.every((one) => purposes.includes(one)) &&
+      terms.classes.every((one) => classes.includes(one)),
+  );
   const give = async (client: Client) => {
     const body = { person, ...checked(terms), attest: true, encounter: (isForClaims && normalized(stay)) || undefined };
     const shown = isToSelf ? { code: normalized(evidence) } : { form: formNumber(evidence) };
@@ -129,6 +141,8 @@ function NewConsent({ person, onGiven }: ForPerson & { onGiven: (reason?: string
   return (
     <Form onSubmit={() => write.run(give)}>
       <TermsFields terms={terms} onChange={setTerms} />
+      {equal && !stay && <Notice tone="warn">{words.equalHolds(periodText(equal))}</Notice>}
+      {terms.purposes.includes('HPAYMT') && !terms.classes.includes('bill') && <Notice tone="warn">{words.lacksBill}</Notice>}
       {isForClaims && <TextField label={words.onlyStay} value={stay} onChange={setStay} />}
       <TextField
         label={isToSelf ? words.code : words.form}
@@ -188,6 +202,7 @@ function NewCode({ person }: ForPerson) {
 export function Consents({ person }: ForPerson) {
   const load = useLoad(() => api.post('/v1/consents/query', { body: { person } }), []);
   const [dialog, setDialog] = useState<'newConsent' | 'code'>();
+  const given = load.data?.consents ?? [];
   const [warning, setWarning] = useState<string>();
   const onGiven = (reason?: string) => {
     setDialog(undefined);
@@ -203,7 +218,7 @@ export function Consents({ person }: ForPerson) {
           client.post('/v1/consents/{id}/revoke', { path: { id: row.consent }, body: { form } }).then(load.reload)
         }
       >
-        <p>{revocationEffect(row)}</p>
+        <p>{revocationEffect(row, given)}</p>
       </FormAction>
     );
   const buttons = (
@@ -231,7 +246,15 @@ export function Consents({ person }: ForPerson) {
             columns={[
               { title: words.grantee, cell: (row) => <b>{row.grantee_name}</b> },
               { title: words.scope, cell: scopeText },
-              { title: words.period, cell: periodText },
+              {
+                title: words.period,
+                cell: (row) => (
+                  <>
+                    {periodText(row)}
+                    <StillHolds one={row} all={consents} />
+                  </>
+                ),
+              },
               {
                 title: words.state,
                 cell: ({ state }) => (
@@ -245,7 +268,7 @@ export function Consents({ person }: ForPerson) {
       </Loaded>
       {dialog && (
         <Dialog title={words[dialog]} onClose={() => setDialog(undefined)}>
-          {dialog === 'code' ? <NewCode person={person} /> : <NewConsent person={person} onGiven={onGiven} />}
+          {dialog === 'code' ? <NewCode person={person} /> : <NewConsent person={person} given={given} onGiven={onGiven} />}
         </Dialog>
       )}
     </Panel>

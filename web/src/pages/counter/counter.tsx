@@ -8,7 +8,7 @@ import { Letters } from './letters';
 import { PhoneTask } from './phone';
 import { StayOnce } from './stay';
 import { StaysOf } from './stays';
-import { type ForPerson, masked, NextPerson, Visit } from './visit';
+import { type ForPerson, hasWrongCheckDigit, masked, NextPerson, Visit } from './visit';
 import { taskHints, taskWords, words } from './words';
 
 const CLEAR_MS = 120_000;
@@ -18,13 +18,6 @@ const tasksHere = () =>
   (Object.keys(taskWords) as Task[]).filter(
     (task) => (task !== 'stays' || isKind('hospital')) && (task !== 'accesses' || hasRole('data_officer')),
   );
-
-/** The node takes such a resident number, because insurers may have enrolled it. Most often it is mistyped. */
-function hasWrongCheckDigit(number: string): boolean {
-  if (!/^\d{17}[\dX]$/i.test(number)) return false;
-  const rest = [...number.slice(0, 17)].reduce((sum, digit) => ((sum + Number(digit)) * 2) % 11, 0);
-  return '10X98765432'[rest] !== number.slice(17).toUpperCase();
-}
 
 function Accesses({ person }: ForPerson) {
   return (

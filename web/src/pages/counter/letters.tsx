@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { dayTime, type Load, language, type PostAnswer, wordFor } from '../../core';
+import { api, config, dayTime, type Load, language, type PostAnswer, useLoad, wordFor } from '../../core';
 import { claimStateWords, common, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
 import { canReview, canWithdraw, LetterText } from '../person/parts';
 import { words as personWords } from '../person/words';
@@ -10,10 +10,30 @@ import { letterWords, words } from './words';
 type Found = PostAnswer<'/v1/letters/query'>;
 type Letter = PostAnswer<'/v1/claims/{id}/letter'>;
 
-function Actions({ claim, onDone }: { claim: Found['letters'][number]; onDone: (letter?: Letter) => void }) {
+type Claim = Found['letters'][number];
+
+/** Only the hospital of a stay knows its number, and a void claim may be of a stay that was replaced. */
+function StayOf({ claim }: { claim: Claim }) {
+  const isHere = claim.reporter_name === config.institution_name && claim.state !== 'void';
+  const { data } = useLoad(isHere ? () => api.get('/v1/stays/{id}', { path: { id: claim.claim } }) : null, [claim.claim]);
+  return (
+    <>
+      {[data?.number && `${words.stayNumber} ${data.number}`, claim.reporter_name, dayTime(claim.filed_ms)]
+        .filter(Boolean)
+        .join(' · ')}
+    </>
+  );
+}
+
+function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) => void }) {
   const [written, setWritten] = useState(language.value);
   const path = { id: claim.claim };
   const done = () => onDone();
+  const which = (
+    <p class="soft">
+      {claim.insurer_name} · <StayOf claim={claim} />
+    </p>
+  );
   return (
     <div class="row">
       {claim.letter !== 'none' && (
@@ -23,6 +43,7 @@ function Actions({ claim, onDone }: { claim: Found['letters'][number]; onDone: (
           class={claim.letter === 'waits' ? 'main' : ''}
           act={(client, form) => client.post('/v1/claims/{id}/letter', { path, body: { form, language: written } }).then(onDone)}
         >
+          {which}
           <Select
             label={words.letterLanguage}
             value={written}
@@ -34,13 +55,18 @@ function Actions({ claim, onDone }: { claim: Found['letters'][number]; onDone: (
           />
         </FormAction>
       )}
-      {claim.state === 'waiting_paper' && <TakePaper claim={claim.claim} onDone={done} />}
+      {claim.state === 'waiting_paper' && (
+        <TakePaper claim={claim.claim} onDone={done}>
+          {which}
+        </TakePaper>
+      )}
       {canReview(claim) && (
         <FormAction
           label={words.review}
           confirm={words.sendToInsurer}
           act={(client, form) => client.post('/v1/claims/{id}/review', { path, body: { form } }).then(done)}
         >
+          {which}
           <p>{personWords.reviewEffect}</p>
         </FormAction>
       )}
@@ -50,6 +76,7 @@ function Actions({ claim, onDone }: { claim: Found['letters'][number]; onDone: (
           confirm={words.confirmWithdraw(claim.insurer_name)}
           act={(client, form) => client.post('/v1/claims/{id}/withdraw', { path, body: { form } }).then(done)}
         >
+          {which}
           <p>{personWords.withdrawEffect}</p>
         </FormAction>
       )}
@@ -83,7 +110,7 @@ export function Letters({ of }: { of: Load<Found> }) {
               empty={words.noClaims}
               columns={[
                 { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
-                { title: words.reported, cell: (row) => `${dayTime(row.filed_ms)} · ${row.reporter_name}` },
+                { title: words.stayAndFiling, cell: (row) => <StayOf claim={row} /> },
                 { title: words.state, cell: (row) => wordFor(claimStateWords, row.state) },
                 { title: words.letter, cell: (row) => wordFor(letterWords, row.letter) },
                 { title: words.actions, cell: (row) => <Actions claim={row} onDone={onDone} /> },

@@ -1,5 +1,6 @@
 // What a claim waits for: a paper for an adjuster, or classes of items for the program.
 
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { badInput, type Client, money, readBase64, useWrite } from '../../core';
 import { FileButton, Form, Panel, Select, WriteButton, WriteState } from '../../ui';
@@ -14,7 +15,7 @@ async function bring(client: Client, id: string, content: File, form?: string) {
   return client.post('/v1/claims/{id}/supplement', { path: { id }, body: { content_base64, form } });
 }
 
-export function TakePaper({ claim, onDone }: { claim: string; onDone: () => void }) {
+export function TakePaper({ claim, onDone, children }: { claim: string; onDone: () => void; children: ComponentChildren }) {
   const [file, setFile] = useState<File>();
   const act = async (client: Client, form: string) => {
     if (!file) throw badInput(words.selectPaper);
@@ -23,6 +24,7 @@ export function TakePaper({ claim, onDone }: { claim: string; onDone: () => void
   };
   return (
     <FormAction label={words.takePaper} confirm={words.sendToInsurer} act={act}>
+      {children}
       <FileButton label={file?.name ?? words.selectPaper} onFile={setFile} />
     </FormAction>
   );

@@ -1,6 +1,7 @@
 import {
   amount,
   day,
+  dayTime,
   download,
   type GetAnswer,
   language,
@@ -22,6 +23,8 @@ type Claim = GetAnswer<'/v1/my/claims'>['claims'][number];
 type Letter = PostAnswer<'/v1/my/claims/{id}/letter'>;
 
 const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : 'soft');
+
+const stayOf = ({ reporter_name, filed_ms }: Claim) => (filed_ms ? `${reporter_name} · ${dayTime(filed_ms)}` : '');
 
 function Computation({ letter: { billed_fen, payable_fen, lines } }: { letter: Letter }) {
   if (billed_fen === undefined || payable_fen === undefined) return null;
@@ -115,6 +118,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           class="main"
           id={id}
           question={words.reviewQuestion}
+          about={stayOf(claim)}
           effect={words.reviewEffect}
           onDone={onChange}
         />
@@ -137,6 +141,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           request="withdraw"
           id={id}
           question={words.withdrawQuestion}
+          about={stayOf(claim)}
           effect={words.withdrawEffect}
           onDone={onChange}
         />
@@ -164,7 +169,7 @@ export function Claims({ revision, id }: { revision: number; id?: string }) {
                     <b>{one.insurer_name}</b>
                     <span class={`strong ${toneOf(one)}`}>{wordFor(claimStateWords, one.state)} ›</span>
                   </div>
-                  <p class="soft small">{one.filed_ms ? `${one.reporter_name} · ${day(one.filed_ms)}` : words.inDoubt}</p>
+                  <p class="soft small">{stayOf(one) || words.inDoubt}</p>
                 </a>
               ))}
             </div>

@@ -2,7 +2,7 @@ import { wordFor } from '../../core';
 import { Empty, Loaded, Notice } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { canRevoke, periodText, revocationEffect, scopeText } from './parts';
+import { canRevoke, periodText, revocationEffect, StillHolds, scopeText } from './parts';
 import { RequestButton } from './request';
 import { consentStateWords, words } from './words';
 
@@ -31,13 +31,15 @@ export function Consents({ revision }: { revision: number }) {
                           class="small"
                           id={one.consent}
                           question={words.revokeQuestion(one.grantee_name)}
-                          effect={revocationEffect(one)}
+                          about={`${scopeText(one)} · ${periodText(one)}`}
+                          effect={revocationEffect(one, consents)}
                           onDone={load.reload}
                         />
                       )}
                     </div>
                     <p>{scopeText(one)}</p>
                     <p class="soft small">{periodText(one)}</p>
+                    <StillHolds one={one} all={consents} />
                   </li>
                 ))}
             </ul>

@@ -36,8 +36,14 @@ export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: 
 export const periodText = ({ revoked_ms, to_ms }: Consent) =>
   revoked_ms ? words.revokedOn(day(revoked_ms)) : words.until(day(to_ms - 1));
 export const canRevoke = ({ state }: Consent) => state !== 'revoked' && state !== 'expired';
-export const revocationEffect = ({ purposes }: Consent) =>
-  purposes.includes('HPAYMT') ? words.revokeEffectOnClaims : words.revokeEffect;
+const anotherHolds = (one: Consent, all: Consent[]) =>
+  all.some((other) => other !== one && other.grantee === one.grantee && other.state === 'effective');
+export const revocationEffect = (one: Consent, all: Consent[]) =>
+  `${one.purposes.includes('HPAYMT') ? words.revokeEffectOnClaims : words.revokeEffect} ${anotherHolds(one, all) ? words.anotherHolds : ''}`;
+
+/** Who revokes a consent expects the access to end. */
+export const StillHolds = ({ one, all }: { one: Consent; all: Consent[] }) =>
+  one.state === 'revoked' && anotherHolds(one, all) ? <p class="small warn">{words.anotherHolds}</p> : null;
 
 type Progress = { state: string; reviews: number };
 export const canReview = ({ state }: Progress) => ['decided', 'paid', 'closed'].includes(state);

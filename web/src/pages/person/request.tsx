@@ -4,10 +4,18 @@ import { common, Dialog, WriteButton, WriteState } from '../../ui';
 import { my, type Request, sendRequest } from './own_key';
 import { requestWords, signWords, words } from './words';
 
-type Props = { request: Request; id: string; question: string; effect: string; class?: string; onDone: () => void };
+type Props = {
+  request: Request;
+  id: string;
+  question: string;
+  about: string;
+  effect: string;
+  class?: string;
+  onDone: () => void;
+};
 
 /** Says what will follow before the phone signs. */
-export function RequestButton({ request, id, question, effect, class: look = '', onDone }: Props) {
+export function RequestButton({ request, id, question, about, effect, class: look = '', onDone }: Props) {
   const [isAsked, setAsked] = useState(false);
   const write = useWrite(my);
   const close = () => setAsked(false);
@@ -19,6 +27,7 @@ export function RequestButton({ request, id, question, effect, class: look = '',
       </button>
       {isAsked && (
         <Dialog title={question} onClose={close}>
+          <p class="soft">{about}</p>
           <p>{effect}</p>
           <WriteState write={write} />
           <div class="my-pair">

@@ -131,6 +131,10 @@ export const words = defineWords({
   scope: (what: string, why: string) => [`${what}，用于${why}`, `${what.charAt(0).toUpperCase()}${what.slice(1)}, for ${why}`],
   until: (date: string) => [`至 ${date}`, `until ${date}`],
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
+  anotherHolds: [
+    '对该机构还有其他同意书有效，如不再同意须另行撤回。',
+    'Another consent to this institution holds until it is revoked too.',
+  ],
   keep: ['保留', 'Keep'],
   revokeQuestion: (name: string) => [`撤回对${name}的同意？`, `Revoke the consent to ${name}?`],
   revokeEffectOnClaims: [
