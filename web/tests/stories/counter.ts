@@ -81,6 +81,7 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   assert.equal(await access('request'), 'denied');
   await phone.getByRole('link', { name: 'Accesses' }).click();
   await see(phone, '1 was refused');
+  await see(phone, 'You revoked your consent on');
   await check(phone, 'phone');
 
   await phone.reload();

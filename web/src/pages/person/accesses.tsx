@@ -1,12 +1,25 @@
 import { useState } from 'preact/hooks';
-import { config, DAY_MS, day, dayTime, type GetAnswer, listed, now, PAGE_ROWS, timeOfDay, today, wordFor } from '../../core';
+import {
+  config,
+  DAY_MS,
+  day,
+  dayTime,
+  type GetAnswer,
+  listed,
+  now,
+  PAGE_ROWS,
+  timeOfDay,
+  today,
+  useLoad,
+  wordFor,
+} from '../../core';
 import { common, Dialog, Loaded, Notice, printOnly, Select } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
 import { basisWords, classWords, purposeWords, readerWords, words } from './words';
 
 type Answer = GetAnswer<'/v1/my/accesses'>;
-type Access = Answer['accesses'][number];
+type Access = Answer['accesses'][number] & { revoked_ms?: number };
 
 const RECENT_DAYS = 30;
 const isRefused = ({ outcome }: Access) => outcome === 'denied';
@@ -20,6 +33,7 @@ function sentence(access: Access): string {
 
 function reason(access: Access): string {
   if (!isRefused(access)) return wordFor(basisWords, access.basis);
+  if (access.revoked_ms) return words.youRevokedOn(day(access.revoked_ms));
   return access.code === 'consent_revoked' ? words.youRevoked : words.noBasis;
 }
 
@@ -81,10 +95,20 @@ function Objection({ accesses, person, onClose }: { accesses: Access[]; person: 
   );
 }
 
+/** A refusal names no consent. Its date is that of the institution's last revocation before it. */
+function useRevocationDates(accesses: Access[]): Access[] {
+  const isRevoked = ({ code }: Access) => code === 'consent_revoked';
+  const refusals = accesses.filter(isRevoked).length;
+  const consents = useLoad(refusals ? () => my.get('/v1/my/consents') : null, [refusals]).data?.consents ?? [];
+  const before = ({ reader_name, time_ms }: Access) =>
+    consents.map(({ grantee_name, revoked_ms = 0 }) => (grantee_name === reader_name && revoked_ms <= time_ms ? revoked_ms : 0));
+  return accesses.map((one) => (isRevoked(one) ? { ...one, revoked_ms: Math.max(0, ...before(one)) } : one));
+}
+
 function List({ answer, person }: { answer: Answer; person: string }) {
   const [limit, setLimit] = useState(PAGE_ROWS);
   const [disagrees, setDisagrees] = useState(false);
-  const shown = answer.accesses.slice(-limit).reverse();
+  const shown = useRevocationDates(answer.accesses.slice(-limit).reverse());
   const recent = answer.accesses.filter(({ time_ms }) => time_ms > now() - RECENT_DAYS * DAY_MS);
   const institutions = (refused: boolean) =>
     new Set(recent.filter((one) => isRefused(one) === refused).map((one) => one.reader_name)).size;

@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks';
 import {
   amount,
   day,
@@ -12,14 +13,14 @@ import {
   useLoad,
   wordFor,
 } from '../../core';
-import { claimStateWords, Empty, Loaded, Notice } from '../../ui';
+import { claimStateWords, Empty, Loaded, Notice, Tabs } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
 import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
 import { RequestButton } from './request';
 import { lineWords, progressWords, stepWords, words } from './words';
 
-type Claim = GetAnswer<'/v1/my/claims'>['claims'][number];
+type Claim = GetAnswer<'/v1/my/claims'>['claims'][number] & { decisions?: number[] };
 type Letter = PostAnswer<'/v1/my/claims/{id}/letter'>;
 
 const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : 'soft');
@@ -81,13 +82,25 @@ function Steps({ claim, isPaid }: { claim: Claim; isPaid: boolean }) {
   );
 }
 
+/** The newest letter, or the one that the person selects. Number 0 leaves the choice to the insurer: its request for papers. */
+function useLetter({ claim: id, decisions = [], state, steps, letter, letter_here }: Claim) {
+  const numbers = state === 'waiting_paper' ? [...decisions, 0] : decisions;
+  const [chosen, choose] = useState('');
+  const decision = numbers.find((one) => String(one) === chosen) ?? numbers.at(-1);
+  const body = { language: language.value, decision: decision || undefined };
+  const assessments = steps.filter(({ operation }) => operation === 'claims.decide').length;
+  // The insurer records one access an hour for a letter, so the other language adds no entry.
+  const ask = () => my.post('/v1/my/claims/{id}/letter', { path: { id }, body });
+  const isHere = letter !== 'none' && letter_here;
+  const load = useLoad(isHere ? ask : null, [id, assessments, decision, language.value]);
+  const options = numbers.map((one, at) => [String(one), words.nthLetter(at + 1)] as const);
+  return { load, tabs: isHere && numbers.length > 1 && <Tabs value={String(decision)} onChange={choose} options={options} /> };
+}
+
 function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const id = claim.claim;
   const hasLetter = claim.letter !== 'none';
-  const decisions = claim.steps.filter(({ operation }) => operation === 'claims.decide').length;
-  // The insurer records one access an hour for a letter, so the other language adds no entry.
-  const ask = () => my.post('/v1/my/claims/{id}/letter', { path: { id }, body: { language: language.value } });
-  const load = useLoad(hasLetter && claim.letter_here ? ask : null, [id, decisions, language.value]);
+  const { load, tabs } = useLetter(claim);
   const letter = load.data;
   const isHeld =
     load.error?.status === 403 && (claim.in_doubt || claim.steps.some(({ operation }) => operation === 'claims.amend_discharge'));
@@ -95,6 +108,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const progress = letter?.payable_fen === 0 && canReview(claim) ? words.noPayout : wordFor(progressWords, claim.state);
   return (
     <>
+      {tabs}
       <div>
         <h1 class="my-quiet">
           {claim.insurer_name}
@@ -106,11 +120,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
       {(isHeld || (claim.in_doubt && !letter)) && <Notice tone="warn">{words.inDoubt}</Notice>}
       {hasLetter && !claim.letter_here && <Notice>{words.letterElsewhere}</Notice>}
       {!isHeld && <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>}
-      {Boolean(letter?.more) && (
-        <button type="button" class="button main" onClick={load.reload}>
-          {words.newerLetter}
-        </button>
-      )}
+      {Boolean(letter?.more) && <Notice>{words.unreadLetter}</Notice>}
       <Steps claim={claim} isPaid={isPaid} />
       {canReview(claim) && (
         <RequestButton
@@ -156,7 +166,7 @@ export function Claims({ revision, id }: { revision: number; id?: string }) {
   if (open) return <OneClaim key={id} claim={open} onChange={load.reload} />;
   return (
     <>
-      <h1>{words.myClaims}</h1>
+      <h1>{words.aboutClaims}</h1>
       <Loaded of={load}>
         {({ claims }) =>
           claims.length === 0 ? (

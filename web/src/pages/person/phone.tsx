@@ -11,24 +11,28 @@ import { useCurrent } from './current';
 import { my, ownKey, registerPatientOf } from './own_key';
 import { ConfirmPerson, NotRegistered, Unlock } from './registration';
 import { Reminders } from './reminders';
-import { tabWords, words } from './words';
+import { tabWords, titleWords, words } from './words';
 
 /** An access appears within five seconds, and most of the 60 requests of a minute remain for the lists. */
 const POLL_MS = 2500;
 const TABS = ['accesses', 'claims', 'consents', 'reminders'] as const;
 
-function Screen({ back, tabs, children }: { back?: string; tabs?: ComponentChildren; children: ComponentChildren }) {
+type ScreenProps = { title?: string; back?: string; tabs?: ComponentChildren; children: ComponentChildren };
+
+function Screen({ title = words.title, back, tabs, children }: ScreenProps) {
   return (
     <div class="my">
       <header class="bar">
         {back ? (
-          <a class="strong" href={back}>
-            ‹ {words.myClaims}
+          <a class="my-back" href={back} aria-label={titleWords.claims}>
+            ‹
           </a>
         ) : (
           <Brand />
         )}
-        <span class="grow soft small">{config.demo ? words.demonstration : !back && words.title}</span>
+        <p class="grow">
+          <b>{title}</b> {config.demo && <span class="soft small">{words.demonstration}</span>}
+        </p>
         <LanguageSwitch />
       </header>
       <main class="stack">{children}</main>
@@ -55,7 +59,7 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
     </nav>
   );
   return (
-    <Screen back={claim && link('my/claims')} tabs={tabs}>
+    <Screen title={titleWords[tab]} back={claim && link('my/claims')} tabs={tabs}>
       {children}
       {tab === 'accesses' && <Accesses revision={revision} person={person} />}
       {tab === 'claims' && <Claims revision={revision} id={claim} />}

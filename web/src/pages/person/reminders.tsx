@@ -5,7 +5,7 @@ import { reminderWords, words } from './words';
 export function Reminders({ of }: { of: Load<GetAnswer<'/v1/my/reminders'>> }) {
   return (
     <>
-      <h1>{words.myReminders}</h1>
+      <h1>{words.aboutReminders}</h1>
       <Loaded of={of}>
         {({ reminders }) =>
           reminders.length === 0 ? (

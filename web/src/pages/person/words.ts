@@ -4,7 +4,7 @@ export const words = defineWords({
   title: ['我的资料', 'My data'],
   demonstration: ['演示', 'Demonstration'],
   lock: ['锁定', 'Lock'],
-  phoneOf: (person: string) => [`本机登记人：${person}`, `Phone of ${person}`],
+  phoneOf: (person: string) => [`已登记证件号码 ${person}`, `Registered to ID ${person}`],
   welcome: ['查理赔，看看谁看过您的资料', 'See your claims, and who saw your data'],
   howToBegin: (place: string) => [
     `先设一个至少 8 位的口令，再带身份证到${place}的窗口登记。密钥只保存在这部手机上。`,
@@ -48,7 +48,7 @@ export const words = defineWords({
 
   summary: (days: number, read: number, refused: number) => [
     `最近 ${days} 天：${read ? `${read} 家机构看过` : '没有机构看过'}${refused ? `，${refused} 家被拒绝` : '您的资料'}`,
-    `In ${days} days: ${read ? plural(read, 'institution') : 'nobody'} read your data${refused ? `, ${plural(refused, 'was', 'were')} refused` : ''}`,
+    `Last ${days} days: ${read ? plural(read, 'institution') : 'nobody'} read your data${refused ? `, ${plural(refused, 'was', 'were')} refused` : ''}`,
   ],
   complete: ['记录是完整的，任何人都无法删改。', 'The list is complete. Nobody can change it.'],
   unchangeable: ['链上的记录，任何人都无法删改。', 'Nobody can change what the chain recorded.'],
@@ -77,6 +77,7 @@ export const words = defineWords({
     `${who} asked to see your ${what} for ${why}`,
   ],
   youRevoked: ['您已撤回同意', 'You had revoked your consent'],
+  youRevokedOn: (date: string) => [`您已于 ${date} 撤回同意`, `You revoked your consent on ${date}`],
   noBasis: ['没有查看的依据', 'There was no legal basis'],
   times: (n: number) => [`共 ${n} 次`, `${n} times`],
   disagree: ['我不认可其中一项', 'I disagree with an access'],
@@ -92,7 +93,7 @@ export const words = defineWords({
   inStaffLog: ['记在该机构的工作日志中', "in the institution's staff log"],
   printEntry: ['打印或保存这条记录', 'Print or save this entry'],
 
-  myClaims: ['我的理赔', 'My claims'],
+  aboutClaims: ['理赔进度和结果', 'Where your claims stand'],
   noClaims: ['暂无理赔。出院后会自动报案，并显示在这里。', 'You have no claim. After a discharge it appears here by itself.'],
   paid: ['已赔付，您无需再办任何手续', 'Paid. There is nothing you have to do'],
   computation: ['怎么算出来的', 'How it was computed'],
@@ -106,7 +107,8 @@ export const words = defineWords({
   filedBy: (hospital: string) => [`${hospital}为您报案`, `${hospital} filed your claim`],
   letter: ['查看或保存理赔信函', 'Read or save the letter'],
   saveLetter: ['保存信函', 'Save the letter'],
-  newerLetter: ['查看下一封信函', 'Show the next letter'],
+  nthLetter: (n: number) => [`第 ${n} 封信函`, `Letter ${n}`],
+  unreadLetter: ['还有信函未查看，请在上方选择。', 'Another letter is unread. Select it above.'],
   letterElsewhere: [
     '这次住院不在本院。金额和信函请到就医医院、医保局或保险公司查询。',
     'This stay was at another hospital. Ask there, at the bureau or at the insurer for sum and letter.',
@@ -146,12 +148,19 @@ export const words = defineWords({
     'From now on, this institution cannot read anything under this consent.',
   ],
 
-  myReminders: ['我的提醒', 'My reminders'],
+  aboutReminders: ['近期事项', 'What is new or due'],
   noReminders: [
     '暂无待办事项。保障或同意到期前 30 天会在这里提醒。',
     'Nothing waits. You see it here 30 days before cover or a consent ends.',
   ],
   show: ['查看', 'Show'],
+});
+
+export const titleWords = defineWords({
+  accesses: ['谁看过我的资料', 'Who saw my data'],
+  claims: ['我的理赔', 'My claims'],
+  consents: ['我的同意', 'My consents'],
+  reminders: ['我的提醒', 'My reminders'],
 });
 
 export const tabWords = defineWords({
