@@ -99,6 +99,20 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await counter.getByLabel("Person's number").waitFor();
 });
 
+/** A declined review settles nothing more. Neither screen may call that a payment. */
+async function declineReview(claim: string, stays: Page, phone: Page) {
+  // An open claim would take its letter at once, which closes it.
+  await phone.getByRole('link', { name: 'My claims' }).click();
+  const review = ['claim', 'review', claim];
+  const { content_hash } = await net.cli('insurer-a-adjuster', ...review, '--verdict', 'decline', '--reason', '维持原决定');
+  await net.cli('insurer-a-reviewer', ...review, '--proposal', content_hash);
+  await see(phone, 'Settled');
+  await enter(stays, 'Stay, person', claim);
+  await stays.getByRole('row', { name: /06311.*Settled/ }).waitFor();
+  await phone.getByRole('link', { name: /Settled/ }).click();
+  await phone.getByRole('listitem').filter({ hasText: 'Settled' }).nth(1).waitFor();
+}
+
 story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
@@ -126,8 +140,6 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   expectError(page, /400|ERR_FAILED/);
   await selectStay('9.99999E+17', 300);
   await see(page, 'number is missing or wrong');
-  await select(JSON.stringify(await net.call('insured_stays.settled_bundle', 6311, person, [['手术费', 56000, 'A']], {})));
-  await see(page, 'The amount is unknown');
   await selectStay(person, 300);
   await see(page, 'has no class');
   await check(page, 'counter-check');
@@ -166,13 +178,7 @@ story('a clerk checks, reports and corrects a discharge, and the patient reads t
   await enter(page, 'Stay, person', person);
   await page.getByRole('row', { name: /06311.*In review/ }).waitFor();
   await check(page, 'stays');
-
-  // Declined, the review settles nothing more. Neither screen may call that a payment.
-  for (const adjuster of ['insurer-a-adjuster', 'insurer-a-adjuster2']) {
-    await net.cli(adjuster, 'claim', 'review', claims[0].claim, '--verdict', 'decline', '--reason', '维持原决定');
-  }
-  await page.getByRole('row', { name: /06311.*Settled/ }).waitFor();
-  await phone.getByRole('listitem').filter({ hasText: 'Settled' }).nth(1).waitFor();
+  await declineReview(claims[0].claim, page, phone);
 });
 
 story("the bureau's counter takes in a paper, withdraws the claim, revokes the consent and issues a code", async () => {
@@ -223,13 +229,18 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
 story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
   const [first, second] = [net.newPerson(), net.newPerson()];
   await net.enrol([first, second]);
+  // These bills also lack their payment split.
   const fileOf = async (person: string) => {
     const bundle = await net.call('insured_stays.settled_bundle', 6312, person, [['吻合器', 9000, null]], { 'basic-pool': 1000 });
-    return { name: 'stay.json', mimeType: '', buffer: Buffer.from(JSON.stringify(bundle)) };
+    const text = JSON.stringify(bundle, (_, value) =>
+      Array.isArray(value) ? value.filter((one) => !one.url?.endsWith('invoice-payment')) : value,
+    );
+    return { name: 'stay.json', mimeType: '', buffer: Buffer.from(text) };
   };
   const page = await signIn(CLERK, '#/discharge');
   await page.locator('input[type=file]').setInputFiles([await fileOf(first), await fileOf(second)]);
   await see(page, 'occurs more than once');
+  await see(page, 'does not say what they paid');
   assert.doesNotMatch(await page.locator('main').innerText(), /1[68],000/);
   await press(page, 'Report 2 stays');
   await see(page, 'earlier claims are void');
@@ -238,6 +249,7 @@ story('a stay that is corrected to another person is not summed twice, and not f
   await see(page, 'has reported no such stay');
   await enter(page, 'Stay, person', second);
   await page.getByRole('row', { name: /06312/ }).click();
+  await see(page, 'The amount is unknown');
   await press(page, 'Next person');
   await page.getByRole('searchbox').waitFor();
   await page.evaluate(

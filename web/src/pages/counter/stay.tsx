@@ -14,6 +14,7 @@ import {
   type PostAnswer,
   pause,
   route,
+  timeOfDay,
   useLoad,
   useReloadOn,
   wordFor,
@@ -40,7 +41,6 @@ const isSettled = ({ state }: { state: string }) => state === 'paid' || state ==
 const isDecided = (claim: { state: string }) => claim.state === 'decided' || isSettled(claim);
 const insuredFen = ({ claims }: Payers) => claims.reduce((sum, one) => sum + (one.payable_fen ?? 0), 0);
 const ownFen = (stay: Payers) => Math.max(0, stay.bill.total_fen - fundsOf(stay.bill) - insuredFen(stay));
-const stepTime = (ms: number) => dayTime(ms).slice(5);
 const unbroken = (fen: number) => money(fen).replace(' ', '\u00A0');
 
 /** The node names a missing consent also for a further policy, long after the claims of the stay have ended. */
@@ -65,6 +65,7 @@ function headline(stay: Payers): string {
 
 function stepsOf(stay: Payers): Step[] {
   const { bill, claims, outcome, reported_ms } = stay;
+  const stepTime = (ms: number) => (day(ms) === day(reported_ms) ? timeOfDay(ms) : dayTime(ms).slice(5));
   const lastTime = (step: 'filed_ms' | 'decided_ms' | 'paid_ms') => {
     const times = claims.map((one) => one[step] ?? 0);
     return times.length > 0 && times.every(Boolean) ? stepTime(Math.max(...times)) : undefined;
@@ -78,7 +79,7 @@ function stepsOf(stay: Payers): Step[] {
     withdrawnFrom(stay).length > 0 && claims.length === 0 ? claimStateWords.withdrawn : wordFor(outcomeWords, outcome);
   return [
     { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
-    { name: words.stepReport, note: stepTime(reported_ms), state: 'done' },
+    { name: words.stepReport, note: `${day(reported_ms).slice(5)} ${timeOfDay(reported_ms)}`, state: 'done' },
     { name: words.stepClaim, note: lastTime('filed_ms') ?? unfiled, state: claims.length ? 'done' : 'open' },
     counted(words.stepDecision, claims.filter(isDecided).length, true, lastTime('decided_ms')),
     counted(words.stepPayment, claims.filter(isSettled).length, claims.every(isDecided), lastTime('paid_ms')),
@@ -94,7 +95,7 @@ function insurersShare(claim: Claim, at: number): Share {
     name,
     fen,
     part: isDecided(claim) ? `insurer-${at % 2}` : 'open',
-    why: [claim.product?.[language.value], progress].filter(Boolean).join(' · '),
+    why: [claim.product?.[language.value], progress].filter(Boolean).join('\n'),
     state: paysNothing ? words.noPayout : isPaid ? words.paid : wordFor(claimStateWords, state),
     tone: isPaid ? 'ok' : isDecided(claim) ? 'soft' : 'warn',
     sum: fen !== undefined ? amount(fen) : isDecided(claim) ? words.seeLetter : words.notKnown,

@@ -31,7 +31,7 @@ export function Consents({ revision }: { revision: number }) {
                           class="small"
                           id={one.consent}
                           question={words.revokeQuestion(one.grantee_name)}
-                          about={`${scopeText(one)} · ${periodText(one)}`}
+                          about={`${scopeText(one)} · ${periodText(one).replace(' ', '\u00A0')}`}
                           effect={revocationEffect(one, consents)}
                           onDone={load.reload}
                         />
