@@ -111,6 +111,8 @@ async function declineReview(claim: string, stays: Page, phone: Page) {
   await stays.getByRole('row', { name: /06311.*Settled/ }).waitFor();
   await phone.getByRole('link', { name: /Settled/ }).click();
   await phone.getByRole('listitem').filter({ hasText: 'Settled' }).nth(1).waitFor();
+  await press(phone, 'Letter 1');
+  await phone.getByText('This decision pays 18,800.00').waitFor({ state: 'attached' });
 }
 
 story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
