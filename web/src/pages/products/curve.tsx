@@ -25,7 +25,7 @@ function Chart({ points, isByClaim }: { points: Point[]; isByClaim: boolean }) {
   const y = (fen: number) => `${100 - (100 * fen) / top}%`;
   const line = points.map((point) => `${(100 * point.expense_fen) / right},${100 - (100 * point.payout_fen) / top}`).join(' ');
   const ticks = STEPS.map((at) => Math.round((right * at) / 5));
-  const narrow = (fen: number) => (ticks.indexOf(fen) % 2 ? '' : 'only-wide');
+  const narrow = (fen: number) => (!fen || ticks.indexOf(fen) % 2 ? '' : 'only-wide');
   const told = points.map((point) => words.paysFor(plain(point.expense_fen), plain(point.payout_fen)));
   return (
     <svg role="img" aria-label={told.join('; ')}>
@@ -73,13 +73,13 @@ export function Curve({ terms, liability }: { terms: Terms; liability: number })
   const group = terms.values.groups.find(({ id }) => id === chosen?.group);
   const points = terms.curves.find((curve) => curve.liability === liability)?.points ?? [];
   return (
-    <Panel title={words.curve} aside={<span class="legend">{tiersText(group)}</span>}>
+    <Panel title={words.curve} aside={<span class="legend">{nameOf(chosen?.name)}</span>}>
       <div class="curve">
         <Chart points={points} isByClaim={group?.scope === 'claim'} />
       </div>
       {chosen && (
         <p class="footnote">
-          <b>{nameOf(chosen.name)}</b>
+          <b>{tiersText(group)}</b>
           {words.covers(words[chosen.base])}
           {chosen.covered.length > 0 && words.onlyCodes(rangesText(chosen.covered))}
           {chosen.not_covered.length > 0 && words.exceptCodes(rangesText(chosen.not_covered))}

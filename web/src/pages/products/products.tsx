@@ -23,7 +23,11 @@ import { words } from './words';
 
 type OnFile = { onFile: (file: File) => void };
 
-const period = ({ values }: Terms) => words.startsBetween(values.from, values.to);
+const Subtitle = ({ source, terms: { values } }: { source: string; terms: Terms }) => (
+  <p class="soft subtitle">
+    {source} · {words.startsBetween(values.from, values.to)}
+  </p>
+);
 const nextVersion = (product?: Product) => (product?.versions[0]?.version ?? 0) + 1;
 
 function Publish({ content, products, follows }: { content: string; products: Product[]; follows?: string }) {
@@ -38,7 +42,7 @@ function Publish({ content, products, follows }: { content: string; products: Pr
     });
   const options = products.map((one) => [one.product, words.nextVersionOf(nameOf(one.versions[0]?.name))] as const);
   return (
-    <>
+    <div class="stack publish">
       {options.length > 0 && (
         <Select label={words.publishAs} value={target} onChange={setTarget} options={[['', words.newProduct], ...options]} />
       )}
@@ -47,17 +51,18 @@ function Publish({ content, products, follows }: { content: string; products: Pr
       </WriteButton>
       <WriteState write={write} />
       <p class="small soft">{words.aboutPublishing}</p>
-    </>
+    </div>
   );
 }
 
 function Draft({ file, follows, onFile }: { file: File; follows?: string; onFile: (file: File | null) => void }) {
   const checked = useLoad(() => checkProduct(file), [file]);
   const products = useLoad(allProducts, []);
-  const name = checked.data?.terms?.values.name;
+  const read = checked.data?.terms;
   return (
     <>
-      <Head title={name ? nameOf(name) : file.name} note={<span class="chip accent">{words.draft}</span>}>
+      <Head title={read ? nameOf(read.values.name) : file.name} note={<span class="chip accent">{words.draft}</span>}>
+        {read && <Subtitle source={file.name} terms={read} />}
         <div class="row">
           <FileButton class="small" label={words.otherFile} onFile={onFile} />
           <button type="button" class="button small" onClick={() => onFile(null)}>
@@ -68,22 +73,17 @@ function Draft({ file, follows, onFile }: { file: File; follows?: string; onFile
       <Loaded of={checked}>
         {({ terms, errors, content_base64: content }) =>
           terms ? (
-            <>
-              <p class="soft subtitle">
-                {file.name} · {period(terms)}
-              </p>
-              <TermsView terms={terms}>
-                <Panel title={words.publish} aside={<span class="ok">{words.checked}</span>} padded>
-                  {mayWrite() ? (
-                    <Loaded of={products}>
-                      {(all) => <Publish content={content} products={all.filter(isOwn)} follows={follows} />}
-                    </Loaded>
-                  ) : (
-                    <p class="soft">{words.whoPublishes}</p>
-                  )}
-                </Panel>
-              </TermsView>
-            </>
+            <TermsView terms={terms}>
+              <Panel title={words.publish} aside={<span class="ok">{words.checked}</span>} padded>
+                {mayWrite() ? (
+                  <Loaded of={products}>
+                    {(all) => <Publish content={content} products={all.filter(isOwn)} follows={follows} />}
+                  </Loaded>
+                ) : (
+                  <p class="soft">{words.whoPublishes}</p>
+                )}
+              </Panel>
+            </TermsView>
           ) : (
             errors.map(({ message }) => (
               <Notice tone="bad">
@@ -104,6 +104,7 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
   return (
     <>
       <Head title={row ? nameOf(row.name) : words.products} note={row && <span class="chip ok">{words.published}</span>}>
+        {shown.data?.terms && <Subtitle source={shown.data.published.publisher_name} terms={shown.data.terms} />}
         {shown.data && isOwn(shown.data.published) && mayWrite() && (
           <a class="button small" href={link(`enrolment/${id}/${shown.data.version}`)}>
             {words.enrolPerson}
@@ -113,40 +114,35 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
       <Loaded of={shown}>
         {({ published, terms, version: number }) =>
           terms ? (
-            <>
-              <p class="soft subtitle">
-                {published.publisher_name} · {period(terms)}
-              </p>
-              <TermsView
-                terms={terms}
-                tabs={
-                  <Tabs
-                    value={String(number)}
-                    onChange={(chosen) => go(`products/${id}`, { version: chosen })}
-                    options={published.versions.map((one) => [String(one.version), words.versionNumber(one.version)])}
-                  />
-                }
-              >
-                <Panel padded>
-                  <Facts
-                    rows={[
-                      [words.publishedAt, row && dayTime(row.published_ms)],
-                      [words.hash, row && <Id of={row.content} />],
-                    ]}
-                  />
-                  <div class="row">
-                    <button
-                      type="button"
-                      class="button grow"
-                      onClick={() => download(`product-${shortId(id)}-${number}.json`, terms.file)}
-                    >
-                      {words.saveFile}
-                    </button>
-                    {isOwn(published) && mayWrite() && <FileButton class="main grow" label={words.checkNext} onFile={onFile} />}
-                  </div>
-                </Panel>
-              </TermsView>
-            </>
+            <TermsView
+              terms={terms}
+              tabs={
+                <Tabs
+                  value={String(number)}
+                  onChange={(chosen) => go(`products/${id}`, { version: chosen })}
+                  options={published.versions.map((one) => [String(one.version), words.versionNumber(one.version)])}
+                />
+              }
+            >
+              <Panel padded>
+                <Facts
+                  rows={[
+                    [words.publishedAt, row && dayTime(row.published_ms)],
+                    [words.hash, row && <Id of={row.content} />],
+                  ]}
+                />
+                <div class="row">
+                  <button
+                    type="button"
+                    class="button grow"
+                    onClick={() => download(`product-${shortId(id)}-${number}.json`, terms.file)}
+                  >
+                    {words.saveFile}
+                  </button>
+                  {isOwn(published) && mayWrite() && <FileButton class="main grow" label={words.checkNext} onFile={onFile} />}
+                </div>
+              </Panel>
+            </TermsView>
           ) : (
             <Panel>
               <Empty>{words.aboutWithoutTerms}</Empty>
