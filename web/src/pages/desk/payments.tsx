@@ -25,7 +25,7 @@ import {
 import { type Column, common, Id, Loaded, Notice, Panel, PrintButton, Select, Table, WriteButton, WriteState } from '../../ui';
 import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list';
 import { listWords, paymentWords } from './list_words';
-import { allRows } from './model';
+import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
 
 const MONTHS_OFFERED = 60;
@@ -47,10 +47,24 @@ async function withAmounts(month: string) {
   return { rows, height };
 }
 
-function saveCsv(month: string, rows: Payment[]) {
+/** The list of claims has no personal data, so reading it records no access. */
+async function claimsOf(payments: Payment[], filedToMs: number) {
+  const missing = new Set(payments.map((one) => one.claim));
+  const claims = await allRows<Claim>(async (after) => {
+    const page = await api.get('/v1/claims', { query: { newest: 1, filed_to_ms: filedToMs, limit: 1000, after } });
+    const wanted = page.claims.filter((one) => missing.delete(one.claim));
+    return [wanted, missing.size ? page.next : null];
+  });
+  return new Map(claims.map((one) => [one.claim, one]));
+}
+
+async function saveCsv(month: string, rows: Payment[]) {
+  const claims = await claimsOf(rows, periodOf(month).to_ms);
   const heading = [
     listWords.ordered,
     listWords.claim,
+    listWords.policy,
+    listWords.hospital,
     listWords.state,
     listWords.reference,
     listWords.lastReason,
@@ -59,6 +73,8 @@ function saveCsv(month: string, rows: Payment[]) {
   const cells = rows.map((row) => [
     dayTime(row.ordered_ms),
     row.claim,
+    claims.get(row.claim)?.policy ?? '',
+    claims.get(row.claim)?.reporter_name ?? '',
     wordFor(paymentWords, row.state),
     row.reference,
     row.reason,
@@ -147,6 +163,7 @@ function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
 function MonthWithAmounts({ month, state }: { month: string; state: string }) {
   const load = useLoad(() => withAmounts(month), []);
   const [compares, setCompares] = useState(false);
+  const saving = useWrite();
   const shown = (load.data?.rows ?? []).filter((row) => !state || row.state === state);
   const hidden = shown.filter((row) => row.amount_fen === undefined).length;
   return (
@@ -157,9 +174,12 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
             <h2 class="desk-sum">{listWords.total(shown.length, money(sumOf(shown)))}</h2>
             <span class="soft small grow">{height > 0 && listWords.accessAt(count(height))}</span>
             {!compares && <Button onClick={() => setCompares(true)}>{listWords.compare}</Button>}
-            <Button onClick={() => saveCsv(month, shown)}>{listWords.saveCsv}</Button>
+            <WriteButton write={saving} class="" onClick={() => saving.run(() => saveCsv(month, shown))}>
+              {listWords.saveCsv}
+            </WriteButton>
             <PrintButton />
           </div>
+          <WriteState write={saving} />
           {hidden > 0 && <Notice tone="warn">{listWords.withoutAmount(hidden)}</Notice>}
           {compares && <Comparison month={month} orders={rows} />}
           <Panel>
