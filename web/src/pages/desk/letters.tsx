@@ -27,7 +27,7 @@ type Letter = GetAnswer<'/v1/mailings'>['letters'][number];
 type Printable = { claim: string; letter: string; recipient?: string };
 type Job = { kind: 'post' | 'copy' | 'counter'; letters: () => Promise<{ claim: string; decision?: number }[]> };
 
-const maySend = () => hasRole('claims_adjuster', 'data_officer');
+export const maySend = () => hasRole('claims_adjuster', 'data_officer');
 
 /** A letter has only the end of its person's number, so a list for the office comes first. */
 function printLetters(letters: Printable[]) {
@@ -180,6 +180,21 @@ function LetterActions({ letter, start }: { letter: Letter; start: (job: Job) =>
   );
 }
 
+function About({ letter, among }: { letter: Letter; among: Letter[] }) {
+  const numbers = among.filter((one) => one.claim === letter.claim).map((one) => one.decision);
+  const isEarlier = letter.decision < Math.max(...numbers);
+  const isDecision = letter.about === 'decision';
+  return (
+    <>
+      {isDecision ? listWords.decisionLetter : listWords.paperLetter}{' '}
+      {isEarlier && <span class="chip">{listWords.earlierLetter}</span>}
+      {!isEarlier && isDecision && letter.decision > Math.min(...numbers) && (
+        <span class="chip accent">{listWords.laterLetter}</span>
+      )}
+    </>
+  );
+}
+
 function LetterTable({ letters, empty, start }: { letters: Pages<Letter>; empty: string; start: (job: Job) => void }) {
   useReloadOn(['letter.', 'claim.', 'stay.corrected'], letters.reload);
   useEffect(() => countsChanged.subscribe(letters.reload), [letters.reload]);
@@ -194,7 +209,7 @@ function LetterTable({ letters, empty, start }: { letters: Pages<Letter>; empty:
           title: listWords.state,
           cell: (row) => (row.printed_ms ? listWords.givenAt(dayTime(row.printed_ms)) : <Deadline ms={row.due_ms} />),
         },
-        { title: listWords.about, cell: (row) => (row.about === 'papers' ? listWords.paperLetter : listWords.decisionLetter) },
+        { title: listWords.about, cell: (row) => <About letter={row} among={letters.data ?? []} /> },
         { title: listWords.recipient, cell: (row) => row.person },
         { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
         { title: '', class: 'num', cell: (row) => <LetterActions letter={row} start={start} /> },

@@ -53,6 +53,8 @@ export const listWords = defineWords({
   decisionLetter: ['理赔决定通知书', 'Decision'],
   paperLetter: ['补充材料通知书', 'Papers needed'],
   givenAt: (time: string) => [`已送达（${time}）`, `Given on ${time}`],
+  earlierLetter: ['较早的一封', 'Earlier letter'],
+  laterLetter: ['较晚的一封，以此为准', 'Later letter: replaces the earlier'],
   held: ['账单已更正，暂缓送达', 'Held: the bill was corrected'],
   noLetters: [
     '没有待送达的信函。减赔、拒赔或要求补充材料后，信函会自动出现。',
@@ -140,7 +142,7 @@ export const workWords = defineWords({
   waits_for_colleague: ['您已签字，等同事复签', 'Signed; waits for a colleague'],
   waits_for_hospital: ['已签字，等医院会签', 'Signed; waits for the hospital'],
   paper_arrived: ['材料已补齐', 'The paper has arrived'],
-  bill_corrected: ['医院更正了已核定的账单', 'The hospital corrected a decided bill'],
+  bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
 });
 
 export const paymentWords = defineWords({
