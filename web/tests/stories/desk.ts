@@ -69,6 +69,7 @@ async function paperAndRefusedItem(page: Page, claim: string) {
   await menu(page, 'To do');
   await openCase(page, claim, 'The paper has arrived');
   assert.equal(await saved(page, 'Read paper 1'), '%PDF 说明');
+  await see(page, 'Of which class is item 1?');
   await select(page, 'Class C');
   await button(page, 'More').click();
   await page.getByLabel(/^R2/).fill('99,000');
@@ -110,6 +111,7 @@ async function postLetters(page: Page, claim: string, person: string) {
 }
 
 async function closeMonth(page: Page, claim: string) {
+  const { policy, reporter_name } = await net.get(ADJUSTER, `/v1/claims/${claim}`);
   await menu(page, 'Payments');
   await button(page, 'Send all open').click();
   await see(page, 'No payment is open');
@@ -118,7 +120,7 @@ async function closeMonth(page: Page, claim: string) {
   await button(page, 'Compare with the chain').click();
   await see(page, 'The list agrees with the chain');
   await check(page, 'payments');
-  assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},Paid,.*,10800.00`));
+  assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},${policy},${reporter_name},Paid,.*,10800.00`));
 
   await page.getByLabel('Month').selectOption({ index: 1 });
   await see(page, 'This browser keeps the filters');
@@ -131,8 +133,28 @@ async function closeMonth(page: Page, claim: string) {
   expectError(page, /400.*policies/);
   await menu(page, 'Policies');
   await see(page, "Enter a person's number");
-  await search(page, (await net.get(ADJUSTER, `/v1/claims/${claim}`)).policy.slice(0, 8));
+  await search(page, policy.slice(0, 8));
   await see(page, claim.slice(0, 8));
+}
+
+/** The review's settlement of 0 is not the payout. */
+async function upholdReview(page: Page, claim: string) {
+  const timeline = () => net.get(ADJUSTER, `/v1/claims/${claim}/timeline`);
+  const { steps } = await timeline();
+  const { proposals } = await net.get(REVIEWER, '/v1/proposals');
+  await net.cli(
+    REVIEWER,
+    'claim',
+    'review',
+    claim,
+    '--proposal',
+    proposals.find((one: Json) => one.claim === claim).content_hash,
+  );
+  await waitFor('the settlement of 0', async () => (await timeline()).steps.paid_ms > steps.paid_ms);
+  await page.getByRole('heading', { name: 'a letter is due' }).waitFor();
+  const seconds = (steps.paid_ms - steps.reported_ms) / 1000;
+  // After a minute the page shows the time of day instead.
+  if (seconds < 60) await see(page, `Payout+${seconds.toFixed(2)} s`);
 }
 
 story("a claims officer's month takes no command", async () => {
@@ -153,6 +175,8 @@ story("a claims officer's month takes no command", async () => {
     .getByText('Held')
     .click();
   await page.getByLabel('What the hospital said').fill('与医院核对');
+  await see(page, /^Decision 1$/);
+  await see(page, /^(Paid|Settled); a letter is due$/);
   await check(page, 'claim-corrected');
   await button(page, 'Close: same person').click();
   await see(page, 'letters are given out');
@@ -169,6 +193,7 @@ story("a claims officer's month takes no command", async () => {
   await page.getByLabel('Reason').fill('原决定无误');
   await button(page, 'Sign: confirm').click();
   await see(page, 'Another adjuster now finds the claim');
+  await upholdReview(page, claim);
 
   await menu(page, 'Manual review');
   await page.getByRole('heading', { name: 'Manual review' }).waitFor();
@@ -206,7 +231,7 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   const first = await signIn(ADJUSTER, '#/todo');
   const signatures: string[] = [];
   first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
-  await see(first, 'The hospital corrected a decided bill');
+  await see(first, 'A decided bill was corrected');
   await openCase(first, claim, 'Decide');
   await see(first, 'R1 or R2?');
   assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
@@ -258,11 +283,55 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   assert.deepEqual(await history(claim), await history(twin));
 });
 
-story('a declined claim is not headed as paid', async () => {
+/** The node's answer, changed to a bill without a payment split, with a return that its total lacks, and with a second doubt. */
+async function faultyBill(page: Page) {
+  await page.route(
+    '**/options',
+    async (route) => {
+      const [, look] = await net.post(ADJUSTER, new URL(route.request().url()).pathname, {});
+      look.bill.has_payment_split = false;
+      look.bill.items.push({ ...look.bill.items[1], name: '退费', amount_fen: 100_000, returned: true });
+      look.doubts.push({ code: 'items_total_mismatch', text_zh: '明细与合计不符', text_en: 'items and total differ' });
+      look.product.liabilities[0].name_en = 'Own costs';
+      await route.fulfill({ json: look });
+    },
+    { times: 1 },
+  );
+}
+
+story('a faulty bill is shown as it is, and a declined claim is not headed as paid', async () => {
   const { claim } = await newClaim(DRUG_BILL, 'in_review');
-  await net.cli(ADJUSTER, 'claim', 'review', claim, '--verdict', 'decline', '--reason', '不属于保障范围');
+  const page = await signIn(ADJUSTER, '#/todo');
+  const review = (profile: string, ...options: string[]) => net.cli(profile, 'claim', 'review', claim, ...options);
+  await faultyBill(page);
+  await openCase(page, claim, 'Decide');
+  await see(page, 'Decide: 2 doubts to clear');
+  for (const name of ['basic insurance not stated', 'Sum of the items 101,000.00', '2 自费材料 C 9,150.00 Own costs'])
+    await page.getByRole('row', { name }).waitFor();
+  await button(page, 'More').click();
+  await page.getByLabel(/not paid.*自费材料/).waitFor();
+  assert.equal(await page.getByLabel(/not paid.*退费/).count(), 0);
+  await page.keyboard.press('Escape');
+
+  await select(page, 'Decline the claim');
+  await page.getByLabel('Reason').fill('不属于保障范围');
+  await see(page, 'Sign: decline');
+  await review(REVIEWER, '--reason', '属于特定药品目录', '--expense', '2=90000.00');
+  await button(page, 'Sign: decline').click();
+  await see(page, /signed a payout of CNY 59,430.00.*replaces it and is final at once/);
+  await button(page, 'Sign: decline').click();
   await reaches(claim, 'paid');
-  await see(await signIn(ADJUSTER, `#/claims/${claim}`), 'Decided: no payout');
+  await menu(page, 'All claims');
+  await page.getByRole('row', { name: new RegExp(`${claim.slice(0, 8)} (Paid|Settled)`) }).click();
+  await see(page, 'Decided: no payout');
+
+  await net.cli('bureau-officer', 'claim', 'request-review', claim, '--reference', '复核申请-0008');
+  await reaches(claim, 'in_review');
+  const { content_hash } = await review(ADJUSTER, '--verdict', 'decline', '--reason', '原决定无误');
+  await review(REVIEWER, '--proposal', content_hash);
+  await menu(page, 'Letters');
+  for (const order of ['Earlier', 'Later'])
+    await page.getByRole('row', { name: new RegExp(`${order} letter.*${claim.slice(0, 8)}`) }).waitFor();
 });
 
 story('a queue of 10,000 cases opens with its first page and keeps few rows in the document', async () => {

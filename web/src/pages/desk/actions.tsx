@@ -55,7 +55,7 @@ export function Correction({ look }: { look: Look }) {
         <>
           <p>{words.correctionAdvice}</p>
           <TextArea label={words.correctionResult} rows={2} value={reason} onChange={setReason} />
-          <div class="row">
+          <div class="row desk-buttons">
             <WriteButton write={write} onClick={() => close(true)}>
               {words.samePerson}
             </WriteButton>

@@ -1,7 +1,8 @@
 // The bill, and who bears it.
 
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, count, currency, dayRange, money, wordFor } from '../../core';
+import { amount, count, currency, dayRange, listed, money, wordFor } from '../../core';
 import { Panel } from '../../ui';
 import { Button } from './claim_list';
 import { bearerWords, classWords, words } from './claim_words';
@@ -15,7 +16,10 @@ type Props = { look: Look; payout?: Payout };
 export type Item = Look['bill']['items'][number] & { index: number };
 
 export const itemsOf = (look: Look): Item[] => look.bill.items.map((item, index) => ({ ...item, index }));
-export const itemAmount = ({ amount_fen: fen, returned }: Item) => (fen === null ? '?' : amount(returned ? -fen : fen));
+const signedFen = ({ amount_fen: fen, returned }: Item) => fen && (returned ? -fen : fen);
+const totalOf = ({ bill }: Look) => (bill.invoices.some((one) => one.total_fen === null) ? null : bill.total_fen);
+const stated = (fen: number | null) => (fen === null ? words.notStated : amount(fen));
+export const itemAmount = (item: Item) => stated(signedFen(item));
 
 function ItemRow({ look, payout, item }: Props & { item: Item }) {
   const question = look.questions.find((one) => one.items.includes(item.index));
@@ -32,7 +36,7 @@ function ItemRow({ look, payout, item }: Props & { item: Item }) {
   };
   return (
     <tr class={question && 'doubt'}>
-      <td class="soft">{item.index}</td>
+      <td class="soft">{item.index + 1}</td>
       <td title={item.code}>
         {item.name} {(question || !item.name) && <span class="soft mono">{item.code}</span>}
         {look.bill.invoices.length > 1 && (
@@ -52,22 +56,50 @@ const SumRow = ({ title, fen, look }: { title: string; fen: number | null; look:
   <tr class={look}>
     <td />
     <td colSpan={2}>{title}</td>
-    <td class="num">{fen === null ? '?' : amount(fen)}</td>
+    <td class="num">{stated(fen)}</td>
     <td />
   </tr>
+);
+
+function Sums({ look }: Props) {
+  const { invoices, has_payment_split, basic_insurance_fen } = look.bill;
+  const items = itemsOf(look);
+  return (
+    <tfoot>
+      {invoices.map((one, index) => {
+        const sum = items.reduce((all, item) => all + (item.invoice === index ? (signedFen(item) ?? 0) : 0), 0);
+        return (
+          <>
+            {invoices.length > 1 && <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />}
+            {sum !== one.total_fen && <SumRow title={words.itemsSum} fen={sum} look="warn" />}
+          </>
+        );
+      })}
+      <SumRow title={words.total} fen={totalOf(look)} look="strong" />
+      <SumRow title={words.basicPaid} fen={has_payment_split ? -basic_insurance_fen : null} look="soft" />
+    </tfoot>
+  );
+}
+
+/** A line breaks between two facts rather than within one. */
+export const Dotted = ({ of, class: look }: { of: ComponentChildren[]; class: string }) => (
+  <p class={`desk-dotted ${look}`}>
+    {of.filter(Boolean).map((one) => (
+      <span>{one}</span>
+    ))}
+  </p>
 );
 
 export function Bill({ look, payout }: Props) {
   const { bill } = look;
   const [most, setMost] = useState(FIRST_ITEMS);
-  const lacksSplit = look.doubts.some((one) => one.code === 'payment_split_missing');
+  const days = bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged);
+  const diagnoses = listed([...new Set(bill.diagnoses)]);
   const doubted = new Set(look.questions.flatMap((one) => one.items.slice(0, most)));
   const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
   return (
-    <Panel
-      title={words.bill}
-      aside={[dayRange(bill.admitted, bill.discharged), bill.department, ...new Set(bill.diagnoses)].filter(Boolean).join(' · ')}
-    >
+    <Panel title={words.bill} aside={`${words.stay} ${bill.encounter} · ${days}`}>
+      <Dotted class="soft small" of={[bill.department, diagnoses && `${words.diagnoses} ${diagnoses}`]} />
       <table class="desk-bill">
         <thead>
           <tr>
@@ -93,12 +125,7 @@ export function Bill({ look, payout }: Props) {
             </tr>
           )}
         </tbody>
-        <tfoot>
-          {bill.invoices.length > 1 &&
-            bill.invoices.map((one) => <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />)}
-          <SumRow title={words.total} fen={bill.total_fen} look="strong" />
-          <SumRow title={words.basicPaid} fen={lacksSplit ? null : -bill.basic_insurance_fen} look="soft" />
-        </tfoot>
+        <Sums look={look} />
       </table>
     </Panel>
   );
@@ -108,7 +135,7 @@ export function Shares({ look, payout }: Props) {
   const counted = look.product.liabilities.filter((one) => payout?.lines.some((line) => line.liability === one.liability));
   return (
     <Panel
-      title={words.whoBears(money(look.bill.total_fen))}
+      title={totalOf(look) === null ? words.whoBearsBill : words.whoBears(money(look.bill.total_fen))}
       aside={payout && payout === look.selected && words.asSelected}
       padded
     >

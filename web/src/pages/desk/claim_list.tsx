@@ -23,12 +23,12 @@ export function Deadline({ ms, children }: { ms?: number | null; children?: Comp
   );
 }
 
+/** None is green: a declined claim passes through the same states as a paid one. */
 const STATE_TONES: Record<string, string> = {
   in_review: 'warn',
   waiting_paper: 'warn',
   decided: 'accent',
-  paid: 'ok',
-  closed: 'ok',
+  paid: 'accent',
 };
 
 type Action = (claim: Claim) => ComponentChildren;

@@ -2,19 +2,22 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, countsChanged, hasRole, inLanguage, useFeed, useLoad, wordFor } from '../../core';
 import { claimStateWords, Id, Loaded, Notice, Panel } from '../../ui';
 import { Correction, OtherActions, Papers, WaitingActions } from './actions';
-import { Bill, Shares } from './bill';
+import { Bill, Dotted, Shares } from './bill';
 import { Button } from './claim_list';
 import { signedWords, words } from './claim_words';
 import { Decide, type OnSigned, proposalWork, SignedProposal, useTrial } from './decide';
 import { Decisions, Explanations, Verdict } from './decisions';
+import { maySend } from './letters';
 import { workWords } from './list_words';
-import { type Claim, type Look, liabilityMark, nameOf, type Timeline } from './model';
+import { type Claim, type Look, liabilityMark, nameOf, otherDoubts, type Timeline } from './model';
 import { Steps } from './steps';
 
 const DOUBTS_SHOWN = 20;
 
-type Facts = { claim: Claim; steps: Timeline['steps'] };
+type Facts = { claim: Claim; timeline: Timeline; letterWaits: boolean };
 type Signed = Parameters<OnSigned>[0];
+
+const isSettled = ({ state }: Claim) => state === 'paid' || state === 'closed';
 
 function titleOf(claim: Claim, look?: Look, signed?: Signed) {
   if (claim.state !== 'in_review' || look?.state !== 'in_review' || signed) return wordFor(claimStateWords, claim.state);
@@ -22,6 +25,8 @@ function titleOf(claim: Claim, look?: Look, signed?: Signed) {
   const [question] = look.questions;
   if (proposal) return workWords[proposalWork(proposal)];
   const work = look.review_requested ? workWords.review_requested : workWords.decision;
+  const doubts = look.questions.filter((one) => one.what !== 'bill').length + otherDoubts(look).length;
+  if (doubts > 1) return words.titled(work, words.doubts(doubts));
   if (!question || question.what === 'bill') return work;
   return words.titled(
     work,
@@ -29,33 +34,38 @@ function titleOf(claim: Claim, look?: Look, signed?: Signed) {
   );
 }
 
-function Heading({ claim, steps, look, signed }: Facts & { look?: Look; signed?: Signed }) {
+function Heading({ claim, timeline, letterWaits, look, signed }: Facts & { look?: Look; signed?: Signed }) {
   // Otherwise Tab would pass all cases of the queue before it reaches the claim.
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => title.current?.focus(), [signed]);
   const payouts = [...(look?.decisions ?? []), ...(signed ? [signed.payout] : [])].filter((one) => one.outcome === 'payable');
   const paysNothing = payouts.length > 0 && payouts.every((one) => one.payable_fen === 0);
+  // The chain closes a claim without waiting for every letter.
+  const state = letterWaits ? claimStateWords.paid : titleOf(claim, look, signed);
+  const text = isSettled(claim) && paysNothing ? words.nothingPaid : state;
+  const id = (
+    <>
+      {words.claim} <Id of={claim.claim} />
+    </>
+  );
   return (
     <div>
       <h1 ref={title} tabIndex={-1}>
-        {paysNothing && claim.state === 'paid' ? words.nothingPaid : titleOf(claim, look, signed)}
+        {letterWaits ? words.letterWaits(text) : text}
       </h1>
-      <p class="soft">
-        {look && `${nameOf(look.product)} · `}
-        {claim.reporter_name} · {look && `${words.insured} ${look.bill.person} · ${words.stay} ${look.bill.encounter} · `}
-        <span class="nowrap">
-          {words.claim} <Id of={claim.claim} />
-        </span>
-      </p>
-      <Steps claim={claim} steps={steps} paysNothing={paysNothing} />
+      <Dotted
+        class="soft"
+        of={[look && nameOf(look.product), claim.reporter_name, id, look && `${words.insured} ${look.bill.person}`]}
+      />
+      <Steps claim={claim} timeline={timeline} decisions={look && payouts} paysNothing={paysNothing} />
     </div>
   );
 }
 
 /** The doubts that no question names, and what keeps this adjuster from deciding. */
-function Doubts({ look: { doubts, questions, obstacle } }: { look: Look }) {
-  const asked = questions.some((one) => one.what !== 'bill') ? ['class_unknown', 'liability_by_person'] : [];
-  const others = doubts.filter((one) => !asked.includes(one.code));
+function Doubts({ look }: { look: Look }) {
+  const { obstacle } = look;
+  const others = otherDoubts(look);
   if (obstacle)
     return (
       <Notice tone="warn">
@@ -89,7 +99,8 @@ function SignedNow({ look, signed, next }: { look: Look; signed: Signed; next?: 
   );
 }
 
-function OpenedClaim({ claim, steps, opened, next, reopen }: Facts & { opened: Look; next?: string; reopen: () => void }) {
+function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Look; next?: string; reopen: () => void }) {
+  const { claim } = facts;
   const trial = useTrial(opened);
   const { look } = trial;
   const [signed, setSigned] = useState<Signed>();
@@ -103,7 +114,7 @@ function OpenedClaim({ claim, steps, opened, next, reopen }: Facts & { opened: L
   const hasChanged = signed?.payout.outcome !== 'payable' && claim.state !== expected;
   return (
     <>
-      <Heading claim={claim} steps={steps} look={opened} signed={signed} />
+      <Heading {...facts} look={opened} signed={signed} />
       <div class="desk-columns">
         <div class="stack">
           <Bill {...shown} />
@@ -158,32 +169,37 @@ export function ClaimPage({ id, next }: { id: string; next?: string }) {
   const path = { id };
   const [round, setRound] = useState(0);
   const facts = useLoad(async () => {
-    const [claim, { steps }] = await Promise.all([
+    const [claim, timeline] = await Promise.all([
       api.get('/v1/claims/{id}', { path }),
       api.get('/v1/claims/{id}/timeline', { path }),
     ]);
-    return { claim, steps };
+    const mayAsk = isSettled(claim) && maySend();
+    const letters = mayAsk ? (await api.get('/v1/mailings', { query: { claim: id } })).letters : [];
+    return { claim, timeline, letterWaits: letters.some((one) => one.about === 'decision' && !one.printed_ms) };
   }, [round]);
   useFeed((events) => events.some((event) => event.claim === id) && facts.reload());
   useEffect(() => countsChanged.subscribe(facts.reload), [round]);
   const isAdjuster = hasRole('claims_adjuster');
-  const look = useLoad(isAdjuster && facts.data?.steps.opened_ms ? () => api.post('/v1/claims/{id}/options', { path }) : null, [
-    round,
-  ]);
+  const look = useLoad(
+    isAdjuster && facts.data?.timeline.steps.opened_ms ? () => api.post('/v1/claims/{id}/options', { path }) : null,
+    [round],
+  );
   const reopen = () => setRound(round + 1);
-  const withoutBill = ({ claim, steps }: Facts) => (
+  const withoutBill = (known: Facts) => (
     <>
-      <Heading claim={claim} steps={steps} />
+      <Heading {...known} />
       <Loaded of={look}>{() => null}</Loaded>
       {!isAdjuster && hasRole('compliance', 'auditor') && <Explanations id={id} />}
-      {!look.loading && <WaitingActions claim={claim} reopen={reopen} />}
-      {!look.loading && <OtherActions claim={claim} />}
+      {!look.loading && <WaitingActions claim={known.claim} reopen={reopen} />}
+      {!look.loading && <OtherActions claim={known.claim} />}
     </>
   );
   return (
     <div class="stack desk-claim">
       <Loaded of={facts}>
-        {(known) => (look.data ? <OpenedClaim {...known} opened={look.data} next={next} reopen={reopen} /> : withoutBill(known))}
+        {(known) =>
+          look.data ? <OpenedClaim facts={known} opened={look.data} next={next} reopen={reopen} /> : withoutBill(known)
+        }
       </Loaded>
     </div>
   );

@@ -67,6 +67,23 @@ function SignNote({ look: { selected, review_requested, person_above_fen } }: { 
   );
 }
 
+const ofColleagues = (look: Look) => look.proposals.filter((one) => one.signed_by.some((id) => id !== session.value?.member));
+
+/** A verdict that needs one signature takes effect over whatever is signed already. */
+function Overruled({ look, selected }: { look: Look; selected?: Signable }) {
+  if (selected?.persons_needed !== 1) return null;
+  return (
+    <>
+      {ofColleagues(look).map(({ payable_fen: fen }) => (
+        <Notice tone="warn">
+          <b>{fen ? words.colleaguePays(money(fen)) : words.colleagueDiffers}</b>
+          {selected.outcome === 'payable' ? words.replacesFinally : words.replacesByPaper}
+        </Notice>
+      ))}
+    </>
+  );
+}
+
 export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }) {
   const { look, selection, select, load } = trial;
   const [reason, setReason] = useState('');
@@ -77,6 +94,10 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
   const sign = async (client: Client) => {
     if (!selected?.ruling) return;
     const ruling = { ...selected.ruling, reason: checkedReason(reason) };
+    if (selected.persons_needed === 1 && ofColleagues(await trial.ask()).length > ofColleagues(look).length) {
+      load.reload();
+      throw badInput(words.signedMeanwhile);
+    }
     const proposal = await api.post('/v1/claims/{id}/proposal', {
       path: { id: look.claim },
       body: { ...ruling, access: trial.access.current },
@@ -107,7 +128,8 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
           value={reason}
           onChange={changing(setReason)}
         />
-        <div class="row">
+        <Overruled look={look} selected={selected} />
+        <div class="row desk-buttons">
           <WriteButton write={write} disabled={!selected} onClick={() => write.run(sign)}>
             {signText(look, selected)}
           </WriteButton>
@@ -166,7 +188,7 @@ export function SignedProposal({
       {work !== 'second_signature' && (
         <Notice>{work === 'waits_for_hospital' ? signedWords.signed : signedWords.another_person_must_sign}</Notice>
       )}
-      <div class="row">
+      <div class="row desk-buttons">
         {maySign && work === 'second_signature' && (
           <WriteButton write={write} onClick={() => write.run(sign)}>
             {signText(look, proposal)}

@@ -50,12 +50,20 @@ export function Verdict({ look, payout }: { look: Look; payout: Payout & { numbe
 const decidedBy = ({ decided_ms, adjusters }: { decided_ms: number; adjusters: string[] }) =>
   `${dayTime(decided_ms)} · ${adjusters.length ? words.byAdjusters(adjusters.length) : words.byProgram}`;
 
+type Numbered = { number: number; outcome: string };
+
+/** The chain also numbers requests for papers and for an adjuster. The letters count only decisions on the payout. */
+function titleOf({ number, outcome }: Numbered, all: Numbered[]) {
+  if (outcome !== 'payable') return outcome === 'needs_paper' ? words.paperAsked : words.leftToPerson;
+  return words.decisionNumber(all.filter((one) => one.outcome === 'payable' && one.number <= number).length);
+}
+
 export function Decisions({ look }: { look: Look }) {
   const decisions = look.decisions.filter((one) => one.outcome !== 'needs_person').reverse();
   return (
     <>
       {decisions.map((one, index) => (
-        <Panel key={one.number} title={words.decisionNumber(one.number)} aside={decidedBy(one)} padded>
+        <Panel key={one.number} title={titleOf(one, decisions)} aside={decidedBy(one)} padded>
           <Verdict look={look} payout={one} />
           {one.payment && (
             <p class="small">
@@ -90,7 +98,7 @@ export function Explanations({ id }: { id: string }) {
         <>
           {outcome === 'denied' && <Notice tone="bad">{words.accessRefused}</Notice>}
           {decisions.map((one) => (
-            <Panel key={one.number} title={words.decisionNumber(one.number)} aside={decidedBy(one)} padded>
+            <Panel key={one.number} title={titleOf(one, decisions)} aside={decidedBy(one)} padded>
               <p class="desk-letter">{inLanguage([one.explanation_zh ?? '', one.explanation_en ?? ''])}</p>
             </Panel>
           ))}

@@ -38,7 +38,7 @@ export function ListPolicy(listing: Listing) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button class="small" onClick={() => setOpen(true)}>
+      <Button class="plain small" onClick={() => setOpen(true)}>
         {listWords.listPolicy}
       </Button>
       {isOpen && <ListingDialog {...listing} onClose={() => setOpen(false)} />}

@@ -32,9 +32,15 @@ export function liabilityName(look: Look, id: number): string {
   return found ? nameOf(found) : '';
 }
 
-/** "R2" if the name begins with such a mark. */
+/** "R2" if the name begins with such a mark, otherwise the whole name. */
 export const liabilityMark = (look: Look, id: number) =>
-  /^[A-Z]{1,2}\d+/.exec(liabilityName(look, id))?.[0] ?? words.liabilityNumber(id);
+  /^[A-Z]{1,2}\d+/.exec(liabilityName(look, id))?.[0] ?? liabilityName(look, id);
+
+/** The doubts that no question names. */
+export function otherDoubts({ doubts, questions }: Look) {
+  const asked = questions.some((one) => one.what !== 'bill') ? ['class_unknown', 'liability_by_person'] : [];
+  return doubts.filter((one) => !asked.includes(one.code));
+}
 
 export function checkedReason(typed: string): string {
   const reason = typed.trim();

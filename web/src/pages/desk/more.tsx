@@ -59,13 +59,16 @@ function ItemEntries({ look, classes, refusals }: { look: Look; classes: Texts; 
             title: words.item,
             cell: (item) => (
               <>
-                {item.index} · {item.name} <span class="soft mono">{item.code}</span>
+                {item.index + 1} · {item.name} <span class="soft mono">{item.code}</span>
               </>
             ),
           },
           { title: listWords.amountIn(currency()), class: 'num', cell: itemAmount },
           { title: words.itemClass, cell: classOf },
-          { title: words.refusalReason, cell: refusalOf },
+          {
+            title: words.refusalReason,
+            cell: (item) => (item.returned ? <span class="soft">{words.isReturn}</span> : refusalOf(item)),
+          },
         ]}
       />
     </>

@@ -18,7 +18,7 @@ export function Lines({ look, lines }: { look: Look; lines: Payout['lines'] }) {
 }
 
 function questionText(look: Look, { what, items, liability }: Question) {
-  const [first = 0] = items;
+  const first = (items[0] ?? 0) + 1;
   if (what === 'bill') return words.whatAboutBill;
   if (what === 'item_class') return items.length > 1 ? words.whichClassAll(items.length) : words.whichClass(first);
   return items.length > 1 ? words.whatAboutItems(items.length, liabilityMark(look, liability)) : words.whatAboutItem(first);

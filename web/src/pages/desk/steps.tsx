@@ -3,7 +3,21 @@ import { claimStateWords } from '../../ui';
 import { words } from './claim_words';
 import type { Claim, Timeline } from './model';
 
-export function Steps({ claim, steps, paysNothing }: { claim: Claim; steps: Timeline['steps']; paysNothing: boolean }) {
+type Decided = { payable_fen: number; decided_ms?: number };
+
+/** `steps` has the time of the newest decision's settlement, which after an upheld review moves no money. */
+function paidAt({ steps, entries }: Timeline, decisions: Decided[]) {
+  const since = decisions.filter((one) => one.payable_fen > 0).at(-1)?.decided_ms;
+  if (!since || decisions.at(-1)?.payable_fen) return steps.paid_ms;
+  const times = entries.filter((one) => one.event.includes('claim_paid')).map((one) => one.time_ms);
+  return times.find((ms) => ms >= since && ms !== steps.paid_ms) ?? 0;
+}
+
+type Props = { claim: Claim; timeline: Timeline; decisions?: Decided[]; paysNothing: boolean };
+
+/** Without `decisions` it is unknown whether money moved. */
+export function Steps({ claim, timeline, decisions, paysNothing }: Props) {
+  const { steps } = timeline;
   const time = (ms: number) => dayTime(ms).slice(5);
   const after = (ms: number) => {
     const seconds = (ms - steps.reported_ms) / 1000;
@@ -12,12 +26,12 @@ export function Steps({ claim, steps, paysNothing }: { claim: Claim; steps: Time
   const waiting: Record<string, string> = { in_review: words.adjusterDecides, waiting_paper: claimStateWords.waiting_paper };
   const isDecided = !waiting[claim.state];
   const rows = [
-    [words.discharge, time(steps.reported_ms || claim.filed_ms)],
+    [words.reported, time(steps.reported_ms || claim.filed_ms)],
     [words.filed, after(claim.filed_ms)],
     [words.received, after(steps.opened_ms)],
     [waiting[claim.state] ?? words.decision, isDecided && after(steps.decided_ms)],
     [words.countersigns, isDecided && steps.countersigned && words.countersigned],
-    [paysNothing ? words.closing : words.payout, isDecided && after(steps.paid_ms)],
+    [decisions && !paysNothing ? words.payout : words.settlement, isDecided && after(paidAt(timeline, decisions ?? []))],
   ] as const;
   const current = ['void', 'withdrawn'].includes(claim.state) ? -1 : rows.findIndex(([, done]) => !done);
   return (
