@@ -1,5 +1,5 @@
 import { Fragment } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { count, countsChanged, GROUPS, hasRole, isKind, link, type Page, useLoad, useReloadOn } from '../core';
 import * as areas from '../pages';
 import { groupWords, words } from './words';
@@ -19,11 +19,20 @@ function Count({ ask }: { ask: () => Promise<number | string> }) {
 }
 
 export function Menu({ current }: { current?: Page }) {
+  const menu = useRef<HTMLElement>(null);
+  // On a phone the menu scrolls sideways. Turning the phone, the language and the counts all move its entries.
   useEffect(() => {
-    document.querySelector('.tasks [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    const nav = menu.current;
+    const entry = nav?.querySelector<HTMLElement>('[aria-current]');
+    if (!nav || !entry) return;
+    const observer = new ResizeObserver(() => {
+      nav.scrollLeft = entry.offsetLeft - (nav.clientWidth - entry.offsetWidth) / 2;
+    });
+    for (const part of [nav, ...nav.children]) observer.observe(part);
+    return () => observer.disconnect();
   }, [current]);
   return (
-    <nav class="tasks" aria-label={words.menu}>
+    <nav ref={menu} class="tasks" aria-label={words.menu}>
       {GROUPS.filter((group) => group === 'evidence' || pagesOf(group).length).map((group) => (
         <Fragment key={group}>
           {group !== 'work' && <p>{groupWords[group]}</p>}
