@@ -27,7 +27,7 @@ export interface Verified {
   state: State;
   summary: Sentence[];
   certificate: Sentence[];
-  limits: Texts[];
+  limits: (Texts & { text?: number })[];
   opened: OpenedDecision[];
   sealed: number[];
   isResaved: boolean;

@@ -1,19 +1,24 @@
 // What the page says about one file.
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { briefSummary, exceptionsOf } from './brief';
 import type { Judgement, Verified } from './judge';
 import { reasonTexts } from './reasons';
 import { Rows, type Steps, stepsOf } from './rows';
 import { type Genesis, homesOfSigners, type Language, quorum, type Texts } from './verifier.mjs';
-import { advice, words } from './words';
+import { advice, briefLimits, words } from './words';
 
 const ROWS_SHOWN = 50;
 const COLUMNS = ['time', 'who', 'what', 'purpose', 'basis', 'outcome'] as const;
+const ACCESS_COLUMNS = ['time', 'who', 'purpose', 'basis', 'record', 'outcome'] as const;
+const ZONE = /[+-]\d\d:\d\d$/;
 /** Numbers of limits that hold for every file or repeat the summary. The others are never folded away. */
 const GENERAL_LIMITS = [60, 61, 62, 63, 64, 65, 66, 67, 68, 71, 75];
 
 interface Props {
   result: Verified;
   language: Language;
+  /** In the words of `baolian verify`, without any shortening. */
+  isFull: boolean;
 }
 
 /** Control characters in a stated text could hide or reverse the words around them. */
@@ -25,10 +30,13 @@ function labelled(line = ''): [string, string] {
   return [label, printable(text.charAt(0).toUpperCase() + text.slice(1))];
 }
 
+/** A line may break between the groups of an id, but not within a date. */
 const withGroupedIds = (text: string) =>
-  text
-    .split(/\b([0-9a-f]{64})\b/)
-    .map((part, at) => (at % 2 ? part.match(/.{8}/g)?.map((digits) => <span class="mono proof-digits">{digits}</span>) : part));
+  text.split(/\b([0-9a-f]{64}|\d{4}-\d\d-\d\d)\b/).map((part, at) => {
+    if (at % 2 === 0) return part;
+    if (part.includes('-')) return <span class="nowrap">{part}</span>;
+    return part.match(/.{8}/g)?.map((digits) => <span class="mono proof-digits">{digits}</span>);
+  });
 
 function money(minor: bigint, { currency, minor_digits: digits }: Genesis) {
   const unit = 10n ** BigInt(digits);
@@ -36,19 +44,27 @@ function money(minor: bigint, { currency, minor_digits: digits }: Genesis) {
   return `${currency} ${(minor / unit).toLocaleString('en')}${fraction}`;
 }
 
-function About({ result, language }: Props) {
+function summaryOf({ result, language, isFull }: Props) {
+  if (isFull) return result.summary.map((line) => line[language]);
+  return briefSummary(result, stepsOf(result.state.facts).length, language);
+}
+
+function About(props: Props) {
+  const { result, language } = props;
   const { genesis } = result.state;
   return (
     <dl class="proof-about">
-      {result.summary.slice(1, 4).map((line) => {
-        const [label, text] = labelled(line[language]);
-        return (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd>{withGroupedIds(text)}</dd>
-          </div>
-        );
-      })}
+      {summaryOf(props)
+        .slice(1, 4)
+        .map((line) => {
+          const [label, text] = labelled(line);
+          return (
+            <div key={label}>
+              <dt>{label}</dt>
+              <dd>{withGroupedIds(text)}</dd>
+            </div>
+          );
+        })}
       {result.opened.map(({ number, payable, billed, reasons }) => (
         <div key={number}>
           <dt>{words.decision(number)[language]}</dt>
@@ -70,30 +86,19 @@ function About({ result, language }: Props) {
   );
 }
 
-function Entries({ result, language, steps }: Props & { steps: Steps[] }) {
+function Entries({ result, language, isFull, steps }: Props & { steps: Steps[] }) {
   const teller = new Rows(result.state, language);
-  const rows = steps.map((one) => teller.row(one));
-  const columns = COLUMNS.filter((column) => rows.some((row) => row[column] !== '-'));
-  // The second part of a time or a reader is set below the first.
-  const cell = (column: string, text: string) => {
-    const [, first, joint, rest] =
-      (column === 'who' ? /^(.*?)(, )(.*)$/ : column === 'time' ? /^(\S+)( )(.*)$/ : /$^/).exec(text) ?? [];
-    return rest ? (
-      <>
-        {first}
-        <span hidden>{joint}</span>
-        <small>{rest}</small>
-      </>
-    ) : (
-      text
-    );
-  };
+  const rows = steps.map((one) => (isFull ? teller.row(one) : teller.briefRow(one)));
+  const areAccesses = rows.every((row) => row.record);
+  const columns = (areAccesses ? ACCESS_COLUMNS : COLUMNS).filter((column) => rows.some((row) => row[column] !== '-'));
+  const zone = !isFull && ZONE.exec(rows[0]?.time ?? '')?.[0];
+  const titles = { ...words, ...(zone && { time: words.timeIn(zone) }), ...(areAccesses && { who: words.reader }) };
   return (
     <table class="proof-rows">
       <thead>
         <tr>
           {columns.map((column) => (
-            <th key={column}>{words[column][language]}</th>
+            <th key={column}>{titles[column][language]}</th>
           ))}
         </tr>
       </thead>
@@ -104,10 +109,10 @@ function Entries({ result, language, steps }: Props & { steps: Steps[] }) {
               <td
                 key={column}
                 data-column={column}
-                data-label={words[column][language]}
-                class={column === 'outcome' ? `strong ${row.tone}` : ''}
+                class={row[column] === '-' ? 'optional' : column === 'outcome' ? `strong ${row.tone}` : ''}
               >
-                <div>{cell(column, printable(row[column]))}</div>
+                {printable(column === 'time' && zone ? row.time.replace(ZONE, '') : row[column])}
+                {column === 'who' && row.role && <span class="soft"> {row.role}</span>}
               </td>
             ))}
           </tr>
@@ -117,7 +122,9 @@ function Entries({ result, language, steps }: Props & { steps: Steps[] }) {
   );
 }
 
-function Worth({ result: { state, summary, limits, isResaved }, language }: Props) {
+function Worth({ result, language, isFull }: Props) {
+  const { state, summary, limits, isResaved } = result;
+  const exceptions = isFull ? [] : exceptionsOf(result);
   const { known, institutions } = homesOfSigners(state);
   const checks = [
     words.signatures(state.signers, state.record.validators.length, quorum(state.record)),
@@ -126,7 +133,10 @@ function Worth({ result: { state, summary, limits, isResaved }, language }: Prop
     words.inChain,
     ...(isResaved ? [words.resaved] : []),
   ];
-  const particular = limits.filter((one: Texts & { text?: number }) => !GENERAL_LIMITS.includes(one.text ?? 0));
+  const notProved = [
+    ...summary.slice(4).map((one) => ({ ...one, [language]: labelled(one[language])[1] })),
+    ...limits.filter((one) => !GENERAL_LIMITS.includes(one.text ?? 0)),
+  ].flatMap((one): Texts[] => (!isFull && briefLimits[one.text ?? 0]) || [one]);
   return (
     <div class="proof-worth">
       <section>
@@ -140,12 +150,21 @@ function Worth({ result: { state, summary, limits, isResaved }, language }: Prop
       <section>
         <h2>{words.notProved[language]}</h2>
         <ul class="proof-limits">
-          <li>{labelled(summary[4]?.[language])[1]}</li>
-          {particular.map((one) => (
+          {notProved.map((one) => (
             <li key={one.en}>{one[language]}</li>
           ))}
         </ul>
       </section>
+      {exceptions.length > 0 && (
+        <section>
+          <h2>{words.exceptions[language]}</h2>
+          <ul class="proof-limits">
+            {exceptions.map((one) => (
+              <li key={one.en}>{one[language]}</li>
+            ))}
+          </ul>
+        </section>
+      )}
     </div>
   );
 }
@@ -170,7 +189,7 @@ function Facts({ result, language, steps }: Props & { steps: Steps[] }) {
   );
 }
 
-function Added({ result, language }: Props) {
+function Added({ result, language }: Omit<Props, 'isFull'>) {
   const texts = result.opened
     .flatMap(({ number, reason, calculation }) => [
       { number, title: words.adjusterWords, text: reason },
@@ -230,7 +249,7 @@ function Proved({ name, isWhole, ...props }: Props & { name: string; isWhole: bo
   );
 }
 
-/** Paper gets all rows and all limits. */
+/** Paper gets the full wording, all rows and all limits. */
 function usePrinted() {
   const [isPrinted, setPrinted] = useState(false);
   useEffect(() => {
@@ -248,6 +267,8 @@ function usePrinted() {
 
 export function Report({ name, result, language }: { name: string; result: Judgement; language: Language }) {
   const [isPrinted, printAll] = usePrinted();
+  const [wantsFull, setWantsFull] = useState(false);
+  const isFull = wantsFull || isPrinted;
   const holds = result.verdict === 'holds';
   return (
     <>
@@ -259,7 +280,7 @@ export function Report({ name, result, language }: { name: string; result: Judge
           </svg>
           <div>
             <h1 class={holds ? 'ok' : 'bad'}>{(holds ? words.verified : words.notVerified)[language]}</h1>
-            <p>{holds ? labelled(result.summary[0]?.[language])[1] : advice[result.verdict][language]}</p>
+            <p>{holds ? labelled(summaryOf({ result, language, isFull })[0])[1] : advice[result.verdict][language]}</p>
             <small class="soft proof-name">
               {words.evidence[language]} · {printable(name)}
             </small>
@@ -267,9 +288,14 @@ export function Report({ name, result, language }: { name: string; result: Judge
           <button type="button" class="button" onClick={printAll}>
             {words.print[language]}
           </button>
+          {holds && !isPrinted && (
+            <button type="button" class="button proof-full" aria-pressed={isFull} onClick={() => setWantsFull(!isFull)}>
+              {words.fullWording[language]}
+            </button>
+          )}
         </header>
         {holds ? (
-          <Proved name={name} result={result} language={language} isWhole={isPrinted} />
+          <Proved name={name} result={result} language={language} isFull={isFull} isWhole={isPrinted} />
         ) : (
           <details class="proof-more">
             <summary>{words.failedCheck[language]}</summary>

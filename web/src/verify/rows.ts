@@ -1,5 +1,8 @@
 // The table and the facts of verified evidence, in the words of src/ledger/evidence/evidence_report.cpp.
 // A browser test compares them with the output of `baolian verify`.
+import { wordFor } from '../core/language';
+import { rolesText } from '../ui/words';
+import { basisWords } from './basis_words';
 import { NEWEST_TEXTS } from './judge';
 import {
   type Fact,
@@ -14,6 +17,7 @@ import {
 import { roleWords, rowWords } from './words';
 
 const SHORT_ID = 12;
+const BRIEF_ID = 8;
 const OBJECTS = 'record claim claim_filed claim_withdrawn consent product policy catalog encounter subject'.split(' ');
 const INSTITUTION_FACTS =
   'attested_by brought_by challenger countersigned_by custodian debtor flag_on grantee insurer keeper publisher reader regulator reporter via'.split(
@@ -55,7 +59,31 @@ export class Rows {
       purpose: this.word(first, 'purpose'),
       basis: this.basis(first),
       outcome: this.outcome(steps),
+      role: '',
+      record: '',
       tone: isBad ? 'bad' : fact(first, 'reading') ? 'ok' : '',
+    };
+  }
+
+  /** In the words of the auditor's page. */
+  briefRow(steps: Steps) {
+    const [first] = steps;
+    const row = this.row(steps);
+    if (fact(first, 'overdue')) return row;
+    if (!fact(first, 'reader')) {
+      const { name, member } = this.holderOf(fact(first, 'sender'));
+      return { ...row, who: name, role: rolesText(member?.roles ?? []) };
+    }
+    const isProgram = fact(first, 'mode') === 'automatic';
+    const role = isProgram ? this.say('program') : rolesText(this.reader(first)?.roles ?? []);
+    const isDenied = fact(first, 'denied_because') && !fact(first, 'code');
+    return {
+      ...row,
+      who: this.institution(fact(first, 'reader')),
+      role: (role || fact(first, 'member').slice(0, BRIEF_ID)) + this.forWhom(first),
+      record: fact(first, 'reading') && fact(first, 'record').slice(0, BRIEF_ID),
+      basis: wordFor(basisWords, fact(first, 'basis')) || row.basis,
+      ...(isDenied && { basis: this.word(first, 'denied_because', 'reason'), outcome: this.say('denied') }),
     };
   }
 
@@ -92,24 +120,33 @@ export class Rows {
     return (member?.roles ?? []).map((role) => roleWords[role]?.[this.language]).join('/');
   }
 
-  private sender(key: string) {
+  private holderOf(key: string): { name: string; member?: Member } {
     for (const { name, members } of this.state.genesis.institutions) {
       const member = members.find((one) => one.signing_key === key);
-      if (member) return `${name}, ${this.roles(member)}`;
+      if (member) return { name, member };
     }
-    return key;
+    return { name: key };
   }
 
-  private readerRoles(group: FactGroup) {
+  private sender(key: string) {
+    const { name, member } = this.holderOf(key);
+    return member ? `${name}, ${this.roles(member)}` : name;
+  }
+
+  private reader(group: FactGroup) {
     const home = this.state.genesis.institutions.find((one) => one.id === fact(group, 'reader'));
-    return this.roles(home?.members.find((one) => one.id === fact(group, 'member')));
+    return home?.members.find((one) => one.id === fact(group, 'member'));
+  }
+
+  private forWhom(group: FactGroup) {
+    return fact(group, 'trigger') === 'audit' ? this.say('forPerson') : '';
   }
 
   private shown(group: FactGroup, { name, value }: Fact) {
     if (INSTITUTION_FACTS.includes(name)) return this.institution(value);
     if (name === 'sender' || name === 'second_approver') return this.sender(value);
     if (name === 'denied_because' || name === 'code_name') return this.word(group, name, 'reason');
-    const roles = name === 'member' && this.readerRoles(group);
+    const roles = name === 'member' && this.roles(this.reader(group));
     return roles ? `${roles} (${value.slice(0, SHORT_ID)})` : this.name(`${name}=${value}`, quotedUnlessPlain(value));
   }
 
@@ -124,10 +161,10 @@ export class Rows {
     if (!fact(group, 'reader')) return this.sender(fact(group, 'sender'));
     const parts = [
       this.institution(fact(group, 'reader')),
-      `${this.readerRoles(group)} ${fact(group, 'member').slice(0, SHORT_ID)}`.trim(),
+      `${this.roles(this.reader(group))} ${fact(group, 'member').slice(0, SHORT_ID)}`.trim(),
       fact(group, 'mode') && this.word(group, 'mode'),
     ];
-    return parts.filter(Boolean).join(', ') + (fact(group, 'trigger') === 'audit' ? this.say('forPerson') : '');
+    return parts.filter(Boolean).join(', ') + this.forWhom(group);
   }
 
   private what(group: FactGroup) {

@@ -47,7 +47,7 @@ export interface Evidence {
   header: Header;
   question: { log?: { kind: string } };
   names?: { institutions: { id: string; name: string }[] } | null;
-  person?: unknown;
+  person?: { number: { number: string } | null } | null;
 }
 /** What a verification has read. Only a successful one has all members. */
 export interface State {

@@ -1,4 +1,5 @@
-// Words of the page that verifies evidence. Where `baolian verify` has a sentence, it is the same.
+// Words of the page that verifies evidence. In the full wording, each sentence of `baolian verify` is the same.
+import { plural } from '../core/language';
 import type { Texts } from './verifier.mjs';
 
 const both = (zh: string, en: string): Texts => ({ zh, en });
@@ -39,8 +40,22 @@ export const words = {
     both(`${count} 个文件中有 ${bad} 个验证未通过。`, `Not verified: ${bad} of ${count} files.`),
   failedCheck: both('未通过的检查', 'The check that failed'),
   print: both('打印或存为 PDF', 'Print or save as PDF'),
+  fullWording: both('完整表述', 'Full wording'),
+  entriesInChinese: (list: string, count: number) => `证明内容：${count > 0 ? `${list}，共 ${count} 条` : `此期间没有${list}`}。`,
+  person: (number: string) => both(`涉及对象：证件号码 ${number}`, `About: the person with the number ${number}`),
+  complete: (exceptions: number) =>
+    exceptions > 0
+      ? both(
+          `是否完整：是，但有 ${exceptions} 类例外（见下方）`,
+          `Complete: yes, with ${exceptions > 1 ? `${exceptions} exceptions` : 'one exception'} (below)`,
+        )
+      : both('是否完整：是，无遗漏、增加、移动或改动', 'Complete: yes. No entry is missing, added, moved or changed.'),
+  exceptions: both('例外（另有记录）', 'Exceptions: listed elsewhere'),
   time: both('时间', 'Time'),
-  who: both('谁', 'Who'),
+  timeIn: (zone: string) => both(`时间（${zone}）`, `Time (${zone})`),
+  who: both('操作方', 'Who'),
+  reader: both('访问者', 'Who'),
+  record: both('病历', 'Record'),
   what: both('事项', 'What'),
   purpose: both('用途', 'Purpose'),
   basis: both('依据', 'Legal basis'),
@@ -50,24 +65,24 @@ export const words = {
   checked: both('已核对', 'Checked'),
   signatures: (signers: number, all: number, needed: number) =>
     both(
-      `签名：${all} 个验证节点中 ${signers} 个，需要 ${needed} 个`,
-      `Signatures: ${signers} of ${all} validators, ${needed} are needed`,
+      `${all} 个验证节点中 ${signers} 个已签名（至少需 ${needed} 个）`,
+      `Signed by ${signers} of ${plural(all, 'validator')}; ${needed} needed`,
     ),
   homes: (known: number, homes: number) =>
     both(
-      `其中 ${known} 个属于创世文件中的 ${homes} 家机构`,
-      `${known} signers belong to ${homes} institutions of the genesis file`,
+      `其中 ${known} 个分属创世文件所列的 ${homes} 家机构`,
+      `${plural(known, 'signer')} from ${plural(homes, 'institution')} of the genesis`,
     ),
-  inChain: both('文件中的事实和文字与证明一致', 'The facts and words of the file are those of its proofs'),
-  noGap: both('链上的这份列表在此期间没有缺口', "The chain's list has no gap in this period"),
+  inChain: both('文件内容与链上证明一致', 'Facts and words match the proofs'),
+  noGap: both('此期间的链上记录连续、无缺漏', "The chain's list has no gap in this period"),
   notProved: both('不能证明', 'Not proved'),
-  allLimits: both('全部限制、区块与文件指纹', "All limits, the block and the file's fingerprint"),
+  allLimits: both('全部限制说明、区块与文件指纹', "All limits, the block and the file's fingerprint"),
   facts: both('逐项事实及其可信程度', 'Every fact, and how certain it is'),
   resaved: both('该文件曾被其他程序另存，内容未变。', 'Another program has saved this file again. Its content is unchanged.'),
-  telephone: both('还要做一件事：电话核对链号', 'One thing is left to do: compare the chain id by telephone'),
+  telephone: both('最后一步：电话核对链号', 'Last step: compare the chain id by telephone'),
   telephoneWhy: both(
-    '结果只与创世文件一样可靠。请向第三家机构核对这串号码。',
-    'The result is only as reliable as the genesis file. Compare these digits with a third institution.',
+    '结果以创世文件属实为前提，请向第三家机构核对。',
+    'The result is only as reliable as the genesis file. Ask a third institution.',
   ),
   oldDenials: both(
     '本链升级到协议版本 2 之前，不登记机构对本机构人员的拒绝访问。',
@@ -90,6 +105,35 @@ export const words = {
   ),
   adjusterWords: both('理赔人员所写', "The adjuster's words"),
   calculation: both('计算过程', 'The calculation'),
+};
+
+/** The English names of `baolian verify` need no second form. */
+export const listNames: Record<string, string> = {
+  reads_of_record: '该病历的访问记录',
+  reads_of_subject: '此人数据的访问记录',
+  reads_by_institution: '该机构发起的访问',
+  reads_at_institution: '该机构所存数据的访问记录',
+  denials_of_subject: '涉及此人的被拒访问',
+  denials_by_institution: '该机构被拒绝的访问',
+  claim: '该笔理赔的办理记录',
+  claims_of_insurer: '该保险公司的理赔办理记录',
+  reports_of_institution: '该机构的报案记录',
+  payouts_of_insurer: '该保险公司已结算的理赔决定',
+};
+
+/** By the number of the sentence. */
+export const briefLimits: Record<number, Texts[]> = {
+  74: [both('记录是否属于此人：以医保局签名为据', 'Whose list it is: only the bureau states that')],
+  141: [
+    both('系统之外的访问，如拍摄屏幕', 'Accesses outside the system, such as a photo of a screen'),
+    both('所填用途是否属实', 'Whether a stated purpose is true'),
+  ],
+};
+
+export const exceptionWords = {
+  bills: both('未以此人名义立案的账单', 'Bills with no claim for this person'),
+  authorities: both('医保、监管人员送达信函或查阅理赔决定', 'Letters and decisions that staff of an authority opened'),
+  copies: both('其他机构调阅已收到的副本', 'Copies opened by institutions that received them'),
 };
 
 export const advice = {
@@ -127,6 +171,8 @@ export const rowWords = {
   noRequest: both('申请不在本文件中', 'the request is not in this file'),
   refused: both('被拒绝：', 'refused: '),
   mismatch: both('已接收，但与登记病历不符，来自', 'received, but not the registered record, from '),
+  program: both('程序', 'program'),
+  denied: both('已拒绝', 'refused'),
   local: both('已调阅', 'read'),
   granted: both('已准许；本文件中无后续步骤', 'granted; no later step in this file'),
   released: both('密钥已释放；本文件中无接收登记', 'key released; no receipt in this file'),

@@ -76,11 +76,14 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await see(recipient, 'All 2 files are verified.');
   await see(recipient, `The person with the number ${person}`);
   for (const name of ['1-reads_of_subject.json', '2-denials_of_subject.json']) {
+    await reportOf(recipient, name).locator('.proof-full').dispatchEvent('click');
     await assertSaysAsCommand(reportOf(recipient, name), `${folder}/${name}`, net.genesis, 'en');
   }
   await recipient.locator('input').setInputFiles(`${folder}/1-reads_of_subject.json`);
   await recipient.getByText('All 2 files').waitFor({ state: 'detached' });
   await see(recipient, /^Verified$/);
+  await see(recipient, 'own patient');
+  await see(recipient, 'Bills with no claim');
   await check(recipient, 'verify');
   await page.getByLabel('Name the person').uncheck();
   await press(page, 'Verify it as a recipient');

@@ -34,6 +34,10 @@ story('the verify page says of every golden file what the command says', async (
       .filter((name) => name.endsWith('.json'))
       .map((name) => `${folder}/${name}`);
     await give(page, Object.fromEntries(files.map((file) => [file, readFileSync(file)])));
+    await reportOf(page, files.find((one) => !one.endsWith('genesis.json')) ?? '').waitFor();
+    await page.locator('.proof-full[aria-pressed=false]').evaluateAll((all: HTMLElement[]) => {
+      for (const button of all) button.click();
+    });
     for (const language of ['zh', 'en']) {
       await page.locator(`.switch [lang=${language}]`).dispatchEvent('click');
       for (const file of files.filter((one) => !one.endsWith('genesis.json'))) {
