@@ -23,7 +23,7 @@ story('a newcomer sees a discharge become a payout, and looks at it from four si
   await see(page, `claim ${claim}`);
   await see(page, 'an adjuster decides');
   const newest = page.locator('.live-stay').first();
-  await newest.getByText('paid').waitFor();
+  await newest.getByText('settled').waitFor();
   await newest.click();
   await check(page, 'live');
 
@@ -43,7 +43,7 @@ story('a newcomer sees a discharge become a payout, and looks at it from four si
 story('an insurer sees only its own claims live', async () => {
   await discharge(3);
   const page = await signIn('insurer-b-adjuster', '#/live');
-  await see(page, 'paid');
+  await see(page, /^settled$/);
   await page.keyboard.press('j');
   await page.keyboard.press('Enter');
   await see(page, 'as seen by');

@@ -1,7 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import {
   api,
-  count,
   type FeedEvent,
   type GetAnswer,
   readiness,
@@ -12,8 +11,10 @@ import {
   useStore,
   wordFor,
 } from '../../core';
+import { useSeenBlock } from '../../frame/block';
 import { Empty, Head, Loaded, Panel, rolesText } from '../../ui';
-import { basisWords, chainWord } from '../audit/access_words';
+import { basisWords } from '../../verify/basis_words';
+import { chainWord } from '../audit/access_words';
 import { Stays } from './stays';
 import { eventWords, words } from './words';
 
@@ -53,7 +54,7 @@ function Accesses({ overview }: { overview: GetAnswer<'/v1/overview'> }) {
       </ol>
       <p class="small soft live-foot">
         {words.nothingPersonal}{' '}
-        <a href="/verify" target="_blank" rel="noopener">
+        <a class="nowrap" href="/verify" target="_blank" rel="noopener">
           {words.verify}
         </a>
       </p>
@@ -63,13 +64,8 @@ function Accesses({ overview }: { overview: GetAnswer<'/v1/overview'> }) {
 
 function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
   const answers = useStore(readiness) !== 'offline';
-  const own = {
-    name: status.institution_name,
-    address: '',
-    validator: status.role === 'validator',
-    answers,
-    height: status.certified_height,
-  };
+  useSeenBlock(status.certified_height);
+  const own = { name: status.institution_name, address: '', validator: status.role === 'validator', answers };
   const nodes = [...status.peers, own];
   const trust =
     status.consensus === 'raft'
@@ -87,8 +83,7 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
             <div>
               {node.name}
               <p class="small soft">
-                {node.validator ? words.validator : words.observer}
-                {node.answers ? node.height !== null && ` · ${count(node.height)}` : ` · ${words.silent}`}
+                {node.validator ? words.validator : words.observer} · {node.answers ? words.online : words.silent}
               </p>
             </div>
           </li>

@@ -10,7 +10,7 @@ export const words = defineWords({
   stays: ['最近的出院和理赔', 'Recent stays and claims'],
   today: ['今天', 'Today'],
   counting: ['今天（仍在统计）', 'Today, still counting'],
-  median: ['自出院起的中位用时', 'median time since discharge'],
+  median: ['出院后用时（中位数）', 'median time since discharge'],
   noStays: ['今天还没有出院或理赔。有新记录时会自动显示。', 'No discharge or claim yet today. New ones appear by themselves.'],
   seenBy: ['换个角度看这笔理赔：', 'The same claim, as seen by'],
   noViews: ['您的角色无权查看理赔详情。', 'Your roles do not show the details of a claim.'],
@@ -39,6 +39,7 @@ export const words = defineWords({
   ],
   validator: ['验证节点', 'validator'],
   observer: ['观察节点', 'observer'],
+  online: ['在线', 'online'],
   silent: ['无应答', 'does not answer'],
   atOnce: ['即时', 'at once'],
   seconds: (n: string) => [`${n} 秒`, `${n} s`],
@@ -52,21 +53,19 @@ export const stepWords = defineWords({
   filed: ['报案', 'Claim filed'],
   received: ['账单送达', 'Bill received'],
   decided: ['核定', 'Decision'],
-  paid: ['赔付', 'Payout'],
+  paid: ['结算', 'Settled'],
 });
 
 /** Where things stand after an event of this type. */
 export const eventWords = defineWords({
-  'stay.reported': [
-    '没有报案。原因不在链上，只有医院知道',
-    'no claim. The reason is not on the chain: only the hospital knows it',
-  ],
+  'stay.reported': ['未报案。原因不上链，仅医院掌握', 'no claim. The reason is not on the chain: only the hospital knows it'],
   'claim.filed': ['等待账单', 'waits for the bill'],
   'claim.received': ['正在核定', 'deciding'],
   'claim.needs_paper': ['待补材料', 'waits for a paper'],
   'claim.needs_person': ['待理赔员审核', 'an adjuster decides'],
-  'claim.decided': ['正在付款', 'paying'],
-  'claim.paid': ['已赔付', 'paid'],
+  'claim.decided': ['正在结算', 'settling'],
+  // The amount is sealed: a declined claim ends with this event too.
+  'claim.paid': ['已结算', 'settled'],
   'claim.withdrawn': ['已撤回', 'withdrawn'],
   'claim.void': ['已作废', 'void'],
   'record.read': ['已调阅', 'read'],
