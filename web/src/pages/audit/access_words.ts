@@ -3,6 +3,7 @@
 import { nameOf } from '../../../../tests/verifier/texts.mjs';
 import { day, defineWords, language, type PostAnswer, plural, shortId, wordFor } from '../../core';
 import { rolesText } from '../../ui';
+import { basisWords } from '../../verify/basis_words';
 
 export type PersonAnswer = PostAnswer<'/v1/audit/person'>;
 export type Access = PersonAnswer['accesses'][number];
@@ -24,7 +25,7 @@ export const accessWords = defineWords({
   program: ['程序', 'program'],
   forLetter: (place: string) => [`程序（经${place}出示信函）`, `program, for a letter at ${place}`],
   forPerson: ['程序（代工作人员）', 'program, for a person'],
-  unregistered: ['未注明就诊登记', 'no registration named'],
+  unregistered: ['未注明就诊登记', 'no visit named'],
   noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
   revokedOn: (date: string) => [`${date} 撤销`, `revoked on ${date}`],
   endedOn: (date: string) => [`${date} 终止`, `ended on ${date}`],
@@ -34,18 +35,10 @@ export const accessWords = defineWords({
     `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,
   ],
   onlyRefused: (refused: number) => [`${refused} 次访问被拒绝。`, `${plural(refused, 'access', 'accesses')} refused.`],
-  nobodyAfter: ['各机构在其授权终止后均未再调阅。', 'No institution read after its consent ended.'],
+  nobodyAfter: ['授权终止后，相关机构未再调阅。', 'No institution read after its consent ended.'],
   noneListedAfter: ['已列出的访问中，没有授权终止后的调阅。', 'No listed access follows the end of a consent.'],
-  someAfter: (n: number) => [`其中 ${n} 次发生在一项授权终止之后。`, `${n} came after a consent had ended.`],
-  afterEnd: ['一项授权终止之后', 'after a consent ended'],
-});
-
-export const basisWords = defineWords({
-  consent: ['授权', 'consent'],
-  claim: ['理赔', 'claim'],
-  care: ['本院患者', 'own patient'],
-  legal: ['依法调取', 'legal order'],
-  break_glass: ['紧急情况', 'emergency'],
+  someAfter: (n: number) => [`其中 ${n} 次发生在授权终止之后。`, `${n} came after a consent had ended.`],
+  afterEnd: ['发生在授权终止后', 'after a consent ended'],
 });
 
 const outcomeWords = defineWords({

@@ -24,7 +24,8 @@ export { Gaps } from './gaps';
 type Props = { accesses: Access[]; bases?: Basis[]; forAuditor?: boolean };
 
 function Reader({ access, withMember }: { access: Access; withMember?: boolean }) {
-  const member = access.asked_by ?? access.member;
+  // Only a person answers for an access, so the id of a program is left out.
+  const member = access.asked_by ?? (access.read_by === 'program' ? undefined : access.member);
   return (
     <>
       {access.reader_name}{' '}
@@ -35,25 +36,30 @@ function Reader({ access, withMember }: { access: Access; withMember?: boolean }
   );
 }
 
+/** The reason of a refusal says more than the basis that was named. */
+const basisOrRefusal = (row: Access) =>
+  (isRefused(row) && (row.basis_id || row.code !== 'consent_unknown') && refusalText(row)) || basisText(row);
+
 export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
   const rows = useMemo(() => accesses.map((access, place) => ({ ...access, place })).reverse(), [accesses]);
   const [opened, setOpened] = useState<Basis>();
   const linked = (row: Access) => {
-    if (row.basis === 'claim' && row.basis_id) return <a href={link('audit', { claim: row.basis_id })}>{basisText(row)}</a>;
+    const text = basisOrRefusal(row);
+    if (row.basis === 'claim' && row.basis_id) return <a href={link('audit', { claim: row.basis_id })}>{text}</a>;
     const consent = bases.find((one) => one.kind === 'consent' && one.basis_id === row.basis_id);
     return consent ? (
       <button type="button" class="audit-link" onClick={() => setOpened(consent)}>
-        {basisText(row)}
+        {text}
       </button>
     ) : (
-      basisText(row)
+      text
     );
   };
   const basis = (row: Access) => (
     <>
-      {forAuditor ? linked(row) : basisText(row)}
-      {row.basis === 'care' && !row.basis_id && <p class="small soft">{accessWords.unregistered}</p>}
-      {isRefused(row) && (row.basis_id || row.code !== 'consent_unknown') && <p class="small bad">{refusalText(row)}</p>}
+      <span title={basisText(row)}>{forAuditor ? linked(row) : basisOrRefusal(row)}</span>{' '}
+      {row.basis === 'care' && !row.basis_id && <span class="small soft nowrap">{accessWords.unregistered}</span>}
+      {basisOrRefusal(row) !== basisText(row) && <p class="only-print">{basisText(row)}</p>}
       {isAfterConsent(row, bases) && <p class="small warn">{accessWords.afterEnd}</p>}
     </>
   );

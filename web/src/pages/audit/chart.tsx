@@ -2,7 +2,8 @@
 
 import { DAY_MS, day, dayTime, timeOfDay } from '../../core';
 import { Panel } from '../../ui';
-import { type Access, type Basis, basisText, basisWords, endText, outcomeText } from './access_words';
+import { basisWords } from '../../verify/basis_words';
+import { type Access, type Basis, basisText, endText, outcomeText } from './access_words';
 import { endOf, isRefused } from './findings';
 import { words } from './words';
 

@@ -19,6 +19,7 @@ import {
   today,
   useLoad,
 } from '../../core';
+import { useSeenBlock } from '../../frame/block';
 import { type Column, Form, Id, Select, TextField } from '../../ui';
 import { accessWords } from './access_words';
 import { periodWords, words } from './words';
@@ -115,12 +116,14 @@ export const Card = ({ title, children }: { title: string; children: ComponentCh
   </section>
 );
 
-export const Recorded = ({ height }: { height?: number }) =>
-  height ? (
+export function Recorded({ height }: { height?: number }) {
+  useSeenBlock(height);
+  return height ? (
     <Card title={words.recorded}>
       <p class="soft">{words.recordedAt(height)}</p>
     </Card>
   ) : null;
+}
 
 /** All that ever took part. */
 export const useInstitutions = () =>

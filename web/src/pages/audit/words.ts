@@ -3,11 +3,11 @@
 import { count, defineWords, plural } from '../../core';
 
 export const topicWords = defineWords({
-  person: ['按个人', 'A person'],
-  record: ['按病历', 'A record'],
-  institution: ['按机构', 'An institution'],
-  claim: ['按理赔', 'A claim'],
-  invoice: ['按票据', 'An invoice'],
+  person: ['按个人', 'Person'],
+  record: ['按病历', 'Record'],
+  institution: ['按机构', 'Institution'],
+  claim: ['按理赔', 'Claim'],
+  invoice: ['按票据', 'Invoice'],
 });
 
 export const listWords = defineWords({
@@ -78,33 +78,33 @@ export const words = defineWords({
   noMatch: ['没有符合条件的记录，请核对搜索内容。', 'Nothing matches. Check what you typed.'],
   tooManyClaims: ['符合条件的理赔过多，请改用证件号码或理赔号搜索。', 'Too many claims match. Search for a person or a claim.'],
   noClaims: ['还没有理赔。医院上报出院后会显示在这里。', 'No claim yet. One appears when a hospital reports an insured stay.'],
-  chart: ['访问与依据', 'Accesses and their legal basis'],
+  chart: ['访问与依据', 'Accesses and legal basis'],
   inForce: ['依据有效期', 'basis in force'],
   access: ['访问', 'access'],
   refused: ['已拒绝', 'refused'],
   moreLanes: (n: number) => [`另有 ${n} 项依据未画出，全部访问见下表。`, `${n} more are not drawn. The table has all accesses.`],
-  recorded: ['您的查询也有记录', 'Your question is recorded too'],
+  recorded: ['本次查询已留痕', 'Your question is recorded too'],
   recordedAt: (height: number) => [
-    `区块 ${count(height)}：哪家机构、哪位成员、何时。链上不记载您查询的对象。`,
+    `区块 ${count(height)} 记有机构、人员和时间，不含查询对象。`,
     `Block ${count(height)}: which institution, which member, when. Not about whom you asked.`,
   ],
-  notProved: ['不能证明什么', 'What it does not prove'],
+  notProved: ['不能证明的事项', 'What it does not prove'],
   outside: [
-    '系统之外的访问，例如拍摄屏幕；以及所述用途是否属实。',
-    'Accesses outside of the system, such as a photograph of a screen, and whether a stated purpose is true.',
+    '系统之外的访问（如拍摄屏幕），以及所填用途是否属实。',
+    'Accesses outside the system, such as a photo of a screen, and whether a stated purpose is true.',
   ],
   refusedElsewhere: [
-    '信函被拒发、就诊登记不符的，见各机构的工作人员日志。',
+    '信函拒发、就诊登记不符，见各机构工作人员日志。',
     "Refused letters and registrations are in each institution's staff log.",
   ],
   takeEvidence: ['导出证据', 'Take evidence'],
   provesList: [
-    '证明链上本期间的记录没有遗漏、增加或改动。任何人都可以离线验证，无须信任您或某个节点。',
-    "It proves that no entry of the chain's list is missing, added or changed. Anyone can check that offline, without trusting you or a node.",
+    '可证明此期间的链上记录无遗漏、无增改。任何人均可离线验证，不依赖出具方或任何节点。',
+    'It proves that no entry on the chain is missing, added or changed. Anyone can check it offline, without trusting you or a node.',
   ],
   nothingToProve: ['没有可以出具证据的记录。', 'There is no entry to prove.'],
-  namePerson: ['写明证件号码（医保局签名）', 'Name the person (signed by the bureau)'],
-  withAmounts: ['写明金额与原因（供法院使用）', 'With amounts and reasons, for a court'],
+  namePerson: ['注明证件号码（医保局签名）', 'Name the person (signed by the bureau)'],
+  withAmounts: ['注明金额与原因（供法院使用）', 'With amounts and reasons, for a court'],
   saveEvidence: ['保存证据文件', 'Save the evidence'],
   saved: (n: number) => [
     `已保存 ${n} 个证据文件和验证页面。创世文件请收件人另向其他机构索取。`,
