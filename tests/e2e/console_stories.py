@@ -1,6 +1,7 @@
-"""The console's stories in Chromium (web/README.md). This script keeps the network, and carries out what the stories ask
+"""The console's stories in Chromium (web/README.md). This script keeps the networks, and carries out what the stories ask
 of it: one line of JSON for each call."""
 
+import concurrent.futures
 import importlib
 import json
 import os
@@ -58,24 +59,33 @@ def console_of(net, name):
     return "http://" + re.search(r'^console_listen = "(.*)"', config, re.MULTILINE)[1]
 
 
-def test(make, options):
-    build = pathlib.Path(options.node).resolve().parents[1]
-    chromium = shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium"))
-    if not chromium:
-        print("not run: Chromium is not installed")
-        return network.SKIPPED
-    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
-    net = make(options=["--console-demo"])
+def play(net, setting, part):
     start_stopped(net)
     ours, theirs = socket.socketpair()
-    setting = {"chromium": chromium, "build": str(build), "root": str(net.root), "directory": str(net.directory),
-               "consoles": {name: console_of(net, name) for name in network.NODES}, "socket": theirs.fileno()}
-    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories"], pass_fds=[theirs.fileno()],
+    setting = setting | {"root": str(net.root), "directory": str(net.directory), "socket": theirs.fileno(),
+                         "consoles": {name: console_of(net, name) for name in network.NODES}}
+    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", part], pass_fds=[theirs.fileno()],
                           env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
         theirs.close()
         for line in calls:
             ours.sendall(json.dumps(perform(net, *json.loads(line)), default=str).encode() + b"\n")
     return stories.returncode
+
+
+def test(make, options):
+    build = pathlib.Path(options.node).resolve().parents[1]
+    # The headless shell has no browser window to draw, which saves two fifths of the time.
+    chromium = shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium-headless-shell")) or shutil.which("chromium")
+    if not chromium:
+        print("not run: Chromium is not installed")
+        return network.SKIPPED
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
+    # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
+    parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
+    setting = {"chromium": chromium, "build": str(build)}
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        played = [pool.submit(play, make(options=["--console-demo"]), setting, f"{n}/{parts}") for n in range(parts)]
+    return int(any(one.result() for one in played))
 
 
 if __name__ == "__main__":

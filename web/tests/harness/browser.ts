@@ -1,4 +1,4 @@
-// One Chromium for all stories. Each page is a computer of its own.
+// One Chromium for the stories of this process. Each page is a computer of its own.
 
 import { existsSync } from 'node:fs';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';

@@ -1,4 +1,4 @@
-// The network of five nodes that tests/e2e/console_stories.py keeps for all stories.
+// The network of five nodes that tests/e2e/console_stories.py keeps for the stories of this process.
 
 import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
