@@ -3,6 +3,7 @@
 import type { paths } from '../../generated/openapi';
 import { type Call, type Send, sender } from './http';
 import { memberKey } from './key_worker';
+import { Store } from './store';
 
 type Method = 'get' | 'post';
 type Paths<M extends Method> = { [P in keyof paths]: paths[P] extends Record<M, object> ? P : never }[keyof paths];
@@ -37,13 +38,19 @@ export function withQuery(path: string, query: Record<string, Value> = {}): stri
   return pairs.length ? `${path}?${pairs.join('&')}` : path;
 }
 
+/** The newest block that an answer named. */
+export const seenHeight = new Store<number | undefined>(undefined);
+
 export function createClient(send: Send): Client {
   const caller =
     (method: Call['method']) =>
     async (template: string, ...options: unknown[]) => {
       const { path, query, body = method === 'POST' ? {} : undefined, ...limits } = (options[0] ?? {}) as AnyOptions;
       const filled = template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path?.[name])));
-      return JSON.parse(await send({ method, target: withQuery(filled, query), body, ...limits }));
+      const answer = JSON.parse(await send({ method, target: withQuery(filled, query), body, ...limits }));
+      const height = answer?.certified_height ?? answer?.access_height ?? (method === 'POST' ? answer?.height : undefined);
+      if (height > (seenHeight.value ?? -1)) seenHeight.set(height);
+      return answer;
     };
   return { get: caller('GET'), post: caller('POST'), send };
 }

@@ -13,9 +13,9 @@ const TIMEOUT_MS = 10_000;
 /** `ok`, `offline`, or the reason of /readyz. */
 export const readiness = new Store('ok');
 /** `freshMs`: when the node last was ready. */
-export const health = new Store<{ freshMs?: number; height?: number; message?: string }>({});
+export const health = new Store<{ freshMs?: number; message?: string }>({});
 
-async function askNode(): Promise<{ reason: string; message?: string; certified_height?: number }> {
+async function askNode(): Promise<{ reason: string; message?: string }> {
   if (session.value) return api.get('/v1/status', { timeoutMs: TIMEOUT_MS });
   return JSON.parse((await exchange({ method: 'GET', target: '/readyz', timeoutMs: TIMEOUT_MS })).text);
 }
@@ -23,8 +23,8 @@ async function askNode(): Promise<{ reason: string; message?: string; certified_
 async function probe() {
   const asker = session.value;
   try {
-    const { reason, message, certified_height: height } = await askNode();
-    health.set({ message, height, freshMs: reason === 'ok' ? now() : health.value.freshMs });
+    const { reason, message } = await askNode();
+    health.set({ message, freshMs: reason === 'ok' ? now() : health.value.freshMs });
     readiness.set(reason);
   } catch (error) {
     if (session.value !== asker) return;

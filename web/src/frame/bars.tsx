@@ -1,4 +1,17 @@
-import { config, count, dayTime, health, lock, Problem, readiness, session, useIdleLock, useStore, wordFor } from '../core';
+import {
+  config,
+  count,
+  dayTime,
+  health,
+  lock,
+  Problem,
+  readiness,
+  seenHeight,
+  session,
+  useIdleLock,
+  useStore,
+  wordFor,
+} from '../core';
 import { Brand, canWrite, LanguageSwitch, readinessWords, rolesText } from '../ui';
 import { words } from './words';
 
@@ -23,7 +36,7 @@ export function HealthBar() {
 
 function BlockState() {
   const isReady = useStore(readiness) === 'ok';
-  const { height } = useStore(health);
+  const height = useStore(seenHeight);
   if (height === undefined) return null;
   return (
     <span class={`state small optional ${isReady ? 'soft' : 'warn'}`}>

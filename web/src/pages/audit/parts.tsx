@@ -19,7 +19,6 @@ import {
   today,
   useLoad,
 } from '../../core';
-import { useSeenBlock } from '../../frame/block';
 import { type Column, Form, Id, Select, TextField } from '../../ui';
 import { accessWords } from './access_words';
 import { periodWords, words } from './words';
@@ -117,7 +116,6 @@ export const Card = ({ title, children }: { title: string; children: ComponentCh
 );
 
 export function Recorded({ height }: { height?: number }) {
-  useSeenBlock(height);
   return height ? (
     <Card title={words.recorded}>
       <p class="soft">{words.recordedAt(height)}</p>

@@ -11,7 +11,6 @@ import {
   useStore,
   wordFor,
 } from '../../core';
-import { useSeenBlock } from '../../frame/block';
 import { Empty, Head, Loaded, Panel, rolesText } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
 import { chainWord } from '../audit/access_words';
@@ -64,7 +63,6 @@ function Accesses({ overview }: { overview: GetAnswer<'/v1/overview'> }) {
 
 function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
   const answers = useStore(readiness) !== 'offline';
-  useSeenBlock(status.certified_height);
   const own = { name: status.institution_name, address: '', validator: status.role === 'validator', answers };
   const nodes = [...status.peers, own];
   const trust =
