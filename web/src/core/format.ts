@@ -54,6 +54,8 @@ export const dayTime = (ms: number) => civil(ms).slice(0, 16).replace('T', ' ');
 /** 2026-03-01 – 03-05 */
 export const dayRange = (from: string, to: string) => `${from} – ${to.startsWith(from.slice(0, 5)) ? to.slice(5) : to}`;
 export const today = () => day(now());
+/** 12-19 in the current year, otherwise 2025-12-19 */
+export const shortDay = (ms: number) => day(ms).replace(today().slice(0, 5), '');
 export const startOfDay = (civilDay: string) => Date.parse(`${civilDay}T00:00:00Z`) - zoneMs();
 /** Civil days from today; negative for the past. */
 export const daysUntil = (ms: number) => (startOfDay(day(ms)) - startOfDay(today())) / DAY_MS;

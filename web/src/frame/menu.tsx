@@ -26,7 +26,8 @@ export function Menu({ current }: { current?: Page }) {
     const entry = nav?.querySelector<HTMLElement>('[aria-current]');
     if (!nav || !entry) return;
     const observer = new ResizeObserver(() => {
-      nav.scrollLeft = entry.offsetLeft - (nav.clientWidth - entry.offsetWidth) / 2;
+      const room = nav.clientWidth - entry.offsetWidth;
+      nav.scrollLeft = entry.offsetLeft <= room ? 0 : entry.offsetLeft - room / 2;
     });
     for (const part of [nav, ...nav.children]) observer.observe(part);
     return () => observer.disconnect();

@@ -5,6 +5,7 @@ import { render } from 'preact';
 import { language } from '../core/language';
 import { useStore } from '../core/store';
 import { Brand, LanguageSwitch } from '../ui/brand';
+import { keepDatesWhole } from '../ui/dates';
 import { Verify } from './verify';
 import { words } from './words';
 
@@ -25,4 +26,5 @@ function Page() {
   );
 }
 
+keepDatesWhole();
 render(<Page />, document.getElementById('app') as HTMLElement);

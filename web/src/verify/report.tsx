@@ -30,11 +30,10 @@ function labelled(line = ''): [string, string] {
   return [label, printable(text.charAt(0).toUpperCase() + text.slice(1))];
 }
 
-/** A line may break between the groups of an id, but not within a date. */
+/** A line may break between the groups of an id. */
 const withGroupedIds = (text: string) =>
-  text.split(/\b([0-9a-f]{64}|\d{4}-\d\d-\d\d)\b/).map((part, at) => {
+  text.split(/\b([0-9a-f]{64})\b/).map((part, at) => {
     if (at % 2 === 0) return part;
-    if (part.includes('-')) return <span class="nowrap">{part}</span>;
     return part.match(/.{8}/g)?.map((digits) => <span class="mono proof-digits">{digits}</span>);
   });
 
@@ -230,21 +229,23 @@ function Proved({ name, isWhole, ...props }: Props & { name: string; isWhole: bo
         </p>
       )}
       <Worth {...props} />
-      <details class="proof-more" open={isWhole}>
-        <summary>{words.allLimits[language]}</summary>
-        <ul class="proof-limits">
-          {result.limits.map((one) => (
-            <li key={one.en}>{one[language]}</li>
+      {props.isFull && (
+        <details class="proof-more" open>
+          <summary>{words.allLimits[language]}</summary>
+          <ul class="proof-limits">
+            {result.limits.map((one) => (
+              <li key={one.en}>{one[language]}</li>
+            ))}
+          </ul>
+          {result.certificate.map((one) => (
+            <p key={one.en}>{one[language]}</p>
           ))}
-        </ul>
-        {result.certificate.map((one) => (
-          <p key={one.en}>{one[language]}</p>
-        ))}
-        <p>
-          {printable(name)}, SHA-256 {result.hash}
-        </p>
-      </details>
-      {steps.length > 0 && <Facts {...props} steps={steps} />}
+          <p>
+            {printable(name)}, SHA-256 {result.hash}
+          </p>
+        </details>
+      )}
+      {props.isFull && steps.length > 0 && <Facts {...props} steps={steps} />}
     </>
   );
 }
@@ -290,7 +291,7 @@ export function Report({ name, result, language }: { name: string; result: Judge
           </button>
           {holds && !isPrinted && (
             <button type="button" class="button proof-full" aria-pressed={isFull} onClick={() => setWantsFull(!isFull)}>
-              {words.fullWording[language]}
+              {words.details[language]}
             </button>
           )}
         </header>

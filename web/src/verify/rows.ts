@@ -2,7 +2,7 @@
 // A browser test compares them with the output of `baolian verify`.
 import { wordFor } from '../core/language';
 import { rolesText } from '../ui/words';
-import { basisWords } from './basis_words';
+import { basisWords, inScreenTerms } from './basis_words';
 import { NEWEST_TEXTS } from './judge';
 import {
   type Fact,
@@ -68,7 +68,9 @@ export class Rows {
   /** In the words of the auditor's page. */
   briefRow(steps: Steps) {
     const [first] = steps;
-    const row = this.row(steps);
+    const full = this.row(steps);
+    const outcome = full.outcome === this.say('local') ? inScreenTerms(full.outcome) : full.outcome;
+    const row = { ...full, what: inScreenTerms(full.what), outcome };
     if (fact(first, 'overdue')) return row;
     if (!fact(first, 'reader')) {
       const { name, member } = this.holderOf(fact(first, 'sender'));
@@ -83,7 +85,7 @@ export class Rows {
       role: (role || fact(first, 'member').slice(0, BRIEF_ID)) + this.forWhom(first),
       record: fact(first, 'reading') && fact(first, 'record').slice(0, BRIEF_ID),
       basis: wordFor(basisWords, fact(first, 'basis')) || row.basis,
-      ...(isDenied && { basis: this.word(first, 'denied_because', 'reason'), outcome: this.say('denied') }),
+      ...(isDenied && { basis: inScreenTerms(this.word(first, 'denied_because', 'reason')), outcome: this.say('denied') }),
     };
   }
 

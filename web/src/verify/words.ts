@@ -40,7 +40,7 @@ export const words = {
     both(`${count} 个文件中有 ${bad} 个验证未通过。`, `Not verified: ${bad} of ${count} files.`),
   failedCheck: both('未通过的检查', 'The check that failed'),
   print: both('打印或存为 PDF', 'Print or save as PDF'),
-  fullWording: both('完整表述', 'Full wording'),
+  details: both('查看详情', 'Show details'),
   entriesInChinese: (list: string, count: number) => `证明内容：${count > 0 ? `${list}，共 ${count} 条` : `此期间没有${list}`}。`,
   person: (number: string) => both(`涉及对象：证件号码 ${number}`, `About: the person with the number ${number}`),
   complete: (exceptions: number) =>
@@ -71,7 +71,7 @@ export const words = {
   homes: (known: number, homes: number) =>
     both(
       `其中 ${known} 个分属创世文件所列的 ${homes} 家机构`,
-      `${plural(known, 'signer')} from ${plural(homes, 'institution')} of the genesis`,
+      `The genesis file lists ${known} of them, at ${plural(homes, 'institution')}`,
     ),
   inChain: both('文件内容与链上证明一致', 'Facts and words match the proofs'),
   noGap: both('此期间的链上记录连续、无缺漏', "The chain's list has no gap in this period"),
@@ -83,6 +83,10 @@ export const words = {
   telephoneWhy: both(
     '结果以创世文件属实为前提，请向第三家机构核对。',
     'The result is only as reliable as the genesis file. Ask a third institution.',
+  ),
+  telephoneHow: both(
+    '请逐组读出：16 组（64 位）必须全部一致。',
+    'Read it out group by group. All 16 groups (64 digits) must match.',
   ),
   oldDenials: both(
     '本链升级到协议版本 2 之前，不登记机构对本机构人员的拒绝访问。',
@@ -123,7 +127,7 @@ export const listNames: Record<string, string> = {
 
 /** By the number of the sentence. */
 export const briefLimits: Record<number, Texts[]> = {
-  74: [both('记录是否属于此人：以医保局签名为据', 'Whose list it is: only the bureau states that')],
+  74: [both('记录是否属于此人：以医保局签名为据', "That the list is this person's: it rests on the bureau's signature")],
   141: [
     both('系统之外的访问，如拍摄屏幕', 'Accesses outside the system, such as a photo of a screen'),
     both('所填用途是否属实', 'Whether a stated purpose is true'),
@@ -132,8 +136,8 @@ export const briefLimits: Record<number, Texts[]> = {
 
 export const exceptionWords = {
   bills: both('未以此人名义立案的账单', 'Bills with no claim for this person'),
-  authorities: both('医保、监管人员送达信函或查阅理赔决定', 'Letters and decisions that staff of an authority opened'),
-  copies: both('其他机构调阅已收到的副本', 'Copies opened by institutions that received them'),
+  authorities: both('医保、监管人员送达信函或查看理赔决定', 'Letters and decisions that staff of an authority opened'),
+  copies: both('其他机构读取已收到的副本', 'Copies opened by institutions that received them'),
 };
 
 export const advice = {

@@ -81,7 +81,7 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   assert.equal(await access('request'), 'denied');
   await phone.getByRole('link', { name: 'Accesses' }).click();
   await see(phone, '1 was refused');
-  await see(phone, 'You revoked your consent on');
+  await see(phone, 'You revoked your consent today');
   await check(phone, 'phone');
 
   await phone.reload();
@@ -218,7 +218,7 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
   await net.cli(CLERK, 'consent', 'new-key', ...own.slice(1));
   await net.cli(CLERK, 'consent', 'register-key', '--person', person, '--form', '2026-0119', ...own);
   const { key } = await waitFor('the key', async () => (await net.get('bureau-officer', '/v1/person-keys?all=1')).keys[0]);
-  await page.getByRole('link', { name: 'Keys without evidence' }).click();
+  await page.getByRole('link', { name: 'Unproven keys' }).click();
   await see(page, 'No key lacks evidence');
   await page.getByLabel('others vouched for').check();
   await see(page, key.slice(0, 8));

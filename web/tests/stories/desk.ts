@@ -242,6 +242,7 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
   ] as const) {
     await select(first, answer);
     await see(first, `Sign: pay CNY ${sum}`);
+    await see(first, 'R1 or R2?');
   }
   await button(first, 'Sign: pay').click();
   await see(first, 'Write a reason.');

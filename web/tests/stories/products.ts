@@ -16,7 +16,7 @@ story('an actuary checks a product, tries it on a bill and publishes two version
   await see(page, /tiers.*ratio/);
   await select(page, 'Select a file again', JSON.stringify(terms));
   await see(page, '66,800');
-  assert.match(await page.locator('.legend').innerText(), /^R1 inpatient/);
+  assert.match(await page.locator('.legend').innerText(), /^R1 Inpatient/);
   await select(
     page,
     'Select a bill',

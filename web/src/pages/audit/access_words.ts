@@ -1,9 +1,9 @@
 // Words for accesses, and for what a list of them lacks.
 
 import { nameOf } from '../../../../tests/verifier/texts.mjs';
-import { day, defineWords, language, type PostAnswer, plural, shortId, wordFor } from '../../core';
+import { defineWords, language, type PostAnswer, plural, shortDay, shortId, wordFor } from '../../core';
 import { rolesText } from '../../ui';
-import { basisWords } from '../../verify/basis_words';
+import { basisWords, inScreenTerms } from '../../verify/basis_words';
 
 export type PersonAnswer = PostAnswer<'/v1/audit/person'>;
 export type Access = PersonAnswer['accesses'][number];
@@ -13,7 +13,7 @@ const EVIDENCE_TEXTS = 3;
 
 /** The word that evidence files have for an operation, a purpose, a deadline or the reason of a refusal. */
 export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', name: string, otherwise = name): string =>
-  nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? otherwise;
+  inScreenTerms(nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? '') || otherwise;
 
 export const accessWords = defineWords({
   time: (zone: string) => [`时间（${zone}）`, `Time (${zone})`],
@@ -27,7 +27,8 @@ export const accessWords = defineWords({
   forPerson: ['程序（代工作人员）', 'program, for a person'],
   unregistered: ['未注明就诊登记', 'no visit named'],
   noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
-  revokedOn: (date: string) => [`${date} 撤销`, `revoked on ${date}`],
+  revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
+  consentRevoked: (time: string) => [`同意已于 ${time} 撤回`, `consent revoked on ${time}`],
   endedOn: (date: string) => [`${date} 终止`, `ended on ${date}`],
   none: ['此期间没有访问记录。', 'No access in this period.'],
   summary: (opened: number, refused: number) => [
@@ -35,14 +36,14 @@ export const accessWords = defineWords({
     `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,
   ],
   onlyRefused: (refused: number) => [`${refused} 次访问被拒绝。`, `${plural(refused, 'access', 'accesses')} refused.`],
-  nobodyAfter: ['授权终止后，相关机构未再调阅。', 'No institution read after its consent ended.'],
-  noneListedAfter: ['已列出的访问中，没有授权终止后的调阅。', 'No listed access follows the end of a consent.'],
-  someAfter: (n: number) => [`其中 ${n} 次发生在授权终止之后。`, `${n} came after a consent had ended.`],
-  afterEnd: ['发生在授权终止后', 'after a consent ended'],
+  nobodyAfter: ['同意终止后，相关机构未再读取。', 'No institution read after its consent ended.'],
+  noneListedAfter: ['已列出的访问中，没有同意终止后的读取。', 'No listed access follows the end of a consent.'],
+  someAfter: (n: number) => [`其中 ${n} 次发生在同意终止之后。`, `${n} came after a consent had ended.`],
+  afterEnd: ['发生在同意终止后', 'after a consent ended'],
 });
 
 const outcomeWords = defineWords({
-  read: ['已调阅', 'read'],
+  read: ['已读取', 'read'],
   received: ['已接收', 'received'],
   denied: ['已拒绝', 'refused'],
   granted: ['已准许，未送达', 'allowed, not delivered'],
@@ -57,7 +58,7 @@ export const gapWords = defineWords({
     `Accesses to bills for which no claim was filed, or that were corrected. Only the institution that reported such a bill knows whose it is. Ask ${names}.`,
   ],
   letters_and_decisions: (names: string) => [
-    `医保、监管机构的工作人员送达信函、查阅理赔决定的记录。请向${names || '该机构'}查询。`,
+    `医保、监管机构的工作人员送达信函、查看理赔决定的记录。请向${names || '该机构'}查询。`,
     `An authority's own staff who handed out letters or read decisions. Ask ${names || 'that authority'}.`,
   ],
   denials_elsewhere: [
@@ -69,7 +70,7 @@ export const gapWords = defineWords({
     'What an institution refused to its own members before protocol version 2. The chain did not record that.',
   ],
   reads_of_copies: [
-    '其他机构此后对所收副本的调阅。请按病历查询。',
+    '其他机构此后对所收副本的读取。请按病历查询。',
     'Later reads of copies that other institutions received. Ask about the record.',
   ],
   mute: (name: string) => [`${name}（已暂停或退出，无法答复）`, `${name} (suspended or removed: it cannot answer)`],
@@ -78,7 +79,7 @@ export const gapWords = defineWords({
     `This institution lost its staff log ${from && `from ${from} `}until ${to}.`,
   ],
   unnamed: (names: string) => [
-    `程序是代谁调阅的。链上没有记载，请向${names}查询；送达信函的经办人见其所在机构的工作人员日志。`,
+    `程序是代谁读取的。链上没有记载，请向${names}查询；送达信函的经办人见其所在机构的工作人员日志。`,
     `For whom a program read. The chain does not name that person; ask ${names}. The clerk who handed out a letter is in the staff log of the clerk's institution.`,
   ],
   missing: (n: number) => [
@@ -90,7 +91,7 @@ export const gapWords = defineWords({
     `${plural(n, 'entry', 'entries')} in blocks that this node has archived. Ask another node.`,
   ],
   consents: (n: number) => [
-    `另有 ${n} 项授权：某机构为此人提交的授权过多，请告知医保局。`,
+    `另有 ${n} 项同意：某机构为此人提交的同意过多，请告知医保局。`,
     `${n} further consents, because an institution brought too many for this person. Tell the medical-insurance bureau.`,
   ],
   goesOn: (from: string) => [
@@ -123,4 +124,4 @@ export function basisText({ basis, basis_id: id }: Pick<Access, 'basis' | 'basis
 }
 
 export const endText = ({ kind, ended_ms: end }: Basis) =>
-  end ? (kind === 'consent' ? accessWords.revokedOn : accessWords.endedOn)(day(end)) : '';
+  end ? (kind === 'consent' ? accessWords.revokedOn : accessWords.endedOn)(shortDay(end)) : '';

@@ -1,7 +1,7 @@
 // The table of accesses, the newest first.
 
 import { useMemo, useState } from 'preact/hooks';
-import { link } from '../../core';
+import { link, shortDay, timeOfDay } from '../../core';
 import { type Column, Id, Table } from '../../ui';
 import {
   type Access,
@@ -25,12 +25,18 @@ type Props = { accesses: Access[]; bases?: Basis[]; forAuditor?: boolean };
 
 function Reader({ access, withMember }: { access: Access; withMember?: boolean }) {
   // Only a person answers for an access, so the id of a program is left out.
-  const member = access.asked_by ?? (access.read_by === 'program' ? undefined : access.member);
+  const member = withMember ? (access.asked_by ?? (access.read_by === 'program' ? undefined : access.member)) : undefined;
+  const role = readerRole(access);
   return (
     <>
       {access.reader_name}{' '}
-      <span class="soft audit-reader">
-        {readerRole(access)} {withMember && member && <span class="small">{access.member_name ?? <Id of={member} />}</span>}
+      <span class="soft audit-reader" title={member ?? undefined}>
+        {role}{' '}
+        {member && (
+          <span class={role && !access.member_name ? 'small only-print' : 'small'}>
+            {access.member_name ?? <Id of={member} />}
+          </span>
+        )}
       </span>
     </>
   );
@@ -44,9 +50,12 @@ export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
   const rows = useMemo(() => accesses.map((access, place) => ({ ...access, place })).reverse(), [accesses]);
   const [opened, setOpened] = useState<Basis>();
   const linked = (row: Access) => {
-    const text = basisOrRefusal(row);
-    if (row.basis === 'claim' && row.basis_id) return <a href={link('audit', { claim: row.basis_id })}>{text}</a>;
     const consent = bases.find((one) => one.kind === 'consent' && one.basis_id === row.basis_id);
+    const revoked = row.code === 'consent_revoked' && consent?.ended_ms;
+    const text = revoked
+      ? accessWords.consentRevoked(`${shortDay(revoked)} ${timeOfDay(revoked).slice(0, 5)}`)
+      : basisOrRefusal(row);
+    if (row.basis === 'claim' && row.basis_id) return <a href={link('audit', { claim: row.basis_id })}>{text}</a>;
     return consent ? (
       <button type="button" class="audit-link" onClick={() => setOpened(consent)}>
         {text}

@@ -1,9 +1,9 @@
 // Accesses over the time of their legal basis: one lane for each basis of a reader.
 
-import { DAY_MS, day, dayTime, timeOfDay } from '../../core';
+import { DAY_MS, day, dayTime, shortDay, shortId, timeOfDay, wordFor } from '../../core';
 import { Panel } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
-import { type Access, type Basis, basisText, endText, outcomeText } from './access_words';
+import { type Access, type Basis, endText, outcomeText } from './access_words';
 import { endOf, isRefused } from './findings';
 import { words } from './words';
 
@@ -16,7 +16,7 @@ type Lane = { reader: string; label: string; basis?: Basis; accesses: Access[] }
 function lanesOf({ accesses, bases }: Props): Lane[] {
   const lanes = new Map<string, Lane>();
   for (const basis of bases) {
-    const label = [basisText({ basis: basis.kind, basis_id: basis.basis_id }), endText(basis)].filter(Boolean).join(' · ');
+    const label = wordFor(basisWords, basis.kind);
     lanes.set(basis.institution + basis.basis_id, { reader: basis.institution_name, label, basis, accesses: [] });
   }
   for (const access of accesses) {
@@ -43,7 +43,11 @@ function Track({ lane: { label, basis, accesses }, percent }: { lane: Lane; perc
     <div>
       <p class="audit-label">
         <i style={{ flexBasis: `${start}%` }} />
-        <span>{label}</span>
+        <span>
+          {label}
+          {basis && ['consent', 'claim'].includes(basis.kind) && <span class="optional"> {shortId(basis.basis_id)}</span>}
+          {basis?.ended_ms ? ` · ${endText(basis)}` : ''}
+        </span>
       </p>
       <svg height="22" aria-hidden="true">
         <line x2="100%" y1="11" y2="11" />
@@ -68,7 +72,7 @@ export function Chart(props: Props) {
   const [from, span] = [first.time_ms - margin, end - first.time_ms + 2 * margin];
   const percent = (ms: number) => Math.min(100, Math.max(0, (100 * (ms - from)) / span));
   const tick = (ms: number) =>
-    span > 4 * DAY_MS ? day(ms) : day(from) === day(from + span) ? timeOfDay(ms) : dayTime(ms).slice(5);
+    span > 4 * DAY_MS ? shortDay(ms) : day(from) === day(from + span) ? timeOfDay(ms) : dayTime(ms).slice(5);
   const legend = (
     <span class="audit-legend">
       <i class="basis" />

@@ -93,7 +93,7 @@ export const staffWords = defineWords({
 });
 
 export const actionWords = defineWords({
-  'audit claim': ['查阅理赔决定', 'opened decisions'],
+  'audit claim': ['查看理赔决定', 'opened decisions'],
   'audit log': ['查询访问记录', 'asked for a list'],
   'audit question': ['查看查询内容', 'opened a question'],
   'audit staff': ['查看工作人员日志', 'read the staff log'],
@@ -106,13 +106,13 @@ export const actionWords = defineWords({
   'claim withdraw': ['撤回理赔', 'withdrew a claim'],
   'consent agreed': ['登记约定名单', 'entered an agreed list'],
   'consent authorize': ['发放一次性授权码', 'gave a one-time code'],
-  'consent confirm': ['确认授权', 'confirmed a consent'],
-  'consent form': ['查看授权书', 'opened a consent form'],
-  'consent give': ['登记授权', 'took down a consent'],
-  'consent list': ['查询授权', 'asked for consents'],
+  'consent confirm': ['确认同意', 'confirmed a consent'],
+  'consent form': ['查看同意书', 'opened a consent form'],
+  'consent give': ['登记同意', 'took down a consent'],
+  'consent list': ['查询同意', 'asked for consents'],
   'consent register-key': ['登记本人密钥', "registered a person's key"],
   'consent remove-key': ['注销本人密钥', "removed a person's key"],
-  'consent revoke': ['撤销授权', 'revoked a consent'],
+  'consent revoke': ['撤回同意', 'revoked a consent'],
   'letter deliver': ['送达信函', 'handed out a letter'],
   'letter list': ['查询信函', 'asked for letters'],
   'policy approve': ['批准追溯投保', 'approved past cover'],
@@ -124,7 +124,7 @@ export const actionWords = defineWords({
   'token new': ['签发令牌', 'made a token'],
   'token end': ['停用令牌', 'ended a token'],
   'token use': ['使用令牌', 'used a token'],
-  'record read': ['调阅病历', 'read a record'],
+  'record read': ['读取病历', 'read a record'],
 });
 
 export const checkpointWords = defineWords({

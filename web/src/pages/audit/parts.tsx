@@ -14,6 +14,7 @@ import {
   link,
   now,
   type Problem,
+  shortDay,
   startOfDay,
   timeOfDay,
   today,
@@ -83,7 +84,12 @@ export function DayFields({ value, onChange }: { value: Days; onChange: (days: D
 export const timeColumn = (): Column<{ time_ms: number }> => ({
   title: accessWords.time(config.time_zone),
   class: 'nowrap',
-  cell: ({ time_ms: time }) => `${day(time)} ${timeOfDay(time)}`,
+  cell: ({ time_ms: time }) => (
+    <span title={day(time)}>
+      <span class="only-print">{day(time).slice(0, -shortDay(time).length)}</span>
+      {`${shortDay(time)} ${timeOfDay(time)}`}
+    </span>
+  ),
 });
 
 export const RecordLink = ({ id }: { id: string }) => (

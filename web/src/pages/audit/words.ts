@@ -40,7 +40,7 @@ export const words = defineWords({
   period: (from: string, to: string) => (from ? [`${from} 至 ${to}`, `${from} to ${to}`] : [`截至 ${to}`, `until ${to}`]),
   personQuestion: ['谁访问过此人的数据？', "Who accessed a person's data?"],
   unknownPerson: [
-    '链上没有与该号码关联的保单、授权、病历或访问，请核对号码。未立案的账单只有上报医院知道，请向该医院查询。',
+    '链上没有与该号码关联的保单、同意、病历或访问，请核对号码。未立案的账单只有上报医院知道，请向该医院查询。',
     'The chain connects no policy, consent, record or access with this number; check it. Bills that led to no claim are known only to the hospital that reported them: ask there.',
   ],
   willBeRecorded: [
@@ -94,8 +94,8 @@ export const words = defineWords({
     'Accesses outside the system, such as a photo of a screen, and whether a stated purpose is true.',
   ],
   refusedElsewhere: [
-    '信函拒发、就诊登记不符，见各机构工作人员日志。',
-    "Refused letters and registrations are in each institution's staff log.",
+    '两类拒绝只记在各机构的工作人员日志中：领取信函被拒，读取时填了其他患者的就诊登记。',
+    "Two refusals are only in each institution's staff log: of a letter, and of a read that names another patient's visit.",
   ],
   takeEvidence: ['导出证据', 'Take evidence'],
   provesList: [
@@ -121,7 +121,7 @@ export const words = defineWords({
     `${plural(n, 'refused access', 'refused accesses')}. The bureau can prove them by institution.`,
   ],
   lacksStaff: (n: number) => [`来自本机构工作人员日志的 ${n} 条记录。`, `${plural(n, 'row')} of this institution's staff log.`],
-  lacksPersons: (n: number) => [`程序是代谁调阅的（${n} 条）。`, `the persons for whom a program read, ${plural(n, 'row')}.`],
+  lacksPersons: (n: number) => [`程序是代谁读取的（${n} 条）。`, `the persons for whom a program read, ${plural(n, 'row')}.`],
   lacksBill: (name: string) => [
     `对${name}一份账单的访问，可由其数据专员出具证据。`,
     `accesses to a bill of ${name}. Its data officer can prove them.`,
@@ -129,16 +129,16 @@ export const words = defineWords({
 });
 
 export const consentWords = defineWords({
-  grantee: ['被授权机构', 'Given to'],
+  grantee: ['获同意的机构', 'Given to'],
   attestor: ['见证机构', 'Confirmed by'],
-  revoked: ['撤销时间', 'Revoked'],
-  showForm: ['查看授权书与经办人', 'Show the form, and who took it down'],
-  form: ['授权书编号', 'Form'],
+  revoked: ['撤回时间', 'Revoked'],
+  showForm: ['查看同意书与经办人', 'Show the form, and who took it down'],
+  form: ['同意书编号', 'Form'],
   clerk: ['经办人', 'Taken down by'],
   lists: ['名单登记', 'By agreed list'],
   recordedIn: ['本次查看登记于区块', 'Your look is in block'],
   noForm: [
-    '本单位没有这项授权的授权书。请向见证机构查询；凭一次性授权码办理的，见其工作人员日志。',
+    '本单位没有这份同意书。请向见证机构查询；凭一次性授权码办理的，见其工作人员日志。',
     'No form of this consent is kept here. Ask the institution that confirmed it. For a one-time code, see its staff log.',
   ],
 });

@@ -42,10 +42,10 @@ export const Lines = ({ of }: { of: Line[] }) => (
   </tbody>
 );
 
-export function faultsOf(bill: Bill) {
+export function faultsOf(bill: Bill, isDecided = false) {
   const ofItems = bill.items_without_class.map(({ item, name, amount_fen }) => ({
     where: words.item(item + 1, name),
-    what: words.hasNoClass,
+    what: `${words.hasNoClass}\n${isDecided ? words.classNotNeeded : words.classMayBeAsked}`,
     waits: true,
     fen: amount_fen,
   }));
@@ -64,7 +64,7 @@ export function faultsOf(bill: Bill) {
 
 export function Faults({ bill, isDecided }: { bill: Bill; isDecided?: boolean }) {
   const delay = isDecided ? { state: words.cleared } : { state: words.mayWait, tone: 'warn' };
-  const faults = faultsOf(bill).map(({ where, what, waits, fen }) => ({
+  const faults = faultsOf(bill, isDecided).map(({ where, what, waits, fen }) => ({
     name: where,
     why: what,
     sum: fen === undefined ? '' : amount(fen),

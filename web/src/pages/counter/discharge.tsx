@@ -117,7 +117,13 @@ function Reported({ discharges }: Pick<Report, 'discharges'>) {
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
   const remark = (row: Report['discharges'][number]) =>
-    [row.corrected && words.corrected, row.repeated && reportWords.repeated, row.message].filter(Boolean).join(' ');
+    [
+      row.corrected && (row.outcome === 'filed' ? words.claimedAnew : words.corrected),
+      row.repeated && reportWords.repeated,
+      row.message,
+    ]
+      .filter(Boolean)
+      .join(' ');
   if (open)
     return (
       <>
@@ -199,7 +205,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
     );
   const bills = files.flatMap((file) => file.bills);
   const only = bills.length === 1 ? bills[0] : undefined;
-  const faults = bills.flatMap(faultsOf).length + files.flatMap((file) => file.skipped).length;
+  const faults = bills.flatMap((bill) => faultsOf(bill)).length + files.flatMap((file) => file.skipped).length;
   const checked = faults ? words.hasFaults(faults) : words.readyToReport;
   return (
     <>

@@ -141,7 +141,15 @@ function PayerTable({ stay }: { stay: Payers }) {
     { name: words.aid, fen: stay.bill.aid_fen },
   ]
     .filter(({ fen }) => fen)
-    .map(({ name, fen }): Line => ({ name, sum: amount(fen), part: 'fund', why: words.asBilled, state: words.settled }));
+    .map(
+      ({ name, fen }, at): Line => ({
+        name,
+        sum: amount(fen),
+        part: 'fund',
+        why: at ? '' : words.asBilled,
+        state: words.settled,
+      }),
+    );
   if (!stay.bill.has_payment_split) funds.push({ name: words.funds, sum: words.notStated, part: 'fund', why: words.addSplit });
   return (
     <Panel>

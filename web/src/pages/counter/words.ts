@@ -72,13 +72,13 @@ export const words = defineWords({
   newConsent: ['新签同意书', 'New consent'],
   recordConsent: ['登记同意书', 'Record the consent'],
   confirmRevoke: (name: string) => [`撤回对${name}的同意`, `Revoke the consent to ${name}`],
-  code: ['一次性验证码', 'One-time code'],
+  code: ['一次性授权码', 'One-time code'],
   codeFor: ['用途', 'What it is for'],
   codeFromElsewhere: [
     '本院不能为自己见证。请本人到医保局或其他医院领取。',
     'A hospital cannot attest for itself. The bureau or another hospital gives the code.',
   ],
-  issueCode: ['生成验证码', 'Issue the code'],
+  issueCode: ['生成授权码', 'Issue the code'],
   codeValid: (time: string) => [
     `${time} 前有效，限用一次。请只交给本人。`,
     `Valid once, until ${time}. Give it only to the person.`,
@@ -101,7 +101,7 @@ export const words = defineWords({
   scanAgain: ['登记未完成，请重新扫描。', 'The registration was not finished. Scan the code again.'],
   hasPhone: (place: string, time: string) => [`已登记手机：${place}，${time}`, `A phone was registered at ${place}, ${time}`],
   noPhone: ['尚未登记手机。', 'No phone is registered.'],
-  unprovenKeys: ['无凭据的密钥', 'Keys without evidence'],
+  unprovenKeys: ['无凭据的密钥', 'Unproven keys'],
   aboutUnproven: ['参保人的这些密钥，本节点未留存登记凭据', 'This node has no evidence that persons asked for these keys'],
   keysOfAll: ['包括其他机构见证的密钥', 'Also those that others vouched for'],
   noUnproven: ['没有缺少凭据的密钥。', 'No key lacks evidence.'],
@@ -113,7 +113,7 @@ export const words = defineWords({
   removeKey: ['注销', 'Remove'],
   confirmRemoveKey: ['确认注销密钥', 'Remove the key'],
   removeKeyEffect: [
-    '注销后该密钥不能再签字。此前用它签署的授权仍然有效，须另行撤销。',
+    '注销后该密钥不能再签字。此前用它签署的同意仍然有效，须另行撤回。',
     'The key can then sign nothing. Consents that it signed stay valid until they are revoked.',
   ],
   removePhone: ['挂失或注销', 'Remove a phone'],
@@ -158,6 +158,10 @@ export const words = defineWords({
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
   corrected: ['已更正，原理赔作废。', 'Corrected. The earlier claims are void.'],
+  claimedAnew: [
+    '账单已更正，已按新账单重新理赔，原理赔作废。',
+    'The bill was corrected and claimed anew. The earlier claims are void.',
+  ],
   billCheck: ['账单核对', 'Bill check'],
   stepReport: ['出院上报', 'Report'],
   stepClaim: ['自动报案', 'Claims'],
@@ -175,6 +179,8 @@ export const words = defineWords({
   bill: ['账单', 'Bill'],
   item: (n: number, name: string) => [`第 ${n} 项 ${name}`, `Item ${n}, ${name}`],
   hasNoClass: ['没有医保类别（甲、乙、丙）', 'has no class (A, B or C)'],
+  classMayBeAsked: ['保险公司可能要求补填后再核定', 'The insurer may ask for it before it decides'],
+  classNotNeeded: ['理赔已核定，不必再补填', 'The claims are decided, so it need not be added'],
   hasNoSplit: ['未注明医保等基金支付了多少', 'the bill does not say what they paid'],
   mayWait: ['可能要补材料', 'Can delay claims'],
   cleared: ['无需处理', 'Nothing to do'],
@@ -206,7 +212,7 @@ export const words = defineWords({
   basicPool: ['医保统筹', 'Basic insurance'],
   seriousIllness: ['大病保险', 'Serious illness'],
   aid: ['救助及其他基金', 'Aid, other funds'],
-  asBilled: ['按医保结算单', 'As stated on the bill'],
+  asBilled: ['各项基金均按医保结算单', 'All funds as stated on the bill'],
   settled: ['已结算', 'Settled'],
   paid: ['已赔付', 'Paid'],
   paidToPerson: ['已付给患者，计算过程见信函', 'Paid to the patient, as the letter explains'],
@@ -243,7 +249,7 @@ export const taskWords = defineWords({
 
 export const taskHints = defineWords({
   letters: ['领取信函、补交材料、申请复核、撤回理赔', 'Hand over, take in, ask for a review, withdraw'],
-  consents: ['签署、撤回，领取一次性验证码', 'Give, revoke, or issue a one-time code'],
+  consents: ['签署、撤回，领取一次性授权码', 'Give, revoke, or issue a one-time code'],
   stays: ['理赔进度，费用由谁承担', 'What came of them, and who bears the bill'],
   accesses: ['查询并打印谁看过资料', 'Show and print who saw the data'],
   phone: ['登记新手机，挂失旧手机', 'Register a new one, remove a lost one'],

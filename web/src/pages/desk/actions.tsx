@@ -130,7 +130,8 @@ export function OtherActions({ claim, policyNote }: { claim: Claim; policyNote?:
   return (
     <>
       {note && <Notice>{words.listed(note)}</Notice>}
-      <div class="row">
+      <div class="panel padded row desk-other no-print">
+        <h2 class="grow">{words.otherActions}</h2>
         {(isDecided || claim.state === 'waiting_paper') && <HandOver claim={claim.claim} label={words.letter} />}
         {isDecided && hasRole('claims_adjuster', 'compliance', 'auditor') && (
           <WriteButton write={check} class="small" onClick={recompute}>

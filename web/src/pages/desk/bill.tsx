@@ -26,9 +26,10 @@ function ItemRow({ look, payout, item }: Props & { item: Item }) {
   const isOfItem = (entry: { item: number }) => entry.item === item.index;
   const itemClass = payout?.ruling?.item_classes.find(isOfItem)?.class ?? item.class;
   const liability = () => {
-    if (payout?.ruling?.verdict === 'decline' || payout?.ruling?.refused_items.some(isOfItem)) return words.refused;
-    if (!payout && question?.liability && item.liability)
+    const isUnsigned = !payout || payout === look.selected;
+    if (isUnsigned && question?.liability && item.liability)
       return words.either(liabilityMark(look, item.liability), liabilityMark(look, question.liability));
+    if (payout?.ruling?.verdict === 'decline' || payout?.ruling?.refused_items.some(isOfItem)) return words.refused;
     const owner = payout?.item_liabilities[item.index] ?? item.liability;
     if (!payout && (question || (!owner && itemClass === 'unknown'))) return words.unclear;
     if (owner) return liabilityMark(look, owner);

@@ -64,7 +64,7 @@ export const words = defineWords({
   payoutIn: (unit: string) => [`赔付合计（${unit}）`, `Payout in all (${unit})`],
   belongs: (name: string) => [`属于 ${name}`, `Belongs to ${name}`],
   belongsNot: (mark: string, other: string) =>
-    other ? [`不属于 ${mark}，按 ${other} 计算`, `Not ${mark}: counts in ${other}`] : [`不属于 ${mark}`, `Not ${mark}`],
+    other ? [`不属于 ${mark}，计入 ${other}`, `Not ${mark}: counts in ${other}`] : [`不属于 ${mark}`, `Not ${mark}`],
   refuse: (n: number) => (n > 1 ? ['不赔付这些项目', 'Do not pay these items'] : ['不赔付这一项', 'Do not pay this item']),
   line: (mark: string, expense: string, paid: string) => [
     `${mark} 认可费用 ${expense} → ${paid}`,
@@ -150,9 +150,9 @@ export const words = defineWords({
   byProgram: ['程序自动', 'by the program'],
   byAdjusters: (n: number) => [`${n} 位理赔员签字`, `by ${plural(n, 'adjuster')}`],
   explanation: ['给本人的说明', 'Explanation for the person'],
-  showDecisions: ['查看决定（将记录查阅）', 'Show the decisions (recorded)'],
+  showDecisions: ['查看决定（将记录访问）', 'Show the decisions (recorded)'],
   noDecision: ['还没有可查看的决定。', 'There is no decision to show.'],
-  accessRefused: ['查阅被拒绝，此次尝试已记录在链上。', 'The chain refused this access and recorded the attempt.'],
+  accessRefused: ['访问被拒绝，此次尝试已记录在链上。', 'The chain refused this access and recorded the attempt.'],
 
   paper: (n: number) => [`查看补充材料 ${n}`, `Read paper ${n}`],
   addPaper: ['上传补充材料', 'Add the paper'],
@@ -160,7 +160,7 @@ export const words = defineWords({
   takeOver: ['转人工决定', 'Take over and decide'],
   requestBill: ['向医院调取账单', 'Request the bill'],
   noBillYet: [
-    '账单尚未送达。如本人的授权不允许程序读取，须由理赔员调取。',
+    '账单尚未送达。如本人未同意程序读取，须由理赔员调取。',
     'The bill has not arrived. If the consent lets no program read, an adjuster requests it.',
   ],
   programWaits: [
@@ -168,6 +168,7 @@ export const words = defineWords({
     'The program may be waiting, up to three days, for a policy that pays first. Taking over ends that wait.',
   ],
   letter: ['交付信函', 'Hand over the letter'],
+  otherActions: ['其他操作', 'Other actions'],
   recompute: ['重新验算', 'Compute again'],
   holds: ['验算一致：按账单重算的金额与链上的决定相符。', 'The bill gives the same payout as the decision on the chain.'],
   holdsNot: ['验算不一致，请报告合规部门。', 'The result differs from the decision. Tell your compliance officer.'],

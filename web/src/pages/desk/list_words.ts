@@ -80,7 +80,7 @@ export const listWords = defineWords({
     '每封信都会在链上登记为已送达，不能撤销。请打印后当天寄出。',
     'The chain records each letter as given, which cannot be undone. Post the letters today.',
   ],
-  copyAdvice: ['补打会记录为一次查阅。', 'Each copy is recorded as an access.'],
+  copyAdvice: ['补打会记录为一次访问。', 'Each copy is recorded as an access.'],
   handOverAdvice: [
     '请先核对本人证件。交付会登记在链上。',
     "Check the person's identity first. The chain records the handing over.",
@@ -96,11 +96,11 @@ export const listWords = defineWords({
   lastReason: ['最近退回原因', 'Last reason'],
   amountIn: (unit: string) => [`金额（${unit}）`, `Amount (${unit})`],
   showAmounts: ['显示金额', 'Show amounts'],
-  amountsAdvice: ['显示金额会为每笔理赔记录一次查阅。', 'Showing amounts records an access to each claim.'],
-  accessAt: (block: string) => [`查阅已记录（区块 ${block}）`, `Access recorded (block ${block})`],
+  amountsAdvice: ['显示金额会为每笔理赔记录一次访问。', 'Showing amounts records an access to each claim.'],
+  accessAt: (block: string) => [`访问已记录（区块 ${block}）`, `Access recorded (block ${block})`],
   total: (n: number, sum: string) => [`共 ${n} 笔，合计 ${sum}`, `${plural(n, 'payment')}, ${sum} in all`],
   withoutAmount: (n: number) => [
-    `${n} 笔的金额无法查阅，未计入合计。`,
+    `${n} 笔的金额无法查看，未计入合计。`,
     `The total lacks ${plural(n, 'payment')} whose amount cannot be opened.`,
   ],
   compare: ['与链上对账', 'Compare with the chain'],

@@ -29,7 +29,7 @@ function choiceText(look: Look, { what, items, liability }: Question, choice: st
   if (what !== 'liability') return wordFor(choiceWords, choice);
   if (choice === 'belongs') return words.belongs(liabilityName(look, liability));
   const [other, ...further] = new Set(items.map((item) => look.bill.items[item]?.liability));
-  return words.belongsNot(liabilityMark(look, liability), other && !further.length ? liabilityMark(look, other) : '');
+  return words.belongsNot(liabilityMark(look, liability), other && !further.length ? liabilityName(look, other) : '');
 }
 
 type OptionProps = {

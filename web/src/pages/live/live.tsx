@@ -61,6 +61,12 @@ function Accesses({ overview }: { overview: GetAnswer<'/v1/overview'> }) {
   );
 }
 
+/** A name may say the role already. */
+function roleOf({ name, validator }: { name: string; validator: boolean }) {
+  const role = validator ? words.validator : words.observer;
+  return name.includes(role) ? '' : `${role} · `;
+}
+
 function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
   const answers = useStore(readiness) !== 'offline';
   const own = { name: status.institution_name, address: '', validator: status.role === 'validator', answers };
@@ -74,6 +80,7 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
       <div>
         <h2>{words.institutions(new Set(nodes.map((node) => node.name)).size)}</h2>
         <p class="small soft">{trust}</p>
+        <p class="small soft">{words.certified(status.certified_height)}</p>
       </div>
       <ul>
         {nodes.map((node) => (
@@ -81,7 +88,8 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
             <div>
               {node.name}
               <p class="small soft">
-                {node.validator ? words.validator : words.observer} · {node.answers ? words.online : words.silent}
+                {roleOf(node)}
+                {node.answers ? words.online : words.silent}
               </p>
             </div>
           </li>

@@ -37,6 +37,7 @@ export const words = defineWords({
     `${n} 个验证节点，可承受 ${faulty} 个停机，不防作恶`,
     `${plural(n, 'validator')}, ${faulty} may be down, none dishonest`,
   ],
+  certified: (height: number) => [`已共同认证至区块 ${count(height)}`, `Jointly certified up to block ${count(height)}`],
   validator: ['验证节点', 'validator'],
   observer: ['观察节点', 'observer'],
   online: ['在线', 'online'],
@@ -68,7 +69,7 @@ export const eventWords = defineWords({
   'claim.paid': ['已结算', 'settled'],
   'claim.withdrawn': ['已撤回', 'withdrawn'],
   'claim.void': ['已作废', 'void'],
-  'record.read': ['已调阅', 'read'],
+  'record.read': ['已读取', 'read'],
   'record.received': ['已接收', 'received'],
   'record.denied': ['已拒绝', 'refused'],
 });

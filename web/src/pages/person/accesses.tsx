@@ -8,6 +8,7 @@ import {
   listed,
   now,
   PAGE_ROWS,
+  shortDay,
   timeOfDay,
   today,
   useLoad,
@@ -31,9 +32,12 @@ function sentence(access: Access): string {
   return say(wordFor(readerWords, role), wordFor(classWords, access.class), wordFor(purposeWords, access.purpose));
 }
 
-function reason(access: Access): string {
+const revokedLately = (ms: number) => (day(ms) === today() ? words.youRevokedToday : words.youRevokedOn(shortDay(ms)));
+
+/** Paper needs the whole date. */
+function reason(access: Access, revoked = (ms: number) => words.youRevokedOn(day(ms))): string {
   if (!isRefused(access)) return wordFor(basisWords, access.basis);
-  if (access.revoked_ms) return words.youRevokedOn(day(access.revoked_ms));
+  if (access.revoked_ms) return revoked(access.revoked_ms);
   return access.code === 'consent_revoked' ? words.youRevoked : words.noBasis;
 }
 
@@ -48,7 +52,7 @@ function Entry({ access }: { access: Access }) {
       <p>{sentence(access)}</p>
       <p class="my-line soft small">
         <span>
-          {reason(access)}
+          {reason(access, revokedLately)}
           {access.repeated > 1 && ` · ${words.times(access.repeated)}`}
         </span>
         <time>{timeOfDay(access.time_ms).slice(0, 5)}</time>

@@ -134,16 +134,18 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
         />
       )}
       {letter && (
-        <details class="my-card" open={!letter.payable_fen}>
-          <summary class="strong">{words.letter}</summary>
-          <LetterText text={letter.letter} />
-          <button
-            type="button"
-            class="button"
-            onClick={() => download(`${shortId(id)}-${letter.decision}.txt`, `\uFEFF${letter.letter}`, 'text/plain')}
-          >
-            {words.saveLetter}
-          </button>
+        <details class="my-letter" open={!letter.payable_fen}>
+          <summary class="button">{words.letter}</summary>
+          <div class="my-card">
+            <LetterText text={letter.letter} />
+            <button
+              type="button"
+              class="button"
+              onClick={() => download(`${shortId(id)}-${letter.decision}.txt`, `\uFEFF${letter.letter}`, 'text/plain')}
+            >
+              {words.saveLetter}
+            </button>
+          </div>
         </details>
       )}
       {canWithdraw(claim) && (

@@ -1,4 +1,4 @@
-import { wordFor } from '../../core';
+import { shortDay, wordFor } from '../../core';
 import { Empty, Loaded, Notice } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
@@ -31,14 +31,14 @@ export function Consents({ revision }: { revision: number }) {
                           class="small"
                           id={one.consent}
                           question={words.revokeQuestion(one.grantee_name)}
-                          about={`${scopeText(one)} · ${periodText(one).replace(' ', '\u00A0')}`}
+                          about={`${scopeText(one)}\n${periodText(one)}`}
                           effect={revocationEffect(one, consents)}
                           onDone={load.reload}
                         />
                       )}
                     </div>
                     <p>{scopeText(one)}</p>
-                    <p class="soft small">{periodText(one)}</p>
+                    <p class="soft small">{periodText(one, shortDay)}</p>
                     <StillHolds one={one} all={consents} />
                   </li>
                 ))}

@@ -33,8 +33,8 @@ export type Consent = GetAnswer<'/v1/my/consents'>['consents'][number];
 
 export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: string[] }) =>
   words.scope(listed(classes.map((one) => wordFor(classWords, one))), listed(purposes.map((one) => wordFor(purposeWords, one))));
-export const periodText = ({ revoked_ms, to_ms }: Consent) =>
-  revoked_ms ? words.revokedOn(day(revoked_ms)) : words.until(day(to_ms - 1));
+export const periodText = ({ revoked_ms, to_ms }: Consent, pastDay = day) =>
+  revoked_ms ? words.revokedOn(pastDay(revoked_ms)) : words.until(day(to_ms - 1));
 export const canRevoke = ({ state }: Consent) => state !== 'revoked' && state !== 'expired';
 const anotherHolds = (one: Consent, all: Consent[]) =>
   all.some((other) => other !== one && other.grantee === one.grantee && other.state === 'effective');

@@ -59,7 +59,7 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
     </nav>
   );
   return (
-    <Screen title={titleWords[tab]} back={claim && link('my/claims')} tabs={tabs}>
+    <Screen title={titleWords[tab === 'claims' && claim ? 'claim' : tab]} back={claim && link('my/claims')} tabs={tabs}>
       {children}
       {tab === 'accesses' && <Accesses revision={revision} person={person} />}
       {tab === 'claims' && <Claims revision={revision} id={claim} />}

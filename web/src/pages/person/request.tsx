@@ -27,7 +27,7 @@ export function RequestButton({ request, id, question, about, effect, class: loo
       </button>
       {isAsked && (
         <Dialog title={question} onClose={close}>
-          <p class="soft">{about}</p>
+          <p class="soft my-about">{about}</p>
           <p>{effect}</p>
           <WriteState write={write} />
           <div class="my-pair">

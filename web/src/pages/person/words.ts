@@ -78,6 +78,7 @@ export const words = defineWords({
   ],
   youRevoked: ['您已撤回同意', 'You had revoked your consent'],
   youRevokedOn: (date: string) => [`您已于 ${date} 撤回同意`, `You revoked your consent on ${date}`],
+  youRevokedToday: ['您已于今天撤回同意', 'You revoked your consent today'],
   noBasis: ['没有查看的依据', 'There was no legal basis'],
   times: (n: number) => [`共 ${n} 次`, `${n} times`],
   disagree: ['我不认可其中一项', 'I disagree with an access'],
@@ -159,6 +160,7 @@ export const words = defineWords({
 export const titleWords = defineWords({
   accesses: ['谁看过我的资料', 'Who saw my data'],
   claims: ['我的理赔', 'My claims'],
+  claim: ['我的理赔', 'My claim'],
   consents: ['我的同意', 'My consents'],
   reminders: ['我的提醒', 'My reminders'],
 });

@@ -17,6 +17,18 @@ function gridStep(highest: number) {
 const tiersText = (group?: Group) =>
   group ? words.tiers(plain(group.amount), listed(group.tiers.map((tier) => percent(tier.ratio)))) : words.paidInFull;
 
+/** "R1" if the name begins with such a mark. */
+export const markOf = (name: string) => /^[A-Z]{1,2}\d+(?= )/.exec(name)?.[0] ?? '';
+
+export function LiabilityName({ of }: { of: string }) {
+  const rest = of.slice(markOf(of).length).trim();
+  return (
+    <span>
+      <span class="soft">{markOf(of)}</span> {rest.charAt(0).toUpperCase() + rest.slice(1)}
+    </span>
+  );
+}
+
 function Chart({ points, isByClaim }: { points: Point[]; isByClaim: boolean }) {
   const right = points.at(-1)?.expense_fen || 1;
   const top = (points.at(-1)?.payout_fen || right) * 1.05;
@@ -26,6 +38,12 @@ function Chart({ points, isByClaim }: { points: Point[]; isByClaim: boolean }) {
   const line = points.map((point) => `${(100 * point.expense_fen) / right},${100 - (100 * point.payout_fen) / top}`).join(' ');
   const ticks = STEPS.map((at) => Math.round((right * at) / 5));
   const narrow = (fen: number) => (!fen || ticks.indexOf(fen) % 2 ? '' : 'only-wide');
+  // A label that a grid line would cross stands above that line.
+  const labelAt = (fen: number) => {
+    const rule = Math.ceil(fen / step) * step;
+    const gap = (rule - fen) / top;
+    return rule <= top && gap > 0.03 && gap < 0.12 ? { y: y(rule), dy: -5 } : { y: y(fen), dy: -11 };
+  };
   const told = points.map((point) => words.paysFor(plain(point.expense_fen), plain(point.payout_fen)));
   return (
     <svg role="img" aria-label={told.join('; ')}>
@@ -58,7 +76,7 @@ function Chart({ points, isByClaim }: { points: Point[]; isByClaim: boolean }) {
           <line class="guide" x1={x(expense)} x2={x(expense)} y1={y(payout)} y2="100%" />
           <circle cx={x(expense)} cy={y(payout)} r="3.5" />
           {ticks.includes(expense) && (
-            <text class={`value ${narrow(expense)}`} text-anchor="end" x={x(expense)} y={y(payout)} dx="4" dy="-11">
+            <text class={`value ${narrow(expense)}`} text-anchor="end" x={x(expense)} dx="4" {...labelAt(payout)}>
               {plain(payout)}
             </text>
           )}
@@ -73,7 +91,14 @@ export function Curve({ terms, liability }: { terms: Terms; liability: number })
   const group = terms.values.groups.find(({ id }) => id === chosen?.group);
   const points = terms.curves.find((curve) => curve.liability === liability)?.points ?? [];
   return (
-    <Panel title={words.curve} aside={<span class="legend">{nameOf(chosen?.name)}</span>}>
+    <Panel
+      title={words.curve}
+      aside={
+        <span class="legend">
+          <LiabilityName of={nameOf(chosen?.name)} />
+        </span>
+      }
+    >
       <div class="curve">
         <Chart points={points} isByClaim={group?.scope === 'claim'} />
       </div>

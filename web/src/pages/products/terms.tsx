@@ -4,11 +4,11 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { amount, currency, language, listed, money, type PostAnswer, useLoad } from '../../core';
 import { Facts, FileButton, Loaded, Notice, Panel } from '../../ui';
-import { Curve, rangesText } from './curve';
+import { Curve, LiabilityName, markOf, rangesText } from './curve';
 import { checkProduct, type Group, nameOf, percent, plain, type Terms } from './data';
 import { words } from './words';
 
-function Tiers({ group }: { group: Group }) {
+function Tiers({ group, mark }: { group: Group; mark: string }) {
   const row = (name: string, end: number | undefined, ratio: number) => (
     <tr>
       <td>{name}</td>
@@ -20,7 +20,7 @@ function Tiers({ group }: { group: Group }) {
     <table>
       <thead>
         <tr>
-          <th>{words[group.scope]}</th>
+          <th>{words[group.scope](mark)}</th>
           <th class="num">{words.upTo(currency())}</th>
           <th class="num">{words.pays}</th>
         </tr>
@@ -35,7 +35,8 @@ function Tiers({ group }: { group: Group }) {
 
 function Values({ terms, liability, onSelect }: { terms: Terms; liability: number; onSelect: (id: number) => void }) {
   const { values, person_above_fen: personAbove } = terms;
-  const group = values.groups.find(({ id }) => id === values.liabilities.find((one) => one.id === liability)?.group);
+  const chosen = values.liabilities.find(({ id }) => id === liability);
+  const group = values.groups.find(({ id }) => id === chosen?.group);
   const sharing = values.liabilities.filter((one) => one.group === group?.id && one.id !== liability);
   return (
     <div class="terms">
@@ -51,7 +52,7 @@ function Values({ terms, liability, onSelect }: { terms: Terms; liability: numbe
             <tr class={id === liability ? 'chosen' : ''}>
               <td>
                 <button type="button" aria-pressed={id === liability} onClick={() => onSelect(id)}>
-                  {nameOf(name)}
+                  <LiabilityName of={nameOf(name)} />
                 </button>
               </td>
               <td class="num">{plain(limit)}</td>
@@ -63,7 +64,7 @@ function Values({ terms, liability, onSelect }: { terms: Terms; liability: numbe
           </tr>
         </tbody>
       </table>
-      {group && <Tiers group={group} />}
+      {group && <Tiers group={group} mark={markOf(nameOf(chosen?.name))} />}
       <Facts
         rows={[
           [words.sharedWith, listed(sharing.map(({ name }) => nameOf(name)))],
