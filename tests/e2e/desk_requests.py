@@ -145,6 +145,19 @@ def later_returns(net):
         check(own["selected"]["payable_fen"] == 20000, "the adjuster's entry takes precedence")
 
 
+def returns_count_once(net):
+    """A return does not also cut the other items of its invoice, and a discount does not hide an answer."""
+    drug = ("drug", 12000.0, "C", "XL01EB")
+    claim = report_return(net, 22, drug, [("device", 10000.0, "C", "W1"), ("drug", -4000.0, "C", "XL01EB")], "in_review")
+    (question,) = post(net, f"/v1/claims/{claim}/options", {})["questions"]
+    check(payouts(question) == {"belongs": 80000 + 40000, "accept": 240000, "refuse": 80000}, question)
+    selected = post(net, f"/v1/claims/{claim}/options", {"answers": ["belongs"]})["selected"]
+    check(sum(one["amount_fen"] for one in selected["shares"]) == 1800000 and "未计入" not in selected["letter_zh"], selected)
+    claim = report(net, 24, PERSONS[2], [drug, ("bed", 1000.0, "A", "B1"), ("discount", -5000.0, "C", "D1")], "in_review")
+    (question,) = post(net, f"/v1/claims/{claim}/options", {})["questions"]
+    check(payouts(question) == {"belongs": 20000, "accept": 20000, "refuse": 0}, question)
+
+
 def refused_return(net):
     """What the hospital has paid back is never paid."""
     later = [("stent", -10000.0, None, "W2"), ("bed", 12000.0, "A", "B1")]
@@ -194,9 +207,11 @@ def test(make, _):
     terms = network.bundles.product("tyynb-demo-2026") | {"person_above": "50000.00"}
     terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
     net.enrol(PERSONS, product=net.publish(terms))
+    net.cli("bureau-officer", "catalog", "publish", insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
     drug = report(net, 1, PERSONS[0], [("bed", 2850.0, "A"), ("device", 9150.0, "C"), ("drug", 90000.0, "C", "XL01EB")], "in_review")
     look = post(net, f"/v1/claims/{drug}/options", {})
     looked = time.monotonic()
+    check(look["bill"]["diagnosis_names"] == ["急性阑尾炎", "高血压"], look["bill"])
     check(payouts(look["questions"][0]) == {"belongs": 5943000, "accept": 6612000, "refuse": 63000}, look["questions"])
     mixed = report(net, 2, PERSONS[1], [("device", 10000.0, None), ("drug", 10000.0, "C", "XL01EB")], "waiting_paper")
     paper = report(net, 3, PERSONS[1], [("device", 900.0, None)], "waiting_paper", "hospital-b")
@@ -210,6 +225,7 @@ def test(make, _):
     check(not net.cli(ADJUSTER, "payment", "list", "--state", "refused")["payments"], "none was refused")
     check(net.cli(ADJUSTER, "payment", "send")["sent"] == 0, "what is paid is not sent again")
     later_returns(net)
+    returns_count_once(net)
     refused_return(net)
     repeated_letter(net)
     outdated_answers(net)

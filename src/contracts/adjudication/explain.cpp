@@ -239,6 +239,12 @@ class Explanation {
             "This decision is final. You still have the right to a review by the insurer's staff; "
             "a review takes nothing back."},
            {});
+      if (decision_.payable != 0 || decision_.before != decision_.after) {
+        line({"本次费用已计入年度累计，复核不能追加赔付；如认为少赔，请直接联系保险公司。",
+              "This bill has counted for the policy year, so a review cannot add to the payout. If "
+              "you think that it is too low, contact the insurer."},
+             {});
+      }
     }
   }
 

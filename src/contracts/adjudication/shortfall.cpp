@@ -70,12 +70,15 @@ std::uint64_t not_covered(const Decision& decision) {
         decision.engine < 2 ? line.eligible : line.expense_after - line.expense_before;
   }
   std::uint64_t out = 0;
+  std::uint64_t elsewhere = 0;  // an entered expense may count on another invoice than its items
   for (const TraceStep& step : decision.trace) {
     const auto balance = input_of(step, "balance_before");
     if (step.rule != 3 || !balance) continue;
-    out += above(*balance, eligible[input_of(step, "invoice").value_or(0)]);
+    const std::uint64_t counted = eligible[input_of(step, "invoice").value_or(0)];
+    out += above(*balance, counted);
+    if (decision.engine >= 2) elsewhere += above(counted, *balance);
   }
-  return out;
+  return above(out, elsewhere);
 }
 
 }  // namespace

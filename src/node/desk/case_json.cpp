@@ -7,6 +7,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/calendar.h"
+#include "core/normalized_text.h"
 #include "node/desk/claim_questions.h"
 
 namespace baolian::node::desk {
@@ -56,6 +57,24 @@ json shares_json(const contracts::DecisionInput& input, const contracts::Decisio
   return out;
 }
 
+/// A bill has only codes. An approximate counterpart would name another disease.
+std::vector<std::string> diagnosis_names(const CaseFile& file) {
+  const auto& diagnoses = file.payload.diagnoses;
+  std::vector<std::string> out(diagnoses.size());
+  if (!file.map) return out;
+  std::multimap<std::string, std::size_t> wanted;
+  for (std::size_t i = 0; i < diagnoses.size(); ++i) {
+    if (same_normalized(diagnoses[i].system, file.map->source.system))
+      wanted.emplace(normalized(diagnoses[i].code), i);
+  }
+  for (const contracts::MapEntry& one : file.map->entries) {
+    if (one.relation != contracts::Relation::exact) continue;
+    for (auto [at, end] = wanted.equal_range(normalized(one.source)); at != end; ++at)
+      out[at->second] = one.targets.front().name;
+  }
+  return out;
+}
+
 }  // namespace
 
 json bill_json(const CaseFile& file) {
@@ -85,6 +104,7 @@ json bill_json(const CaseFile& file) {
           {"discharged", contracts::civil_date_text(bill.discharged_day)},
           {"department", bill.department},
           {"diagnoses", diagnoses},
+          {"diagnosis_names", diagnosis_names(file)},
           {"invoices", invoices},
           {"items", items},
           {"total_fen", contracts::billed_total(bill)},

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <map>
 #include <set>
 #include <string>
 #include <tuple>
@@ -115,34 +116,77 @@ AssembledBill with_returns_at_charges(const Compared& compared,
   return out;
 }
 
-/// What other payers left of each liability's items.
-std::vector<std::uint64_t> counted_by_liability(const DecisionInput& input,
-                                                const AssembledBill& bill) {
-  contracts::Findings unused;
-  const auto dates = contracts::check_dates(input, bill, unused);
-  std::vector<std::uint64_t> out;
-  for (const auto& invoices : contracts::expenses(input, bill, dates)) {
-    std::uint64_t& sum = out.emplace_back();
-    for (const contracts::Expense& one : invoices) sum = contracts::add_limited(sum, one.counted);
+/// The liability that takes the item; 0: none.
+std::uint16_t owner_of(const Compared& compared, const BillItem& one) {
+  for (const auto decider : {contracts::Decider::person, contracts::Decider::engine}) {
+    for (const Liability& liability : compared.product.liabilities) {
+      const bool counts =
+          liability.decider == decider && contracts::is_computed(compared.input, liability);
+      if (counts && !one.is_refused && contracts::is_eligible(liability, one)) return liability.id;
+    }
+  }
+  return 0;
+}
+
+/// What discounts exceed the items of their own liabilities by. It is for the items of another one.
+std::uint64_t unused_discounts(const Compared& compared, const AssembledBill& bill) {
+  std::map<std::uint16_t, std::pair<std::uint64_t, std::uint64_t>> credits_and_charges;
+  for (const BillItem& one : bill.items) {
+    auto& [credits, charges] = credits_and_charges[owner_of(compared, one)];
+    std::uint64_t& sum = one.is_credit ? credits : charges;
+    sum = contracts::add_limited(sum, one.item->amount.value_or(0));
+  }
+  std::uint64_t out = 0;
+  for (const auto& [liability, sums] : credits_and_charges) {
+    if (liability != 0) out += sums.first - std::min(sums.first, sums.second);
   }
   return out;
 }
 
-/// Computes the expenses from `first` on, and adds those that an unclear return changes.
+/// Each liability's items, and what other payers left of them.
+std::vector<contracts::Expense> expense_by_liability(const DecisionInput& input,
+                                                     const AssembledBill& bill) {
+  contracts::Findings unused;
+  const auto dates = contracts::check_dates(input, bill, unused);
+  std::vector<contracts::Expense> out;
+  for (const auto& invoices : contracts::expenses(input, bill, dates)) {
+    contracts::Expense& sum = out.emplace_back();
+    for (const contracts::Expense& one : invoices) {
+      sum.eligible = contracts::add_limited(sum.eligible, one.eligible);
+      sum.counted = contracts::add_limited(sum.counted, one.counted);
+    }
+  }
+  return out;
+}
+
+/// Computes the expenses from `first` on. If the bill has an unclear return, it adds those of all
+/// liabilities: the return also lowers its own invoice, and the engine would cut the items of that
+/// invoice to what remains. An entered expense can be paid from any invoice.
 void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& ruling) {
   input.ruling = ruling;
   if (!contracts::check_ruling(input)) return;
   const Compared compared(input);
   if (!contracts::amounts_computable(compared.input, compared.bill)) return;
   std::deque<contracts::Item> lines;
-  const auto as_billed = counted_by_liability(compared.input, compared.bill);
-  const auto net = counted_by_liability(compared.input, with_returns_at_charges(compared, lines));
+  const auto as_billed = expense_by_liability(compared.input, compared.bill);
+  const AssembledBill moved = with_returns_at_charges(compared, lines);
+  const auto net = expense_by_liability(compared.input, moved);
   auto& entered = ruling.entries.expenses;
-  for (std::size_t i = first; i < entered.size(); ++i)
-    entered[i].amount = net[entered[i].liability - 1U];
   for (const Liability& one : compared.product.liabilities) {
-    if (net[one.id - 1U] != as_billed[one.id - 1U] && !contracts::entered_expense(input, one.id))
-      entered.push_back({one.id, net[one.id - 1U]});
+    const bool has_expense = net[one.id - 1U].counted + as_billed[one.id - 1U].counted > 0;
+    if (!lines.empty() && has_expense && !contracts::entered_expense(input, one.id))
+      entered.push_back({one.id, 0});
+  }
+  std::uint64_t items = 0;
+  for (const contracts::Expense& one : net) items += one.eligible;
+  std::uint64_t discount =
+      std::max(unused_discounts(compared, moved),
+               items - std::min(items, contracts::billed_total(input.payload)));
+  for (std::size_t i = first; i < entered.size(); ++i) {
+    const std::uint64_t counted = net[entered[i].liability - 1U].counted;
+    const std::uint64_t part = std::min(counted, discount);
+    entered[i].amount = counted - part;
+    discount -= part;
   }
 }
 
@@ -224,19 +268,8 @@ contracts::Ruling with_answers(const DecisionInput& input, contracts::Ruling ent
 
 std::vector<std::uint16_t> liabilities_of_items(const DecisionInput& input) {
   const Compared compared(input);
-  const auto owner_of = [&](const contracts::BillItem& one) -> std::uint16_t {
-    for (const auto decider : {contracts::Decider::person, contracts::Decider::engine}) {
-      for (const Liability& liability : compared.product.liabilities) {
-        const bool counts =
-            liability.decider == decider && contracts::is_computed(input, liability);
-        if (counts && !one.is_refused && contracts::is_eligible(liability, one))
-          return liability.id;
-      }
-    }
-    return 0;
-  };
   std::vector<std::uint16_t> out;
-  for (const contracts::BillItem& one : compared.bill.items) out.push_back(owner_of(one));
+  for (const contracts::BillItem& one : compared.bill.items) out.push_back(owner_of(compared, one));
   return out;
 }
 

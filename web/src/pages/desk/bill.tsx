@@ -95,7 +95,7 @@ export function Bill({ look, payout }: Props) {
   const { bill } = look;
   const [most, setMost] = useState(FIRST_ITEMS);
   const days = bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged);
-  const diagnoses = listed([...new Set(bill.diagnoses)]);
+  const diagnoses = listed([...new Set(bill.diagnoses.map((code, i) => `${code} ${bill.diagnosis_names[i] ?? ''}`.trim()))]);
   const doubted = new Set(look.questions.flatMap((one) => one.items.slice(0, most)));
   const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
   return (

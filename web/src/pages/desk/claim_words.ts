@@ -133,7 +133,7 @@ export const words = defineWords({
   aboveBill: ['认可费用合计超过了账单总额。', 'The expenses are more than the whole bill.'],
   badAmount: ['请输入金额，例如 9150.00', 'Type an amount such as 9150.00'],
   refusalReason: ['不予赔付的原因（赔付则留空）', 'Why it is not paid (empty: paid)'],
-  isReturn: ['退费项，随原收费项目处理', 'A return follows its charge'],
+  isReturn: ['退费或优惠，照常扣减', 'Returns and discounts are deducted'],
   unchanged: ['不调整', 'unchanged'],
   findItem: ['按名称或编码查找项目', 'Find an item by name or code'],
   noItem: ['没有这样的项目。', 'The bill has no such item.'],
