@@ -38,6 +38,7 @@ baolian_e2e(feed)
 baolian_e2e(idempotency)
 baolian_e2e(strict_requests)
 baolian_e2e(no_quorum)
+baolian_e2e(expired_letter)
 baolian_e2e(one_stay)
 baolian_e2e(agents)
 baolian_e2e(administration)
@@ -103,5 +104,5 @@ set_tests_properties(e2e_bench_rates PROPERTIES RUN_SERIAL TRUE)
 # The longest begin first, so that no processor waits for one of them at the end.
 set_tests_properties(e2e_bench_workloads PROPERTIES COST 200)
 set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital e2e_audit e2e_letters e2e_release e2e_join
-  e2e_upgrade e2e_upgrade_raft e2e_consortium e2e_claims_paid e2e_backup e2e_governance e2e_governance_raft
+  e2e_expired_letter e2e_upgrade e2e_upgrade_raft e2e_consortium e2e_claims_paid e2e_backup e2e_governance e2e_governance_raft
   e2e_monitoring e2e_monitoring_raft e2e_emergency e2e_interface PROPERTIES COST 100)

@@ -298,7 +298,12 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   TRY(const RequestId request, api::request_id(call, call.body));
   TRY(const auto before, api::written_before<contracts::ClaimsSupplement>(call.services, request));
-  if (before) return api::write_fields(*before, watch.ms()).dump();
+  if (before) {
+    json out = api::write_fields(*before, watch.ms());
+    out["claim"] = before->content.claim.hex();
+    for (const auto& one : before->content.records) out["record"] = one.record.hex();
+    return out.dump();
+  }
   const auto claim = contracts::find_claim(call.services.state(), id);
   const auto encounter =
       claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;

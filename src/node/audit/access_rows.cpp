@@ -57,7 +57,9 @@ InstitutionId place_of_letter(const ledger::StateReader& state, const AccessRow&
     for (std::uint16_t number = 0; number < claim->next_decision; ++number) {
       for (const TimeMs time :
            {TimeMs{row.time.value - kClockMarginMs}, row.time + kClockMarginMs}) {
-        if (request == letter_request_id(place, id, number, time)) return place;
+        const RequestId first = letter_request_id(place, id, number, time);
+        if (std::equal(first.view().begin(), first.view().end() - 1, request.view().begin()))
+          return place;
       }
     }
   }

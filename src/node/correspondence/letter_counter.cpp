@@ -115,8 +115,10 @@ Result<crypto::Secret> LetterCounter::exchange(const InstitutionId& insurer, Byt
   const auto reply = asking_.wait(request.request, kInsurerAnswerMs);
   if (!reply) {
     return fail(Errc::timed_out,
-                "the insurer's node does not answer, so no letter was given; try again later");
+                "the insurer's node does not answer or the network has no quorum, so no letter "
+                "was given; try again later");
   }
+  if (reply->reason == kLetterLater) return fail(Errc::not_certified, reply->reason);
   if (reply->sealed.empty()) {
     return fail(Errc::not_authorized, "the insurer gave no letter: " + reply->reason);
   }

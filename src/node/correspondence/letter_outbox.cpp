@@ -171,7 +171,18 @@ Result<void> LetterOutbox::close(const ClaimId& claim, std::uint16_t number) {
 /// An access that was recorded under this request id before is not recorded again.
 Result<Height> LetterOutbox::record_access(const ClaimState& claim, const ClaimId& id,
                                            const LetterReader& reader) {
-  if (const auto earlier = services_.submitter.outcome_of(reader.request)) {
+  RequestId request = reader.request;
+  auto earlier = services_.submitter.outcome_of(request);
+  // A counter cannot choose the id, so the last byte counts the attempts that have expired.
+  const bool is_derived = reader.mode == contracts::ReadMode::automatic;
+  for (int n = 0; is_derived && !earlier && earlier.error().code == Errc::timed_out && n < 255;
+       ++n) {
+    Bytes next(request.view().begin(), request.view().end());
+    ++next.back();
+    request = RequestId::from(next);
+    earlier = services_.submitter.outcome_of(request);
+  }
+  if (earlier) {
     // Otherwise everybody who knows the id could read the letter without an entry.
     if (reader.mode == contracts::ReadMode::human) {
       return fail(Errc::request_conflict,
@@ -191,8 +202,7 @@ Result<Height> LetterOutbox::record_access(const ClaimState& claim, const ClaimI
                                      ? services_.agent_key()
                                      : services_.gateway_key();
   TRY(const std::vector<OperationOutcome> outcomes,
-      services_.submitter.submit_and_wait(sender,
-                                          {contracts::make_operation(content, reader.request)}));
+      services_.submitter.submit_and_wait(sender, {contracts::make_operation(content, request)}));
   return height_of_access(outcomes.front());
 }
 
@@ -364,7 +374,10 @@ LetterReply LetterOutbox::answer(const InstitutionId& from, const LetterRequest&
   if (sealed) {
     reply.sealed = *sealed;
   } else {
-    reply.reason = reason_text(sealed.error());
+    const Errc code = sealed.error().code;
+    const bool will_pass = code == Errc::not_certified || code == Errc::timed_out ||
+                           code == Errc::busy || code == Errc::already_exists;
+    reply.reason = will_pass ? std::string(kLetterLater) : reason_text(sealed.error());
   }
   return reply;
 }

@@ -28,9 +28,13 @@ struct LetterReader {
 
 /// The id of the access with which an insurer opens a letter for the counter of `place`. It is the
 /// same within an hour; otherwise an institution could make the insurer record any number of
-/// accesses to a person's claim.
+/// accesses to a person's claim. After an attempt that expired, its last byte differs.
 RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, std::uint16_t number,
                             TimeMs now);
+
+/// The reason of a reply that is no refusal. Replies have no error code.
+inline constexpr std::string_view kLetterLater =
+    "the insurer's node waits for the network; ask for the letter again in a minute";
 
 /// The receipt of a letter at a counter.
 struct LetterGiven {
