@@ -91,6 +91,7 @@ def corrections(net, phone, other, paid):
     check(report(net, 3, OTHER, unclear)["corrected"], "corrected in time")
     check(report(net, 1, OTHER, ITEMS)["code"] == "payable_already_decided", "corrected too late")
     check(phone.rows("claims") == phone.rows("accesses") == phone.rows("reminders") == [], "the hospital knows whose they are")
+    check("corrected_stays" in str(phone.ask("accesses")["left_out"]), "the list says that it leaves accesses out")
     (moved,) = other.rows("claims")
     other.write(other.ask(f"claims/{moved['claim']}/withdraw", {})["to_sign"])
     check(net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00003")["stays"][0]["withdrawn_from"], "the stay shows the withdrawal")

@@ -89,18 +89,21 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(PersonAccesses found, find_accesses(services, owner.care, window));
-  std::set<InstitutionId> elsewhere(found.left_out.begin(), found.left_out.end());
+  std::set<InstitutionId> corrected;
   std::erase_if(found.accesses.rows, [&](const AccessRow& row) {
     const Whose whose = whose_record(services, owner, row.record.record);
     const auto record = contracts::find_record(services.state(), row.record.record);
-    if (whose == Whose::in_doubt && record) elsewhere.insert(record->custodian);
+    if (whose != Whose::own && record) corrected.insert(record->custodian);
     return whose != Whose::own;
   });
   json out = {{"accesses", accesses_json(services.state(), found.accesses)},
               {"left_out", json::array()}};
   add_gaps(out, found.accesses);
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
-  for (const InstitutionId& id : elsewhere) {
+  for (const InstitutionId& id : corrected) {
+    out["left_out"].push_back(audit::left_out_row(services, "corrected_stays", id));
+  }
+  for (const InstitutionId& id : found.left_out) {
     out["left_out"].push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
   if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);

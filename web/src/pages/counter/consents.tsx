@@ -8,6 +8,7 @@ import {
   day,
   dayTime,
   hasRole,
+  listed,
   normalized,
   now,
   type PostAnswer,
@@ -126,6 +127,10 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
   const isForClaims = terms.purposes.includes('HPAYMT') && config.institution_kinds.includes('hospital');
+  // The question is recorded, so it is asked only if the clerk names a stay.
+  const stays = useLoad(stay ? () => api.post('/v1/stays/query', { body: { person } }) : null, [Boolean(stay)]).data?.stays;
+  const numbers = stays?.map(({ number }) => number);
+  const isUnknown = stay && numbers?.every((one) => normalized(one).toUpperCase() !== normalized(stay).toUpperCase());
   const equal = given.find(
     ({ state, grantee, purposes, classes }) =>
       state === 'effective' &&
@@ -144,6 +149,7 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
       {equal && !stay && <Notice tone="warn">{words.equalHolds(periodText(equal))}</Notice>}
       {terms.purposes.includes('HPAYMT') && !terms.classes.includes('bill') && <Notice tone="warn">{words.lacksBill}</Notice>}
       {isForClaims && <TextField label={words.onlyStay} value={stay} onChange={setStay} />}
+      {isUnknown && <Notice tone="warn">{words.unknownStay(listed(numbers ?? []))}</Notice>}
       <TextField
         label={isToSelf ? words.code : words.form}
         hint={isToSelf ? words.codeFromElsewhere : words.formHint}

@@ -63,6 +63,10 @@ export const words = defineWords({
   lastDay: ['有效期至', 'Last day'],
   guardian: ['监护人证件号码（未满 18 岁）', "Guardian's number (if under 18)"],
   onlyStay: ['仅限一次住院时，填住院号', 'Stay number, if it is for one stay only'],
+  unknownStay: (known: string) => [
+    `本院没有上报过这位患者的这个住院号。如已出院，请核对。${known && `已上报：${known}`}`,
+    `No stay of this person was reported with this number. Check it, if the stay has ended. ${known && `Reported: ${known}`}`,
+  ],
   termsMissing: ['请选择机构和资料范围。', 'Select the institution and what it may read.'],
   equalHolds: (until: string) => [
     `对该机构已有一份涵盖此范围的有效同意书（${until}）。请确认是否需要再签。`,
@@ -287,12 +291,12 @@ export const reportWords = defineWords({
   new: ['首次上报', 'New'],
   repeated: ['相同内容已上报过，不会重复理赔。', 'The same bill was reported before. No second claim is filed.'],
   correction: [
-    '这是更正：上报后原理赔作废，按新账单重新报案。',
-    'This is a correction: earlier claims become void, and new ones are filed.',
+    '这是更正：上报后原理赔作废，按新账单重新报案。请核对患者：如与原账单不同，这次住院将改记在新患者名下。',
+    'This is a correction: earlier claims become void, and new ones are filed. Check the patient: if the first bill names another one, the stay moves to this one.',
   ],
   too_late: [
-    '原账单已不能替换。上报后请与保险公司联系处理。',
-    'The earlier bill can no longer be replaced. Report this one, then speak with the insurer.',
+    '原账单已不能替换。上报后信函暂缓发出，请与保险公司联系处理。如选错了文件或患者，请不要上报。',
+    'The earlier bill can no longer be replaced. If you report this one, the letter is held: speak with the insurer. Do not report it if file or patient is wrong.',
   ],
 });
 

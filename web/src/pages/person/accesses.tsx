@@ -117,14 +117,20 @@ function List({ answer, person }: { answer: Answer; person: string }) {
   const institutions = (refused: boolean) =>
     new Set(recent.filter((one) => isRefused(one) === refused).map((one) => one.reader_name)).size;
   const elsewhere = [...new Set(answer.left_out.map((one) => one.institution_name ?? ''))].filter(Boolean);
+  const withheld = answer.left_out.filter(({ what }) => what === 'corrected_stays').map((one) => one.institution_name ?? '');
   const hasGaps =
     Boolean(answer.missing || answer.unreadable || answer.more_from_ms) || answer.left_out.some((one) => !one.institution_name);
   return (
     <>
       <div>
-        <h1>{words.summary(RECENT_DAYS, institutions(false), institutions(true))}</h1>
+        <h1>
+          {institutions(false) === 0 && (hasGaps || withheld.length > 0)
+            ? words.noneListed(RECENT_DAYS)
+            : words.summary(RECENT_DAYS, institutions(false), institutions(true))}
+        </h1>
         <p class="soft">{hasGaps || elsewhere.length ? words.unchangeable : words.complete}</p>
       </div>
+      {withheld.length > 0 && <Notice tone="warn">{words.withheld(listed(withheld))}</Notice>}
       {hasGaps && <Notice tone="warn">{words.incomplete}</Notice>}
       {[...new Set(shown.map(({ time_ms }) => day(time_ms)))].map((date) => (
         <section key={date}>

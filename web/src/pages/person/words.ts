@@ -56,6 +56,11 @@ export const words = defineWords({
     '这里的记录不全。其余记录请到医保局窗口查询。',
     'This list is not complete. Ask for the rest at a counter of the bureau.',
   ],
+  noneListed: (days: number) => [`最近 ${days} 天：这里没有列出访问记录`, `Last ${days} days: no access is listed here`],
+  withheld: (names: string) => [
+    `医院更正过一次住院的资料，其记录和理赔可能不在这里显示。完整记录请到${names}的窗口查询。`,
+    `The hospital corrected a stay. Its entries and its claim may not be shown here. Ask for the whole list at ${names}.`,
+  ],
   askElsewhere: (names: string) => [
     `${names}可能另有记录，可向其查询。`,
     `Further entries may be at ${names}. You can ask there.`,
@@ -95,7 +100,10 @@ export const words = defineWords({
   printEntry: ['打印或保存这条记录', 'Print or save this entry'],
 
   aboutClaims: ['理赔进度和结果', 'Where your claims stand'],
-  noClaims: ['暂无理赔。出院后会自动报案，并显示在这里。', 'You have no claim. After a discharge it appears here by itself.'],
+  noClaims: [
+    '这里没有您的理赔。出院后会自动报案；如已出院仍看不到，请向医院窗口查询。',
+    "No claim is listed. A discharge files one by itself; if yours is missing, ask at the hospital's counter.",
+  ],
   paid: ['已赔付，您无需再办任何手续', 'Paid. There is nothing you have to do'],
   computation: ['怎么算出来的', 'How it was computed'],
   bill: ['住院账单', 'Hospital bill'],
@@ -115,13 +123,13 @@ export const words = defineWords({
     'This stay was at another hospital. Ask there, at the bureau or at the insurer for sum and letter.',
   ],
   inDoubt: [
-    '医院更正过这次住院的资料。保险公司核实是您本人后，才能查看信函。',
-    'The hospital corrected this stay. The letter opens once the insurer has confirmed that it is yours.',
+    '医院更正过这次住院的资料。保险公司核实是您本人后，才能查看信函；如已核实，点开即可查看。',
+    'The hospital corrected this stay. The letter opens once the insurer has confirmed that it is yours. If it has, open the claim.',
   ],
   reviewQuestion: ['申请复核？', 'Ask for a review?'],
   reviewEffect: [
-    '保险公司的两位理赔员将重新审核。已决定的赔付不会减少。',
-    'Two adjusters of the insurer decide again. A review takes nothing back.',
+    '保险公司的两位理赔员将重新审核。已决定的赔付不会减少。已赔付或已计入免赔额的账单，复核不能追加赔付；如认为少赔，请直接联系保险公司。',
+    'Two adjusters of the insurer decide again. A review takes nothing back. It cannot add to a bill that was paid or counted for the deductible: for that, contact the insurer.',
   ],
   withdrawQuestion: ['撤回这笔理赔？', 'Withdraw this claim?'],
   withdrawEffect: [
