@@ -162,6 +162,7 @@ def refused_return(net):
     """What the hospital has paid back is never paid."""
     later = [("stent", -10000.0, None, "W2"), ("bed", 12000.0, "A", "B1")]
     claim = report_return(net, 16, ("stent", 30000.0, None, "W2"), later, "waiting_paper")
+    post(net, f"/v1/claims/{claim}/supplement", {"content_base64": ""}, "hospital-a-registrar", 400)
     net.cli(ADJUSTER, "claim", "to-person", claim)
     charge, returned = post(net, f"/v1/claims/{claim}/options", {"answers": ["C"]})["questions"]
     check("refuse" in payouts(charge) and payouts(returned) == {"A": 280000, "B": 280000, "C": 280000}, returned)
@@ -184,6 +185,13 @@ def repeated_letter(net):
         first, again = (post(net, f"/v1/claims/{claim}/letter", {"request_id": request * 16}, profile) for _ in range(2))
         check(again["letter"] == first["letter"] and (first["repeated"], again["repeated"]) == (False, True), again)
         letters.append(first["letter"])
+    files, security = net.profile("printer").with_suffix(""), "insurer-a-security"
+    net.cli(security, "member", "new", files, "--role", "claims_adjuster", "--program", "printer 1",
+            "--responsible", json.loads(net.profile(ADJUSTER).read_text())["member"])
+    net.cli(security, "member", "enrol", f"{files}.request.json")
+    check(post(net, f"/v1/claims/{claim}/letter", {}, "printer")["letter"] == letters[1], "a program gets a letter")
+    mailed = post(net, "/v1/mailings", {"letters": [{"claim": claim, "decision": first["decision"]}]}, "printer")
+    check(not mailed["failed"], f"a program mails a letter: {mailed}")
     check(["以本通知为准" in one for one in letters] == [False, True], f"the later letter replaces the earlier one: {letters}")
 
 

@@ -310,6 +310,7 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
+  if (plain.empty()) return api::bad_body("the paper is empty; scan it again");
   TRY(const std::string reference, api::form_reference(call.body));
   const api::StaffAction action{call, "claim supplement", id.hex()};
   TRY(action.step(check_waits_for_paper(call.services, id)));
@@ -332,11 +333,14 @@ Result<std::string> supplement_claim(const ApiCall& call) {
       crypto::commit(crypto::domain::kSalted, call.services.keys.salt_of("claim-form", request),
                      as_bytes(reference));
   TRY(action.log(api::logged_form(reference)));
-  TRY(const std::vector<OperationOutcome> outcomes,
-      call.services.submitter.submit_and_wait(
-          call.services.gateway_key(),
-          {contracts::make_operation(record, crypto::random_id<RequestId>()),
-           contracts::make_operation(content, request)}));
+  auto sent = call.services.submitter.submit_and_wait(
+      call.services.gateway_key(),
+      {contracts::make_operation(record, crypto::random_id<RequestId>()),
+       contracts::make_operation(content, request)});
+  if (!sent && sent.error().code == Errc::already_exists) {
+    return fail(Errc::not_certified, "this request is being carried out; ask again shortly");
+  }
+  TRY(const std::vector<OperationOutcome> outcomes, std::move(sent));
   for (const auto& outcome : outcomes) {
     if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
       return action.log_refusal(receipt_error(outcome.receipt));

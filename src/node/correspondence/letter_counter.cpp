@@ -80,6 +80,8 @@ Result<LetterAnswer> LetterCounter::hand_over_own(const LetterVisit& visit) {
   LetterReader reader;
   reader.request = visit.request;
   reader.originator = {services_.self, visit.member.member.id, contracts::SignedBy::institution};
+  if (visit.member.member.kind == ledger::MemberKind::system)
+    reader.mode = contracts::ReadMode::automatic;
   reader.log = visit.log;
   // Another clerk may not read claims, so the node's program opens the letter for him.
   if (!visit.member.has(ledger::Role::claims_adjuster)) reader.record = visit.record;

@@ -173,10 +173,10 @@ Result<Height> LetterOutbox::record_access(const ClaimState& claim, const ClaimI
                                            const LetterReader& reader) {
   RequestId request = reader.request;
   auto earlier = services_.submitter.outcome_of(request);
-  // A counter cannot choose the id, so the last byte counts the attempts that have expired.
-  const bool is_derived = reader.mode == contracts::ReadMode::automatic;
-  for (int n = 0; is_derived && !earlier && earlier.error().code == Errc::timed_out && n < 255;
-       ++n) {
+  // The agent opens letters for other counters. Its id is derived, so the last byte counts the
+  // attempts that have expired.
+  const bool is_agent = reader.originator.signed_by == contracts::SignedBy::member;
+  for (int n = 0; is_agent && !earlier && earlier.error().code == Errc::timed_out && n < 255; ++n) {
     Bytes next(request.view().begin(), request.view().end());
     ++next.back();
     request = RequestId::from(next);
@@ -184,7 +184,7 @@ Result<Height> LetterOutbox::record_access(const ClaimState& claim, const ClaimI
   }
   if (earlier) {
     // Otherwise everybody who knows the id could read the letter without an entry.
-    if (reader.mode == contracts::ReadMode::human) {
+    if (!is_agent) {
       return fail(Errc::request_conflict,
                   "this request id was used before; hand the letter over with a new one, which is "
                   "recorded again");
@@ -198,9 +198,7 @@ Result<Height> LetterOutbox::record_access(const ClaimState& claim, const ClaimI
   content.mode = reader.mode;
   content.originator = reader.originator;
   content.vault = services_.vault_member;
-  const crypto::Signer& sender = reader.mode == contracts::ReadMode::automatic
-                                     ? services_.agent_key()
-                                     : services_.gateway_key();
+  const crypto::Signer& sender = is_agent ? services_.agent_key() : services_.gateway_key();
   TRY(const std::vector<OperationOutcome> outcomes,
       services_.submitter.submit_and_wait(sender, {contracts::make_operation(content, request)}));
   return height_of_access(outcomes.front());
