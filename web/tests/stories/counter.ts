@@ -263,3 +263,30 @@ story('a stay that is corrected to another person is not summed twice, and not f
   );
   await page.waitForURL(/#\/stays$/);
 });
+
+story('a stay is not final while a second policy waits for a consent', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  await net.enrol([person], 'insurer-b');
+  const { consents } = await net.cli('bureau-officer', 'consent', 'list', '--person', person);
+  const insurer = await net.institution('insurer-b');
+  const { consent } = consents.find(({ grantee }: { grantee: string }) => grantee === insurer);
+  const { height } = await net.cli('bureau-officer', 'consent', 'revoke', consent, '--form', '2026-0120');
+  await net.get(CLERK, `/v1/status?min_height=${height}`);
+  const { claims } = await net.reportStay(person, [['自费材料', 2400, 'C']]);
+  await waitFor('settled', async () => /paid|closed/.test((await net.get(CLERK, `/v1/claims/${claims[0].claim}`)).state));
+  const page = await signIn(CLERK, '#/stays');
+  await enter(page, 'Stay, person', person);
+  await page.getByRole('row', { name: /a consent for a further policy/ }).click();
+  await see(page, 'The patient bears at most');
+  await press(page, 'Letters and consents');
+  await press(page, 'Consents');
+  await press(page, 'New consent');
+  await page.getByLabel('Institution').selectOption(insurer);
+  await page.getByLabel('Stay number').fill('ZY-O');
+  await page.getByLabel('Number of the signed form').fill('2026-0121');
+  await press(page, 'Record the consent');
+  await see(page, 'No stay of this person was reported with this number');
+  await press(page, 'Record the consent');
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+});

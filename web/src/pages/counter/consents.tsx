@@ -127,10 +127,7 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
   const isForClaims = terms.purposes.includes('HPAYMT') && config.institution_kinds.includes('hospital');
-  // The question is recorded, so it is asked only if the clerk names a stay.
-  const stays = useLoad(stay ? () => api.post('/v1/stays/query', { body: { person } }) : null, [Boolean(stay)]).data?.stays;
-  const numbers = stays?.map(({ number }) => number);
-  const isUnknown = stay && numbers?.every((one) => normalized(one).toUpperCase() !== normalized(stay).toUpperCase());
+  const [confirmed, setConfirmed] = useState('');
   const equal = given.find(
     ({ state, grantee, purposes, classes }) =>
       state === 'effective' &&
@@ -140,6 +137,13 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
   );
   const give = async (client: Client) => {
     const body = { person, ...checked(terms), attest: true, encounter: (isForClaims && normalized(stay)) || undefined };
+    // A stay that has not ended is not known yet, so a second click records the consent.
+    if (body.encounter && body.encounter !== confirmed) {
+      const numbers = (await api.post('/v1/stays/query', { body: { person } })).stays.map(({ number }) => number);
+      setConfirmed(body.encounter);
+      const isAsked = (one: string) => normalized(one).toUpperCase() === body.encounter?.toUpperCase();
+      if (!numbers.some(isAsked)) throw badInput(words.unknownStay(listed(numbers)));
+    }
     const shown = isToSelf ? { code: normalized(evidence) } : { form: formNumber(evidence) };
     onGiven((await client.post('/v1/consents', { body: { ...body, ...shown } })).reason);
   };
@@ -149,7 +153,6 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
       {equal && !stay && <Notice tone="warn">{words.equalHolds(periodText(equal))}</Notice>}
       {terms.purposes.includes('HPAYMT') && !terms.classes.includes('bill') && <Notice tone="warn">{words.lacksBill}</Notice>}
       {isForClaims && <TextField label={words.onlyStay} value={stay} onChange={setStay} />}
-      {isUnknown && <Notice tone="warn">{words.unknownStay(listed(numbers ?? []))}</Notice>}
       <TextField
         label={isToSelf ? words.code : words.form}
         hint={isToSelf ? words.codeFromElsewhere : words.formHint}

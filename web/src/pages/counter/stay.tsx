@@ -43,9 +43,6 @@ const insuredFen = ({ claims }: Payers) => claims.reduce((sum, one) => sum + (on
 const ownFen = (stay: Payers) => Math.max(0, stay.bill.total_fen - fundsOf(stay.bill) - insuredFen(stay));
 const unbroken = (fen: number) => money(fen).replace(' ', '\u00A0');
 
-/** The node names a missing consent also for a further policy, long after the claims of the stay have ended. */
-export const waitsFor = ({ waits_for, claims }: Progress) =>
-  waits_for === 'consent' && claims.length > 0 && claims.every(isSettled) ? 'nothing' : waits_for;
 export const waitText = (stay: Progress) =>
   stay.waits_for === 'consent' && stay.claims.length > 0 ? words.furtherConsent : wordFor(waitWords, stay.waits_for);
 export const withdrawnFrom = ({ withdrawn_from, claims }: Progress) =>
@@ -60,7 +57,8 @@ function headline(stay: Payers): string {
   const open = claims.filter((one) => !isDecided(one)).length;
   if (open > 0) return words.undecided(open);
   if (claims.some((one) => one.payable_fen === undefined)) return words.sumInLetter;
-  return insuredFen(stay) ? words.insurersPay(unbroken(insuredFen(stay))) : words.insurersPayNothing;
+  if (insuredFen(stay)) return words.insurersPay(unbroken(insuredFen(stay)));
+  return stay.waits_for === 'consent' ? words.needsConsent : words.insurersPayNothing;
 }
 
 function stepsOf(stay: Payers): Step[] {
@@ -177,7 +175,8 @@ function PayerTable({ stay }: { stay: Payers }) {
 function Result({ stay, remark }: { stay: Payers; remark?: string }) {
   const { bill, claims } = stay;
   const { serve } = useContext(Visit);
-  const isFinal = claims.every((one) => isDecided(one) && one.payable_fen !== undefined) && waitsFor(stay) !== 'consent';
+  const isFinal =
+    claims.every((one) => isDecided(one) && one.payable_fen !== undefined) && !['consent', 'insurer'].includes(stay.waits_for);
   const withdrawn = withdrawnFrom(stay);
   const waiting = claims.filter(({ state }) => state === 'waiting_paper').map(({ claim }) => claim);
   return (
@@ -185,7 +184,7 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
       <BillHead title={headline(stay)} bill={bill} steps={stepsOf(stay)} />
       {stay.corrected_too_late && <Notice tone="warn">{words.wasCorrectedLate}</Notice>}
       {withdrawn.length > 0 && <Notice tone="warn">{words.withdrawnFrom(listed(withdrawn))}</Notice>}
-      {waitsFor(stay) !== 'nothing' && (withdrawn.length === 0 || stay.outcome === 'invited') && (
+      {stay.waits_for !== 'nothing' && (withdrawn.length === 0 || stay.outcome === 'invited') && (
         <Notice>{words.filedLater(waitText(stay), day(stay.lapses_ms))}</Notice>
       )}
       {remark && <Notice>{remark}</Notice>}

@@ -14,7 +14,7 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
-import { StayOnce, waitsFor, waitText, withdrawnFrom } from './stay';
+import { StayOnce, waitText, withdrawnFrom } from './stay';
 import type { ForPerson } from './visit';
 import { outcomeWords, words } from './words';
 
@@ -43,7 +43,7 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
                 ...withdrawnFrom(row).map((name) => `${name} · ${claimStateWords.withdrawn}`),
               ]),
           },
-          { title: words.waitsFor, cell: (row) => waitsFor(row) !== 'nothing' && waitText(row) },
+          { title: words.waitsFor, cell: (row) => row.waits_for !== 'nothing' && waitText(row) },
         ]}
       />
     </Panel>

@@ -64,8 +64,8 @@ export const words = defineWords({
   guardian: ['监护人证件号码（未满 18 岁）', "Guardian's number (if under 18)"],
   onlyStay: ['仅限一次住院时，填住院号', 'Stay number, if it is for one stay only'],
   unknownStay: (known: string) => [
-    `本院没有上报过这位患者的这个住院号。如已出院，请核对。${known && `已上报：${known}`}`,
-    `No stay of this person was reported with this number. Check it, if the stay has ended. ${known && `Reported: ${known}`}`,
+    `本院没有上报过这位患者的这个住院号。如已出院，请核对；如尚未出院，请再点一次登记。${known && `已上报：${known}`}`,
+    `No stay of this person was reported with this number. Check it. If the stay has not ended, press again. ${known && `Reported: ${known}`}`,
   ],
   termsMissing: ['请选择机构和资料范围。', 'Select the institution and what it may read.'],
   equalHolds: (until: string) => [

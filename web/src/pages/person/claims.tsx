@@ -100,6 +100,8 @@ function useLetter({ claim: id, decisions = [], state, steps, letter, letter_her
 function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const id = claim.claim;
   const hasLetter = claim.letter !== 'none';
+  // Loading such a letter records its delivery, so the person must see it.
+  const [isOwed] = useState(claim.letter === 'waits');
   const { load, tabs } = useLetter(claim);
   const letter = load.data;
   const isHeld =
@@ -134,7 +136,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
         />
       )}
       {letter && (
-        <details class="my-letter" open={!letter.payable_fen}>
+        <details class="my-letter" open={!letter.payable_fen || isOwed || claim.reviews > 0}>
           <summary class="button">{words.letter}</summary>
           <div class="my-card">
             <LetterText text={letter.letter} />
