@@ -56,7 +56,8 @@ install() {
   fi
 }
 if ((${#missing[@]} > 0)); then
-  echo "Installing ${#missing[@]} Debian packages: ${missing[*]}"
+  echo "Installing ${#missing[@]} Debian packages and what they need: ${missing[*]}"
+  echo "This can take some minutes. The progress is in build/packages.log."
 fi
 if ! (set -e; install) >"$log" 2>&1; then
   cat "$log" >&2

@@ -6,10 +6,14 @@ import network
 import traffic
 
 
-@functools.cache
-def traffic_of(net):
+def publish_code_map(net):
     catalogue = network.bundles.EXAMPLES / "catalog" / "icd10-clinical-to-insurance.json"
     net.cli("bureau-officer", "catalog", "publish", catalogue, fine=(0, 3))  # 3: another story has published it
+
+
+@functools.cache
+def traffic_of(net):
+    publish_code_map(net)
     return traffic.Traffic(lambda *command: net.cli(*command, fine=(0, 3)), net.institution, net.root)
 
 

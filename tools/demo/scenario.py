@@ -120,7 +120,8 @@ def stop_recorded(directory):
     for line in pids.read_text().split():
         try:
             command = pathlib.Path(f"/proc/{line}/cmdline").read_bytes()
-            if b"baoliand" in command or command.endswith(b"--traffic\0"):
+            is_own_node = b"baoliand" in command and bytes(pathlib.Path(directory).resolve()) in command
+            if is_own_node or command.endswith(b"--traffic\0"):
                 os.kill(int(line), signal.SIGTERM)
                 stopped += 1
         except (OSError, ValueError):

@@ -214,6 +214,7 @@ story("a claims officer's month takes no command", async () => {
 });
 
 story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
+  await net.call('live_stays.publish_code_map');
   const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
   const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
   const { content_hash } = await net.cli(
