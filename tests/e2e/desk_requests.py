@@ -170,6 +170,22 @@ def refused_return(net):
     check("returned item" in post(net, f"/v1/claims/{claim}/proposal", ruling, status=400)["message"], "refused without its charge")
 
 
+def enrol_program(net, name, role):
+    files, security = net.profile(name).with_suffix(""), "insurer-a-security"
+    net.cli(security, "member", "new", files, "--role", role, "--program", f"{name} 1",
+            "--responsible", json.loads(net.profile(ADJUSTER).read_text())["member"])
+    net.cli(security, "member", "enrol", f"{files}.request.json")
+    return json.loads(net.profile(name).read_text())["member"]
+
+
+def named_program(net, claim):
+    """The chain names only the node's program, which reads for a system with an audit role."""
+    member = enrol_program(net, "checker", "compliance")
+    net.cli("checker", "claim", "explain", claim)
+    log = net.cli("insurer-a-compliance", "audit", "staff")
+    check(any(member in str(one) and claim in str(one) for one in log["entries"]), f"the staff log names the system: {log}")
+
+
 def repeated_letter(net):
     """A client that lost the answer gets the same letter again, although another one waits."""
     claim = report(net, 18, PERSONS[1], [("drug", 9000.0, "C", "XL01EB")], "in_review")
@@ -185,10 +201,7 @@ def repeated_letter(net):
         first, again = (post(net, f"/v1/claims/{claim}/letter", {"request_id": request * 16}, profile) for _ in range(2))
         check(again["letter"] == first["letter"] and (first["repeated"], again["repeated"]) == (False, True), again)
         letters.append(first["letter"])
-    files, security = net.profile("printer").with_suffix(""), "insurer-a-security"
-    net.cli(security, "member", "new", files, "--role", "claims_adjuster", "--program", "printer 1",
-            "--responsible", json.loads(net.profile(ADJUSTER).read_text())["member"])
-    net.cli(security, "member", "enrol", f"{files}.request.json")
+    enrol_program(net, "printer", "claims_adjuster")
     check(post(net, f"/v1/claims/{claim}/letter", {}, "printer")["letter"] == letters[1], "a program gets a letter")
     mailed = post(net, "/v1/mailings", {"letters": [{"claim": claim, "decision": first["decision"]}]}, "printer")
     check(not mailed["failed"], f"a program mails a letter: {mailed}")
@@ -236,6 +249,7 @@ def test(make, _):
     returns_count_once(net)
     refused_return(net)
     repeated_letter(net)
+    named_program(net, paid)
     outdated_answers(net)
 
 

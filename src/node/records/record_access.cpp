@@ -134,6 +134,11 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     TRY(ledger::Operation asked, question_operation(*person, "claims", std::string(question)));
     operations.push_back(std::move(asked));
   }
+  // The chain takes questions only from persons.
+  if (by_program && person != nullptr && person->member.kind == ledger::MemberKind::system) {
+    TRY(parts_.staff_log.add(
+        {wall_clock(), person->member.id, "claim read", std::string(question), {}, {}}));
+  }
   contracts::RecordsRead reading;
   reading.purpose = contracts::Purpose::hpaymt;
   reading.vault = parts_.vault_member;

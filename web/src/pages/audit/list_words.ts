@@ -113,6 +113,7 @@ export const actionWords = defineWords({
   'consent register-key': ['登记本人密钥', "registered a person's key"],
   'consent remove-key': ['注销本人密钥', "removed a person's key"],
   'consent revoke': ['撤回同意', 'revoked a consent'],
+  'claim read': ['读取理赔资料', 'read a claim'],
   'letter deliver': ['送达信函', 'handed out a letter'],
   'letter list': ['查询信函', 'asked for letters'],
   'policy approve': ['批准追溯投保', 'approved past cover'],
