@@ -37,6 +37,11 @@ function Accesses({ person }: ForPerson) {
 function Tasks({ person }: ForPerson) {
   const [task, setTask] = useState<Task>('letters');
   const letters = useLoad(() => api.post('/v1/letters/query', { body: { person } }), []);
+  // A consent can file a claim, so the list is asked for again on the way back.
+  const open = (next: Task) => {
+    if (next === 'letters' && task !== next) letters.reload();
+    setTask(next);
+  };
   if (letters.error?.status === 400) return <NumberField typed={person.value} fault={letters.error.message} />;
   return (
     <>
@@ -45,7 +50,7 @@ function Tasks({ person }: ForPerson) {
       </Head>
       {hasWrongCheckDigit(person.value) && <Notice tone="warn">{words.wrongCheckDigit}</Notice>}
       <div class="no-print">
-        <Tabs value={task} onChange={setTask} options={tasksHere().map((one) => [one, taskWords[one]])} />
+        <Tabs value={task} onChange={open} options={tasksHere().map((one) => [one, taskWords[one]])} />
       </div>
       {task === 'letters' && <Letters of={letters} />}
       {task === 'consents' && <Consents person={person} />}

@@ -43,8 +43,11 @@ const insuredFen = ({ claims }: Payers) => claims.reduce((sum, one) => sum + (on
 const ownFen = (stay: Payers) => Math.max(0, stay.bill.total_fen - fundsOf(stay.bill) - insuredFen(stay));
 const unbroken = (fen: number) => money(fen).replace(' ', '\u00A0');
 
-export const waitText = (stay: Progress) =>
-  stay.waits_for === 'consent' && stay.claims.length > 0 ? words.furtherConsent : wordFor(waitWords, stay.waits_for);
+export function waitText(stay: Progress) {
+  if (stay.waits_for !== 'consent') return wordFor(waitWords, stay.waits_for);
+  if (withdrawnFrom(stay).length > 0) return words.consentForStay;
+  return stay.claims.length > 0 ? words.furtherConsent : waitWords.consent;
+}
 export const withdrawnFrom = ({ withdrawn_from, claims }: Progress) =>
   [...new Set(withdrawn_from)].filter((name) => !claims.some((one) => one.insurer_name === name));
 
@@ -58,6 +61,7 @@ function headline(stay: Payers): string {
   if (open > 0) return words.undecided(open);
   if (claims.some((one) => one.payable_fen === undefined)) return words.sumInLetter;
   if (insuredFen(stay)) return words.insurersPay(unbroken(insuredFen(stay)));
+  if (withdrawnFrom(stay).length > 0) return words.withdrawn;
   return stay.waits_for === 'consent' ? words.needsConsent : words.insurersPayNothing;
 }
 

@@ -201,6 +201,7 @@ export const words = defineWords({
     `在${names}的理赔已撤回。如需重新报案，须为这次住院另签同意书。`,
     `The claim at ${names} was withdrawn. A new one needs a consent for this stay.`,
   ],
+  consentForStay: ['患者专为这次住院另签同意书', 'a new consent for this stay alone'],
   furtherConsent: ['患者为其他保单签同意书', 'a consent for a further policy'],
   filedLater: (what: string, date: string) => [
     `等待${what}。${date} 前具备条件即自动报案。`,
