@@ -93,7 +93,7 @@ function Reports({ results, language }: { results: Results; language: Language }
           <div>
             <h2>{words.telephone[language]}</h2>
             <p class="soft">{words.telephoneWhy[language]}</p>
-            <p class="strong">{words.telephoneHow[language]}</p>
+            <p>{words.telephoneHow[language]}</p>
           </div>
           <p class="mono">{good[0].state.chainId.replace(/.{4}/g, '$& ')}</p>
         </section>

@@ -46,8 +46,8 @@ export const words = {
   complete: (exceptions: number) =>
     exceptions > 0
       ? both(
-          `是否完整：是，但有 ${exceptions} 类例外（见下方）`,
-          `Complete: yes, with ${exceptions > 1 ? `${exceptions} exceptions` : 'one exception'} (below)`,
+          `是否完整：是，无遗漏、无增改；有 ${exceptions} 类例外（见下方）`,
+          `Complete: yes, nothing is missing or changed, with ${plural(exceptions, 'kind')} of exception (below)`,
         )
       : both('是否完整：是，无遗漏、增加、移动或改动', 'Complete: yes. No entry is missing, added, moved or changed.'),
   exceptions: both('例外（另有记录）', 'Exceptions: listed elsewhere'),
@@ -71,9 +71,9 @@ export const words = {
   homes: (known: number, homes: number) =>
     both(
       `其中 ${known} 个分属创世文件所列的 ${homes} 家机构`,
-      `The genesis file lists ${known} of them, at ${plural(homes, 'institution')}`,
+      `${known} of them belong to ${plural(homes, 'institution')} of the genesis file`,
     ),
-  inChain: both('文件内容与链上证明一致', 'Facts and words match the proofs'),
+  inChain: both('文件内容与链上证明一致', 'The file’s content matches the proofs'),
   noGap: both('此期间的链上记录连续、无缺漏', "The chain's list has no gap in this period"),
   notProved: both('不能证明', 'Not proved'),
   allLimits: both('全部限制说明、区块与文件指纹', "All limits, the block and the file's fingerprint"),

@@ -173,7 +173,7 @@ async function readLists(page: Page, claim: string) {
   await see(page, claim.slice(0, 8));
   await see(page, 'sealed');
   await check(page, 'audit-payouts');
-  await open(page, 'Who took part');
+  await open(page, 'Participants');
   await see(page, /\d institutions on/);
   await search(page, 'legal orders');
   await see(page, 'officer for legal orders');

@@ -41,7 +41,7 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
       <Recorded height={answer.recorded?.height} />
       <Card title={words.notProved}>
         <p class="soft">{words.outside}</p>
-        <p class="soft small">{words.refusedElsewhere}</p>
+        <p class="soft">{words.refusedElsewhere}</p>
       </Card>
     </>
   );

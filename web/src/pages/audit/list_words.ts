@@ -58,7 +58,7 @@ export const payoutWords = defineWords({
 });
 
 export const memberWords = defineWords({
-  title: ['机构与成员', 'Who took part'],
+  title: ['机构与成员', 'Participants'],
   day: ['日期', 'Day'],
   headline: (n: number, date: string) => [`${date} 共有 ${n} 家机构。`, `${plural(n, 'institution')} on ${date}.`],
   noNames: [

@@ -94,8 +94,8 @@ export const words = defineWords({
     'Accesses outside the system, such as a photo of a screen, and whether a stated purpose is true.',
   ],
   refusedElsewhere: [
-    '两类拒绝只记在各机构的工作人员日志中：领取信函被拒，读取时填了其他患者的就诊登记。',
-    "Two refusals are only in each institution's staff log: of a letter, and of a read that names another patient's visit.",
+    '以下两类被拒的请求只记在各机构的工作人员日志中：领取信函；填错就诊登记的读取。',
+    "Two kinds of refusal appear only in staff logs: of a letter, and of a read under another patient's visit.",
   ],
   takeEvidence: ['导出证据', 'Take evidence'],
   provesList: [

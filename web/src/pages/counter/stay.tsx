@@ -212,7 +212,7 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
               <dt class="counter-key" data-part="own">
                 {isFinal ? words.patientBears : words.patientBearsAtMost}
               </dt>
-              <dd class="strong">{bill.has_payment_split ? amount(ownFen(stay)) : words.notKnown}</dd>
+              <dd>{bill.has_payment_split ? amount(ownFen(stay)) : words.notKnown}</dd>
             </dl>
           </div>
           <p class="small soft">

@@ -40,7 +40,7 @@ export const words = defineWords({
   publishVersion: (n: number) => [`发布为第 ${n} 版`, `Publish as version ${n}`],
   aboutPublishing: [
     '发布后条款公开，哈希写入链上，不能再改，只能发布下一版。已有保单不变。',
-    'The terms become public, with their hash on the chain. Changes need a next version; policies keep theirs.',
+    'The terms become public, with their hash on the chain. Changes need a next version. Existing policies stay as they are.',
   ],
   whoPublishes: ['产品由保险公司的理赔员或数据专员发布。', "An insurer's adjusters and data officers publish products."],
   enrolPerson: ['办理参保', 'Enrol a person'],
