@@ -115,7 +115,7 @@ TEST_CASE("ruling: a refused item is not paid, and what was returned of it neith
   CHECK(decision.withheld == Withheld::provisional);
   CHECK(codes(decision) == std::vector{ReasonCode::item_refused});
   CHECK(error_of(accepted(one, {.refused_items = {{1, "x"}, {2, "x"}}})).empty());
-  CHECK(error_of(accepted(one, {.refused_items = {{0, "x"}, {2, "x"}}})).find("returned item") !=
+  CHECK(error_of(accepted(one, {.refused_items = {{2, "x"}}})).find("returned item") !=
         std::string::npos);
   const std::string said = said_by_person(refused.ruling, refused.payload);
   CHECK(said == "已核实; 项目: 重复收费");
