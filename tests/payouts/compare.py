@@ -222,7 +222,8 @@ def draw_ruling(rng: random.Random, product: Json, bill: Json) -> Optional[Json]
     for number, item in enumerate(bill["items"]):
         if chance(rng, 60 if item["class"] == "unknown" else 5):
             classes.append({"item": number, "class": rng.choice("ABC")})
-        if chance(rng, 10):
+        # A return follows its charge; ruling_test.cpp has the rule for refusing it.
+        if chance(rng, 10) and not item["credit"]:
             refused.append(number)
     expenses = []
     for liability in product["liabilities"]:
