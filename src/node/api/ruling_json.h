@@ -22,8 +22,8 @@ Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
 // In review_routes.cpp.
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
                                     const Proposal& proposal);
-/// The signed proposals for the decision that the claim waits for, by content hash. Those whose
-/// sums have changed are left out: nobody can sign them.
+/// The signed proposals for the decision that the claim waits for, by content hash. It omits a
+/// proposal whose bill or balances have changed, because approve() would refuse it.
 std::map<Hash, SignedProposal> open_proposals(const Services& services,
                                               const PendingDecisions& pending, const ClaimId& id,
                                               const contracts::ClaimState& claim);

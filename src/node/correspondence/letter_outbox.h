@@ -32,7 +32,7 @@ struct LetterReader {
 RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, std::uint16_t number,
                             TimeMs now);
 
-/// The reason of a reply that is no refusal. Replies have no error code.
+/// Replies have no error code, so this text tells the counter that the failure is temporary.
 inline constexpr std::string_view kLetterLater =
     "the insurer's node waits for the network; ask for the letter again in a minute";
 

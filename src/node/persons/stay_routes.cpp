@@ -197,7 +197,7 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   TRY(call.node.monitor.expect_blocks());
   contracts::RecordsRead reading;
   reading.record = {asked.state.payload.record, asked.state.payload.version};
-  // Nobody need have asked for this look, but a clinician's role serves no other fitting purpose.
+  // A data officer reads for administration. A clinician reads at the patient's request.
   reading.purpose = call.member.has(Role::data_officer) ? contracts::Purpose::hoperat
                                                         : contracts::Purpose::patrqt;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(asked.encounter)};

@@ -176,7 +176,7 @@ story("a claims officer's month takes no command", async () => {
     .click();
   await page.getByLabel('What the hospital said').fill('与医院核对');
   await see(page, /^Decision 1$/);
-  await see(page, /^(Paid|Settled); a letter is due$/);
+  await see(page, /^Settled; a letter is due$/);
   await check(page, 'claim-corrected');
   await button(page, 'Close: same person').click();
   await see(page, 'letters are given out');
@@ -324,7 +324,7 @@ story('a faulty bill is shown as it is, and a declined claim is not headed as pa
   await button(page, 'Sign: decline').click();
   await reaches(claim, 'paid');
   await menu(page, 'All claims');
-  await page.getByRole('row', { name: new RegExp(`${claim.slice(0, 8)} (Paid|Settled)`) }).click();
+  await page.getByRole('row', { name: new RegExp(`${claim.slice(0, 8)} Settled`) }).click();
   await see(page, 'Decided: no payout');
 
   await net.cli('bureau-officer', 'claim', 'request-review', claim, '--reference', '复核申请-0008');

@@ -20,7 +20,7 @@ import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
 import { RequestButton } from './request';
 import { lineWords, progressWords, stepWords, words } from './words';
 
-type Claim = GetAnswer<'/v1/my/claims'>['claims'][number] & { decisions?: number[] };
+type Claim = GetAnswer<'/v1/my/claims'>['claims'][number];
 type Letter = PostAnswer<'/v1/my/claims/{id}/letter'>;
 
 const toneOf = ({ state }: Claim) => (state === 'waiting_paper' ? 'warn' : 'soft');
@@ -83,7 +83,7 @@ function Steps({ claim, isPaid }: { claim: Claim; isPaid: boolean }) {
 }
 
 /** The newest letter, or the one that the person selects. Number 0 leaves the choice to the insurer: its request for papers. */
-function useLetter({ claim: id, decisions = [], state, steps, letter, letter_here }: Claim) {
+function useLetter({ claim: id, decisions, state, steps, letter, letter_here }: Claim) {
   const numbers = state === 'waiting_paper' ? [...decisions, 0] : decisions;
   const [chosen, choose] = useState('');
   const decision = numbers.find((one) => String(one) === chosen) ?? numbers.at(-1);
