@@ -53,6 +53,24 @@ struct Rules {
   bool asks_on_chain = version >= 2;
   /// The regulator's node countersigns if the hospital is silent.
   bool regulator_countersigns = version >= 2;
+
+  /// Three institutions hold the keys of pseudonyms in parts, and each visit has its own pseudonym.
+  /// So the custodian, not the validators, compares the persons of a record and of a consent.
+  bool has_evaluators = version >= 3;
+  /// An invoice is stored under its tag and its reporter.
+  bool keeps_invoices_by_reporter = version >= 3;
+  /// Institutions report the accesses in their own systems.
+  bool has_access_reports = version >= 3;
+  /// The employee who acts for a person signs too.
+  bool employees_sign = version >= 3;
+  /// Questions of clinicians, adjusters and gateways get an entry too.
+  bool records_staff_questions = version >= 3;
+  /// Proposals are few, and none can leave the network unable to connect or to vote.
+  bool guards_proposals = version >= 3;
+  /// An emergency plan replaces an epoch that is pending.
+  bool emergency_replaces_epoch = version >= 3;
+  /// The numbers of a claim's decisions and of a stay's claims have limits.
+  bool limits_claims = version >= 3;
 };
 
 }  // namespace baolian::contracts

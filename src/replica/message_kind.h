@@ -46,6 +46,14 @@ enum NodeMessageKind : std::uint8_t {
   kOpeningsRequest = 0xEE,
   kOpeningsReply = 0xEF,
   kPartsWanted = 0xF0,
+  kEvaluateRequest = 0xF1,
+  kEvaluateReply = 0xF2,
+  kKeyPartRequest = 0xF3,
+  kKeyPartReply = 0xF4,
+  kSamePersonRequest = 0xF5,
+  kSamePersonReply = 0xF6,
+  kReportedAccessesRequest = 0xF7,
+  kReportedAccessesReply = 0xF8,
 };
 
 }  // namespace baolian::node

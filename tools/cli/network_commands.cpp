@@ -18,7 +18,7 @@ struct InitOptions {
   std::string chain_name;
   std::string consensus = "pbft";
   std::uint16_t base_port = 0;
-  std::uint16_t protocol_version = crypto::kProtocolVersionMax;
+  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   std::size_t departments = 0;
   std::vector<std::string> institutions;
   std::vector<std::string> parameters;

@@ -21,7 +21,7 @@ struct GenesisTerms {
   std::uint8_t minor_digits = 2;
   std::int16_t utc_offset_minutes = 480;
   crypto::ConsensusKind consensus = crypto::ConsensusKind::pbft;
-  std::uint16_t protocol_version = crypto::kProtocolVersionMax;
+  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   /// Parameters of the first epoch that differ from the defaults (contracts/parameters.h).
   std::vector<crypto::Parameter> parameters;
   /// FHIR systems of persons' numbers besides those that every chain knows.

@@ -175,7 +175,7 @@ Result<InstitutionFiles> create_institution(const NewInstitution& wanted) {
     joined = ledger::chain_id_of(genesis);
   }
   TRY(InstitutionKeys keys,
-      make_institution_keys(wanted.plan, addresses, crypto::kProtocolVersionMax));
+      make_institution_keys(wanted.plan, addresses, crypto::kProtocolVersionReleased));
   InstitutionFiles out;
   TRY(add_pseudonym_keys(keys, out.card, wanted));
   TRY(out.card, sign_card(keys, std::move(out.card)));
