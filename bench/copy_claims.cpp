@@ -122,7 +122,7 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
   TRY(const auto chain,
       ledger::Chain::open(std::make_unique<ledger::WriteBehindStore>(std::move(store)), genesis,
                           contracts::genesis_writes(genesis)));
-  TRY(const auto local, node::LocalStore::open(data + "/local", own.key_encryption_key().clone()));
+  TRY(const auto local, node::LocalStore::open(data + "/local", own.storage()));
   TRY(const auto payments, local->scan(node::kPostedPayments, std::nullopt, 1));
   std::vector<Original> originals;  // the case first
   ledger::for_each_row(chain->state(), keys::claims(), [&](const ledger::KeyValue& row) {

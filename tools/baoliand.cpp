@@ -256,6 +256,8 @@ Result<void> run(const Options& options) {
   TRY(node::Config config, node::load_config(options.config_file));
   node::set_up_log(config);
   TRY(raise_file_limit());
+  constexpr std::size_t kOpenedRecordsBytes = std::size_t{64} << 20;
+  if (tools::secrets_can_reach_swap(kOpenedRecordsBytes)) spdlog::warn(tools::kSwapWarning);
   if (!options.check_only) TRY(node::check_machine(config));
   TRY(const crypto::Secret passphrase, read_passphrase(config, options.passphrase_fd));
   if (options.check_only) {

@@ -217,6 +217,15 @@ Result<void> Keystore::add(std::string name, Secret secret) {
   return ok();
 }
 
+Keystore Keystore::without(std::string_view prefix) const {
+  Keystore out;
+  out.cost_ = cost_;
+  for (const Entry& entry : entries_) {
+    if (!entry.name.starts_with(prefix)) out.entries_.push_back({entry.name, entry.secret.clone()});
+  }
+  return out;
+}
+
 const Secret* Keystore::find(std::string_view name) const {
   const auto at = position_of(entries_, name);
   return at != entries_.end() && at->name == name ? &at->secret : nullptr;

@@ -37,6 +37,8 @@ class Keystore {
   /// Like find(), for secrets that must exist. Returns: Errc::not_found.
   Result<const Secret*> require(std::string_view name) const;
   const std::vector<Entry>& entries() const { return entries_; }
+  /// A copy, of the same cost, without the entries whose names begin with `prefix`.
+  Keystore without(std::string_view prefix) const;
   /// Cost of the file that was opened; `moderate` if there was none.
   Cost cost() const { return cost_; }
   bool is_protected() const { return cost_ != Cost::test; }

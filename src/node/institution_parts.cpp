@@ -28,6 +28,7 @@
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/old_files.h"
+#include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
 #include "node/submit/readiness.h"
 #include "replica/replica.h"
@@ -55,8 +56,8 @@ struct InstitutionStores {
 
 Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& base) {
   const std::string& data = base.config.data_directory;
-  const crypto::Secret& key = base.keys.key_encryption_key();
-  TRY(vault::RecordStore store, vault::RecordStore::open(data + "/vault", key.clone(), 1));
+  const vault::StorageKeys& key = base.keys.storage();
+  TRY(vault::RecordStore store, vault::RecordStore::open(data + "/vault", key));
   const auto member =
       member_of_key(base.replica.chain().state(), base.keys.member(key_name::kVault).public_key());
   if (!member || member->institution != base.config.institution) {
@@ -64,7 +65,7 @@ Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& 
   }
   InstitutionStores out{std::move(store), member->member.id};
   TRY(out.local, open_local_store(data, key, wall_clock()));
-  TRY(out.staff_log, StaffLog::open(data + "/staff-log", key.clone()));
+  TRY(out.staff_log, StaffLog::open(data + "/staff-log", key));
   TRY(out.staff_log->begin(out.vault_member, wall_clock(),
                            std::filesystem::exists(data + "/agents.cursor")));
   TRY(out.contents, PublicContents::open(data + "/contents"));
@@ -83,6 +84,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
       std::bind_front(&MeshTransport::connected_institutions, &mesh);
   AttestedConsents consents{chain};
   StoreCopier copier{*local, config.data_directory};
+  Reencryption reencryption{keys.storage(), *local, config.data_directory, genesis.created};
   RecordAccess access{{genesis, chain, submitter, records, keys, config.institution, vault_member,
                        *local, *staff_log}};
   vault::ReleaseGate gate{records, keys.vault_encryption()};
@@ -148,7 +150,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
-  stays.emplace(*local, keys.key_encryption_key(), subjects);
+  stays.emplace(*local, keys.storage(), subjects);
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
@@ -262,6 +264,7 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
 
 bool InstitutionParts::watch() {
   state_->copier.watch();
+  state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.

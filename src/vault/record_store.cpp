@@ -3,20 +3,18 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 
 #include "contracts/events.h"
 #include "core/file.h"
 #include "crypto/hash.h"
 #include "crypto/sealed_box.h"
-#include "crypto/secretstream.h"
 
 namespace baolian::vault {
 namespace {
 
-/// Key files: u16 epoch of the key-encryption key, then a secretstream with the record as
-/// associated data.
-constexpr std::size_t kEpochBytes = 2;
+constexpr std::size_t kKeyNumberBytes = 2;
 
 /// The chain emits these events only for an access that it allows. A denial has a different event.
 bool allows(const ledger::Receipt& receipt, const contracts::RecordRef& record,
@@ -44,21 +42,29 @@ Result<void> check_access(const contracts::RecordRef& record, const RecordedAcce
 
 }  // namespace
 
-RecordStore::RecordStore(std::string directory, crypto::Secret key, std::uint16_t epoch)
+std::optional<contracts::RecordRef> record_of_file(const std::string& name) {
+  constexpr std::size_t kRecordIdDigits = 2 * RecordId::kSize;
+  if (name.size() < kRecordIdDigits + 2 || name[kRecordIdDigits] != '.') return std::nullopt;
+  const auto id = RecordId::from_hex_text(std::string_view(name).substr(0, kRecordIdDigits));
+  std::uint32_t version = 0;
+  const char* end = name.data() + name.size();
+  const auto parsed = std::from_chars(name.data() + kRecordIdDigits + 1, end, version);
+  if (!id || parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
+  return contracts::RecordRef{*id, version};
+}
+
+RecordStore::RecordStore(std::string directory, StorageKeys keys)
     : directory_(std::move(directory)),
-      key_encryption_key_(std::move(key)),
-      epoch_(epoch),
+      keys_(std::move(keys)),
       writing_(std::make_unique<std::mutex>()) {}
 
-Result<RecordStore> RecordStore::open(std::string directory, crypto::Secret key_encryption_key,
-                                      std::uint16_t epoch) {
-  ASSERT(key_encryption_key.size() == crypto::kDataKeyBytes);
+Result<RecordStore> RecordStore::open(std::string directory, StorageKeys keys) {
   TRY(files::make_directory(directory));
   TRY(files::make_directory(directory + "/records"));
   TRY(files::make_directory(directory + "/outgoing"));
   TRY(files::sync_directory(directory));
   TRY(files::sweep_temporaries(directory + "/outgoing"));
-  return RecordStore(std::move(directory), std::move(key_encryption_key), epoch);
+  return RecordStore(std::move(directory), std::move(keys));
 }
 
 std::string RecordStore::path_of(const contracts::RecordRef& record, const char* suffix) const {
@@ -72,10 +78,9 @@ std::string RecordStore::outgoing_path(const GrantId& grant) const {
 
 Result<void> RecordStore::put_files(const contracts::RecordRef& record, BytesView ciphertext,
                                     BytesView wrap_content) {
-  Bytes key_file;
-  Encoder(key_file).integer(epoch_);
-  append(key_file,
-         crypto::encrypt_stream(key_encryption_key_, associated_data(record), wrap_content));
+  const Bytes key_file =
+      keys_.encrypt(StorageKeys::Form::key_file, associated_data(record), wrap_content);
+  const auto lock = keys_.lock_file(path_of(record, ".key"));
   // Write the ciphertext last: a record exists if its ciphertext exists. A key without ciphertext
   // is left from a crash and may be removed. The lock prevents removing the key of another writer
   // that has not written its ciphertext yet.
@@ -125,15 +130,10 @@ Result<Bytes> RecordStore::ciphertext(const contracts::RecordRef& record) const 
 
 Result<crypto::Secret> RecordStore::wrap_content(const contracts::RecordRef& record) const {
   TRY(const Bytes file, files::read_file(path_of(record, ".key")));
-  if (file.size() < kEpochBytes) return fail(Errc::vault_corrupt, "vault: a key file is cut short");
-  std::uint16_t epoch = 0;
-  Decoder decoder(file);
-  TRY(decoder.integer(epoch));
-  if (epoch != epoch_) {
-    return fail(Errc::cannot_open, "vault: the key file belongs to another key epoch");
+  if (file.size() < kKeyNumberBytes) {
+    return fail(Errc::vault_corrupt, "vault: a key file is cut short");
   }
-  return crypto::decrypt_stream(key_encryption_key_, associated_data(record),
-                                BytesView(file).subspan(kEpochBytes));
+  return keys_.decrypt(StorageKeys::Form::key_file, associated_data(record), file);
 }
 
 Result<void> RecordStore::check(const contracts::RecordRef& record,

@@ -6,7 +6,7 @@
 /// | file | content |
 /// |---|---|
 /// | records/RECORD.VERSION.sealed | ciphertext |
-/// | records/RECORD.VERSION.key | u16 key epoch, then the record's wrap content, encrypted |
+/// | records/RECORD.VERSION.key | u16 key number, then the record's wrap content, encrypted |
 /// | outgoing/GRANT.wrap | sealed wrap of a release, kept until the reader has received it |
 ///
 /// The key is written before the ciphertext, so a record exists if its ciphertext exists.
@@ -18,6 +18,7 @@
 
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@
 #include "crypto/secret.h"
 #include "vault/certified_operation.h"
 #include "vault/envelope.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::vault {
 
@@ -37,14 +39,15 @@ struct RecordedAccess {
   TrustRoot trust;
 };
 
+/// Parses RECORD.VERSION, the names of files in records/.
+std::optional<contracts::RecordRef> record_of_file(const std::string& name);
+
 class RecordStore {
  public:
-  /// `key_encryption_key` encrypts the data keys on the disk; `epoch` identifies it, so that old
-  /// keys can expire. The parent of `directory` must exist. Removes incomplete wraps left by a
-  /// crash, so open only one store per directory at a time.
-  /// Requires: key_encryption_key.size() == 32. Returns: Errc::io_failed.
-  static Result<RecordStore> open(std::string directory, crypto::Secret key_encryption_key,
-                                  std::uint16_t epoch);
+  /// `keys` encrypt the data keys on the disk. The parent of `directory` must exist. Removes
+  /// incomplete wraps left by a crash, so open only one store per directory at a time. Returns:
+  /// Errc::io_failed.
+  static Result<RecordStore> open(std::string directory, StorageKeys keys);
 
   /// Stores a record durably. Returns: Errc::already_exists, Errc::io_failed.
   Result<void> put(const SealedRecord& record);
@@ -61,7 +64,7 @@ class RecordStore {
   Result<Bytes> ciphertext(const contracts::RecordRef& record) const;
   /// Checks that the stored record is the one that was registered. Returns no plaintext.
   /// Returns: Errc::not_found; Errc::vault_corrupt if the key file is truncated; Errc::cannot_open
-  /// for changed bytes or another key epoch; Errc::io_failed; the errors of check_record().
+  /// for changed bytes or another key; Errc::io_failed; the errors of check_record().
   Result<void> check(const contracts::RecordRef& record, const Commitment& commitment) const;
 
   /// Decrypts the record for an access that is on the chain. No other function returns plaintext.
@@ -93,7 +96,7 @@ class RecordStore {
   std::vector<GrantId> outgoing_grants() const;
 
  private:
-  RecordStore(std::string directory, crypto::Secret key, std::uint16_t epoch);
+  RecordStore(std::string directory, StorageKeys keys);
   /// The canonical WrapContent. Returns: the errors of check().
   Result<crypto::Secret> wrap_content(const contracts::RecordRef& record) const;
   /// Requires: the caller holds writing_, and the record does not exist.
@@ -103,8 +106,7 @@ class RecordStore {
   std::string outgoing_path(const GrantId& grant) const;
 
   std::string directory_;
-  crypto::Secret key_encryption_key_;
-  std::uint16_t epoch_ = 0;
+  StorageKeys keys_;
   std::unique_ptr<std::mutex> writing_;  // serialises writes to records/, see put_files()
 };
 

@@ -106,3 +106,5 @@ set_tests_properties(e2e_bench_workloads PROPERTIES COST 200)
 set_tests_properties(e2e_record_access e2e_silent_hospital e2e_offline_hospital e2e_audit e2e_letters e2e_release e2e_join
   e2e_expired_letter e2e_upgrade e2e_upgrade_raft e2e_consortium e2e_claims_paid e2e_backup e2e_governance e2e_governance_raft
   e2e_monitoring e2e_monitoring_raft e2e_emergency e2e_interface PROPERTIES COST 100)
+# Both start the same stored network, whose ports are fixed.
+set_tests_properties(e2e_release e2e_storage_key PROPERTIES RESOURCE_LOCK stored_network)

@@ -97,15 +97,18 @@ def restore_old_backup(net, programs):
     net.stop()
 
 
-def continue_network(net, commit, consensus, known):
-    """On the day on which the network ended: a stay under an old policy is paid, an old letter is handed over, and a person
-    uses a code of that time."""
+def return_to_network(net, commit, consensus, known):
+    """Unpacks a network, and sets the clocks to the day on which it ended."""
     day = datetime.datetime.fromtimestamp(known["ended_ms"] / 1000, bundles.ZONE).date()
     bundles.today = lambda: day
     net.directory = unpack_network(net, commit, consensus)  # the one before has blocks of today
     net.genesis = net.directory / "genesis.json"
     clock = shifted_clock.install(net.programs, net.root)
     clock.move(int(known["ended_ms"] / 1000 - time.time()) + 60)
+
+
+def continue_network(net, known):
+    """A stay under an old policy is paid, an old letter is handed over, and a person uses a code of that time."""
     net.start()
     report = insured_stays.report(net, 50, known["insured"], [("surgery", 300.0, "A")])
     claim = report["claims"][0]["claim"]
@@ -217,8 +220,11 @@ def test(make, options):
         for consensus in ("pbft", "raft"):
             known = stored_network(make(), commit, consensus)
             if "ended_ms" in known and consensus == "pbft":
-                continue_network(make(), commit, consensus, known)
+                net = make()
+                return_to_network(net, commit, consensus, known)
+                continue_network(net, known)
     return 0
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)

@@ -80,7 +80,7 @@ class HospitalNode {
                    Submitter::Ports{[this](const Bytes& bytes) { return execute(bytes); },
                                     [this] { return clock(); }, [] { return steady_ms(); }},
                    *chain_, Outbox::open(path("outbox.log")).value()),
-        records_(vault::RecordStore::open(path("vault"), kek(), 1).value()),
+        records_(vault::RecordStore::open(path("vault"), kek()).value()),
         vault_(
             member_of_key(chain_->state(), keys_.member(key_name::kVault).public_key())->member.id),
         store_(LocalStore::open(path("local"), kek()).value()),
@@ -116,7 +116,7 @@ class HospitalNode {
   ledger::Chain& chain() { return *chain_; }
   InstitutionId self() const { return config_.institution; }
   InstitutionId insurer() const { return network_.genesis.institutions[1].id; }
-  crypto::Secret kek() const { return keys_.key_encryption_key().clone(); }
+  vault::StorageKeys kek() const { return keys_.storage(); }
   std::string path(const std::string& name) const { return directory_.path() + "/" + name; }
 
   TimeMs clock() const { return wall_clock() + ahead_ms_; }

@@ -148,7 +148,7 @@ TEST_CASE("every node of a new network starts from its files", "[network-init]")
     CHECK(keys->has_member(key_name::kGateway));
     // Counters at which persons appear: the hospital's and the bureau's.
     CHECK(keys->has_member(key_name::kAttestor) == (i != kInsurer));
-    CHECK(keys->key_encryption_key().size() == 32);
+    CHECK(keys->storage().number() == 1);
     const auto subjects = vault::SubjectKeys::load(keystore, network().genesis);
     REQUIRE(subjects.has_value());
     const auto all = network().genesis.subject_key_checks.size();
@@ -230,7 +230,7 @@ TEST_CASE("a keystore of another node or with a missing entry is refused", "[nod
   CHECK(load_error(network().keystore(kInsurer)) == Errc::config_invalid);
   for (const auto name :
        {key_name::kConsensus, key_name::kTls, key_name::kGateway, key_name::kAgent,
-        key_name::kVault, key_name::kVaultEncryption, key_name::kKeyEncryption}) {
+        key_name::kVault, key_name::kVaultEncryption, std::string_view("kek/1")}) {
     CHECK(load_error(changed_keystore(name, {})) == Errc::not_found);
     CHECK(load_error(changed_keystore(name, crypto::Secret::copy_of(Bytes(31, 1)))) ==
           Errc::config_invalid);

@@ -39,7 +39,7 @@ class DataDirectory {
     const std::string root = directory_.path.string();
     make_store();
     make_log();
-    auto records = vault::RecordStore::open(root + "/vault", key(), 1);
+    auto records = vault::RecordStore::open(root + "/vault", key());
     REQUIRE(records.has_value());
     sealed_ = *vault::seal_record({record_, 1}, as_bytes("a discharge summary"));
     REQUIRE(records->put(sealed_).has_value());
@@ -60,7 +60,7 @@ class DataDirectory {
     VerifyNodeOptions options;
     options.data_directory = path();
     options.genesis = test::verify_world().genesis;
-    options.key_encryption_key = std::move(with_key);
+    options.storage_keys = std::move(with_key);
     options.verifier = &crypto::toy_verifier();
     AuditReport report;
     verify_node(options, report);

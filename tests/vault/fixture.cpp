@@ -125,7 +125,7 @@ Vault::Vault(std::uint8_t value)
 void Vault::restart() {
   gate.reset();
   store.reset();
-  auto opened = RecordStore::open(directory.path() + "/vault", seed(key_seed), 1);
+  auto opened = RecordStore::open(directory.path() + "/vault", seed(key_seed));
   ASSERT(opened.has_value());
   store = std::make_unique<RecordStore>(*std::move(opened));
   gate = std::make_unique<ReleaseGate>(*store, key);

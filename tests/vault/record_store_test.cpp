@@ -150,17 +150,18 @@ TEST_CASE("a key file of another record or version does not serve", "[vault][sto
   CHECK(error_of(vault.store->check(second.record, second.commitment)) == Errc::cannot_open);
 }
 
-TEST_CASE("another key-encryption key or epoch opens nothing", "[vault][store]") {
+TEST_CASE("another storage key or a later one opens nothing", "[vault][store]") {
   Vault vault(11);
   const auto sealed = sealed_record(1);
   REQUIRE(vault.store->put(sealed).has_value());
   const std::string directory = vault.directory.path() + "/vault";
-  auto other_key = RecordStore::open(directory, test::seed(12), 1);
+  auto other_key = RecordStore::open(directory, test::seed(12));
   REQUIRE(other_key.has_value());
   CHECK(error_of(other_key->check(sealed.record, sealed.commitment)) == Errc::cannot_open);
-  auto other_epoch = RecordStore::open(directory, test::seed(11), 2);
-  REQUIRE(other_epoch.has_value());
-  CHECK(error_of(other_epoch->check(sealed.record, sealed.commitment)) == Errc::cannot_open);
+  auto later_key =
+      RecordStore::open(directory, StorageKeys(test::seed(11)).replaced(TimeMs{1})->without_old());
+  REQUIRE(later_key.has_value());
+  CHECK(error_of(later_key->check(sealed.record, sealed.commitment)) == Errc::cannot_open);
 }
 
 TEST_CASE("a received copy stays, and a damaged one is replaced", "[vault][store]") {
@@ -224,7 +225,7 @@ TEST_CASE("the first wrap of a grant stays until it is erased", "[vault][store]"
 
 TEST_CASE("a store cannot be made where there is no directory for it", "[vault][store]") {
   const test::TemporaryDirectory directory;
-  CHECK(error_of(RecordStore::open(directory.path() + "/none/vault", test::seed(1), 1)) ==
+  CHECK(error_of(RecordStore::open(directory.path() + "/none/vault", test::seed(1))) ==
         Errc::io_failed);
 }
 

@@ -8,6 +8,7 @@
 #include "cli/audit_report.h"
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/storage_key.h"
 #include "node/administration/backup_list.h"
 #include "node/maintenance/restore.h"
 
@@ -23,6 +24,7 @@ struct BackupArguments {
   bool with_passphrase = false;
   bool without_archive = false;
   bool full = false;
+  std::uint32_t keep_days = 0;
 };
 
 struct RestoreArguments {
@@ -64,6 +66,7 @@ void run_backup(Context& context, const BackupArguments& arguments) {
   options.has_passphrase = arguments.with_passphrase;
   options.has_archive = !arguments.without_archive;
   options.reuses_earlier = !arguments.full;
+  options.keep_days = arguments.keep_days;
   const auto done = node::make_backup(options, bar_of_files(context));
   clear_bar(context);
   if (!done) return context.failed(done.error());
@@ -75,6 +78,7 @@ void run_backup(Context& context, const BackupArguments& arguments) {
                          {"bytes", done->bytes},
                          {"copied_files", done->copied_files},
                          {"copied_bytes", done->copied_bytes},
+                         {"removed", done->removed},
                          {"earlier", done->earlier.empty() ? json(nullptr) : json(done->earlier)}};
     fmt::print("{}\n", answer.dump(1));
     return;
@@ -84,6 +88,7 @@ void run_backup(Context& context, const BackupArguments& arguments) {
     fmt::print("; {} files ({}) are new since {}", done->copied_files,
                size_text(done->copied_bytes), done->earlier);
   }
+  for (const std::string& name : done->removed) fmt::print("\nremoved {}", name);
   fmt::print("\nKeep a copy on another machine, as secret as the node's data.");
   const char* const passphrase =
       arguments.with_passphrase
@@ -202,6 +207,20 @@ void run_check(Context& context, const RestoreArguments& arguments) {
   }
 }
 
+Result<node::RestoreSummary> restore_with_keys(const RestoreArguments& arguments,
+                                               const node::BackupProgress& bar) {
+  TRY(const node::Config config, node::load_config(arguments.config));
+  TRY(node::check_restorable(arguments.backup, config));
+  TRY(const auto passphrase, passphrase_of(arguments));
+  TRY(const bool has_old_key, take_storage_keys(arguments.backup, config, passphrase));
+  if (has_old_key) {
+    fmt::print(stderr,
+               "note: the keystore has an old storage key for this backup. Start the node, then "
+               "remove the key with 'baolian keys replace-storage'\n");
+  }
+  return node::restore_missing(arguments.backup, config, arguments.folders, bar);
+}
+
 void run_restore(Context& context, const RestoreArguments& arguments) {
   const int ways =
       (arguments.check ? 1 : 0) + (arguments.missing ? 1 : 0) + (arguments.to.empty() ? 0 : 1);
@@ -217,10 +236,7 @@ void run_restore(Context& context, const RestoreArguments& arguments) {
     return show_restored(context, arguments,
                          node::restore_node(arguments.backup, {arguments.to, arguments.data}, bar));
   }
-  const auto config = node::load_config(arguments.config);
-  if (!config) return context.failed(config.error());
-  show_restored(context, arguments,
-                node::restore_missing(arguments.backup, *config, arguments.folders, bar));
+  show_restored(context, arguments, restore_with_keys(arguments, bar));
 }
 
 void add_backup(CLI::App& app, Context& context) {
@@ -229,7 +245,7 @@ void add_backup(CLI::App& app, Context& context) {
       "Makes a new folder below --to with the configuration, the keystore and all files of the\n"
       "node except the chain and the consensus log. Files that did not change since the earlier\n"
       "backup there are links to it and take no space; each backup is complete by itself, so old\n"
-      "ones can be removed with rm -r.\n"
+      "ones can be removed with --keep-days or rm -r.\n"
       "The consensus log is never copied: a validator with an old one would forget its votes.\n\n"
       "Example, once a day:\n"
       "  baolian backup --config /etc/baolian/node.toml --to "
@@ -242,6 +258,10 @@ void add_backup(CLI::App& app, Context& context) {
   command->add_flag("--without-archive", arguments->without_archive,
                     "leave out archived blocks; other nodes have the same files");
   command->add_flag("--full", arguments->full, "copy all files, link none to an earlier backup");
+  command
+      ->add_option("--keep-days", arguments->keep_days,
+                   "afterwards remove this node's backups there that are older than so many days")
+      ->check(CLI::Range(1, 36500));
   command->callback([arguments, &context] { run_backup(context, *arguments); });
 }
 
@@ -258,7 +278,8 @@ void add_restore(CLI::App& app, Context& context) {
   command->add_option("backup", arguments->backup, "folder that baolian backup made")->required();
   command->add_flag("--check", arguments->check, "compare and open all files, restore nothing");
   command->add_option("--passphrase-file", arguments->passphrase_file,
-                      "with --check: opens the keystore and the encrypted files");
+                      "of the backup's keystore. With --check: opens the encrypted files. With "
+                      "--missing: needed if the storage key was replaced since");
   command->add_option("--to", arguments->to,
                       "write a whole node to this folder, which must be empty or new");
   command->add_option("--data", arguments->data, "with --to: another folder for the node's data");

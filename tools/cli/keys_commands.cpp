@@ -10,6 +10,7 @@
 #include "cli/founding_text.h"
 #include "cli/member_keys.h"
 #include "cli/output.h"
+#include "cli/storage_key.h"
 #include "input/table.h"
 #include "ledger/genesis_json.h"
 #include "ledger/members.h"
@@ -187,7 +188,7 @@ std::string entry_words(const std::string& name) {
       {"member/attestor", "attests what persons agreed to"},
       {"member/vault", "receives records"},
       {"encryption/vault", "opens what others seal to the institution"},
-      {"kek/1", "encrypts the data on the node's disk"},
+      {"kek/since", "when the storage key was made"},
       {"tag/invoice", "pseudonym key: invoice"},
       {"tag/day", "pseudonym key: day"},
       {"subject/" + InstitutionId{}.hex(), "pseudonym key: care"},
@@ -195,6 +196,9 @@ std::string entry_words(const std::string& name) {
       {"encryption", "opens what is sealed to this person"}};
   const auto found = kWords.find(name);
   if (found != kWords.end()) return found->second;
+  if (name.starts_with("kek/old/")) return "old storage key, until no data needs it";
+  if (name.starts_with("kek/hash/")) return "makes salts and the hashes that name rows";
+  if (name.starts_with("kek/")) return "encrypts the data on the node's disk";
   const bool is_of_insurer = name.starts_with("subject/") || name.starts_with("joined/");
   return is_of_insurer ? "pseudonym key of an insurer" : "";
 }
@@ -476,6 +480,7 @@ void add_keys_commands(CLI::App& app, Context& context) {
   add_new_command(*group, context);
   add_show_command(*group, context);
   add_passphrase_command(*group, context);
+  add_storage_key_command(*group, context);
   add_pass_command(*group, context);
   add_accept_command(*group, context);
 }

@@ -95,6 +95,9 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   baolian::tools::protect_process();
+  if (baolian::tools::secrets_can_reach_swap(std::size_t{1} << 20)) {
+    std::fprintf(stderr, "warning: %s\n", baolian::tools::kSwapWarning);
+  }
   baolian::crypto::initialize();
   baolian::cli::guard_terminal();
   return baolian::cli::finish_output(run(argc, argv));

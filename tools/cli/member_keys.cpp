@@ -146,11 +146,15 @@ std::string passphrase_beside(const std::string& keystore) {
   return (path.parent_path() / "passphrase").string();
 }
 
-Result<crypto::Secret> read_node_passphrase(const node::Config& config) {
+std::string node_passphrase_file(const node::Config& config) {
   std::error_code error;
   const std::string& configured = config.passphrase_file;
   const bool is_there = !configured.empty() && std::filesystem::exists(configured, error);
-  return read_passphrase_file(is_there ? configured : passphrase_beside(config.keystore_file));
+  return is_there ? configured : passphrase_beside(config.keystore_file);
+}
+
+Result<crypto::Secret> read_node_passphrase(const node::Config& config) {
+  return read_passphrase_file(node_passphrase_file(config));
 }
 
 Result<void> check_no_next_keystore(const std::string& keystore_file) {

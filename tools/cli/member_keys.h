@@ -36,6 +36,8 @@ std::string passphrase_beside(const std::string& keystore);
 /// The passphrase of a node's keystore, from the configured file or else from the one beside the
 /// keystore: a systemd credential exists only while the service runs.
 Result<crypto::Secret> read_node_passphrase(const node::Config& config);
+/// The file that it reads.
+std::string node_passphrase_file(const node::Config& config);
 
 /// Errc::already_exists while there is a KEYSTORE.next: what changed in the keystore now would be
 /// gone when that one takes its place.

@@ -29,23 +29,24 @@ struct VerifyNodeArguments {
   bool skip_signatures = false;
 };
 
-/// The node's key-encryption key, where a passphrase is at hand. A keystore that does not open is a
+/// The node's storage keys, where a passphrase is at hand. A keystore that does not open is a
 /// finding and not the end.
-Result<std::optional<crypto::Secret>> load_key(const VerifyNodeArguments& arguments,
-                                               const node::Config& config, AuditReport& report) {
+Result<std::optional<vault::StorageKeys>> load_key(const VerifyNodeArguments& arguments,
+                                                   const node::Config& config,
+                                                   AuditReport& report) {
   const std::string& file =
       arguments.passphrase_file.empty() ? config.passphrase_file : arguments.passphrase_file;
-  if (file.empty()) return std::optional<crypto::Secret>();
+  if (file.empty()) return std::optional<vault::StorageKeys>();
   TRY(const crypto::Secret passphrase, read_passphrase_file(file));
   report.begin("keystore", 1);
   const auto keystore = crypto::Keystore::load(config.keystore_file, passphrase);
   if (!keystore) {
     report.found(Damage::book, std::nullopt, "keystore", keystore.error().context);
-    return std::optional<crypto::Secret>();
+    return std::optional<vault::StorageKeys>();
   }
   report.advance();
-  TRY(const crypto::Secret* key, keystore->require(node::key_name::kKeyEncryption));
-  return std::optional<crypto::Secret>(key->clone());
+  TRY(const auto keys, vault::StorageKeys::load(*keystore));
+  return std::optional(keys);
 }
 
 struct Verified {
@@ -67,7 +68,7 @@ Result<Verified> verify(const VerifyNodeArguments& arguments, AuditReport::Progr
     TRY(options.checkpoint, node::checkpoint_from_json(text));
   }
   Verified out{AuditReport(std::move(progress)), {}, 0};
-  TRY(options.key_encryption_key, load_key(arguments, config, out.report));
+  TRY(options.storage_keys, load_key(arguments, config, out.report));
   out.answer = node::verify_node(options, out.report);
   using std::chrono::milliseconds;
   const auto elapsed = std::chrono::steady_clock::now() - start;

@@ -184,6 +184,19 @@ Result<std::vector<KeyValue>> RowStore::scan(const KeyRange& range, std::size_t 
   return out;
 }
 
+Result<void> RowStore::rewrite_files(std::atomic<bool>& stop) const {
+  rocksdb::CompactRangeOptions options;
+  options.exclusive_manual_compaction = false;
+  options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
+  options.blob_garbage_collection_policy = rocksdb::BlobGarbageCollectionPolicy::kForce;
+  options.blob_garbage_collection_age_cutoff = 1;
+  options.canceled = &stop;
+  rocksdb::Status status = database_->Flush({});
+  if (status.ok()) status = database_->CompactRange(options, nullptr, nullptr);
+  if (!status.ok()) return row_error(status, database_->GetName());
+  return ok();
+}
+
 Result<void> RowStore::copy_to(const std::string& directory) const {
   rocksdb::Checkpoint* made = nullptr;
   rocksdb::Status status = rocksdb::Checkpoint::Create(database_.get(), &made);

@@ -6,6 +6,7 @@
 ///              files that never change, so that a backup can link them.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -58,6 +59,9 @@ class RowStore {
   /// Writes a copy that can be opened like this store. Unchanged files become hard links. The
   /// folder must not exist. Returns: Errc::io_failed.
   Result<void> copy_to(const std::string& directory) const;
+  /// Makes all commits durable and writes all files again, so that none has an erased row or an old
+  /// version of one. `stop` ends it early, with an error. Returns: as read().
+  Result<void> rewrite_files(std::atomic<bool>& stop) const;
   /// Why the last failed read failed; nullopt if none did.
   std::optional<std::string> problem() const;
 

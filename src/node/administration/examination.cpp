@@ -273,6 +273,7 @@ struct Warning {
 constexpr Warning kWarnings[] = {
     {"no quorum", "quorum"},
     {"no leader", "quorum"},
+    {"storage key", "warnings", "docs/operations.md, The storage key"},
     {"removed", "voting"},
     {"this node has stopped", "voting"},
     {"the disk of", "disk", "docs/operations.md, Disk space"},

@@ -100,11 +100,11 @@ class AgreedLists::Part {
 };
 
 Result<std::unique_ptr<AgreedLists>> AgreedLists::open(const std::string& directory,
-                                                       const crypto::Secret& key) {
+                                                       const vault::StorageKeys& key) {
   TRY(files::make_directory(directory));
   TRY(files::sync_directory(directory + "/.."));
   TRY(files::sweep_temporaries(directory));
-  const Hash subkey = crypto::hmac_sha256(key.view(), {as_bytes("agreed lists")});
+  const Hash subkey = key.hash_key(vault::HashKey::agreed_lists);
   std::unique_ptr<AgreedLists> out(new AgreedLists(directory, subkey));
   TRY(const std::vector<std::string> names, files::names_in(directory, kListSuffix));
   for (const auto& name : names) TRY(out->load(name));

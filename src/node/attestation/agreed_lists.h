@@ -24,6 +24,7 @@
 #include "core/codec.h"
 #include "core/result.h"
 #include "crypto/secret.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::node {
 
@@ -52,7 +53,7 @@ class AgreedLists {
   /// Checks every file. Returns: Errc::io_failed; Errc::cannot_open with the name of a damaged file
   /// or one of another node.
   static Result<std::unique_ptr<AgreedLists>> open(const std::string& directory,
-                                                   const crypto::Secret& key);
+                                                   const vault::StorageKeys& key);
 
   /// Stores a part durably. Repeated persons count once. Sets `head.persons`. Requires: 1 to
   /// kPersonsOfPartMax subjects. Returns: the number of persons in the part; Errc::io_failed.

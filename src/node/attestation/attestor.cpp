@@ -73,11 +73,11 @@ Result<std::unique_ptr<Attestor>> Attestor::open(const Services& services,
   std::unique_ptr<Attestor> out(new Attestor(services));
   if (!out->can_attest()) return out;
   const std::string& data = services.config.data_directory;
-  const crypto::Secret& key = services.keys.key_encryption_key();
+  const vault::StorageKeys& key = services.keys.storage();
   out->codes_.emplace(services.store, key);
   TRY(out->lists_, AgreedLists::open(data + "/agreed-lists", key));
   TRY(vault::SealedDirectory evidence,
-      vault::SealedDirectory::open(data + "/key-evidence", "key-evidence", key.clone()));
+      vault::SealedDirectory::open(data + "/key-evidence", "key-evidence", key));
   out->key_evidence_ = std::make_unique<KeyEvidence>(services, std::move(evidence));
   TRY(out->enrolled_, EnrolledPersons::open(data, key, notices));
   out->thread_ = std::thread([attestor = out.get()] {

@@ -88,8 +88,8 @@ Result<CodeText> read_code(std::string_view typed) {
   return out;
 }
 
-AuthorizationCodes::AuthorizationCodes(const LocalStore& store, const crypto::Secret& key)
-    : store_(store), key_(crypto::hmac_sha256(key.view(), {as_bytes("authorization codes")})) {}
+AuthorizationCodes::AuthorizationCodes(const LocalStore& store, const vault::StorageKeys& key)
+    : store_(store), key_(key.hash_key(vault::HashKey::authorization_codes)) {}
 
 Hash AuthorizationCodes::key_of(std::string_view what, BytesView bytes) const {
   return crypto::hmac_sha256(key_.view(), {as_bytes(what), as_bytes("/"), bytes});

@@ -80,7 +80,7 @@ class AuthorizationCodes {
   static constexpr std::uint64_t kBlockedMs = 3600ULL * 1000;
 
   /// The rows are named by hashes under `key`. `store` outlives this object.
-  AuthorizationCodes(const LocalStore& store, const crypto::Secret& key);
+  AuthorizationCodes(const LocalStore& store, const vault::StorageKeys& key);
 
   /// Issues a code and stores it durably. Returns: the code, to be told to the person only.
   std::string give_out(std::uint32_t attestor, const Authorization& authorization) const;

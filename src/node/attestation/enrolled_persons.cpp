@@ -15,10 +15,10 @@ constexpr std::size_t kNamedMax = 1'000'000;
 }  // namespace
 
 Result<std::unique_ptr<EnrolledPersons>> EnrolledPersons::open(const std::string& data_directory,
-                                                               const crypto::Secret& key,
+                                                               const vault::StorageKeys& key,
                                                                NotificationOutbox& notices) {
   TRY(vault::SealedDirectory waiting,
-      vault::SealedDirectory::open(data_directory + "/enrolled", "enrolled", key.clone()));
+      vault::SealedDirectory::open(data_directory + "/enrolled", "enrolled", key));
   return std::unique_ptr<EnrolledPersons>(new EnrolledPersons(std::move(waiting), notices));
 }
 

@@ -20,7 +20,7 @@ class EnrolledPersons {
  public:
   /// The notices must outlive this object. Returns: Errc::io_failed.
   static Result<std::unique_ptr<EnrolledPersons>> open(const std::string& data_directory,
-                                                       const crypto::Secret& key,
+                                                       const vault::StorageKeys& key,
                                                        NotificationOutbox& notices);
 
   /// Whether a consent that an enrolment brought was not named here before, as far as this process

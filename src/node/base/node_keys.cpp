@@ -83,8 +83,7 @@ Result<NodeKeys> NodeKeys::load(const crypto::Keystore& keystore) {
     TRY(const crypto::Secret* seed, seed_of(keystore, entry.name));
     out.members_.emplace(std::string(entry.name), crypto::make_ed25519_signer(*seed));
   }
-  TRY(const crypto::Secret* kek, seed_of(keystore, key_name::kKeyEncryption));
-  out.key_encryption_key_ = kek->clone();
+  TRY(out.storage_, vault::StorageKeys::load(keystore));
   return out;
 }
 
@@ -130,9 +129,12 @@ const crypto::Signer& NodeKeys::member(std::string_view name) const {
 }
 
 Salt NodeKeys::salt_of(std::string_view purpose, const RequestId& request) const {
-  const Hash subkey = crypto::hmac_sha256(key_encryption_key_.view(), {as_bytes("salts")});
-  const Hash salt =
-      crypto::hmac_sha256(subkey.view(), {as_bytes(purpose), as_bytes("/"), request.view()});
+  return keyed_hash(purpose, request.view());
+}
+
+Salt NodeKeys::keyed_hash(std::string_view purpose, BytesView data) const {
+  const Hash subkey = storage_.hash_key(vault::HashKey::salts);
+  const Hash salt = crypto::hmac_sha256(subkey.view(), {as_bytes(purpose), as_bytes("/"), data});
   return Salt::from(salt.view());
 }
 

@@ -13,6 +13,7 @@
 #include "crypto/sealed_box.h"
 #include "crypto/signing.h"
 #include "ledger/members.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::node {
 
@@ -32,7 +33,6 @@ inline constexpr std::string_view kVault = "member/vault";  ///< receives keys; 
 inline constexpr std::string_view kVaultEncryption = "encryption/vault";  ///< X25519 seed
 /// Followed by a number: replaced X25519 seeds, the oldest is 1.
 inline constexpr std::string_view kOldVaultEncryption = "encryption/vault/";
-inline constexpr std::string_view kKeyEncryption = "kek/1";  ///< wraps data keys at rest, epoch 1
 inline constexpr std::string_view kInvoiceTag =
     "tag/invoice";                                      ///< keyed tags: encounters, invoices
 inline constexpr std::string_view kDayTag = "tag/day";  ///< keyed tags: days of a stay
@@ -62,10 +62,12 @@ class NodeKeys {
   const crypto::Signer& member(std::string_view name) const;
   bool has_member(std::string_view name) const { return members_.contains(std::string(name)); }
   const crypto::EncryptionKeyRing& vault_encryption() const { return vault_encryption_; }
-  const crypto::Secret& key_encryption_key() const { return key_encryption_key_; }
-  /// Derives a salt by HMAC under a subkey of the key-encryption key. The node can derive it again,
-  /// so the salt need not be stored; without the key it cannot be guessed.
+  const vault::StorageKeys& storage() const { return storage_; }
+  /// Derives a salt by HMAC under a key of this node that never changes. The node can derive it
+  /// again, so the salt need not be stored; without the key it cannot be guessed.
   Salt salt_of(std::string_view purpose, const RequestId& request) const;
+  /// The same for data of any length, as for keys of rows. Requires: a purpose without "/".
+  Salt keyed_hash(std::string_view purpose, BytesView data) const;
 
  private:
   NodeKeys() = default;
@@ -74,7 +76,7 @@ class NodeKeys {
   crypto::Secret tls_seed_;
   std::map<std::string, std::unique_ptr<crypto::Signer>> members_;
   crypto::EncryptionKeyRing vault_encryption_;
-  crypto::Secret key_encryption_key_;
+  vault::StorageKeys storage_;
 };
 
 }  // namespace baolian::node

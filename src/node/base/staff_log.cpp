@@ -24,7 +24,8 @@ std::string name_of(std::uint64_t first) { return fmt::format("{:016x}", first);
 
 }  // namespace
 
-Result<std::unique_ptr<StaffLog>> StaffLog::open(const std::string& directory, crypto::Secret key) {
+Result<std::unique_ptr<StaffLog>> StaffLog::open(const std::string& directory,
+                                                 vault::StorageKeys key) {
   TRY(vault::SealedDirectory files,
       vault::SealedDirectory::open(directory, "staff-log", std::move(key)));
   std::unique_ptr<StaffLog> out(new StaffLog(std::move(files), directory));

@@ -43,7 +43,8 @@ class StaffLog {
   static constexpr std::size_t kEntriesOfFile = 256;
 
   /// Returns: Errc::io_failed, Errc::cannot_open for a damaged newest file.
-  static Result<std::unique_ptr<StaffLog>> open(const std::string& directory, crypto::Secret key);
+  static Result<std::unique_ptr<StaffLog>> open(const std::string& directory,
+                                                vault::StorageKeys key);
 
   /// `baolian restore` writes the time of the backup to this file of the directory.
   static constexpr std::string_view kRestoredFrom = "restored-from";

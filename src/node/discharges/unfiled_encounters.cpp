@@ -10,12 +10,10 @@ constexpr std::size_t kKeysAtOnce = 1'000;
 
 }  // namespace
 
-UnfiledEncounters::UnfiledEncounters(const LocalStore& store,
-                                     const crypto::Secret& key_encryption_key,
+UnfiledEncounters::UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key,
                                      const vault::SubjectKeys& subjects)
     : store_(store),
-      index_key_(crypto::Secret::copy_of(
-          crypto::hmac_sha256(key_encryption_key.view(), {as_bytes("stays of persons")}).view())),
+      index_key_(crypto::Secret::copy_of(key.hash_key(vault::HashKey::stays_of_persons).view())),
       subjects_(subjects) {
   for (std::optional<Commitment> last;;) {
     const auto keys = store_.keys(kStays, last, kKeysAtOnce);

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "contracts/operations.h"
+#include "vault/storage_keys.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -57,7 +58,7 @@ struct UnfiledEncounter {
 class UnfiledEncounters {
  public:
   /// `store` and `subjects` outlive this object.
-  UnfiledEncounters(const LocalStore& store, const crypto::Secret& key_encryption_key,
+  UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key,
                     const vault::SubjectKeys& subjects);
 
   /// The entry is durable when this returns.

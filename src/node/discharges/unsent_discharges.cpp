@@ -16,8 +16,7 @@ constexpr std::size_t kTimeDigits = 15;  // names sort by time
 Result<UnsentDischarges> UnsentDischarges::open(const std::string& directory,
                                                 const NodeKeys& keys) {
   TRY(vault::SealedDirectory files,
-      vault::SealedDirectory::open(directory, "unsent-discharges",
-                                   keys.key_encryption_key().clone()));
+      vault::SealedDirectory::open(directory, "unsent-discharges", keys.storage()));
   return UnsentDischarges(keys, std::move(files));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/rules.h"
+#include "core/clock.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "crypto/signing.h"
@@ -153,7 +154,7 @@ Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
                {Role::gateway});
   }
   TRY(add_node(keys, plan.votes));
-  TRY(add_seed(keys, key_name::kKeyEncryption));
+  TRY(vault::StorageKeys::create(keys.keystore, wall_clock()));
   return keys;
 }
 

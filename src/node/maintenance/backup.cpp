@@ -23,6 +23,7 @@
 #include "node/base/start_check.h"
 #include "node/base/version.h"
 #include "node/store/old_files.h"
+#include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
 
 namespace baolian::node {
@@ -41,7 +42,7 @@ constexpr std::size_t kPieceBytes = std::size_t{1} << 20;
 constexpr std::uint64_t kSameTickMs = 2'000;
 
 /// These refer to other files, so they are copied first, and only once.
-constexpr std::array<std::string_view, 2> kFirst = {"agents.cursor", "outbox.log"};
+constexpr std::array<std::string_view, 3> kFirst = {"agents.cursor", "outbox.log", kStorageKeyFile};
 /// Other files refer to these, so they are copied last.
 constexpr std::array<std::string_view, 2> kLast = {"local", "vault"};
 
@@ -158,6 +159,7 @@ class BackupRun {
     summary_.finished_ms = info_.finished_ms;
     summary_.files = info_.files;
     summary_.bytes = info_.bytes;
+    if (options_.keep_days > 0) TRY(remove_expired());
     return summary_;
   }
 
@@ -207,6 +209,29 @@ class BackupRun {
       std::error_code ignored;
       if (name.ends_with(kUnfinished)) fs::remove_all(options_.directory + "/" + name, ignored);
     }
+  }
+
+  /// A backup gets the name of an unfinished one first, so that a crash leaves no half of it.
+  Result<void> remove_expired() {
+    const std::uint64_t keep_ms = std::uint64_t{options_.keep_days} * 86'400'000;
+    for (const std::string& name : entries_of(options_.directory)) {
+      const std::string path = options_.directory + "/" + name;
+      const auto info = read_backup_info(path);
+      const bool is_expired = info && info->institution == info_.institution &&
+                              info->chain_id == info_.chain_id && info->name == info_.name &&
+                              info->finished_ms + keep_ms < info_.started_ms;
+      if (!is_expired) continue;
+      const std::string unfinished = path + std::string(kUnfinished);
+      std::error_code error;
+      fs::rename(path, unfinished, error);
+      if (!error) fs::remove_all(unfinished, error);
+      if (error) {
+        return fail(Errc::io_failed, fmt::format("{} is complete, but {} cannot be removed: {}",
+                                                 summary_.path, path, error.message()));
+      }
+      summary_.removed.push_back(name);
+    }
+    return files::sync_directory(options_.directory);
   }
 
   void find_earlier() {
@@ -273,6 +298,11 @@ class BackupRun {
     }
     TRY(copy_data(/*is_first=*/true));
     TRY(copy_data(/*is_first=*/false));
+    // Files may be under a storage key that the copied keystore lacks.
+    TRY(const CopiedFile keystore, hash_file(options_.config.keystore_file));
+    if (keystore.hash != sums_["config/keystore"].hash) {
+      return fail(Errc::busy, "the keystore was changed during the backup: run it again");
+    }
     return finish();
   }
 

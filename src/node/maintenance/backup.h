@@ -19,6 +19,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/ids.h"
 #include "core/result.h"
@@ -38,6 +39,7 @@ struct BackupOptions {
   bool has_passphrase = false;  ///< also copy the file with the keystore's passphrase
   bool has_archive = true;      ///< also copy archived blocks, which other nodes have, too
   bool reuses_earlier = true;   ///< link unchanged files to the newest earlier backup
+  std::uint32_t keep_days = 0;  ///< then remove older backups of this node; 0: keep all
 };
 
 struct BackupSummary {
@@ -46,7 +48,8 @@ struct BackupSummary {
   std::uint64_t bytes = 0;
   std::uint64_t copied_files = 0;  ///< the others are links to an earlier backup
   std::uint64_t copied_bytes = 0;
-  std::string earlier;  ///< name of the earlier backup; empty if there was none
+  std::string earlier;               ///< name of the earlier backup; empty if there was none
+  std::vector<std::string> removed;  ///< names of the backups that were too old
   std::uint64_t finished_ms = 0;
 };
 

@@ -18,6 +18,7 @@
 #include "node/interfaces/tokens.h"
 #include "node/maintenance/stopped_node.h"
 #include "node/maintenance/verify_parts.h"
+#include "node/store/reencryption.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -181,9 +182,9 @@ void check_files(const std::string& backup, const std::vector<BackedUpFile>& lis
 }
 
 /// The key that opens the encrypted files; nullopt with a finding if the keystore does not open.
-std::optional<crypto::Secret> check_keystore(const std::string& backup,
-                                             const crypto::Secret& passphrase,
-                                             AuditReport& report) {
+std::optional<vault::StorageKeys> check_keystore(const std::string& backup,
+                                                 const crypto::Secret& passphrase,
+                                                 AuditReport& report) {
   const auto found = [&report](const std::string& place, const Error& error) {
     report.found(Damage::book, std::nullopt, place, error.context);
     return std::nullopt;
@@ -196,7 +197,7 @@ std::optional<crypto::Secret> check_keystore(const std::string& backup,
   const auto keys = NodeKeys::load(*keystore);
   if (!keys) return found(place, keys.error());
   report.advance();
-  return keys->key_encryption_key().clone();
+  return keys->storage();
 }
 
 }  // namespace
@@ -267,7 +268,7 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
   return out;
 }
 
-/// Adds rows that the node's store lacks. They need no decryption: both stores have one key.
+/// Adds rows that the node's store lacks. They need no decryption: the node has their key.
 Result<void> restore_rows(const std::string& backup, const std::string& data,
                           const std::vector<std::string>& folders, RestoreSummary& summary) {
   TRY(const auto old, RowStore::open(backup + "/data/local", RowStore::Access::read));
@@ -354,6 +355,20 @@ Result<void> check_folders(const std::vector<BackedUpFile>& listed,
 
 }  // namespace
 
+Result<void> check_restorable(const std::string& backup, const Config& config) {
+  TRY(const BackupInfo info, read_backup_info(backup));
+  TRY(const ledger::Genesis genesis, load_genesis(config.genesis_file));
+  if (info.institution != config.institution || info.chain_id != ledger::chain_id_of(genesis)) {
+    return fail(Errc::wrong_chain, backup + " is of another institution or chain");
+  }
+  if (running_process(config)) {
+    return fail(Errc::busy,
+                "the node is running: stop it first, because it reads most files only "
+                "when it starts");
+  }
+  return ok();
+}
+
 Result<RestoreSummary> restore_missing(const std::string& backup, const Config& config,
                                        const std::vector<std::string>& asked,
                                        const BackupProgress& progress) {
@@ -365,16 +380,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   const bool has_store = fs::exists(backup + "/data/local");
   RestoreRun run(backup, progress);
   TRY(const std::vector<BackedUpFile> listed, run.open());
-  TRY(const ledger::Genesis genesis, load_genesis(config.genesis_file));
-  if (run.info().institution != config.institution ||
-      run.info().chain_id != ledger::chain_id_of(genesis)) {
-    return fail(Errc::wrong_chain, backup + " is of another institution or chain");
-  }
-  if (running_process(config)) {
-    return fail(Errc::busy,
-                "the node is running: stop it first, because it reads most files only "
-                "when it starts");
-  }
+  TRY(check_restorable(backup, config));
   std::vector<RowStore::Change> losses;
   if (asked.empty()) {
     for (const std::string& folder : lost_folders(listed, data)) folders.push_back(folder);
@@ -396,7 +402,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());
-    if (adds_rows && is_in(below, "local")) continue;
+    if (below == kStorageKeyFile || (adds_rows && is_in(below, "local"))) continue;
     const bool is_single = asked.empty() && below.find('/') == std::string::npos;
     const bool is_wanted =
         is_single || std::any_of(folders.begin(), folders.end(),
@@ -426,14 +432,14 @@ Result<BackupInfo> check_backup(const std::string& backup,
     report.begin("files of the backup", 0);
     report.found(Damage::book, std::nullopt, "SHA256SUMS", listed.error().context);
   }
-  std::optional<crypto::Secret> key;
+  std::optional<vault::StorageKeys> key;
   if (passphrase) {
     report.begin("keystore", 1);
     key = check_keystore(backup, *passphrase, report);
   } else {
     report.remark("without the passphrase neither the keystore nor encrypted files were opened");
   }
-  const crypto::Secret* const opener = key ? &*key : nullptr;
+  const vault::StorageKeys* const opener = key ? &*key : nullptr;
   verify_vault(backup + "/data/vault", nullptr, opener, report);
   static_cast<void>(verify_local_data(backup + "/data", opener, report));
   return info;

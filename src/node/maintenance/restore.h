@@ -33,10 +33,13 @@ struct RestoreTarget {
 Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarget& target,
                                     const BackupProgress& progress);
 
+/// Returns: Errc::busy if the node runs; Errc::wrong_chain if the backup is of another node.
+Result<void> check_restorable(const std::string& backup, const Config& config);
+
 /// Writes only files that are missing in these folders of a node's data directory. No folder: all
-/// whose files a node never removes, so that an old copy does no harm. Returns: Errc::busy if the
-/// node runs; Errc::wrong_chain if the backup is of another node; Errc::not_found if it has no
-/// files of a folder.
+/// whose files a node never removes, so that an old copy does no harm. The node needs the
+/// backup's storage keys to read them. Returns: the errors of check_restorable(); Errc::not_found
+/// if the backup has no files of a folder.
 Result<RestoreSummary> restore_missing(const std::string& backup, const Config& config,
                                        const std::vector<std::string>& folders,
                                        const BackupProgress& progress);

@@ -8,7 +8,6 @@
 
 #include "core/file.h"
 #include "crypto/hash.h"
-#include "crypto/secretstream.h"
 #include "node/base/decision_file.h"
 #include "node/claims/public_contents.h"
 #include "node/maintenance/verify_parts.h"
@@ -75,7 +74,7 @@ void note_forms(BytesView plain, LocalData& out) {
   for (const KeptForm& form : kept->forms) out.forms.insert(commitment_of(form));
 }
 
-void check_sealed(const std::string& data, const SealedBook& book, const crypto::Secret* key,
+void check_sealed(const std::string& data, const SealedBook& book, const vault::StorageKeys* key,
                   LocalData& opened, AuditReport& report) {
   const std::string directory(book.directory);
   const std::string path = data + "/" + directory;
@@ -89,7 +88,8 @@ void check_sealed(const std::string& data, const SealedBook& book, const crypto:
       found(report, file, bytes.error().context);
     } else if (key != nullptr) {
       const std::string bound = std::string(book.purpose) + "/" + name;
-      const auto plain = crypto::decrypt_stream(*key, as_bytes(bound), *bytes);
+      const auto plain =
+          key->decrypt(vault::StorageKeys::Form::sealed_file, as_bytes(bound), *bytes);
       if (!plain) {
         found(report, file, kNotDecrypted);
       } else if (name.starts_with("decision-")) {
@@ -110,7 +110,7 @@ std::string table_name(const Bytes& row_key) {
 }
 
 /// Reads each row of the local store, so that RocksDB checks all blocks in use.
-void check_local(const std::string& data, const crypto::Secret* key, LocalData& opened,
+void check_local(const std::string& data, const vault::StorageKeys* key, LocalData& opened,
                  AuditReport& report) {
   const std::string path = data + "/local";
   if (!is_directory(path)) return;  // of an earlier program
@@ -181,7 +181,7 @@ void check_peers(const std::string& data, AuditReport& report) {
 
 }  // namespace
 
-LocalData verify_local_data(const std::string& data_directory, const crypto::Secret* key,
+LocalData verify_local_data(const std::string& data_directory, const vault::StorageKeys* key,
                             AuditReport& report) {
   report.begin("other files", 0);
   LocalData out;

@@ -110,7 +110,7 @@ VerifyNodeAnswer verify_node(const VerifyNodeOptions& options, ledger::AuditRepo
   };
   verify_snapshots(data + "/snapshots", config, own, report);
   verify_log(data + "/log", answer.node_runs ? LogUse::in_use : LogUse::at_rest, report);
-  const crypto::Secret* key = options.key_encryption_key ? &*options.key_encryption_key : nullptr;
+  const vault::StorageKeys* key = options.storage_keys ? &*options.storage_keys : nullptr;
   if (key == nullptr) {
     report.remark(
         "without the node's passphrase sealed files were not opened: their bytes are not "

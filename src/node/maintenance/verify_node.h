@@ -11,10 +11,10 @@
 #include <optional>
 #include <string>
 
-#include "crypto/secret.h"
 #include "ledger/audit/chain_audit.h"
 #include "ledger/genesis.h"
 #include "node/maintenance/required_files.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::node {
 
@@ -23,8 +23,8 @@ struct VerifyNodeOptions {
   ledger::Genesis genesis;
   /// The node's institution. Without it missing files are not looked for.
   std::optional<InstitutionId> institution;
-  /// The node's key-encryption key. Without it the content of encrypted files is not checked.
-  std::optional<crypto::Secret> key_encryption_key;
+  /// The node's storage keys. Without them the content of encrypted files is not checked.
+  std::optional<vault::StorageKeys> storage_keys;
   ledger::TransactionSignatures signatures = ledger::TransactionSignatures::verified;
   std::optional<ledger::Checkpoint> checkpoint;  ///< of another node
   const crypto::Verifier* verifier = nullptr;    ///< null: Ed25519, the algorithm of the genesis

@@ -5,11 +5,11 @@
 #include <string>
 
 #include "core/codec.h"
-#include "crypto/secret.h"
 #include "ledger/audit/archive_check.h"
 #include "ledger/audit/report.h"
 #include "ledger/storage/audit_store.h"
 #include "node/maintenance/required_files.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::node {
 
@@ -52,7 +52,7 @@ void verify_log(const std::string& directory, LogUse use, ledger::AuditReport& r
 /// Checks sealed records and outgoing wraps. If `chain` is null, they are not compared with the
 /// commitments on the chain. If `key` is null, encrypted content is not opened.
 void verify_vault(const std::string& directory, const ledger::AuditStore* chain,
-                  const crypto::Secret* key, ledger::AuditReport& report);
+                  const vault::StorageKeys* key, ledger::AuditReport& report);
 
 /// Checks snapshots kept for nodes that join: the head from the genesis on, every chunk against its
 /// state_root. `own`: the chain's headers, as far as they are readable.
@@ -61,7 +61,7 @@ void verify_snapshots(const std::string& directory, const ledger::ChainAuditConf
 
 /// Checks all other durable files below the data directory: encrypted directories, public contents,
 /// the outbox and the data about peers. `key` as above. Returns what other checks need of them.
-LocalData verify_local_data(const std::string& data_directory, const crypto::Secret* key,
+LocalData verify_local_data(const std::string& data_directory, const vault::StorageKeys* key,
                             ledger::AuditReport& report);
 
 }  // namespace baolian::node

@@ -1,15 +1,14 @@
 /// The part of verify_node() for the vault: compares every sealed record with its commitment on the
 /// chain.
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 
 #include "contracts/records/state.h"
 #include "contracts/state_keys.h"
 #include "core/file.h"
-#include "crypto/secretstream.h"
 #include "node/maintenance/verify_parts.h"
 #include "vault/envelope.h"
+#include "vault/record_store.h"
 
 namespace baolian::node {
 namespace {
@@ -19,23 +18,11 @@ using ledger::AuditReport;
 using ledger::AuditStore;
 using ledger::Damage;
 
-constexpr std::size_t kKeyEpochBytes = 2;  // before the stream in a key file (record_store.h)
-
-/// Parses RECORD.VERSION, the names of files in records/.
-std::optional<RecordRef> parse_record(const std::string& name) {
-  constexpr std::size_t kRecordIdDigits = 2 * RecordId::kSize;
-  if (name.size() < kRecordIdDigits + 2 || name[kRecordIdDigits] != '.') return std::nullopt;
-  const auto id = RecordId::from_hex_text(std::string_view(name).substr(0, kRecordIdDigits));
-  std::uint32_t version = 0;
-  const char* end = name.data() + name.size();
-  const auto parsed = std::from_chars(name.data() + kRecordIdDigits + 1, end, version);
-  if (!id || parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-  return RecordRef{*id, version};
-}
+constexpr std::size_t kKeyNumberBytes = 2;  // before the stream in a key file (record_store.h)
 
 class VaultCheck {
  public:
-  VaultCheck(const std::string& directory, const AuditStore* chain, const crypto::Secret* key,
+  VaultCheck(const std::string& directory, const AuditStore* chain, const vault::StorageKeys* key,
              AuditReport& report)
       : directory_(directory), chain_(chain), key_(key), report_(report) {}
 
@@ -80,7 +67,7 @@ class VaultCheck {
 
   void check_record(const std::string& name, bool has_key) {
     const std::string file = "records/" + name + ".sealed";
-    const auto record = parse_record(name);
+    const auto record = vault::record_of_file(name);
     if (!record) return found(file, "no record has this name");
     if (!has_key) return found(file, "its key file is missing: it cannot be opened");
     const auto ciphertext = files::read_file(directory_ + "/" + file);
@@ -88,10 +75,10 @@ class VaultCheck {
     const std::string key_place = "records/" + name + ".key";
     const auto key_file = files::read_file(directory_ + "/" + key_place);
     if (!key_file) return found(key_place, key_file.error().context);
-    if (key_file->size() <= kKeyEpochBytes) return found(key_place, "it is cut short");
+    if (key_file->size() <= kKeyNumberBytes) return found(key_place, "it is cut short");
     if (key_ == nullptr) return;
-    const auto wrap = crypto::decrypt_stream(*key_, vault::associated_data(*record),
-                                             BytesView(*key_file).subspan(kKeyEpochBytes));
+    const auto wrap = key_->decrypt(vault::StorageKeys::Form::key_file,
+                                    vault::associated_data(*record), *key_file);
     if (!wrap) return found(key_place, "it was changed, or is of another node's key");
     const auto registered =
         state_value<contracts::RecordVersion>(chain_, contracts::keys::record_version(*record));
@@ -133,15 +120,15 @@ class VaultCheck {
 
   const std::string& directory_;
   const AuditStore* chain_;
-  const crypto::Secret* key_;
+  const vault::StorageKeys* key_;
   AuditReport& report_;
   std::uint64_t unregistered_ = 0;
 };
 
 }  // namespace
 
-void verify_vault(const std::string& directory, const AuditStore* chain, const crypto::Secret* key,
-                  AuditReport& report) {
+void verify_vault(const std::string& directory, const AuditStore* chain,
+                  const vault::StorageKeys* key, AuditReport& report) {
   std::error_code error;
   if (!std::filesystem::is_directory(directory, error)) return;  // never used
   VaultCheck(directory, chain, key, report).run();

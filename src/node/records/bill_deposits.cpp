@@ -56,8 +56,7 @@ Result<std::unique_ptr<BillDeposits>> BillDeposits::open(const Services& service
                                                          const RecordSender& release,
                                                          const std::string& directory) {
   TRY(vault::SealedDirectory files,
-      vault::SealedDirectory::open(directory, "deposits",
-                                   services.keys.key_encryption_key().clone()));
+      vault::SealedDirectory::open(directory, "deposits", services.keys.storage()));
   return std::unique_ptr<BillDeposits>(
       new BillDeposits(services, release, directory, std::move(files)));
 }

@@ -2,37 +2,36 @@
 
 #include <filesystem>
 
-#include "core/assert.h"
 #include "core/file.h"
-#include "crypto/secretstream.h"
 
 namespace baolian::node {
 namespace {
 
-/// Each value begins with the number of the key that encrypted it, so that the key can be replaced.
-constexpr std::uint16_t kKeyNumber = 1;
-constexpr std::size_t kKeyNumberBytes = sizeof kKeyNumber;
+constexpr auto kRowForm = vault::StorageKeys::Form::row;
 constexpr std::uint8_t kOpenedTable = 0;
 
-Bytes encrypt_row(const crypto::Secret& key, BytesView row_key, BytesView plain) {
-  Bytes out;
-  append_big_endian(out, kKeyNumber, kKeyNumberBytes);
-  append(out, crypto::encrypt_stream(key, row_key, plain));
-  return out;
+/// With the keystore of another time, rows would count as missing.
+Result<void> check_storage_key(const ledger::RowStore& rows, const vault::StorageKeys& key,
+                               const std::string& directory) {
+  const Bytes row_key = {kOpenedTable};
+  TRY(const std::optional<Bytes> opened, rows.read(row_key));
+  if (!opened || key.decrypt(kRowForm, row_key, *opened)) return ok();
+  return fail(Errc::cannot_open, directory +
+                                     " needs a storage key that the keystore does not have: use "
+                                     "the node's newest keystore. If the folder is from a backup, "
+                                     "move it away and run 'baolian restore BACKUP --missing'");
 }
 
 }  // namespace
 
-Result<crypto::Secret> decrypt_row(const crypto::Secret& key, BytesView row_key, BytesView value) {
-  const bool is_known =
-      value.size() > kKeyNumberBytes && read_big_endian(value.first(kKeyNumberBytes)) == kKeyNumber;
-  if (!is_known) return fail(Errc::cannot_open, "the row names no key of this program");
-  return crypto::decrypt_stream(key, row_key, value.subspan(kKeyNumberBytes));
+Result<crypto::Secret> decrypt_row(const vault::StorageKeys& key, BytesView row_key,
+                                   BytesView value) {
+  return key.decrypt(kRowForm, row_key, value);
 }
 
 /// A store gets its name with its first row. After a stop before that, it would look like a store
 /// that lost its log.
-Result<void> LocalStore::create(const std::string& directory, const crypto::Secret& key) {
+Result<void> LocalStore::create(const std::string& directory, const vault::StorageKeys& key) {
   std::error_code error;
   // A folder that exists may be a mount point, which nothing can replace.
   const bool is_there = std::filesystem::exists(directory, error);
@@ -40,7 +39,7 @@ Result<void> LocalStore::create(const std::string& directory, const crypto::Secr
   if (!is_there) std::filesystem::remove_all(unnamed, error);
   TRY(std::unique_ptr<ledger::RowStore> rows,
       ledger::RowStore::open(unnamed, ledger::RowStore::Access::create));
-  rows->commit({{{kOpenedTable}, encrypt_row(key, Bytes{kOpenedTable}, {})}});
+  rows->commit({{{kOpenedTable}, key.encrypt(kRowForm, Bytes{kOpenedTable}, {})}});
   rows.reset();
   if (is_there) return ok();
   std::filesystem::rename(unnamed, directory, error);
@@ -49,11 +48,11 @@ Result<void> LocalStore::create(const std::string& directory, const crypto::Secr
 }
 
 Result<std::unique_ptr<LocalStore>> LocalStore::open(const std::string& directory,
-                                                     crypto::Secret key) {
-  ASSERT(key.size() == crypto::kDataKeyBytes);
+                                                     vault::StorageKeys key) {
   if (!ledger::RowStore::exists(directory)) TRY(create(directory, key));
   TRY(std::unique_ptr<ledger::RowStore> rows,
       ledger::RowStore::open(directory, ledger::RowStore::Access::write));
+  TRY(check_storage_key(*rows, key, directory));
   std::unique_ptr<LocalStore> out(new LocalStore(std::move(rows), std::move(key)));
   // A copy has no log as long as it is empty, and a store without a log counts as damaged.
   Changes opened;
@@ -65,16 +64,47 @@ Result<std::unique_ptr<LocalStore>> LocalStore::open(const std::string& director
 std::vector<ledger::RowStore::Change> LocalStore::encrypted(Changes changes) const {
   for (ledger::RowStore::Change& row : changes.rows_) {
     if (!row.value) continue;
-    Bytes value = encrypt_row(key_, row.key, *row.value);
+    Bytes value = key_.encrypt(kRowForm, row.key, *row.value);
     crypto::wipe(*row.value);
     row.value = std::move(value);
   }
   return std::move(changes.rows_);
 }
 
-void LocalStore::commit(Changes changes) const { rows_->commit(encrypted(std::move(changes))); }
+std::shared_lock<std::shared_mutex> LocalStore::lock_for_commit() const {
+  if (!key_.has_old()) return {};
+  const std::lock_guard turn(turn_);
+  return std::shared_lock(writing_);
+}
+
+Result<void> LocalStore::reencrypt_next(Reencrypted& at) const {
+  constexpr std::size_t kRowsAtOnce = 128;
+  std::unique_lock turn(turn_);
+  const std::lock_guard lock(writing_);
+  turn.unlock();
+  TRY(const std::vector<ledger::KeyValue> page, rows_->scan({{}, at.next, {}}, kRowsAtOnce));
+  std::vector<ledger::RowStore::Change> changes;
+  for (const ledger::KeyValue& row : page) {
+    auto value = key_.reencrypt(kRowForm, row.key, row.value);
+    if (!value) ++at.unreadable;
+    if (value && *value) changes.push_back({row.key, *std::move(value)});
+  }
+  if (!changes.empty()) rows_->commit_later(changes);
+  at.rows += page.size();
+  at.is_done = page.size() < kRowsAtOnce;
+  if (at.is_done) return ok();
+  at.next = page.back().key;
+  at.next.push_back(0);
+  return ok();
+}
+
+void LocalStore::commit(Changes changes) const {
+  const auto lock = lock_for_commit();
+  rows_->commit(encrypted(std::move(changes)));
+}
 
 void LocalStore::commit_later(Changes changes) const {
+  const auto lock = lock_for_commit();
   rows_->commit_later(encrypted(std::move(changes)));
 }
 

@@ -6,7 +6,7 @@
 ///
 /// tables.h lists the tables. Keys are readable on a stolen disk, so they contain only ids and
 /// times of the chain, random ids, and hashes under a key of this node. Values are encrypted under
-/// the node's key-encryption key. Each is bound to its table and key, so rows cannot be exchanged.
+/// the node's storage key. Each is bound to its table and key, so rows cannot be exchanged.
 ///
 /// Threads: safe for concurrent use. A caller that reads a row before it writes it needs
 /// a mutex of its own.
@@ -16,7 +16,9 @@
 #include <concepts>
 #include <iterator>
 #include <memory>
+#include <mutex>
 #include <optional>
+#include <shared_mutex>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -25,6 +27,7 @@
 #include "core/codec.h"
 #include "crypto/secret.h"
 #include "ledger/storage/row_store.h"
+#include "vault/storage_keys.h"
 
 namespace baolian::node {
 
@@ -124,7 +127,8 @@ class Changes {
 
 /// A row as other programs of the node read it. Returns: Errc::cannot_open for a changed row or
 /// another key.
-Result<crypto::Secret> decrypt_row(const crypto::Secret& key, BytesView row_key, BytesView value);
+Result<crypto::Secret> decrypt_row(const vault::StorageKeys& key, BytesView row_key,
+                                   BytesView value);
 
 class LocalStore {
  public:
@@ -136,8 +140,10 @@ class LocalStore {
     Value value;
   };
 
-  /// Requires: a key of 32 bytes. Returns: the errors of RowStore::open().
-  static Result<std::unique_ptr<LocalStore>> open(const std::string& directory, crypto::Secret key);
+  /// Returns: the errors of RowStore::open(); Errc::cannot_open if the store was last used with a
+  /// storage key that is not in `key`.
+  static Result<std::unique_ptr<LocalStore>> open(const std::string& directory,
+                                                  vault::StorageKeys key);
 
   /// All or nothing; durable when it returns. A failed write ends the process.
   void commit(Changes changes) const;
@@ -223,6 +229,16 @@ class LocalStore {
     return typed<std::pair<First, Second>, Value>(prefix, {}, limit);
   }
 
+  struct Reencrypted {
+    Bytes next{};
+    std::uint64_t rows = 0;
+    std::uint64_t unreadable = 0;  ///< no key opens them; they stay as they are
+    bool is_done = false;
+  };
+  /// Brings the next few rows, of whatever table, under the present key, as commit_later().
+  /// Returns: as keys().
+  Result<void> reencrypt_next(Reencrypted& at) const;
+
   const ledger::RowStore& rows() const { return *rows_; }
 
  private:
@@ -230,16 +246,17 @@ class LocalStore {
     Bytes key;
     crypto::Secret plain;
   };
-  LocalStore(std::unique_ptr<ledger::RowStore> rows, crypto::Secret key)
+  LocalStore(std::unique_ptr<ledger::RowStore> rows, vault::StorageKeys key)
       : rows_(std::move(rows)), key_(std::move(key)) {}
 
-  static Result<void> create(const std::string& directory, const crypto::Secret& key);
+  static Result<void> create(const std::string& directory, const vault::StorageKeys& key);
   template <typename Key, typename Value>
   static Bytes key_after(const Table<Key, Value>& table, const std::optional<Key>& after) {
     Bytes out = after ? row_key(table, *after) : Bytes();
     if (after) out.push_back(0);
     return out;
   }
+  std::shared_lock<std::shared_mutex> lock_for_commit() const;
   std::vector<ledger::RowStore::Change> encrypted(Changes changes) const;
   Result<std::optional<crypto::Secret>> read(const Bytes& row_key) const;
   Result<std::vector<Opened>> read_range(const Bytes& prefix, const Bytes& from,
@@ -268,7 +285,11 @@ class LocalStore {
   }
 
   std::unique_ptr<ledger::RowStore> rows_;
-  crypto::Secret key_;
+  vault::StorageKeys key_;
+  /// Keeps commits out while reencrypt_next() reads and writes rows.
+  mutable std::shared_mutex writing_;
+  /// Held while waiting for writing_, so that neither side can starve the other.
+  mutable std::mutex turn_;
 };
 
 }  // namespace baolian::node

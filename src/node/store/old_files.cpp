@@ -197,7 +197,7 @@ Bytes imported_key(const Folder& folder) {
 
 class FolderImport {
  public:
-  FolderImport(const std::string& data, const LocalStore& store, const crypto::Secret& key,
+  FolderImport(const std::string& data, const LocalStore& store, const vault::StorageKeys& key,
                const Folder& folder)
       : data_(data), store_(store), key_(key), folder_(folder) {}
 
@@ -208,7 +208,7 @@ class FolderImport {
     // What an interrupted import left may be older than the files by now.
     if (!imported) TRY(erase_rows());
     TRY(const vault::SealedDirectory files,
-        vault::SealedDirectory::open(path, std::string(folder_.purpose), key_.clone()));
+        vault::SealedDirectory::open(path, std::string(folder_.purpose), key_));
     TRY(const std::vector<std::string> names, files.names());
     for (const std::string& name : names) TRY(take(files, name, imported.has_value()));
     changes_.put_plain(imported_key(folder_), {});
@@ -288,7 +288,7 @@ class FolderImport {
 
   const std::string& data_;
   const LocalStore& store_;
-  const crypto::Secret& key_;
+  const vault::StorageKeys& key_;
   const Folder& folder_;
   Changes changes_;
   std::size_t bytes_ = 0;  ///< of the files in changes_
@@ -328,7 +328,7 @@ std::optional<std::string> loss_warning(const LocalStore& store) {
 }
 
 Result<void> import_old_files(const std::string& data_directory, const LocalStore& store,
-                              const crypto::Secret& key) {
+                              const vault::StorageKeys& key) {
   for (const Folder& folder : kFolders) {
     if (fs::is_directory(data_directory + "/" + std::string(folder.name))) {
       TRY(FolderImport(data_directory, store, key, folder).run());
@@ -345,9 +345,9 @@ Result<void> import_old_files(const std::string& data_directory, const LocalStor
 }
 
 Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_directory,
-                                                     const crypto::Secret& key, TimeMs now) {
+                                                     const vault::StorageKeys& key, TimeMs now) {
   const bool is_lost = is_store_lost(data_directory);
-  TRY(std::unique_ptr<LocalStore> store, LocalStore::open(data_directory + "/local", key.clone()));
+  TRY(std::unique_ptr<LocalStore> store, LocalStore::open(data_directory + "/local", key));
   if (is_lost) store->put(kLosses, now, Mark());
   TRY(import_old_files(data_directory, *store, key));
   return store;

@@ -16,7 +16,7 @@ namespace baolian::node {
 /// are added then, and rows that exist stay. Returns: Errc::io_failed; Errc::cannot_open for a
 /// damaged file without which the node must not act.
 Result<void> import_old_files(const std::string& data_directory, const LocalStore& store,
-                              const crypto::Secret& key);
+                              const vault::StorageKeys& key);
 
 /// Whether this node had a local store before, which is gone.
 bool is_store_lost(const std::string& data_directory);
@@ -24,7 +24,7 @@ bool is_store_lost(const std::string& data_directory);
 /// Opens or creates `<data>/local`, and imports old files. Returns: the errors of
 /// LocalStore::open() and import_old_files().
 Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_directory,
-                                                     const crypto::Secret& key, TimeMs now);
+                                                     const vault::StorageKeys& key, TimeMs now);
 /// When an earlier store was found lost, until `baolian restore --missing` brought its rows back.
 std::optional<TimeMs> lost_at(const LocalStore& store);
 std::optional<std::string> loss_warning(const LocalStore& store);

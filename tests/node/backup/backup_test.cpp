@@ -66,16 +66,15 @@ class Hospital {
     REQUIRE(keys.has_value());
     data = config.data_directory;
     fs::create_directories(data);
-    key_ = keys->key_encryption_key().clone();
-    auto records =
-        vault::RecordStore::open(data.string() + "/vault", keys->key_encryption_key().clone(), 1);
+    key_ = keys->storage();
+    auto records = vault::RecordStore::open(data.string() + "/vault", keys->storage());
     REQUIRE(records.has_value());
     for (std::uint8_t i = 1; i <= 3; ++i) {
       const RecordId id = RecordId::from(Bytes(32, i));
       REQUIRE(records->put(*vault::seal_record({id, 1}, as_bytes("a bill"))).has_value());
     }
-    const auto pending = vault::SealedDirectory::open(data.string() + "/pending", "pending",
-                                                      keys->key_encryption_key().clone());
+    const auto pending =
+        vault::SealedDirectory::open(data.string() + "/pending", "pending", keys->storage());
     REQUIRE(pending->put("stay-1", as_bytes("a stay")).has_value());
     write(data / "agents.cursor", "17\n");
     write(data / "log" / "0000000001-0000000000000001.log", "votes");
@@ -84,7 +83,7 @@ class Hospital {
     write(data / "peers.bin", "logs of others");
   }
 
-  crypto::Secret key() const { return key_.clone(); }
+  vault::StorageKeys key() const { return key_; }
   crypto::Secret secret() const { return crypto::Secret::copy_of(as_bytes(passphrase)); }
 
   BackupSummary backup(bool has_passphrase = false) const {
@@ -112,7 +111,7 @@ class Hospital {
   fs::path data;
 
  private:
-  crypto::Secret key_;
+  vault::StorageKeys key_;
 };
 
 TEST_CASE("backup: keys and data are in it, votes and the chain are not", "[backup]") {
