@@ -60,6 +60,7 @@ enum class Code : std::uint16_t {
   second_approver_missing = 60,
   order_missing = 61,
   sender_institution_suspended = 62,
+  employee_missing = 63,
 
   // governance
   proposal_unknown = 70,
@@ -88,6 +89,9 @@ enum class Code : std::uint16_t {
   institution_unknown = 93,
   institution_leaving = 94,
   plan_invalid = 95,
+  too_many_proposals = 96,
+  evaluators_invalid = 97,
+  not_the_evaluator = 98,
 
   // consent
   consent_exists = 100,
@@ -113,6 +117,10 @@ enum class Code : std::uint16_t {
   consent_excepted = 120,
   consent_of_other_encounter = 121,
   subject_audience_not_care = 122,
+
+  // pseudonym keys
+  keys_not_due = 130,
+  key_check_wrong = 131,
 
   // records and grants
   record_exists = 200,
@@ -141,6 +149,10 @@ enum class Code : std::uint16_t {
   delivery_already_missed = 232,
   no_deposit_owed = 233,
   keeper_missing = 234,
+  report_number_wrong = 240,
+  report_time_wrong = 241,
+  report_form = 242,
+  too_many_systems = 243,
 
   // products and policies
   product_exists = 300,
@@ -224,6 +236,8 @@ enum class Code : std::uint16_t {
   not_asked = 468,
   challenge_not_allowed = 469,
   challenge_running = 470,
+  invoice_doubled = 471,
+  too_many_decisions = 472,
 };
 
 struct CodeEntry {

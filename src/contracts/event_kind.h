@@ -11,6 +11,7 @@ enum class EventKind : std::uint16_t {
   proposal_closed = 12,
   epoch_fixed = 13,
   member_changed = 14,
+  pseudonym_keys_changed = 15,
 
   consent_given = 101,
   consents_confirmed = 102,
@@ -25,6 +26,7 @@ enum class EventKind : std::uint16_t {
   received = 206,
   list_queried = 207,
   deposited = 208,
+  accesses_reported = 209,
 
   product_registered = 301,
   enrolled = 311,
@@ -48,9 +50,11 @@ enum class EventKind : std::uint16_t {
   decision_voided = 416,
   regulator_countersigned = 417,
   discharge_amended = 418,
+  invoices_doubled = 419,
 
   flag_raised = 901,
   alarms_raised = 902,
+  reports_missed = 903,
 };
 
 }  // namespace baolian::contracts

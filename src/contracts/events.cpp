@@ -13,6 +13,7 @@ constexpr auto kNames = std::to_array<std::pair<EventKind, std::string_view>>({
     {EventKind::proposal_closed, "proposal_closed"},
     {EventKind::epoch_fixed, "epoch_fixed"},
     {EventKind::member_changed, "member_changed"},
+    {EventKind::pseudonym_keys_changed, "pseudonym_keys_changed"},
     {EventKind::consent_given, "consent_given"},
     {EventKind::consents_confirmed, "consents_confirmed"},
     {EventKind::consent_revoked, "consent_revoked"},
@@ -25,6 +26,7 @@ constexpr auto kNames = std::to_array<std::pair<EventKind, std::string_view>>({
     {EventKind::received, "received"},
     {EventKind::list_queried, "list_queried"},
     {EventKind::deposited, "deposited"},
+    {EventKind::accesses_reported, "accesses_reported"},
     {EventKind::product_registered, "product_registered"},
     {EventKind::enrolled, "enrolled"},
     {EventKind::reported, "reported"},
@@ -46,7 +48,9 @@ constexpr auto kNames = std::to_array<std::pair<EventKind, std::string_view>>({
     {EventKind::decision_voided, "decision_voided"},
     {EventKind::regulator_countersigned, "regulator_countersigned"},
     {EventKind::discharge_amended, "discharge_amended"},
+    {EventKind::invoices_doubled, "invoices_doubled"},
     {EventKind::alarms_raised, "alarms_raised"},
+    {EventKind::reports_missed, "reports_missed"},
     {EventKind::catalog_published, "catalog_published"},
 });
 

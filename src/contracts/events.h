@@ -265,6 +265,29 @@ struct Reported {
   };
 };
 
+struct DoubledInvoice {
+  InvoiceTag tag;
+  InstitutionId other;
+
+  FIELDS(DoubledInvoice){FIELD(tag, "invoice"),
+                         FIELD(other, "an institution that reported it before")};
+};
+
+/// A report has invoices that another institution reported too. Since protocol version 3.
+struct InvoicesDoubled {
+  static constexpr EventKind kKind = EventKind::invoices_doubled;
+  Version<1> version;
+  EncounterId encounter;
+  InstitutionId reporter;
+  std::vector<DoubledInvoice> invoices;
+
+  FIELDS(InvoicesDoubled){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(reporter, "who reported it"),
+      FIELD(invoices, between(1, 64), "in the order of the report"),
+  };
+};
+
 struct FiledClaim {
   ClaimId claim;
   PolicyId policy;

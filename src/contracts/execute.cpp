@@ -7,6 +7,7 @@
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/context.h"
+#include "contracts/membership/evaluators.h"
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
 #include "contracts/policies/policies.h"
@@ -79,6 +80,9 @@ template <typename Content, Code (*rule)(OperationContext&, const Content&)>
 Code decode_and_run(OperationContext& context) {
   const auto content = decode<Content>(context.operation.content);
   if (!content) return Code::content_malformed;
+  if (has_added_field(*content) && !context.rules().has_added_fields) {
+    return Code::content_malformed;
+  }
   TRY_CODE(check_cosignatures(context));
   return rule(context, *content);
 }
@@ -127,6 +131,8 @@ constexpr std::array kHandlers{
     handler<ClaimsNotReceived, report_missing_delivery>(),
     handler<ClaimsAmendDischarge, amend_discharge>(),
     handler<ClaimsChallenge, challenge_decision>(),
+    handler<MembershipPseudonymKeys, record_pseudonym_keys>(),
+    handler<RecordsReport, report_accesses>(),
 };
 
 Code dispatch(OperationContext& context) {

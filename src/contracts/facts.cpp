@@ -34,6 +34,11 @@ constexpr std::array kCodes2 =
     std::to_array<NumberRange>({{60, 62}, {70, 95}, {232, 234}, {317, 319}, {467, 470}});
 constexpr std::array kKinds2 = std::to_array<NumberRange>({{16, 19}, {215, 215}, {415, 416}});
 
+// No published file is about an operation of protocol version 3, so these need no new texts.
+constexpr std::array kCodesOfProtocol3 =
+    std::to_array<NumberRange>({{63, 63}, {96, 98}, {130, 131}, {240, 243}, {471, 472}});
+constexpr std::array kKindsOfProtocol3 = std::to_array<NumberRange>({{20, 20}});
+
 Error invalid(std::string what) { return fail(Errc::evidence_invalid, std::move(what)); }
 
 Result<void> write_facts(OperationKind kind, FactWriter& facts) {
@@ -63,11 +68,13 @@ bool has_name(std::uint16_t number, std::uint16_t texts, const Ranges& ranges) {
 }
 
 /// The name in these texts; empty if the number has none.
-std::string_view fact_code_name(std::uint16_t code, std::uint16_t texts) {
-  return has_name(code, texts, fact_codes) ? code_name(code) : std::string_view{};
+std::string_view fact_code_name(std::uint16_t code, const ledger::FactForm& form) {
+  const bool is_new = form.protocol_version >= 3 && is_among(kCodesOfProtocol3, code);
+  return is_new || has_name(code, form.texts, fact_codes) ? code_name(code) : std::string_view{};
 }
-std::string_view fact_kind_name(std::uint16_t kind, std::uint16_t texts) {
-  return has_name(kind, texts, fact_kinds) ? kind_name(kind) : std::string_view{};
+std::string_view fact_kind_name(std::uint16_t kind, const ledger::FactForm& form) {
+  const bool is_new = form.protocol_version >= 3 && is_among(kKindsOfProtocol3, kind);
+  return is_new || has_name(kind, form.texts, fact_kinds) ? kind_name(kind) : std::string_view{};
 }
 
 /// Adds an enforced fact about the whole operation, unless its value is empty.
@@ -103,8 +110,19 @@ std::string FactWriter::time(TimeMs time) const {
 }
 
 std::string FactWriter::code(std::uint16_t code) const {
-  const std::string name(fact_code_name(code, form_.texts));
+  const std::string name(fact_code_name(code, form_));
   return name.empty() ? std::to_string(code) : name;
+}
+
+void FactWriter::listed(std::string_view name, const RecordRef& record) {
+  if (rules().has_evaluators) return stated(name, record_text(record), "sender");
+  enforced(name, record_text(record));
+}
+
+void FactWriter::employee(const std::optional<Originator>& employee) {
+  if (!employee) return;
+  if (employee->signed_by == SignedBy::member) return enforced("employee", employee->member.hex());
+  stated("employee", employee->member.hex(), institution_text(employee->institution));
 }
 
 std::string subject_text(const SubjectId& subject) {
@@ -128,9 +146,9 @@ Result<std::vector<ledger::Fact>> read_facts(const ledger::OperationLeaf& leaf,
   const auto operation = decode<ledger::Operation>(leaf.operation);
   if (!operation) return invalid("an operation does not decode: " + operation.error().context);
   std::vector<ledger::Fact> out;
-  add_unless_empty(out, "operation", fact_kind_name(operation->kind, form.texts));
+  add_unless_empty(out, "operation", fact_kind_name(operation->kind, form));
   if (receipt->status == ledger::ReceiptStatus::rejected) {
-    add_unless_empty(out, "code_name", fact_code_name(receipt->code, form.texts));
+    add_unless_empty(out, "code_name", fact_code_name(receipt->code, form));
     return out;
   }
   const auto kind = static_cast<OperationKind>(operation->kind);

@@ -10,6 +10,7 @@
 #include "contracts/events.h"
 #include "contracts/facts.h"
 #include "contracts/operations.h"
+#include "contracts/rules.h"
 
 namespace baolian::contracts {
 
@@ -24,6 +25,7 @@ class FactWriter {
   const ledger::Operation& operation() const { return operation_; }
   const ledger::Receipt& receipt() const { return receipt_; }
   const ledger::FactForm& form() const { return form_; }
+  Rules rules() const { return {form_.protocol_version}; }
   /// Whether the facts use this version of the texts or a later one.
   bool has_texts(std::uint16_t version) const { return form_.texts >= version; }
 
@@ -57,6 +59,11 @@ class FactWriter {
       stated(name, std::move(value), "sender");
     }
   }
+
+  /// Adds a record that a claim names. Its person is only stated if each visit has a pseudonym.
+  void listed(std::string_view name, const RecordRef& record);
+  /// Adds who acted for the person, if the operation names somebody.
+  void employee(const std::optional<Originator>& employee);
 
   std::vector<ledger::Fact> take() { return std::move(facts_); }
 

@@ -9,6 +9,8 @@ constexpr auto kAvailable = Availability::available;
 constexpr auto kReserved = Availability::reserved;
 constexpr auto kSince2 = Availability::since_2;
 constexpr auto kNewIn2 = Availability::new_in_2;
+constexpr auto kSince3 = Availability::since_3;
+constexpr auto kNewIn3 = Availability::new_in_3;
 
 constexpr std::array kKinds{
     KindEntry{OperationKind::membership_propose, "membership.propose", kSince2},
@@ -21,6 +23,7 @@ constexpr std::array kKinds{
     KindEntry{OperationKind::membership_apply, "membership.apply", kNewIn2},
     KindEntry{OperationKind::membership_node_synced, "membership.node_synced", kNewIn2},
     KindEntry{OperationKind::membership_emergency, "membership.emergency", kNewIn2},
+    KindEntry{OperationKind::membership_pseudonym_keys, "membership.pseudonym_keys", kNewIn3},
     KindEntry{OperationKind::consent_give, "consent.give", kAvailable},
     KindEntry{OperationKind::consent_confirm, "consent.confirm", kAvailable},
     KindEntry{OperationKind::consent_revoke, "consent.revoke", kAvailable},
@@ -33,7 +36,7 @@ constexpr std::array kKinds{
     KindEntry{OperationKind::records_list, "records.list", kSince2},
     KindEntry{OperationKind::records_export, "records.export", kReserved},
     KindEntry{OperationKind::records_break_glass, "records.break_glass", kReserved},
-    KindEntry{OperationKind::records_report, "records.report", kReserved},
+    KindEntry{OperationKind::records_report, "records.report", kSince3},
     KindEntry{OperationKind::records_restrict, "records.restrict", kReserved},
     KindEntry{OperationKind::records_erase, "records.erase", kReserved},
     KindEntry{OperationKind::records_erase_receipt, "records.erase_receipt", kReserved},
@@ -73,12 +76,16 @@ std::span<const KindEntry> operation_kinds() { return kKinds; }
 bool is_executed(std::uint16_t kind, std::uint16_t protocol_version) {
   const KindEntry* const entry = find_kind(kind);
   if (entry == nullptr || entry->availability == kReserved) return false;
+  if (entry->availability == kSince3 || entry->availability == kNewIn3)
+    return protocol_version >= 3;
   return entry->availability == kAvailable || protocol_version >= 2;
 }
 
 bool is_known(std::uint16_t kind, std::uint16_t protocol_version) {
   const KindEntry* const entry = find_kind(kind);
-  return entry != nullptr && (entry->availability != kNewIn2 || protocol_version >= 2);
+  if (entry == nullptr) return false;
+  const bool is_new = entry->availability == kNewIn2 || entry->availability == kNewIn3;
+  return !is_new || is_executed(kind, protocol_version);
 }
 
 const KindEntry* find_kind(std::uint16_t kind) {

@@ -20,6 +20,7 @@ enum class OperationKind : std::uint16_t {
   membership_apply = 17,
   membership_node_synced = 18,
   membership_emergency = 19,
+  membership_pseudonym_keys = 20,
 
   consent_give = 101,
   consent_confirm = 102,
@@ -76,6 +77,8 @@ enum class Availability : std::uint8_t {
   reserved,   ///< no version: only the number is reserved
   since_2,    ///< version 2 and later; version 1 returns kind_reserved
   new_in_2,   ///< version 2 and later; version 1 returns kind_unknown
+  since_3,    ///< version 3 and later; earlier ones return kind_reserved
+  new_in_3,   ///< version 3 and later; earlier ones return kind_unknown
 };
 
 struct KindEntry {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "contracts/operations.h"
+#include "contracts/rules.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::contracts {
@@ -127,6 +128,20 @@ constexpr std::array kDefaults2{
     weight_of(kWeightLine, OperationKind::system_sweep, 6),
 };
 
+// The same for protocol version 3.
+constexpr std::array kDefaults3{
+    setting(ParameterId::pseudonyms_a_day, 20'000),
+    setting(ParameterId::pseudonyms_ahead, 100'000),
+    setting(ParameterId::pseudonym_key_years, 31),
+    setting(ParameterId::access_report_ms, 2 * kDay),
+    weight_of(kWeightBase, OperationKind::membership_pseudonym_keys, kGovernanceWeight),
+    weight_of(kWeightBase, OperationKind::consent_revoke, 3 + kClaimsPerConsentMax * 4),
+    weight_of(kWeightBase, OperationKind::records_report, 4),
+    weight_of(kWeightBase, OperationKind::claims_report, 5),
+    weight_of(kWeightBase, OperationKind::claims_withdraw, 5),
+    weight_of(kWeightBase, OperationKind::claims_request_review, 4),
+};
+
 template <typename Table>
 const crypto::Parameter* find_in(const Table& table, std::uint16_t id) {
   const auto found = std::ranges::lower_bound(table, id, {}, &crypto::Parameter::id);
@@ -145,9 +160,29 @@ void put_parameter(std::vector<crypto::Parameter>& list, const crypto::Parameter
 
 std::uint64_t look_up(const crypto::EpochRecord& epoch, std::uint16_t id) {
   const crypto::Parameter* found = find_in(epoch.parameters, id);
+  if (const auto* const usual = epoch.protocol_version >= 3 ? find_in(kDefaults3, id) : nullptr) {
+    // The vote for version 3 follows the rules of version 2, so it leaves the old weights.
+    if (found == nullptr || (id >= kWeightBase && found->value < usual->value)) found = usual;
+  }
   if (found == nullptr && epoch.protocol_version >= 2) found = find_in(kDefaults2, id);
   if (found == nullptr) found = find_in(kDefaults, id);
   return found == nullptr ? 0 : found->value;
+}
+
+bool is_workable(const crypto::Parameter& wanted, std::uint64_t usual) {
+  if (wanted.id >= kWeightBase) return wanted.value >= usual;
+  const auto id = static_cast<ParameterId>(wanted.id);
+  switch (id) {
+    case ParameterId::cover_days_min:
+      return wanted.value <= kCoverDaysMax;
+    case ParameterId::pseudonym_key_years:  // a policy can get claims for three years
+      return wanted.value >= 4 && wanted.value <= 100;
+    case ParameterId::pseudonyms_a_day:
+    case ParameterId::pseudonyms_ahead:
+      return wanted.value >= 1 && wanted.value <= 1'000'000'000;
+    default:
+      return !enum_name(id).ends_with("_ms") || wanted.value <= kLongestMs;
+  }
 }
 
 struct Lines {
@@ -195,16 +230,24 @@ std::vector<crypto::Parameter> default_parameters(std::uint16_t protocol_version
   std::vector<crypto::Parameter> out(kDefaults.begin(), kDefaults.end());
   if (protocol_version < 2) return out;
   for (const crypto::Parameter& one : kDefaults2) put_parameter(out, one);
+  if (protocol_version < 3) return out;
+  for (const crypto::Parameter& one : kDefaults3) put_parameter(out, one);
   return out;
 }
 
 bool set_parameters(crypto::EpochRecord& epoch, const std::vector<crypto::Parameter>& values) {
   const auto known = default_parameters(epoch.protocol_version);
+  const bool is_guarded = Rules{epoch.protocol_version}.guards_proposals && !values.empty();
   for (const crypto::Parameter& value : values) {
-    if (find_in(known, value.id) == nullptr) return false;
+    const crypto::Parameter* const usual = find_in(known, value.id);
+    if (usual == nullptr || (is_guarded && !is_workable(value, usual->value))) return false;
     put_parameter(epoch.parameters, value);
   }
   const std::uint64_t of_transaction = parameter(epoch, ParameterId::transaction_weight_max);
+  const auto is_too_heavy = [&](const crypto::Parameter& one) {
+    return one.id >= kWeightBase && look_up(epoch, one.id) >= of_transaction;
+  };
+  if (is_guarded && std::ranges::any_of(known, is_too_heavy)) return false;
   return parameter(epoch, ParameterId::approval_percent) <= 100 &&
          parameter(epoch, ParameterId::transaction_expiry_max_ms) >= kMinute &&
          (of_transaction >= kTransactionWeightMin || seeded_bug(Bug::contract_weight_unchecked)) &&

@@ -3,7 +3,7 @@
 ///
 /// | id | what | unit | default |
 /// |---|---|---|---|
-/// | 1..20 | ParameterId | ms or count | default_parameters() |
+/// | 1..28 | ParameterId | ms or count | default_parameters() |
 /// | 1000 + kind | weight of an operation of that kind | key writes | weights |
 /// | 2000 + kind | additional weight of each line | key writes | weights |
 /// | 3000 + kind | additional weight of each filing | key writes | weights |
@@ -44,10 +44,15 @@ enum class ParameterId : std::uint16_t {
   challenge_ms = 18,          ///< 5 d from the challenge: the decision is opened
   cover_days_min = 19,        ///< 28: shortest cover of a policy in days
   approval_percent = 20,  ///< 0: lowest share of institutions that approve a change, besides 2/3
+  // Since protocol version 3:
+  pseudonyms_a_day = 21,     ///< 20,000: numbers for which an institution may ask the evaluators
+  pseudonyms_ahead = 22,     ///< 100,000: the same for an insurer, above the persons that it enrols
+  pseudonym_key_years = 23,  ///< 31: from the last day of pseudonym keys to their destruction
+  access_report_ms = 28,     ///< 2 d from the end of a system's reported log: the next report
 };
 
 constexpr auto enum_names(ParameterId) {
-  return std::array<std::string_view, 21>{"",
+  return std::array<std::string_view, 29>{"",
                                           "transaction_expiry_max_ms",
                                           "grant_automatic_ms",
                                           "grant_person_ms",
@@ -67,7 +72,15 @@ constexpr auto enum_names(ParameterId) {
                                           "regulator_silence_ms",
                                           "challenge_ms",
                                           "cover_days_min",
-                                          "approval_percent"};
+                                          "approval_percent",
+                                          "pseudonyms_a_day",
+                                          "pseudonyms_ahead",
+                                          "pseudonym_key_years",
+                                          "",
+                                          "",
+                                          "",
+                                          "",
+                                          "access_report_ms"};
 }
 
 /// Limits that are the same in every epoch (docs/formats.md).
@@ -76,6 +89,11 @@ inline constexpr std::uint32_t kCoverDaysMax = 366;  ///< since protocol version
 inline constexpr std::size_t kClaimsPerConsentMax = 64;
 /// Number of policies of a subject that a filing reads, starting with covers that reach the stay.
 inline constexpr std::size_t kPoliciesScannedMax = 256;
+/// Since protocol version 3.
+inline constexpr std::size_t kClaimsPerEncounterMax = 256;
+inline constexpr std::uint16_t kDecisionsMax = 1000;
+/// A hundred years. Deadlines are sums, and sums of larger values begin again at zero.
+inline constexpr std::uint64_t kLongestMs = 36'525ULL * 86'400'000;
 
 /// All parameters of a protocol version, ascending by id. A new genesis takes them.
 std::vector<crypto::Parameter> default_parameters(std::uint16_t protocol_version = 1);
@@ -84,6 +102,9 @@ inline constexpr std::string_view kParameterRules =
     "the network cannot work with these parameters: approval_percent is at most 100, "
     "transaction_expiry_max_ms at least 60000, and transaction_weight_max at most "
     "block_weight_max; "
+    "from protocol version 3 on a time is at most 100 years, pseudonym_key_years 4 to 100, "
+    "pseudonyms_a_day and pseudonyms_ahead 1 to 1000000000, and a weight at least its default and "
+    "below transaction_weight_max; "
     "'baolian gov parameters' shows the present ones";
 /// Sets parameters of an epoch. Returns false if the protocol version does not know one of them, or
 /// if the chain could not work with the values.

@@ -57,6 +57,8 @@ struct Rules {
   /// Three institutions hold the keys of pseudonyms in parts, and each visit has its own pseudonym.
   /// So the custodian, not the validators, compares the persons of a record and of a consent.
   bool has_evaluators = version >= 3;
+  /// Operations may have their ADDED_FIELD.
+  bool has_added_fields = version >= 3;
   /// An invoice is stored under its tag and its reporter.
   bool keeps_invoices_by_reporter = version >= 3;
   /// Institutions report the accesses in their own systems.

@@ -1,6 +1,16 @@
 #include "contracts/state.h"
 
+#include "contracts/rules.h"
+
 namespace baolian::contracts {
+namespace {
+
+InstitutionId reporter_of(const ledger::StateReader& state, const InvoiceState& invoice) {
+  const auto encounter = find_encounter(state, invoice.encounter);
+  return encounter ? encounter->reporter : InstitutionId{};
+}
+
+}  // namespace
 
 std::optional<InstitutionState> find_institution(const ledger::StateReader& state,
                                                  const InstitutionId& id) {
@@ -29,8 +39,43 @@ std::optional<EncounterState> find_encounter(const ledger::StateReader& state,
   return ledger::read_as<EncounterState>(state, keys::encounter(id));
 }
 
-std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const InvoiceTag& tag) {
-  return ledger::read_as<InvoiceState>(state, keys::invoice(tag));
+std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const InvoiceTag& tag,
+                                         const InstitutionId& reporter) {
+  return ledger::read_as<InvoiceState>(state, invoice_key(state, tag, reporter));
+}
+
+Bytes invoice_key(const ledger::StateReader& state, const InvoiceTag& tag,
+                  const InstitutionId& reporter) {
+  Bytes shared = keys::invoice(tag);
+  const auto rules = ledger::read_as<ChainRules>(state, keys::rules());
+  if (!rules || !Rules{rules->contracts_version}.keeps_invoices_by_reporter) return shared;
+  const auto old = ledger::read_as<InvoiceState>(state, shared);
+  return old && reporter_of(state, *old) == reporter ? shared : keys::invoice(tag, reporter);
+}
+
+std::vector<InvoiceOfReporter> invoices_of_tag(const ledger::StateReader& state,
+                                               const InvoiceTag& tag) {
+  std::vector<InvoiceOfReporter> out;
+  const Bytes shared = keys::invoice(tag);
+  ledger::for_each_row(state, shared, [&](const ledger::KeyValue& row) {
+    const auto invoice = decode<InvoiceState>(row.value);
+    ASSERT(invoice.has_value());
+    out.push_back(
+        {row.key == shared ? reporter_of(state, *invoice) : keys::last_id<InstitutionId>(row.key),
+         *invoice});
+  });
+  return out;
+}
+
+std::optional<InstitutionId> find_paid_double(const ledger::StateReader& state,
+                                              const InvoiceTag& tag,
+                                              const InstitutionId& reporter) {
+  for (const InvoiceOfReporter& one : invoices_of_tag(state, tag)) {
+    // Each payout changes the balance, also one of 0. Voiding the decision restores it.
+    if (one.reporter != reporter && one.invoice.balance != one.invoice.reported)
+      return one.reporter;
+  }
+  return std::nullopt;
 }
 
 std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id) {

@@ -23,7 +23,22 @@ std::optional<ProductState> find_product(const ledger::StateReader& state, const
 std::optional<PolicyState> find_policy(const ledger::StateReader& state, const PolicyId& id);
 std::optional<EncounterState> find_encounter(const ledger::StateReader& state,
                                              const EncounterId& id);
-std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const InvoiceTag& tag);
+/// The row that counts for this reporter. Before protocol version 3 a tag has one row for all.
+std::optional<InvoiceState> find_invoice(const ledger::StateReader& state, const InvoiceTag& tag,
+                                         const InstitutionId& reporter);
+/// The key that this row has, or gets with a report.
+Bytes invoice_key(const ledger::StateReader& state, const InvoiceTag& tag,
+                  const InstitutionId& reporter);
+struct InvoiceOfReporter {
+  InstitutionId reporter;
+  InvoiceState invoice;
+};
+/// The rows of all reporters of a tag.
+std::vector<InvoiceOfReporter> invoices_of_tag(const ledger::StateReader& state,
+                                               const InvoiceTag& tag);
+/// Another reporter of this tag whose invoice has a payable decision.
+std::optional<InstitutionId> find_paid_double(const ledger::StateReader& state,
+                                              const InvoiceTag& tag, const InstitutionId& reporter);
 std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id);
 std::optional<DecisionState> find_decision(const ledger::StateReader& state, const ClaimId& claim,
                                            std::uint16_t number);

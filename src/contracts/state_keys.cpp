@@ -43,6 +43,17 @@ Bytes institution_standing(const InstitutionId& id) {
 Bytes subject_key(const InstitutionId& audience) { return make("subject_key", {audience.view()}); }
 Bytes proposals() { return make("proposal", {}); }
 Bytes proposal(const ProposalId& id) { return make("proposal", {id.view()}); }
+Bytes proposals_of(const InstitutionId& institution) {
+  return make("proposals_of", {institution.view()});
+}
+Bytes evaluators() { return make("evaluators", {}); }
+Bytes evaluator_place(const InstitutionId& institution, std::uint8_t place) {
+  return make("evaluator_place", {institution.view(), big_endian(place, 1)});
+}
+Bytes pseudonym_keys() { return make("pseudonym_keys", {}); }
+Bytes pseudonym_keys(std::uint32_t first_day) {
+  return make("pseudonym_keys", {big_endian(first_day, 4)});
+}
 Bytes member_ids(const InstitutionId& institution) {
   return make("member_id", {institution.view()});
 }
@@ -80,6 +91,13 @@ Bytes grant_ends_from(TimeMs end) { return make("grant_end", {big_endian(end.val
 Bytes grant_end(TimeMs end, const GrantId& id) {
   return make("grant_end", {big_endian(end.value, 8), id.view()});
 }
+Bytes access_sources() { return make("access_source", {}); }
+Bytes access_sources(const InstitutionId& institution) {
+  return make("access_source", {institution.view()});
+}
+Bytes access_source(const InstitutionId& institution, std::string_view system) {
+  return make("access_source", {institution.view(), as_bytes(system)});
+}
 
 Bytes products() { return make("product", {}); }
 Bytes product(const ProductId& id, std::uint32_t version) {
@@ -107,6 +125,9 @@ Bytes subject_policy(const SubjectId& subject, std::uint32_t last_day, const Pol
 
 Bytes encounter(const EncounterId& tag) { return make("encounter", {tag.view()}); }
 Bytes invoice(const InvoiceTag& tag) { return make("invoice", {tag.view()}); }
+Bytes invoice(const InvoiceTag& tag, const InstitutionId& reporter) {
+  return make("invoice", {tag.view(), reporter.view()});
+}
 Bytes claims() { return make("claim", {}); }
 Bytes claim(const ClaimId& id) { return make("claim", {id.view()}); }
 Bytes encounter_claims(const EncounterId& encounter) {

@@ -15,6 +15,10 @@
 /// | institution_standing/ institution | StandingState; none = active |
 /// | subject_key/ audience | KeyCheckState |
 /// | proposal/ proposal | ProposalState |
+/// | proposals_of/ institution | RecentProposals |
+/// | evaluators/ | EvaluatorsState |
+/// | evaluator_place/ institution, u8 place | empty; it has or had this place |
+/// | pseudonym_keys/ u32 first day | PseudonymKeysState |
 /// | consent/ consent | ConsentState; not for consents that came with a policy |
 /// | subject_consent/ audience, subject, consent | empty; not for those that came with a policy |
 /// | consent_claim/ consent, claim | empty; exists while the claim is in state filed |
@@ -25,13 +29,15 @@
 /// | holder/ record, u32 version, institution | HolderState |
 /// | grant/ grant | GrantState |
 /// | grant_end/ u64 time, grant | empty |
+/// | access_source/ institution, name of the system | AccessSourceState |
 /// | product/ product, u32 version | ProductState |
 /// | catalog/ catalog, u32 version | CatalogState |
 /// | catalog_content/ hash | empty |
 /// | policy/ policy | PolicyState, with the consent that came with the policy |
 /// | subject_policy/ audience, subject, u32 last day of cover, policy | empty |
 /// | encounter/ encounter | EncounterState |
-/// | invoice/ tag | InvoiceState |
+/// | invoice/ tag | InvoiceState, reported before protocol version 3 |
+/// | invoice/ tag, reporter | InvoiceState |
 /// | claim/ claim | ClaimState |
 /// | decision/ claim, u16 number | DecisionState |
 /// | policy_total/ policy | PolicyTotal |
@@ -39,6 +45,7 @@
 /// | encounter_claim/ encounter, policy | ClaimPointer |
 /// | insurer_claim/ insurer, claim | empty |
 /// | deadline/ u64 time, claim, u8 kind | empty |
+/// | deadline/ u64 time, hash of a key access_source/, u8 14 | DueReport |
 /// | question/ claim | QuestionState |
 /// | missing_delivery/ claim | MissingDelivery |
 /// | unopened/ claim, u16 number | UnopenedDecision |
@@ -61,7 +68,7 @@ struct Marker {
   FIELDS(Marker){};
 };
 
-/// The step that a claim waits for.
+/// The step that a claim or a reporting system waits for.
 enum class DeadlineKind : std::uint8_t {
   none = 0,
   insurer_request = 1,   ///< from filing: the insurer requests the bill
@@ -75,9 +82,11 @@ enum class DeadlineKind : std::uint8_t {
   insurer_receive = 8,   ///< from the release: the insurer receives the bill or reports it missing
   hospital_deposit = 9,  ///< bill reported missing: the reporter deposits it
   insurer_open = 10,     ///< of a challenge: the decision is opened
+  // Since protocol version 3:
+  access_report = 14,  ///< of a system, not of a claim: its institution reports accesses
 };
 constexpr auto enum_names(DeadlineKind) {
-  return std::array<std::string_view, 11>{"none",
+  return std::array<std::string_view, 15>{"none",
                                           "insurer_request",
                                           "hospital_release",
                                           "insurer_decide",
@@ -87,7 +96,11 @@ constexpr auto enum_names(DeadlineKind) {
                                           "insurer_explain",
                                           "insurer_receive",
                                           "hospital_deposit",
-                                          "insurer_open"};
+                                          "insurer_open",
+                                          "",
+                                          "",
+                                          "",
+                                          "access_report"};
 }
 
 namespace keys {
@@ -110,6 +123,11 @@ Bytes institution_standing(const InstitutionId& id);
 Bytes subject_key(const InstitutionId& audience);
 Bytes proposals();  ///< prefix of all proposals
 Bytes proposal(const ProposalId& id);
+Bytes proposals_of(const InstitutionId& institution);
+Bytes evaluators();
+Bytes evaluator_place(const InstitutionId& institution, std::uint8_t place);
+Bytes pseudonym_keys();  ///< prefix of all keys
+Bytes pseudonym_keys(std::uint32_t first_day);
 /// Prefix of the ids of an institution's members.
 Bytes member_ids(const InstitutionId& institution);
 
@@ -136,6 +154,9 @@ Bytes grant_ends();
 /// have smaller keys.
 Bytes grant_ends_from(TimeMs end);
 Bytes grant_end(TimeMs end, const GrantId& id);
+Bytes access_sources();  ///< prefix of all systems that report accesses
+Bytes access_sources(const InstitutionId& institution);
+Bytes access_source(const InstitutionId& institution, std::string_view system);
 
 /// Prefix of all versions of all products.
 Bytes products();
@@ -153,7 +174,9 @@ Bytes subject_policies_from(const SubjectId& subject, std::uint32_t last_day);
 Bytes subject_policy(const SubjectId& subject, std::uint32_t last_day, const PolicyId& policy);
 
 Bytes encounter(const EncounterId& tag);
+/// The key before protocol version 3, and the prefix of all rows of a tag. See find_invoice().
 Bytes invoice(const InvoiceTag& tag);
+Bytes invoice(const InvoiceTag& tag, const InstitutionId& reporter);
 /// Prefix of all claims, ascending by id.
 Bytes claims();
 Bytes claim(const ClaimId& id);

@@ -17,6 +17,8 @@
 ///   };
 ///
 /// A member `Version<V> version` is the first field without being listed.
+/// A released struct grows by ADDED_FIELD(member, ...) after its FIELDS. While that is empty,
+/// the bytes are those of version V. Otherwise the version is V + 1, and the member comes last.
 /// An enum needs a function `constexpr auto enum_names(E)` beside it. It returns the names in the
 /// order of the values. An empty name marks a number that is no value.
 #pragma once
@@ -101,6 +103,7 @@ struct FieldList : FieldSequence<std::index_sequence_for<F...>, F...> {
   [[maybe_unused]] static constexpr auto kFields = ::baolian::FieldList
 /// A member, its limits if its length varies, and its meaning.
 #define FIELD(member, ...) ::baolian::field(#member, &Self::member, __VA_ARGS__)
+#define ADDED_FIELD(...) static constexpr auto kAddedField = FIELD(__VA_ARGS__)
 
 template <typename T>
 inline constexpr bool kIsVector = false;
@@ -158,7 +161,24 @@ constexpr Field<Class, Member> field(std::string_view name, Member Class::*membe
 template <typename T>
 concept Versioned = kIsVersion<decltype(T::version)>;
 
-/// Calls visit(field...) once, with all fields of T in wire order.
+template <typename T>
+concept Extended = Versioned<T> && requires {
+  T::kAddedField;
+};
+template <Extended T>
+inline constexpr std::uint8_t kExtendedVersion = decltype(T::version)::kValue + 1;
+
+/// Whether the value needs the version with the ADDED_FIELD.
+template <typename T>
+constexpr bool has_added_field(const T& v) {
+  if constexpr (Extended<T>) {
+    return v.*(T::kAddedField.member) != typename decltype(T::kAddedField)::member_type{};
+  } else {
+    return false;
+  }
+}
+
+/// Calls visit(field...) once, with all FIELDS of T in wire order.
 template <CodecStruct T, typename Visit>
 constexpr decltype(auto) visit_fields(Visit&& visit) {
   if constexpr (Versioned<T>) {
@@ -220,8 +240,12 @@ constexpr std::size_t encoded_size(const T& v) {
     return 1 + std::visit([](const auto& alternative) { return encoded_size(alternative); }, v);
   } else {
     static_assert(CodecStruct<T>, "type has no canonical form");
+    std::size_t added = 0;
+    if constexpr (Extended<T>) {
+      if (has_added_field(v)) added = encoded_size(v.*(T::kAddedField.member));
+    }
     return visit_fields<T>(
-        [&](const auto&... f) { return (std::size_t{0} + ... + encoded_size(v.*(f.member))); });
+        [&](const auto&... f) { return (added + ... + encoded_size(v.*(f.member))); });
   }
 }
 
@@ -280,7 +304,13 @@ class ByteWriter {
       std::visit([this](const auto& alternative) { value(alternative); }, v);
     } else {
       static_assert(CodecStruct<T>, "type has no canonical form");
+      [[maybe_unused]] std::uint8_t* const version = at_;
       visit_fields<T>([&](const auto&... f) { (value(v.*(f.member), f.limits), ...); });
+      if constexpr (Extended<T>) {
+        if (!has_added_field(v)) return;
+        *version = kExtendedVersion<T>;
+        value(v.*(T::kAddedField.member), T::kAddedField.limits);
+      }
     }
   }
 
@@ -412,7 +442,17 @@ class Decoder {
              alternative(out, tag, std::make_index_sequence<std::variant_size_v<T>>());
     } else {
       static_assert(CodecStruct<T>, "type has no canonical form");
-      return visit_fields<T>([&](const auto&... f) { return (read_field(out, f) && ...); });
+      const auto fields = [&](const auto&... f) { return (read_field(out, f) && ...); };
+      if constexpr (Extended<T>) {
+        out.*(T::kAddedField.member) = {};
+        if (!in_.empty() && in_[0] == kExtendedVersion<T>) {
+          in_ = in_.subspan(1);
+          return T::kFields.apply(fields) && read_field(out, T::kAddedField) &&
+                 (has_added_field(out) ||
+                  at_place(Errc::not_canonical, "its added field is empty"));
+        }
+      }
+      return visit_fields<T>(fields);
     }
   }
 

@@ -74,12 +74,20 @@ std::string meaning(const F& f) {
 template <CodecStruct T>
 std::string format_table() {
   std::string out = "| field | type | limit | meaning |\n|---|---|---|---|\n";
-  visit_fields<T>([&](const auto&... f) {
+  const auto rows = [&](const auto&... f) {
     ((out += "| " + std::string(f.name) + " | " +
              codec_table::type_name<typename std::decay_t<decltype(f)>::member_type>() + " | " +
              codec_table::limit_text(f) + " | " + codec_table::meaning(f) + " |\n"),
      ...);
-  });
+  };
+  visit_fields<T>(rows);
+  if constexpr (Extended<T>) {
+    auto added = T::kAddedField;
+    const std::string meaning = "only if the version is " + std::to_string(kExtendedVersion<T>) +
+                                ", and then not empty: " + std::string(added.meaning);
+    added.meaning = meaning;
+    rows(added);
+  }
   return out;
 }
 

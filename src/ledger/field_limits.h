@@ -64,6 +64,10 @@ Result<void> check(const T& v, const Limits& limits, std::string_view place) {
     visit_fields<T>([&](const auto&... f) {
       static_cast<void>(((result = check(v.*(f.member), f.limits, f.name)).has_value() && ...));
     });
+    if constexpr (Extended<T>) {
+      const auto& f = T::kAddedField;
+      if (result && has_added_field(v)) return check(v.*(f.member), f.limits, f.name);
+    }
     return result;
   } else {
     return ok();

@@ -65,8 +65,9 @@ Result<void> check_chain_fields(const Genesis& genesis) {
       genesis.signature_algorithm != algorithm_byte(crypto::Algorithm::toy)) {
     return invalid_genesis("signature_algorithm must be 1 (Ed25519)");
   }
-  if (genesis.subject_id_scheme != 0)
-    return invalid_genesis("subject_id_scheme must be 0 (key files)");
+  if (genesis.subject_id_scheme != (genesis.evaluators.empty() ? 0 : 1)) {
+    return invalid_genesis("subject_id_scheme must be 1 with evaluators, and 0 without them");
+  }
   if (genesis.second_generator != crypto::domain::kPedersenH) {
     return invalid_genesis("second_generator must be \"" + std::string(crypto::domain::kPedersenH) +
                            "\"");
@@ -219,6 +220,26 @@ Result<void> check_institutions(const Genesis& genesis) {
   return ok();
 }
 
+Result<void> check_evaluators(const Genesis& genesis) {
+  if (genesis.epoch.protocol_version < 3)
+    return invalid_genesis("evaluators need protocol_version 3");
+  if (!genesis.subject_key_checks.empty() || !genesis.invoice_tag_check.is_zero() ||
+      !genesis.day_tag_check.is_zero()) {
+    return invalid_genesis("a genesis with evaluators has no check values of key files");
+  }
+  std::set<InstitutionId> insurers;
+  for (const InstitutionId& id : genesis.evaluators) {
+    const auto found = std::ranges::find(genesis.institutions, id, &Institution::id);
+    if (found == genesis.institutions.end()) {
+      return invalid_genesis("evaluators names " + id.hex() + ", which is no institution");
+    }
+    if (std::ranges::count(found->kinds, InstitutionKind::insurer) > 0) insurers.insert(id);
+  }
+  if (insurers.size() > 1)
+    return invalid_genesis("at most one of the evaluators may be an insurer");
+  return ok();
+}
+
 Result<void> check_subject_keys(const Genesis& genesis) {
   std::set<InstitutionId> audiences;
   for (const KeyCheck& check : genesis.subject_key_checks) {
@@ -260,7 +281,7 @@ Result<void> check_genesis(const Genesis& genesis) {
   TRY(check_texts(genesis));
   TRY(check_institutions(genesis));
   TRY(check_epoch(genesis));
-  return check_subject_keys(genesis);
+  return genesis.evaluators.empty() ? check_subject_keys(genesis) : check_evaluators(genesis);
 }
 
 Result<void> check_institution(const Institution& institution, std::uint8_t signature_algorithm) {

@@ -133,7 +133,7 @@ struct Genesis {
   std::uint8_t hash_algorithm = 1;       ///< 1 = SHA-256
   std::uint8_t signature_algorithm = 1;  ///< 1 = Ed25519
   crypto::EpochRecord epoch;             ///< epoch 0, with all parameters
-  std::uint8_t subject_id_scheme = 0;    ///< 0 = HMAC-SHA256 with key files
+  std::uint8_t subject_id_scheme = 0;    ///< 0 = HMAC-SHA256 with key files, 1 = evaluators
   std::vector<KeyCheck> subject_key_checks;
   Hash invoice_tag_check;
   Hash day_tag_check;
@@ -141,6 +141,7 @@ struct Genesis {
   std::vector<InstitutionKind> attestor_kinds;
   std::string second_generator;  ///< H is hashed from it (crypto::domain::kPedersenH)
   std::vector<Institution> institutions;
+  std::vector<InstitutionId> evaluators{};  ///< scheme 1: one for each of the three places
 
   FIELDS(Genesis){
       FIELD(name, between(1, 128), "name of the chain"),
@@ -151,7 +152,7 @@ struct Genesis {
       FIELD(hash_algorithm, "1 = SHA-256"),
       FIELD(signature_algorithm, "1 = Ed25519"),
       FIELD(epoch, "EPOCH record of epoch 0"),
-      FIELD(subject_id_scheme, "0 = HMAC-SHA256 with key files"),
+      FIELD(subject_id_scheme, "0 = HMAC-SHA256 with key files, 1 = evaluators"),
       FIELD(subject_key_checks, set_of(1000), "one per audience"),
       FIELD(invoice_tag_check, "check value of the invoice-tag key"),
       FIELD(day_tag_check, "check value of the day-tag key"),
@@ -161,6 +162,7 @@ struct Genesis {
       FIELD(second_generator, between(1, 128), "constant of the Pedersen H"),
       FIELD(institutions, between(1, 1000), "members, roles, keys, nodes"),
   };
+  ADDED_FIELD(evaluators, between(3, 3), "the evaluator of pseudonyms in each place");
 };
 
 ChainId chain_id_of(const Genesis& genesis);

@@ -85,6 +85,11 @@ Json to_json_form(const T& v) {
     Json out = Json::object();
     visit_fields<T>(
         [&](const auto&... f) { ((out[std::string(f.name)] = to_json_form(v.*(f.member))), ...); });
+    if constexpr (Extended<T>) {
+      if (!has_added_field(v)) return out;
+      out["version"] = std::uint32_t{kExtendedVersion<T>};
+      out[std::string(T::kAddedField.name)] = to_json_form(v.*(T::kAddedField.member));
+    }
     return out;
   }
 }
@@ -127,6 +132,9 @@ class JsonFormReader {
     } else {
       static_assert(CodecStruct<T>, "type has no JSON form");
       if (!in.is_object()) return bad("expected an object");
+      if constexpr (Extended<T>) {
+        if (in.contains(std::string(T::kAddedField.name))) return extended(in, out);
+      }
       TRY(visit_fields<T>([&](const auto&... f) { return all_fields(in, out, f...); }));
       return visit_fields<T>([&](const auto&... f) -> Result<void> {
         if (in.size() == sizeof...(f)) return ok();
@@ -140,6 +148,16 @@ class JsonFormReader {
     std::string_view key;  ///< empty: a list position
     std::size_t index = 0;
   };
+
+  template <Extended T>
+  Result<void> extended(Json in, T& out) {
+    TRY(version(in["version"], kExtendedVersion<T>));
+    TRY(all_fields(in, out, T::kAddedField));
+    if (!has_added_field(out)) return at_place(Errc::not_canonical, "its added field is empty");
+    in.erase(std::string(T::kAddedField.name));
+    in["version"] = to_json_form(out.version);
+    return value(in, out);
+  }
 
   template <typename T, typename First, typename... Rest>
   Result<void> all_fields(const Json& in, T& out, const First& first, const Rest&... rest) {

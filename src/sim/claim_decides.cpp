@@ -66,7 +66,8 @@ std::optional<std::vector<Opening>> Insurer::balances(ClaimWork& work,
   bool complete = true;
   for (std::size_t i = 0; i < work.bill->tags.size(); ++i) {
     const Opening& reported = work.bill->payload.openings.balances[i];
-    const auto invoice = contracts::find_invoice(state, work.bill->tags[i]);
+    const auto invoice =
+        contracts::find_invoice(state, work.bill->tags[i], scene_.world.hospital.institution);
     if (!invoice || (invoice->frozen && !probes_freeze(work))) return std::nullopt;
     if (probes_freeze(work) || invoice->balance == committed(reported)) {
       out.push_back(reported);

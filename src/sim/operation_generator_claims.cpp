@@ -146,7 +146,7 @@ void OperationGenerator::fill_sums(contracts::ClaimsDecide& content,
   const auto encounter = read<contracts::EncounterState>(keys::encounter(claim.encounter));
   if (encounter) {
     for (const InvoiceTag& tag : encounter->invoices) {
-      const auto invoice = read<contracts::InvoiceState>(keys::invoice(tag));
+      const auto invoice = contracts::find_invoice(chain_.state(), tag, claim.reporter);
       if (invoice) content.lines.push_back({tag, one_of(amounts_), invoice->balance});
     }
   }

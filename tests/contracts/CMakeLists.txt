@@ -3,7 +3,7 @@ baolian_test(baolian_contracts_test LABEL unit
   SOURCES fixture.cpp decision_fixture.cpp transaction_test.cpp consent_test.cpp records_test.cpp
           claim_payload_test.cpp claims_test.cpp claim_states_test.cpp decisions_test.cpp follow_up_test.cpp
           inconsistent_state_test.cpp sweep_test.cpp person_key_test.cpp member_cache_test.cpp amend_test.cpp scenario_test.cpp evidence2_test.cpp formats_test.cpp
-  ALONE policies_test.cpp governance_test.cpp protocol2_test.cpp table_test.cpp
+  ALONE policies_test.cpp governance_test.cpp protocol2_test.cpp protocol3_test.cpp table_test.cpp
   LINK baolian::contracts)
 
 # The engine has no part in execution, so its tests are a program of their own.

@@ -177,7 +177,7 @@ Opening Books::total(const PolicyId& policy) const {
 bool Books::agree() const {
   bool out = true;
   for (const auto& [tag, opening] : balances_) {
-    const auto invoice = world_.read<InvoiceState>(keys::invoice(tag));
+    const auto invoice = find_invoice(world_.state(), tag, world_.institution("A"));
     out = out && invoice && invoice->balance == committed(opening);
   }
   for (const auto& [policy, opening] : totals_) {

@@ -146,6 +146,7 @@ void World::start() {
     }
   }
   std::sort(genesis_.subject_key_checks.begin(), genesis_.subject_key_checks.end());
+  if (!genesis_.evaluators.empty()) genesis_.subject_key_checks.clear();
   genesis_.institutions.front().nodes = {
       {validator_->public_key(), make_id<Hash>(1), "localhost:1", true}};
   const auto valid = ledger::check_genesis(genesis_);
@@ -447,6 +448,18 @@ ConsentTerms consent_terms(const PoliciesEnrol& enrol, const EnrolLine& line,
   terms.evidence = line.evidence;
   terms.automatic = enrol.automatic;
   return terms;
+}
+
+std::string facts_text(const ledger::OperationLeaf& leaf, const ledger::FactForm& form) {
+  const auto facts = read_facts(leaf, form);
+  REQUIRE(facts.has_value());
+  std::string out = "leaf\t" + to_hex(encode(leaf)) + "\n";
+  for (const ledger::Fact& fact : *facts) {
+    out += "fact\t" + (fact.line ? std::to_string(*fact.line) : std::string("-")) + "\t" +
+           std::string(enum_name(fact.label)) + "\t" + fact.name + "\t" + fact.value + "\t" +
+           fact.by + "\n";
+  }
+  return out;
 }
 
 }  // namespace baolian::contracts::test

@@ -13,6 +13,7 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "contracts/execute.h"
+#include "contracts/facts.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "contracts/state.h"
@@ -270,5 +271,8 @@ void open_case(World& world, const FiledCase& filed, const std::string& insurer 
 /// on.
 ConsentTerms consent_terms(const PoliciesEnrol& enrol, const EnrolLine& line,
                            const InstitutionId& insurer);
+
+/// A leaf with its facts, as tests/verifier/leaves.txt has them: a line `leaf`, then one a fact.
+std::string facts_text(const ledger::OperationLeaf& leaf, const ledger::FactForm& form = {});
 
 }  // namespace baolian::contracts::test

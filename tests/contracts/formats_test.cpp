@@ -9,8 +9,10 @@
 
 #include "contracts/events.h"
 #include "contracts/facts.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "contracts/records/access_report.h"
 #include "contracts/state.h"
 #include "core/codec_table.h"
 #include "crypto/commitment.h"
@@ -193,6 +195,14 @@ std::string parameters() {
        "then, since version 2, a decision without countersignature is allowed"},
       {ParameterId::challenge_ms, "challenged: the decision is opened; since version 2"},
       {ParameterId::cover_days_min, "shortest cover of a policy in days; since version 2"},
+      {ParameterId::pseudonyms_a_day,
+       "numbers for which an institution may ask the evaluators in a day; since version 3"},
+      {ParameterId::pseudonyms_ahead,
+       "the same for an insurer, above the persons that it enrols; since version 3"},
+      {ParameterId::pseudonym_key_years,
+       "years from the last day of pseudonym keys to their destruction; since version 3"},
+      {ParameterId::access_report_ms,
+       "end of a system's reported log: the next report; since version 3"},
   };
   std::string out =
       "### Parameters of an epoch\n\nA parameter that is not in the EpochRecord has its default. "
@@ -211,7 +221,8 @@ std::string parameters() {
       "of claims.decide, count_max of system.sweep. Content that does not decode, and kinds "
       "without "
       "a row, declare 1. Where protocol version 2 has another default, it stands behind the one of "
-      "version 1.\n\n| kind | name | base | a line | a filing |\n|---|---|---|---|---|\n";
+      "version 1. A weight of version 3 also holds if the EpochRecord has a lower one.\n\n| kind | "
+      "name | base | a line | a filing |\n|---|---|---|---|---|\n";
   const auto value_in = [](std::uint16_t version, unsigned id) -> std::uint64_t {
     const auto all = default_parameters(version);
     const auto found =
@@ -221,7 +232,9 @@ std::string parameters() {
   const auto value_of = [&](unsigned id) {
     const std::uint64_t first = value_in(1, id);
     const std::uint64_t second = value_in(2, id);
-    return std::to_string(first) + (first == second ? "" : "; " + std::to_string(second));
+    const std::uint64_t third = value_in(3, id);
+    return std::to_string(first) + (first == second ? "" : "; " + std::to_string(second)) +
+           (second == third ? "" : "; version 3: " + std::to_string(third));
   };
   for (const KindEntry& entry : operation_kinds()) {
     if (entry.availability == Availability::reserved) continue;
@@ -266,6 +279,10 @@ std::string contents() {
         return "";
       case Availability::reserved:
         return "reserved";
+      case Availability::since_3:
+        return "since protocol version 3; reserved before";
+      case Availability::new_in_3:
+        return "since protocol version 3; unknown before";
       case Availability::since_2:
         return "since protocol version 2; reserved before";
       case Availability::new_in_2:
@@ -278,12 +295,12 @@ std::string contents() {
            std::string(entry.name) + " | " + note_of(entry.availability) + " |\n";
   }
   out += "\nParts of contents:\n\n";
-  out +=
-      type_sections<SubjectId, Basis, Originator, Journal, RecordRef, ConsentException,
-                    ConsentTerms, ConsentReference, EnrolLine, PayloadRef, InvoiceLine, Filing,
-                    RecordList, Disclosure, PayoutLine, AccumulatorLine, AccumulatorAmount,
-                    InstitutionChange, StandingChange, NodeAddition, NodeChange, MemberKeyChange,
-                    GovernanceChanges, VersionSwitchBody, AdministratorSignature, EmergencyPlan>();
+  out += type_sections<SubjectId, Basis, Originator, Journal, RecordRef, ConsentException,
+                       ConsentTerms, ConsentReference, EnrolLine, PayloadRef, InvoiceLine, Filing,
+                       RecordList, Disclosure, PayoutLine, AccumulatorLine, AccumulatorAmount,
+                       InstitutionChange, StandingChange, NodeAddition, NodeChange, MemberKeyChange,
+                       GovernanceChanges, VersionSwitchBody, AdministratorSignature, EmergencyPlan,
+                       PseudonymChange, ReportedAccess>();
   out += "Contents:\n\n";
   out += content_section<ConsentGive>() + content_section<ConsentConfirm>() +
          content_section<ConsentRevoke>() + content_section<ConsentRegisterKey>() +
@@ -303,7 +320,8 @@ std::string contents() {
          content_section<MembershipWithdraw>() + content_section<MembershipApply>() +
          content_section<MembershipNodeSynced>() + content_section<MembershipEnrolMember>() +
          content_section<MembershipSuspendMember>() + content_section<MembershipRotateKey>() +
-         content_section<MembershipEmergency>() + content_section<VersionSwitch>();
+         content_section<MembershipEmergency>() + content_section<VersionSwitch>() +
+         content_section<MembershipPseudonymKeys>() + content_section<RecordsReport>();
   return out + sums();
 }
 
@@ -311,7 +329,8 @@ std::string events() {
   std::string out =
       "## 16. Events of the native contracts\n\nBodies of the events in receipts. A code is a "
       "receipt code of docs/error-codes.md.\n\n";
-  out += type_sections<FiledClaim, FilingRefusal, WithdrawnClaim, Alarm>();
+  out +=
+      type_sections<FiledClaim, FilingRefusal, WithdrawnClaim, Alarm, DoubledInvoice, DueReport>();
   out += event_section<ConsentGiven>() + event_section<ConsentsConfirmed>() +
          event_section<ConsentRevoked>() + event_section<PersonKeyRegistered>() +
          event_section<RecordRegistered>() + event_section<RecordWasRead>() +
@@ -329,7 +348,9 @@ std::string events() {
          event_section<DecisionChallenged>() + event_section<DecisionVoided>() +
          event_section<RegulatorCountersigned>() + event_section<Proposed>() +
          event_section<Voted>() + event_section<ProposalClosed>() + event_section<EpochFixed>() +
-         event_section<MemberChanged>();
+         event_section<MemberChanged>() + event_section<PseudonymKeysChanged>() +
+         event_section<AccessesReported>() + event_section<InvoicesDoubled>() +
+         event_section<ReportsMissed>();
   return out;
 }
 
@@ -337,6 +358,7 @@ std::string deadline_kinds() {
   std::string out;
   const auto names = enum_names(DeadlineKind{});
   for (std::size_t i = 1; i < names.size(); ++i) {
+    if (names[i].empty()) continue;
     out += (i > 1 ? ", " : " ") + std::to_string(i) + " " + std::string(names[i]);
   }
   return out;
@@ -350,7 +372,8 @@ std::string state_values() {
                        EncounterState, InvoiceState, DecisionRef, ClaimState, DecisionState,
                        PolicyTotal, AccumulatorState, ClaimPointer, QuestionState, MissingDelivery,
                        UnopenedDecision, GovernanceState, NodeState, StandingState, KeyCheckState,
-                       ProposalState, Marker>() +
+                       ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState,
+                       AccessSourceState, Marker>() +
          "Kinds in the keys of deadlines:" + deadline_kinds() + ".\n\n" + parameters();
 }
 

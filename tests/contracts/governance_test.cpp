@@ -515,3 +515,95 @@ TEST_CASE("protocol version 1 becomes 2 with enough signatures, and knows no oth
   CHECK(read_nodes(world.genesis(), world.state()).size() == 4);
   CHECK(chain.decide(with_parameter(ParameterId::insurer_pay_ms, kDay)).applied());
 }
+
+TEST_CASE("governance: version 3 refuses the harmful proposals that version 2 takes",
+          "[governance]") {
+  Consortium old(2);
+  Consortium chain(3);
+  const auto id = [&](const char* name) { return chain.world.institution(name); };
+  const auto refused = [&](const GovernanceChanges& changes) {
+    CHECK(old.propose(changes).applied());
+    return chain.propose(changes).code();
+  };
+  GovernanceChanges change;
+  for (const char* address : {"::1:7100", "a b:7100", "[]:7100", "[name]:7100"}) {
+    change.nodes_changed = {{chain.validator(1), address, true}};
+    CHECK(refused(change) == Code::change_invalid);
+  }
+  change.nodes_changed = {{chain.validator(1), "[::1]:7100", false}};
+  CHECK(chain.propose(change).applied());
+  change.nodes_removed = {chain.validator(1)};
+  CHECK(refused(change) == Code::change_invalid);
+  change = {};
+  change.nodes_added = {{id("B"), node_of(800, false), chain.validator(1)},
+                        {id("B"), node_of(801, false), chain.validator(1)}};
+  CHECK(refused(change) == Code::change_invalid);
+  change = {};
+  change.standings = {{id("Y"), Standing::leaving}, {id("Y"), Standing::removed}};
+  CHECK(refused(change) == Code::change_invalid);
+  change = {};
+  for (const char* name : {"A", "B", "X", "Y"}) {
+    change.standings.push_back({id(name), Standing::suspended});
+  }
+  CHECK(refused(change) == Code::no_validator_left);
+  for (const std::uint64_t weight : {std::uint64_t{0}, std::uint64_t{12'500}, UINT64_MAX}) {
+    CHECK(refused(with_parameter(ParameterId{1011}, weight)) == Code::change_invalid);
+  }
+  CHECK(refused(with_parameter(ParameterId::insurer_pay_ms, UINT64_MAX)) == Code::change_invalid);
+  CHECK(chain.propose(with_parameter(ParameterId::pseudonym_key_years, 0)).code() ==
+        Code::change_invalid);
+  change = {};
+  change.nodes_added = {{id("B"), node_of(800, true), chain.validator(1)}};
+  REQUIRE(old.decide(change).applied());
+  REQUIRE(chain.decide(change).applied());
+  change.nodes_added[0].node = node_of(801, true);
+  CHECK(refused(change) == Code::change_invalid);
+  change.nodes_removed = {key_of(800)};
+  CHECK(chain.propose(change).applied());
+}
+
+TEST_CASE("governance: one institution cannot fill the state with proposals", "[governance]") {
+  Consortium chain(3);
+  const auto change = with_parameter(ParameterId::insurer_pay_ms, kDay);
+  const ProposalId applied = chain.decide(change).event<ProposalClosed>()->proposal;
+  const ProposalId open = chain.proposed(change);
+  for (int i = 0; i < 40; ++i) {
+    REQUIRE(chain.world.run("A.second", MembershipWithdraw{{}, chain.proposed(change)}).applied());
+  }
+  for (std::uint32_t i = 1; i < kOpenProposalsMax; ++i) chain.proposed(change);
+  CHECK(chain.propose(change).code() == Code::too_many_proposals);
+  CHECK(chain.world.state().scan(keys::proposals(), {}, 99).size() == kRecentProposalsMax + 1);
+  CHECK(chain.outcome(applied) == ProposalOutcome::applied);
+  CHECK(chain.outcome(open) == ProposalOutcome::open);
+  CHECK(chain.propose(change, "B").applied());
+  chain.world.advance(kProposalLifeMs);
+  CHECK(chain.propose(change).applied());
+}
+
+TEST_CASE("governance: in version 3 an emergency plan replaces a pending epoch", "[governance]") {
+  for (const std::uint16_t version : {std::uint16_t{2}, std::uint16_t{3}}) {
+    Consortium chain(version);
+    World& world = chain.world;
+    auto change = with_parameter(ParameterId::insurer_pay_ms, kDay);
+    change.nodes_removed = {chain.validator(2), chain.validator(3)};
+    REQUIRE(chain.decide(change).applied());
+    MembershipEmergency content;
+    content.plan = {
+        {}, Epoch{}, world.height().next(), {}, {chain.validator(1), chain.validator(2)}};
+    for (const char* name : {"A.second", "B.second", "X.second"}) {
+      const Actor& actor = world.actor(name);
+      content.signatures.push_back(
+          {actor.key, actor.signer->sign_object(crypto::ObjectType::governance, world.chain_id(),
+                                                Epoch{}, emergency_plan_hash(content.plan))});
+    }
+    std::sort(content.signatures.begin(), content.signatures.end());
+    world.is_emergency = true;
+    CHECK(world.run("A", content).code() == (version == 2 ? Code::change_pending : Code::applied));
+    if (version == 2) continue;
+    world.idle_block(1);
+    CHECK(world.epoch().validators == content.plan.validators);
+    CHECK(parameter(world.epoch(), ParameterId::insurer_pay_ms) == kDay);
+    CHECK(world.read<NodeState>(keys::node(chain.validator(2))).value().duty == NodeDuty::votes);
+    CHECK_FALSE(world.state().read(keys::node(chain.validator(3))).has_value());
+  }
+}

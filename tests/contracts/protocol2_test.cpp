@@ -62,7 +62,10 @@ TEST_CASE("protocol 2: what came with it weighs nothing and does nothing in vers
     operation.kind = static_cast<std::uint16_t>(entry.kind);
     INFO(entry.name);
     CHECK(is_executed(operation.kind, 1) == (entry.availability == Availability::available));
-    CHECK(is_executed(operation.kind, 2) == (entry.availability != Availability::reserved));
+    const bool is_of_3 =
+        entry.availability == Availability::since_3 || entry.availability == Availability::new_in_3;
+    CHECK(is_executed(operation.kind, 2) ==
+          (entry.availability != Availability::reserved && !is_of_3));
     if (entry.availability == Availability::available) continue;
     CHECK(declared_weight(world.genesis().epoch, operation) == 1);
   }

@@ -307,19 +307,6 @@ TEST_CASE("facts: every applied operation gives its facts in the order of the ta
 
 namespace {
 
-/// A leaf with its facts, as tests/verifier/leaves.txt has them: a line `leaf`, then one a fact.
-std::string facts_text(const ledger::OperationLeaf& leaf) {
-  const auto facts = read_facts(leaf);
-  REQUIRE(facts.has_value());
-  std::string out = "leaf\t" + to_hex(encode(leaf)) + "\n";
-  for (const ledger::Fact& fact : *facts) {
-    out += "fact\t" + (fact.line ? std::to_string(*fact.line) : std::string("-")) + "\t" +
-           std::string(enum_name(fact.label)) + "\t" + fact.name + "\t" + fact.value + "\t" +
-           fact.by + "\n";
-  }
-  return out;
-}
-
 bool is_of_decisions(const RunOutcome& outcome) {
   const auto operation = decode<ledger::Operation>(outcome.leaf.operation);
   const auto kind = static_cast<OperationKind>(operation->kind);
@@ -375,7 +362,7 @@ TEST_CASE("facts: every name of texts version 2 has words in one of the tables",
     CHECK(has_words(std::string(rule.name)));
   }
   for (const KindEntry& entry : operation_kinds()) {
-    if (entry.availability == Availability::reserved) continue;
+    if (!is_executed(static_cast<std::uint16_t>(entry.kind), 2)) continue;
     INFO(entry.name);
     CHECK(has_words("operation=" + std::string(entry.name)));
   }

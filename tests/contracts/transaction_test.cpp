@@ -153,7 +153,8 @@ TEST_CASE("an operation of a later version is refused with its own code", "[exec
     ledger::Operation operation;
     operation.kind = static_cast<std::uint16_t>(entry.kind);
     INFO(entry.name);
-    const bool is_new = entry.availability == Availability::new_in_2;
+    const bool is_new = entry.availability == Availability::new_in_2 ||
+                        entry.availability == Availability::new_in_3;
     CHECK(world.run_operation("A", operation).code() ==
           (is_new ? Code::kind_unknown : Code::kind_reserved));
   }

@@ -338,7 +338,7 @@ def main(test):
     parser.add_argument("--load", required=True, help="baolian-load")
     parser.add_argument("--data", default="", help="folder of the shared test data")
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
-    parser.add_argument("--protocol-version", type=int, choices=[1, 2], default=2)
+    parser.add_argument("--protocol-version", type=int, choices=[1, 2, 3], default=2)
     parser.add_argument("--keep", action="store_true", help="keep the network's directory")
     options = parser.parse_args()
     networks = []

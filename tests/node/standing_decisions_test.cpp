@@ -76,10 +76,11 @@ TEST_CASE("sums are opened after a decision was voided that was not the newest",
   stay.node.write(keys::invoice(stay.invoice),
                   contracts::InvoiceState{
                       {}, stay.encounter, commitment_of(stay.reported), balance, std::nullopt});
-  CHECK_FALSE(open_balance(services, stay.invoice, balance).has_value());  // its amount is unknown
+  CHECK_FALSE(open_balance(services, stay.invoice, services.self, balance)
+                  .has_value());  // its amount is unknown
   const SumOpenings reported{{}, {{commitment_of(stay.reported), stay.reported}}};
   services.openings.keep(reported);
-  const auto remains = open_balance(services, stay.invoice, balance);
+  const auto remains = open_balance(services, stay.invoice, services.self, balance);
   REQUIRE(remains.has_value());
   CHECK(remains->amount == 75'000);
   CHECK(services.openings.sum(balance) == remains);

@@ -10,6 +10,7 @@
 #include "cli/signed_operation.h"
 #include "contracts/membership/membership.h"
 #include "input/table.h"
+#include "ledger/json.h"
 #include "node/administration/objections.h"
 
 namespace baolian::cli {
@@ -43,9 +44,10 @@ void print_proposals(const json& answer) {
   }
 }
 
-void print_changes(const contracts::GovernanceChanges& changes, const GovernanceView& view) {
-  for (const node::Words& line : words_of(changes, view)) {
-    fmt::print("  {}\n", input::printable(line.en));
+void print_changes(const contracts::GovernanceChanges& changes,
+                   const contracts::PseudonymChange& pseudonyms, const GovernanceView& view) {
+  for (const auto& lines : {words_of(changes, view), words_of(pseudonyms, view)}) {
+    for (const node::Words& line : lines) fmt::print("  {}\n", input::printable(line.en));
   }
   fmt::print("{}\n", strength_of(changes, view).text().en);
 }
@@ -59,6 +61,10 @@ Result<void> show_proposal(Context& context, const std::string& text) {
     return ok();
   }
   TRY(const auto changes, node::changes_of(proposal));
+  contracts::PseudonymChange pseudonyms;
+  if (proposal.contains("pseudonyms")) {
+    TRY(pseudonyms, ledger::from_json_form<contracts::PseudonymChange>(proposal["pseudonyms"]));
+  }
   fmt::print("proposal    {}\n", id.hex());
   print_filled(proposal, "by          {by_name}, {proposed_ms:time}\n");
   print_filled(proposal, "reason      {reason}\n");
@@ -70,7 +76,7 @@ Result<void> show_proposal(Context& context, const std::string& text) {
   fmt::print("needed      {} of {} institutions with a validator, until {}\n\n",
              number_at(view.answer, "approvals_needed"), view.answer["voters"].size(),
              iso_time(number_at(proposal, "expires_ms")));
-  print_changes(changes, view);
+  print_changes(changes, pseudonyms, view);
   for (const node::Words& line : side_effects(changes, view)) fmt::print("{}\n", line.en);
   return ok();
 }
@@ -90,6 +96,11 @@ void print_nodes(const json& answer) {
   }
   fmt::print("{}\nepoch {}, protocol version {}\n", institutions.text(), number_at(answer, "epoch"),
              number_at(answer, "protocol_version"));
+  json names = json::array();
+  for (const json& one : answer.value("evaluators", json::array())) {
+    names.push_back(text_at(one, "name"));
+  }
+  if (!names.empty()) fmt::print("evaluators of pseudonyms: {}\n", listed(names, ""));
 }
 
 /// "30 d", "10 min": the largest unit without a remainder.
@@ -136,7 +147,7 @@ Result<void> propose(Context& context, const ProposalOptions& options, bool is_c
   TRY(const auto content, read_proposal(options, view));
   TRY(check_changes(context, content.changes, view, is_confirmed));
   show(context, send_signed(context, content), [&](const json& answer) {
-    print_changes(content.changes, view);
+    print_changes(content.changes, content.pseudonyms, view);
     print_filled(answer, "proposed in block {height:d}. See 'baolian gov list'.\n");
   });
   return ok();
@@ -209,7 +220,7 @@ void add_governance_commands(CLI::App& app, Context& context) {
   auto* show_one = group->add_subcommand("show", "What a proposal changes, in words");
   const auto id = add_required(*show_one, "proposal", "its id or the first digits of it");
   on_run(*show_one, context, [&context, id] { return show_proposal(context, *id); });
-  auto* nodes = group->add_subcommand("nodes", "Nodes and institutions of the network");
+  auto* nodes = group->add_subcommand("nodes", "Nodes, institutions and evaluators of the network");
   nodes->callback([&context] { show(context, context.get("/v1/governance"), print_nodes); });
   auto* parameters = group->add_subcommand(
       "parameters", "Present durations and limits, which 'gov propose --parameter' changes");

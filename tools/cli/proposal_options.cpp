@@ -11,7 +11,9 @@
 #include "cli/json_form.h"
 #include "cli/member_request.h"
 #include "cli/output.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
+#include "contracts/rules.h"
 #include "node/founding/institution_card.h"
 
 namespace baolian::cli {
@@ -156,6 +158,62 @@ Result<void> change_rules(const ProposalOptions& options, GovernanceChanges& cha
   return ok();
 }
 
+Result<void> change_version(const ProposalOptions& options, const GovernanceView& view,
+                            GovernanceChanges& changes) {
+  if (options.protocol_version == 0) return ok();
+  const std::uint16_t present = view.epoch().protocol_version;
+  if (options.protocol_version != present + 1) {
+    return fail(
+        Errc::bad_argument,
+        fmt::format("--protocol-version: the network has version {}, and a vote raises it by one",
+                    present));
+  }
+  changes.protocol_version = options.protocol_version;
+  return ok();
+}
+
+/// Evaluators that stay keep their places, in whatever order they are named.
+Result<std::vector<InstitutionId>> place_evaluators(std::vector<InstitutionId> named,
+                                                    std::vector<InstitutionId> places) {
+  if (places.empty()) return named;
+  std::size_t free = 0;
+  for (std::size_t place = 0; place < places.size(); ++place) {
+    const auto stays = std::ranges::find(named, places[place]);
+    if (stays == named.end()) {
+      free = place;
+    } else {
+      named.erase(stays);
+    }
+  }
+  if (named.size() != 1) {
+    return fail(Errc::bad_argument,
+                "--evaluators: name two of the present evaluators ('baolian gov nodes') and one "
+                "new one. For new keys alone, use --new-pseudonym-keys");
+  }
+  places[free] = named.front();
+  return places;
+}
+
+Result<contracts::PseudonymChange> change_pseudonyms(const ProposalOptions& options,
+                                                     const GovernanceView& view) {
+  contracts::PseudonymChange out{{}, options.new_pseudonym_keys};
+  if (options.evaluators.empty() && !out.new_keys) return out;
+  if (!contracts::Rules{view.epoch().protocol_version}.has_evaluators) {
+    return fail(Errc::bad_argument,
+                "evaluators need protocol version 3, which a vote of its own brings: baolian gov "
+                "propose --protocol-version 3");
+  }
+  if (options.evaluators.empty() && !view.evaluators().empty()) return out;
+  if (options.evaluators.size() != contracts::kEvaluators) {
+    return fail(Errc::bad_argument, "name three institutions as evaluators: --evaluators A,B,C");
+  }
+  for (const std::string& name : options.evaluators) {
+    TRY(out.evaluators.emplace_back(), view.find_institution(name));
+  }
+  TRY(out.evaluators, place_evaluators(out.evaluators, view.evaluators()));
+  return out;
+}
+
 /// The encoder ends the program for a list that is too long.
 Result<void> check_lengths(const GovernanceChanges& changes) {
   std::string problem;
@@ -194,6 +252,14 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
                      "file by 'baolian member new-keys', if the institution cannot do it itself");
   command.add_option("--parameter", out->parameters, "NAME=VALUE");
   command.add_option("--attestors", out->attestors, "kinds of institutions that attest consents");
+  command.add_option("--protocol-version", out->protocol_version,
+                     "the next version of the rules; update all nodes first");
+  command
+      .add_option("--evaluators", out->evaluators,
+                  "A,B,C: the institutions that hold the keys of pseudonyms")
+      ->delimiter(',');
+  command.add_flag("--new-pseudonym-keys", out->new_pseudonym_keys,
+                   "replace the keys of pseudonyms now, for example after a theft");
   command.add_option("--file", out->file, "changes as JSON (docs/formats.md)");
   command.footer(
       "Institutions are named by their name or id, nodes by their key; the first digits suffice\n"
@@ -220,13 +286,15 @@ Result<contracts::MembershipPropose> read_proposal(const ProposalOptions& option
   TRY(change_names(options, view, changes));
   TRY(change_standings(options, view, changes));
   TRY(change_rules(options, changes));
+  TRY(change_version(options, view, changes));
+  TRY(out.pseudonyms, change_pseudonyms(options, view));
   for (const std::string& file : options.member_keys) {
     TRY(const MemberRequest request, read_member_request(file));
     changes.member_keys.push_back({request.institution, request.member.id,
                                    request.member.signing_key, request.member.encryption_key});
   }
   TRY(check_lengths(changes));
-  if (changes == GovernanceChanges{}) {
+  if (changes == GovernanceChanges{} && !has_added_field(out)) {
     return fail(Errc::bad_argument, "name a change; 'baolian gov propose --help' lists them");
   }
   return out;

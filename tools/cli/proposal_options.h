@@ -32,6 +32,9 @@ struct ProposalOptions {
   std::vector<std::string> member_keys;  ///< requests by `member new-keys`
   std::vector<std::string> parameters;   ///< NAME=VALUE
   std::vector<std::string> attestors;
+  std::uint16_t protocol_version = 0;
+  std::vector<std::string> evaluators;
+  bool new_pseudonym_keys = false;
 };
 
 std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command);

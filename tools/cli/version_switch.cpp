@@ -49,7 +49,9 @@ bool has_vote(const json& governance, const InstitutionId& institution) {
 Result<json> sign_or_send(const Context& context, const std::string& file) {
   TRY(const json governance, context.get("/v1/governance"));
   if (number_at(governance, "protocol_version") >= 2) {
-    return fail(Errc::already_exists, "the network has protocol version 2 already");
+    return fail(Errc::already_exists,
+                "the network has protocol version 2 already, or a later one; for the next one: "
+                "baolian gov propose --protocol-version");
   }
   if (const std::string old = old_programs(governance); !old.empty()) {
     return fail(Errc::not_certified,

@@ -72,6 +72,7 @@ enum class ReasonCode : std::uint16_t {
   policy_under_review = 110,  ///< the insurer reviews every claim of the policy
   corrected_too_late = 111,   ///< the reporter corrected the bill after a decision
   return_unclear = 112,       ///< detail: index of the item; its charge may be paid otherwise
+  invoice_doubled = 113,      ///< another reporter's invoice of this tag has a payable decision
   // reduces the payout
   outside_cover = 201,      ///< detail: number of items for cover basis item_date, else 0
   in_waiting_period = 202,  ///< detail: as for outside_cover
@@ -104,6 +105,7 @@ constexpr auto enum_names(ReasonCode) {
   name(ReasonCode::policy_under_review, "policy_under_review");
   name(ReasonCode::corrected_too_late, "corrected_too_late");
   name(ReasonCode::return_unclear, "return_unclear");
+  name(ReasonCode::invoice_doubled, "invoice_doubled");
   name(ReasonCode::outside_cover, "outside_cover");
   name(ReasonCode::in_waiting_period, "in_waiting_period");
   name(ReasonCode::dates_reversed, "dates_reversed");

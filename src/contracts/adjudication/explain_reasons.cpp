@@ -98,6 +98,11 @@ constexpr auto kReasonWords = std::to_array<ReasonWords>({
      Subject::item,
      {"退费项目“{}”无法与同一票据上的收费项目对应，须由人工核定",
       "the returned item {} does not match the charges of its invoice; a person decides"}},
+    {ReasonCode::invoice_doubled,
+     Subject::nothing,
+     {"另一家机构也上报了同一张票据，且已有理赔决定，须由人工核对",
+      "another institution reported the same invoice, and a claim on it is decided; a person "
+      "compares them"}},
     {ReasonCode::outside_cover,
      Subject::nothing,
      {"就医日期全部或部分不在保障期间内", "the dates lie wholly or partly outside of the cover"}},

@@ -20,7 +20,8 @@ struct LiveClaim {
 std::vector<LiveClaim> live_claims(const OperationContext& context, const EncounterId& encounter) {
   const Bytes prefix = keys::encounter_claims(encounter);
   std::vector<LiveClaim> out;
-  const std::size_t read = seeded_bug(Bug::contract_amend_reads_few) ? 3 : kAmendedClaimsMax + 1;
+  std::size_t read = seeded_bug(Bug::contract_amend_reads_few) ? 3 : kAmendedClaimsMax + 1;
+  if (context.rules().limits_claims) read = kClaimsPerEncounterMax;
   for (const auto& row : context.state.scan(prefix, prefix, read)) {
     const auto pointer = decode<ClaimPointer>(row.value);
     ASSERT(pointer.has_value());
@@ -50,6 +51,7 @@ Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& cont
   const auto encounter = find_encounter(context.state, content.encounter);
   if (!encounter) return Code::encounter_unknown;
   if (encounter->reporter != context.sender.institution) return Code::not_the_reporter;
+  TRY_CODE(check_claim_count(context, content.encounter, 0));
   std::vector<LiveClaim> claims = live_claims(context, content.encounter);
   if (claims.size() > kAmendedClaimsMax) return Code::too_many_claims;
   const bool is_late =
@@ -68,7 +70,7 @@ Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& cont
   }
   if (!is_late) {
     for (const InvoiceTag& invoice : encounter->invoices)
-      context.state.erase(keys::invoice(invoice));
+      context.state.erase(invoice_key(context.state, invoice, encounter->reporter));
     context.state.erase(keys::encounter(content.encounter));
   }
   context.log(LogKind::reports_of_institution, context.sender.institution);

@@ -27,12 +27,21 @@ Code check_insurer(const OperationContext& context, const std::optional<ClaimSta
                                                         : Code::not_the_claims_insurer;
 }
 
+Code check_claim_count(const OperationContext& context, const EncounterId& encounter,
+                       std::size_t added) {
+  if (!context.rules().limits_claims) return Code::applied;
+  const Bytes prefix = keys::encounter_claims(encounter);
+  const std::size_t count = context.state.scan(prefix, prefix, kClaimsPerEncounterMax + 1).size();
+  return count + added <= kClaimsPerEncounterMax ? Code::applied : Code::too_many_claims;
+}
+
 Code check_listed_record(const OperationContext& context, const RecordRef& listed,
                          const InstitutionId& custodian, const SubjectId& subject) {
   const auto record = find_record(context.state, listed.record);
   const bool is_theirs = record && record->custodian == custodian &&
                          context.state.read(keys::record_version(listed)).has_value();
   if (!is_theirs) return Code::listed_record_unknown;
+  if (context.rules().has_evaluators && record->subject) return Code::applied;
   return record->subject == subject ? Code::applied : Code::listed_record_of_other_subject;
 }
 

@@ -33,7 +33,11 @@ bool names_record(const ClaimState& claim, const RecordRef& record);
 bool is_readable(const ClaimState& claim);
 /// Whether the claim exists and the sender is its insurer. Returns: applied, or the reason why not.
 Code check_insurer(const OperationContext& context, const std::optional<ClaimState>& claim);
-/// Whether the custodian has registered this record version, and for this subject.
+/// Whether the encounter has room for `added` further claims. Returns: applied or too_many_claims.
+Code check_claim_count(const OperationContext& context, const EncounterId& encounter,
+                       std::size_t added);
+/// Whether the custodian has registered this record version, and for this subject. Since protocol
+/// version 3 for any subject: records of other days have other pseudonyms.
 Code check_listed_record(const OperationContext& context, const RecordRef& listed,
                          const InstitutionId& custodian, const SubjectId& subject);
 

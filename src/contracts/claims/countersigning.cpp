@@ -13,8 +13,6 @@ using ledger::Capacity;
 using ledger::LogKind;
 using ledger::Role;
 
-constexpr std::size_t kClaimsScannedMax = 256;
-
 bool is_countersigner(const Cosigner& cosigner) {
   return cosigner.capacity == Capacity::countersigner;
 }
@@ -64,7 +62,7 @@ Code restore_sums(OperationContext& context, const ClaimState& claim, const Clai
   auto total = context.state.read_as<PolicyTotal>(total_key);
   if (!total || moved.payouts.size() != decision.invoices.size()) return Code::inconsistent_state;
   for (std::size_t i = 0; i < moved.payouts.size(); ++i) {
-    Bytes key = keys::invoice(decision.invoices[i]);
+    Bytes key = invoice_key(context.state, decision.invoices[i], claim.reporter);
     auto invoice = context.state.read_as<InvoiceState>(key);
     if (!invoice) return Code::inconsistent_state;
     const auto balance = crypto::add(invoice->balance, moved.payouts[i]);
@@ -127,7 +125,7 @@ bool may_challenge(const OperationContext& context, const ClaimState& claim) {
   if (context.sender_institution.is(ledger::InstitutionKind::regulator)) return true;
   if (claim.insurer() == self) return false;
   const Bytes prefix = keys::encounter_claims(claim.encounter);
-  const auto claims = context.state.scan(prefix, prefix, kClaimsScannedMax);
+  const auto claims = context.state.scan(prefix, prefix, kClaimsPerEncounterMax);
   return std::ranges::any_of(claims, [&](const ledger::KeyValue& entry) {
     const auto pointer = decode<ClaimPointer>(entry.value);
     const auto other = pointer ? find_claim(context.state, pointer->claim) : std::nullopt;

@@ -35,6 +35,9 @@ std::uint16_t count_persons(const OperationContext& context) {
 Code check_versions(const OperationContext& context, const ClaimState& claim,
                     const ClaimsDecide& content) {
   if (content.number != claim.next_decision) return Code::decision_number_wrong;
+  // The last number is kept for a payable decision, so that an insurer cannot use all up.
+  const int last = content.outcome == Outcome::payable ? kDecisionsMax : kDecisionsMax - 1;
+  if (context.rules().limits_claims && content.number > last) return Code::too_many_decisions;
   if (content.payload_version != claim.payload.version) return Code::stale_payload;
   if (content.product_version != claim.product_version) return Code::product_version_differs;
   const auto product = find_product(context.state, claim.product, claim.product_version);
@@ -88,7 +91,7 @@ Code check_persons(const OperationContext& context, const ClaimState& claim,
 Code move_line(const OperationContext& context, const ClaimState& claim,
                const ClaimsDecide& content, const PayoutLine& line, Movement& movement) {
   if (!line.invoice) return Code::fixed_benefit_reserved;
-  auto invoice = find_invoice(context.state, *line.invoice);
+  auto invoice = find_invoice(context.state, *line.invoice, claim.reporter);
   if (!invoice || invoice->encounter != claim.encounter) return Code::invoice_not_in_claim;
   if (!movement.invoices.empty() && movement.invoices.back().first == *line.invoice) {
     return Code::invoice_not_in_claim;  // lines are sorted by tag, so equal tags are adjacent
@@ -97,6 +100,10 @@ Code move_line(const OperationContext& context, const ClaimState& claim,
   // after a requested review.
   if (invoice->frozen && invoice->frozen->claim != content.claim) return Code::invoice_frozen;
   if (invoice->balance != line.balance_before) return Code::stale_balance;
+  if (context.rules().keeps_invoices_by_reporter && count_persons(context) == 0 &&
+      find_paid_double(context.state, *line.invoice, claim.reporter)) {
+    return Code::invoice_doubled;
+  }
   if (line.payout.is_zero() || !crypto::is_group_element(line.payout)) {
     return Code::payout_not_an_element;
   }
@@ -143,7 +150,7 @@ Code check_sums(const OperationContext& context, const ClaimState& claim,
 void store_sums(OperationContext& context, const ClaimState& claim, const ClaimsDecide& content,
                 const Movement& movement) {
   for (const auto& [tag, invoice] : movement.invoices) {
-    context.state.write_as(keys::invoice(tag), invoice);
+    context.state.write_as(invoice_key(context.state, tag, claim.reporter), invoice);
   }
   context.state.write_as(keys::policy_total(claim.policy), PolicyTotal{{}, movement.total});
   for (const AccumulatorLine& line : content.accumulators) {

@@ -1,5 +1,6 @@
 /// Facts of the operations from the decision to the closing of a claim.
 #include "contracts/facts_writer.h"
+#include "contracts/records/access_report.h"
 #include "contracts/rules.h"
 
 namespace baolian::contracts {
@@ -87,14 +88,15 @@ void write_supplement(FactWriter& facts, const ClaimsSupplement& content,
   facts.enforced("claim", content.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   facts.enforced("brought_by", event.brought_by.hex());
-  for (const RecordRef& record : content.records) facts.enforced("record", record_text(record));
+  for (const RecordRef& record : content.records) facts.listed("record", record);
   facts.enforced("next_due", facts.time(event.due));
 }
 
-void write_withdraw(FactWriter& facts, const ClaimWithdrawn& event) {
+void write_withdraw(FactWriter& facts, const ClaimsWithdraw& content, const ClaimWithdrawn& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
+  facts.employee(content.employee);
 }
 
 void write_pay(FactWriter& facts, const ClaimsPay& content, const ClaimPaid& event) {
@@ -116,11 +118,13 @@ void write_explained(FactWriter& facts, const ClaimsExplained& content,
   facts.enforced("claim_closed", yes_or_no(event.closed));
 }
 
-void write_review(FactWriter& facts, const ReviewRequested& event) {
+void write_review(FactWriter& facts, const ClaimsRequestReview& content,
+                  const ReviewRequested& event) {
   facts.enforced("claim", event.claim.hex());
   facts.enforced("insurer", event.insurer.hex());
   if (!event.attested_by.is_zero()) facts.enforced("attested_by", event.attested_by.hex());
   facts.enforced("next_due", facts.time(event.due));
+  facts.employee(content.employee);
 }
 
 void write_late(FactWriter& facts, const LateCountersigned& event) {
@@ -185,6 +189,14 @@ void write_sweep(FactWriter& facts, const SystemSweep& content) {
   facts.enforced("swept_to", facts.time(content.up_to));
   std::uint16_t line = 0;
   for (const ledger::Event& event : facts.receipt().events) {
+    const ReportsMissed missed = event_as<ReportsMissed>(event).value_or(ReportsMissed{});
+    for (const DueReport& alarm : missed.alarms) {
+      facts.set_line(line++);
+      facts.enforced("system", alarm.system);
+      facts.enforced("overdue", name_text(DeadlineKind::access_report));
+      facts.enforced("was_due", facts.time(alarm.due));
+      facts.enforced("debtor", alarm.institution.hex());
+    }
     const auto raised = event_as<AlarmsRaised>(event);
     if (!raised) continue;
     for (const Alarm& alarm : raised->alarms) {
@@ -193,8 +205,7 @@ void write_sweep(FactWriter& facts, const SystemSweep& content) {
       facts.enforced("overdue", name_text(alarm.kind));
       facts.enforced("was_due", facts.time(alarm.due));
       if (!alarm.debtor.is_zero()) facts.enforced("debtor", alarm.debtor.hex());
-      const bool goes_on = facts.has_texts(2) &&
-                           Rules{facts.form().protocol_version}.adjusters_handle_papers &&
+      const bool goes_on = facts.has_texts(2) && facts.rules().adjusters_handle_papers &&
                            alarm.kind == DeadlineKind::person_paper;
       if (goes_on) facts.enforced("next_step", name_text(DeadlineKind::insurer_review));
     }

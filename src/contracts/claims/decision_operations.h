@@ -127,11 +127,13 @@ struct ClaimsWithdraw {
   Version<1> version;
   ClaimId claim;
   Commitment evidence;
+  std::optional<Originator> employee{};
 
   FIELDS(ClaimsWithdraw){
       FIELD(claim, "claim"),
       FIELD(evidence, "salted commitment to the evidence"),
   };
+  ADDED_FIELD(employee, "the member who acts for the person");
 };
 
 enum class PayeeKind : std::uint8_t { person = 1, institution = 2 };
@@ -180,11 +182,13 @@ struct ClaimsRequestReview {
   Version<1> version;
   ClaimId claim;
   Commitment evidence;
+  std::optional<Originator> employee{};
 
   FIELDS(ClaimsRequestReview){
       FIELD(claim, "claim"),
       FIELD(evidence, "salted commitment to the request"),
   };
+  ADDED_FIELD(employee, "the member who acts for the person");
 };
 
 /// claims.late_countersign: the reporter countersigns an uncountersigned decision afterwards. Since

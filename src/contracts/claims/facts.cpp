@@ -7,7 +7,7 @@ namespace {
 void write_disclosure(FactWriter& facts, const Disclosure& disclosure) {
   facts.stated("care_subject", subject_text(disclosure.care_subject), "sender");
   for (const RecordRef& record : disclosure.records) {
-    facts.enforced("listed_record", record_text(record));
+    facts.listed("listed_record", record);
   }
 }
 
@@ -42,6 +42,12 @@ void write_report(FactWriter& facts, const ClaimsReport& content, const Reported
   if (const auto refused = find_event<NotFiled>(facts.receipt())) {
     for (const FilingRefusal& refusal : refused->filings) {
       facts.enforced("not_filed", refusal.insurer.hex() + " " + facts.code(refusal.code));
+    }
+  }
+  if (const auto doubled = find_event<InvoicesDoubled>(facts.receipt())) {
+    for (const DoubledInvoice& invoice : doubled->invoices) {
+      facts.enforced("doubled_invoice", invoice.tag.hex());
+      facts.enforced("other_reporter", invoice.other.hex());
     }
   }
   if (content.disclosure) write_disclosure(facts, *content.disclosure);

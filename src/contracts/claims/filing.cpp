@@ -154,6 +154,7 @@ Code file_for_insurer(OperationContext& context, const EncounterId& tag,
   TRY_CODE(check_filing_consent(context, tag, encounter, filing, consent));
   const Matches matches = find_policies(context, tag, encounter, filing.subject, *consent);
   if (matches.policies.empty()) return matches.none;
+  TRY_CODE(check_claim_count(context, tag, matches.policies.size()));
   if (!context.rules().handles_claims_in_parts) {
     const Bytes prefix = keys::consent_claims(filing.consent);
     const std::size_t open = context.state.scan(prefix, prefix, kClaimsPerConsentMax).size();

@@ -5,6 +5,7 @@
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
+#include "contracts/records/records.h"
 
 namespace baolian::contracts {
 namespace {
@@ -114,6 +115,7 @@ Code withdraw_claim(OperationContext& context, const ClaimsWithdraw& content) {
   if (claim->reviews > 0) return Code::payable_already_decided;
   const Speaker speaker = speaker_of(context, *claim);
   if (speaker.code != Code::applied) return speaker.code;
+  TRY_CODE(check_employee(context, content.employee));
   context.log(LogKind::claim, content.claim);
   context.emit(ClaimWithdrawn{.version = {},
                               .claim = content.claim,
@@ -184,6 +186,10 @@ Code request_review(OperationContext& context, const ClaimsRequestReview& conten
   if (!may_settle(*claim) || claim->phase == ClaimPhase::in_review) return Code::claim_state;
   const Speaker speaker = speaker_of(context, *claim);
   if (speaker.code != Code::applied) return speaker.code;
+  TRY_CODE(check_employee(context, content.employee));
+  if (context.rules().limits_claims && claim->next_decision > kDecisionsMax) {
+    return Code::too_many_decisions;
+  }
   const TimeMs due = context.after(ParameterId::second_review_ms);
   context.log(LogKind::claim, content.claim);
   context.emit(ReviewRequested{.version = {},
@@ -212,12 +218,12 @@ Code countersign_late(OperationContext& context, const ClaimsLateCountersign& co
   decision->countersigning = Countersigning::countersigned;
   context.state.write_as(key, *decision);
   for (const InvoiceTag& tag : decision->invoices) {
-    auto invoice = find_invoice(context.state, tag);
+    auto invoice = find_invoice(context.state, tag, claim->reporter);
     if (!invoice) return Code::inconsistent_state;  // as in check_brought()
     // A later decision of the claim may have blocked the invoice again.
     if (invoice->frozen != DecisionRef{content.claim, content.number}) continue;
     invoice->frozen.reset();
-    context.state.write_as(keys::invoice(tag), *invoice);
+    context.state.write_as(invoice_key(context.state, tag, claim->reporter), *invoice);
   }
   if (context.rules().asks_on_chain) end_challenge(context, content.claim, content.number);
   context.log(LogKind::claim, content.claim);

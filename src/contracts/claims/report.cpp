@@ -45,9 +45,21 @@ Code check_unreported(const OperationContext& context, const EncounterId& id,
                       const ClaimsReport& content) {
   if (context.state.read(keys::encounter(id))) return Code::encounter_already_reported;
   const bool seen = std::ranges::any_of(content.invoices, [&](const InvoiceLine& invoice) {
-    return context.state.read(keys::invoice(invoice.tag)).has_value();
+    return find_invoice(context.state, invoice.tag, context.sender.institution).has_value();
   });
   return seen ? Code::invoice_already_reported : Code::applied;
+}
+
+/// Raises an alarm if others have reported these invoices. Call it before they are written.
+void name_doubles(OperationContext& context, const EncounterId& id, const ClaimsReport& content) {
+  InvoicesDoubled event{{}, id, context.sender.institution, {}};
+  for (const InvoiceLine& invoice : content.invoices) {
+    const auto others = invoices_of_tag(context.state, invoice.tag);
+    if (!others.empty()) event.invoices.push_back({invoice.tag, others.front().reporter});
+  }
+  if (event.invoices.empty()) return;
+  context.log(LogKind::alarms, Hash{});
+  context.emit(event);
 }
 
 EncounterState new_encounter(const OperationContext& context, const ClaimsReport& content) {
@@ -106,8 +118,9 @@ Code report_encounter(OperationContext& context, const ClaimsReport& content) {
   if (content.disclosure) {
     TRY_CODE(check_disclosure(context, encounter, *content.disclosure));
   }
+  if (context.rules().keeps_invoices_by_reporter) name_doubles(context, id, content);
   for (const InvoiceLine& invoice : content.invoices) {
-    context.state.write_as(keys::invoice(invoice.tag),
+    context.state.write_as(invoice_key(context.state, invoice.tag, encounter.reporter),
                            InvoiceState{{}, id, invoice.balance, invoice.balance, std::nullopt});
   }
   context.log(LogKind::reports_of_institution, context.sender.institution);

@@ -4,6 +4,7 @@
 
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
+#include "contracts/records/records.h"
 #include "contracts/state.h"
 
 namespace baolian::contracts {
@@ -61,6 +62,8 @@ Code check_person(const OperationContext& context, const SubjectId& subject) {
 /// As check_person(), for consent terms. In addition the grantee must not have attested the key,
 /// because it could have created the key itself.
 Code check_person_consents(const OperationContext& context, const ConsentTerms& terms) {
+  // Validators cannot tell whose records such a consent opens, so an attestor answers for it.
+  if (context.rules().has_evaluators && terms.subject.is_care()) return Code::not_an_attestor;
   TRY_CODE(check_person(context, terms.subject));
   const auto registered = context.state.read_as<PersonKeyState>(keys::person_key(terms.subject));
   return registered->attested_by == terms.grantee ? Code::attestor_is_grantee : Code::applied;
@@ -219,6 +222,7 @@ Code revoke_consent(OperationContext& context, const ConsentRevoke& content) {
   if (!consent) return Code::consent_unknown;
   if (consent->revoked_at != TimeMs{}) return Code::consent_revoked;
   TRY_CODE(check_revoker(context, *consent));
+  TRY_CODE(check_employee(context, content.employee));
   consent->revoked_at = context.now();
   keep_changed(context, *consent);
   context.log(LogKind::consents_of_subject, consent->terms.subject);

@@ -38,11 +38,12 @@ void write_confirm(FactWriter& facts, const ConsentConfirm& content,
   }
 }
 
-void write_revoke(FactWriter& facts, const ConsentRevoked& event) {
+void write_revoke(FactWriter& facts, const ConsentRevoke& content, const ConsentRevoked& event) {
   facts.enforced("consent", event.consent.hex());
   facts.enforced("subject", subject_text(event.subject));
   facts.enforced("grantee", event.grantee.hex());
   facts.vouched("the_person_wants_it", "yes");
+  facts.employee(content.employee);
   const auto withdrawn = find_event<ClaimsWithdrawn>(facts.receipt());
   if (!withdrawn) return;
   facts.enforced("claims_withdrawn", std::to_string(withdrawn->claims.size()));

@@ -103,11 +103,13 @@ struct ConsentRevoke {
   Version<1> version;
   ConsentId consent;
   Commitment evidence;  ///< to what the person said or signed
+  std::optional<Originator> employee{};
 
   FIELDS(ConsentRevoke){
       FIELD(consent, "consent that ends"),
       FIELD(evidence, "salted commitment to the evidence"),
   };
+  ADDED_FIELD(employee, "the member who acts for the person");
 };
 
 /// consent.register_key: sets or removes the key with which a person signs, for one audience. An

@@ -15,10 +15,12 @@ bool takes(const OperationContext& context, Capacity capacity) {
   switch (kind) {
     case OperationKind::consent_give:
     case OperationKind::consent_confirm:
-    case OperationKind::consent_revoke:
     case OperationKind::consent_register_key:
+      return capacity == Capacity::attestor || capacity == Capacity::person;
+    case OperationKind::consent_revoke:
     case OperationKind::claims_withdraw:
     case OperationKind::claims_request_review:
+      if (capacity == Capacity::originator) return context.rules().employees_sign;
       return capacity == Capacity::attestor || capacity == Capacity::person;
     case OperationKind::policies_enrol:
       return capacity == Capacity::attestor;

@@ -9,14 +9,16 @@
 namespace baolian::contracts {
 namespace {
 
-/// Validators of the plan vote on. The others observe until a vote admits them again.
-void write_duties(ledger::StateOverlay& state, const std::vector<PublicKey>& validators) {
+/// Validators of the plan vote on, also those that a replaced epoch would have ended. The others
+/// observe until a vote admits them again.
+void write_duties(ledger::StateOverlay& state, const std::vector<PublicKey>& validators,
+                  bool replaces_epoch) {
   for (NodeState& node : stored_nodes(state)) {
     const bool votes =
         std::binary_search(validators.begin(), validators.end(), node.node.consensus_key);
-    if (votes || node.duty != NodeDuty::votes) continue;
-    node.duty = NodeDuty::observes;
-    node.node.votes = false;
+    if (votes == (node.duty == NodeDuty::votes) || (votes && !replaces_epoch)) continue;
+    node.duty = votes ? NodeDuty::votes : NodeDuty::observes;
+    node.node.votes = votes;
     state.write_as(keys::node(node.node.consensus_key), node);
   }
 }
@@ -44,7 +46,9 @@ Code carry_out_emergency(OperationContext& context, const MembershipEmergency& c
       plan.validators.size() >= survivors_min(block.epoch) &&
       std::includes(present.begin(), present.end(), plan.validators.begin(), plan.validators.end());
   if (!fits) return Code::plan_invalid;
-  if (context.state.read(keys::epoch(block.epoch.epoch.next()))) return Code::change_pending;
+  const auto pending =
+      context.state.read_as<crypto::EpochRecord>(keys::epoch(block.epoch.epoch.next()));
+  if (pending && !context.rules().emergency_replaces_epoch) return Code::change_pending;
   const auto voters = voting_institutions(block, context.state);
   const auto signers =
       count_signers(context, emergency_plan_hash(plan), content.signatures, voters);
@@ -53,11 +57,12 @@ Code carry_out_emergency(OperationContext& context, const MembershipEmergency& c
     return Code::plan_invalid;
   }
 
-  crypto::EpochRecord next = block.epoch;
+  // Parameters and protocol version stay as the vote decided them.
+  crypto::EpochRecord next = pending.value_or(block.epoch);
   next.epoch = block.epoch.epoch.next();
   next.first_height = block.height.next();
   next.validators = plan.validators;
-  write_duties(context.state, next.validators);
+  write_duties(context.state, next.validators, pending.has_value());
   context.state.write_as(keys::governance(), GovernanceState{{}, next.epoch});
   context.emit(epoch_fixed(next));
   context.state.write_as(keys::epoch(next.epoch), next);

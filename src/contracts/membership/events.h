@@ -103,4 +103,18 @@ struct MemberChanged {
   };
 };
 
+struct PseudonymKeysChanged {
+  static constexpr EventKind kKind = EventKind::pseudonym_keys_changed;
+  Version<1> version;
+  std::uint32_t first_day = 0;
+  InstitutionId evaluator;
+  bool is_complete = false;
+
+  FIELDS(PseudonymKeysChanged){
+      FIELD(first_day, "of the keys' row after this operation"),
+      FIELD(evaluator, "who confirmed or destroyed its parts"),
+      FIELD(is_complete, "1: all places have given their check values"),
+  };
+};
+
 }  // namespace baolian::contracts

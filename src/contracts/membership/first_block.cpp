@@ -27,12 +27,23 @@ void end_finished_nodes(ledger::StateOverlay& state) {
   }
 }
 
+/// For readers of the state that know no epoch, such as find_invoice().
+void note_protocol_version(const BlockContext& block, ledger::StateOverlay& state) {
+  auto rules = state.read_as<ChainRules>(keys::rules());
+  ASSERT(rules.has_value());
+  rules->contracts_version = block.epoch.protocol_version;
+  state.write_as(keys::rules(), *rules);
+}
+
 }  // namespace
 
 void begin_block(const BlockContext& block, ledger::StateOverlay& state) {
   if (!Rules{block.epoch.protocol_version}.has_governance ||
       block.height != block.epoch.first_height)
     return;
+  if (Rules{block.epoch.protocol_version}.keeps_invoices_by_reporter) {
+    note_protocol_version(block, state);
+  }
   if (state.read(keys::governance())) {
     end_finished_nodes(state);
   } else {

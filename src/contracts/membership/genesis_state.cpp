@@ -1,5 +1,6 @@
 /// The state of block 0: the institutions, members and rules that genesis defines.
 #include "contracts/execute.h"
+#include "contracts/membership/evaluators.h"
 #include "contracts/membership/governance.h"
 #include "contracts/state.h"
 #include "ledger/members.h"
@@ -37,6 +38,7 @@ ledger::StateOverlay::Writes genesis_writes(const ledger::Genesis& genesis) {
   for (const ledger::Institution& institution : members.institutions()) {
     write_institution(state, institution);
   }
+  if (!genesis.evaluators.empty()) seat_first_evaluators(state, genesis.evaluators);
   return state.take_writes();
 }
 

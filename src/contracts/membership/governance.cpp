@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/membership/evaluators.h"
 #include "contracts/membership/membership.h"
+#include "contracts/membership/proposal_guards.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::contracts {
@@ -44,11 +46,49 @@ void close(OperationContext& context, const ProposalId& id, ProposalState& propo
   context.emit(ProposalClosed{{}, id, outcome});
 }
 
+/// As apply_changes(), with all that the protocol version adds.
+Code apply_all(const OperationContext& context, ledger::StateOverlay& trial,
+               const GovernanceChanges& changes, const PseudonymChange& pseudonyms,
+               std::vector<ledger::Event>& events) {
+  const Rules rules = context.rules();
+  if (rules.guards_proposals) TRY_CODE(guard_changes(trial, changes));
+  const Code code = apply_changes(context.block, trial, changes, events);
+  if (code != Code::applied && code != Code::change_pending) return code;
+  if (rules.has_evaluators) TRY_CODE(change_evaluators(trial, pseudonyms));
+  return code == Code::applied && rules.guards_proposals ? guard_voters(context.block, trial)
+                                                         : code;
+}
+
+/// Limits what one institution can put into the state without the votes of others: its oldest
+/// proposal that came to nothing makes room for the new one.
+Code admit_proposal(OperationContext& context, const ProposalId& id) {
+  Bytes key = keys::proposals_of(context.sender.institution);
+  const auto before = context.state.read_as<RecentProposals>(key).value_or(RecentProposals{});
+  RecentProposals recent;
+  std::vector<ProposalId> ended;
+  for (const ProposalId& earlier : before.proposals) {
+    const auto proposal = context.state.read_as<ProposalState>(keys::proposal(earlier));
+    ASSERT(proposal.has_value());
+    const ProposalOutcome outcome = proposal->outcome;
+    if (outcome == ProposalOutcome::approved || outcome == ProposalOutcome::applied) continue;
+    recent.proposals.push_back(earlier);
+    if (check_open(context, *proposal) != Code::applied) ended.push_back(earlier);
+  }
+  if (recent.proposals.size() - ended.size() >= kOpenProposalsMax) return Code::too_many_proposals;
+  if (recent.proposals.size() == kRecentProposalsMax) {
+    context.state.erase(keys::proposal(ended.front()));
+    std::erase(recent.proposals, ended.front());
+  }
+  recent.proposals.push_back(id);
+  context.state.write_as(std::move(key), recent);
+  return Code::applied;
+}
+
 /// Applies a proposal with enough approvals, or lets it wait for the pending change of epoch.
 Code carry_out(OperationContext& context, const ProposalId& id, ProposalState& proposal) {
   ledger::StateOverlay trial = ledger::StateOverlay::over(context.state);
   std::vector<ledger::Event> events;
-  const Code code = apply_changes(context.block, trial, proposal.changes, events);
+  const Code code = apply_all(context, trial, proposal.changes, proposal.pseudonyms, events);
   if (code == Code::change_pending && proposal.outcome == ProposalOutcome::open) {
     close(context, id, proposal, ProposalOutcome::approved);
     return Code::applied;
@@ -140,13 +180,15 @@ bool is_enough(const crypto::EpochRecord& epoch, std::size_t approvals, std::siz
 
 Code propose_changes(OperationContext& context, const MembershipPropose& content) {
   TRY_CODE(require_role(context, {Role::security_admin}));
-  if (content.changes == GovernanceChanges{}) return Code::change_empty;
+  if (content.changes == GovernanceChanges{} && !has_added_field(content)) {
+    return Code::change_empty;
+  }
   if (encode(content.changes).size() > kChangesBytesMax) return Code::proposal_too_large;
   {
     // Voters should not be asked about changes that cannot be made.
     ledger::StateOverlay trial = ledger::StateOverlay::over(context.state);
     std::vector<ledger::Event> events;
-    const Code code = apply_changes(context.block, trial, content.changes, events);
+    const Code code = apply_all(context, trial, content.changes, content.pseudonyms, events);
     if (code != Code::applied && code != Code::change_pending) return code;
   }
   const auto governance = context.state.read_as<GovernanceState>(keys::governance());
@@ -156,11 +198,13 @@ Code propose_changes(OperationContext& context, const MembershipPropose& content
   proposal.member = context.sender.member.id;
   proposal.reason = content.reason;
   proposal.changes = content.changes;
+  proposal.pseudonyms = content.pseudonyms;
   proposal.proposed_at = context.now();
   proposal.expires_at = context.now() + kProposalLifeMs;
   proposal.validators_since = std::min(governance->validators_since, context.block.epoch.epoch);
   const auto id = id_cast<ProposalId>(
       contract_id(OperationKind::membership_propose, context.tx_id, context.op_index, 0));
+  if (context.rules().guards_proposals) TRY_CODE(admit_proposal(context, id));
   context.emit(Proposed{{}, id, proposal.by, proposal.expires_at});
   const auto voters = voting_institutions(context.block, context.state);
   if (has(voters, proposal.by)) {

@@ -3,6 +3,7 @@
 
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::contracts {
@@ -71,7 +72,11 @@ Code add_institution(Change& change, const ledger::Institution& added,
     return check.audience == added.id && !check.check.is_zero();
   });
   // An insurer has a pseudonym key of its own, and others check what they receive against it.
-  if (is_kind(added.kinds, InstitutionKind::insurer) != has_check) return Code::change_invalid;
+  // Evaluators derive the keys of an insurer from their parts.
+  const bool is_insurer = is_kind(added.kinds, InstitutionKind::insurer);
+  if (is_insurer != has_check && (has_check || !find_evaluators(change.state))) {
+    return Code::change_invalid;
+  }
   write_institution(change.state, added);
   for (const ledger::Node& node : added.nodes) write_node(change, added.id, node, std::nullopt);
   return Code::applied;
@@ -96,7 +101,8 @@ Code change_institution(Change& change, const InstitutionChange& wanted) {
       ledger::check_institution(probe, change.block.genesis.signature_algorithm).has_value();
   // An insurer that was none before would need a pseudonym key.
   const bool needs_key = is_kind(wanted.kinds, InstitutionKind::insurer) &&
-                         !change.state.read(keys::subject_key(wanted.id));
+                         !change.state.read(keys::subject_key(wanted.id)) &&
+                         !find_evaluators(change.state);
   if (!is_valid || needs_key) return Code::change_invalid;
   change.state.write_as(keys::institution(wanted.id),
                         InstitutionState{{}, wanted.name, wanted.kinds, wanted.region});

@@ -77,6 +77,7 @@ struct ProposalState {
   std::vector<InstitutionId> approvals;  ///< ascending
   std::vector<InstitutionId> rejections;  ///< ascending
   ProposalOutcome outcome{ProposalOutcome::open};
+  PseudonymChange pseudonyms{};
 
   FIELDS(ProposalState){
       FIELD(by, "institution that proposes"),
@@ -90,6 +91,18 @@ struct ProposalState {
       FIELD(rejections, set_of(1000), "institutions against it"),
       FIELD(outcome, "what became of it"),
   };
+  ADDED_FIELD(pseudonyms, "as proposed");
+};
+
+inline constexpr std::uint32_t kOpenProposalsMax = 8;
+inline constexpr std::uint32_t kRecentProposalsMax = 32;
+
+/// The proposals of an institution that no vote has approved. Since protocol version 3.
+struct RecentProposals {
+  Version<1> version;
+  std::vector<ProposalId> proposals;
+
+  FIELDS(RecentProposals){FIELD(proposals, at_most(kRecentProposalsMax), "oldest first")};
 };
 
 }  // namespace baolian::contracts

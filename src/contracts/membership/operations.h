@@ -117,17 +117,30 @@ struct GovernanceChanges {
   };
 };
 
+/// What a proposal changes about pseudonyms, together with its other changes.
+struct PseudonymChange {
+  std::vector<InstitutionId> evaluators;
+  bool new_keys = false;
+
+  FIELDS(PseudonymChange){
+      FIELD(evaluators, at_most(3), "the evaluator in each of the three places; empty = unchanged"),
+      FIELD(new_keys, "1: new keys even if the evaluators stay"),
+  };
+};
+
 /// membership.propose. A security administrator proposes and thereby approves.
 struct MembershipPropose {
   static constexpr OperationKind kKind = OperationKind::membership_propose;
   Version<1> version;
   std::string reason;
   GovernanceChanges changes;
+  PseudonymChange pseudonyms{};
 
   FIELDS(MembershipPropose){
       FIELD(reason, at_most(200), "public; nothing about persons"),
       FIELD(changes, "what is proposed"),
   };
+  ADDED_FIELD(pseudonyms, "evaluators and new keys");
 };
 
 /// membership.approve: the vote of the sender's institution for a proposal.
@@ -213,6 +226,28 @@ struct MembershipRotateKey {
       FIELD(signing_key, "new Ed25519 key"),
       FIELD(encryption_key, "new X25519 key"),
       FIELD(stolen, "1: the old key ends with this block"),
+  };
+};
+
+/// membership.pseudonym_keys: an evaluator gives the check values of its two parts of some keys, or
+/// states that it destroyed them. Since protocol version 3.
+struct MembershipPseudonymKeys {
+  static constexpr OperationKind kKind = OperationKind::membership_pseudonym_keys;
+  Version<1> version;
+  std::uint32_t first_day = 0;
+  std::uint32_t round = 0;
+  std::uint8_t place = 0;
+  GroupElement own;
+  GroupElement next;
+  bool is_destroyed = false;
+
+  FIELDS(MembershipPseudonymKeys){
+      FIELD(first_day, "of the keys, as in their row"),
+      FIELD(round, "as in EvaluatorsState"),
+      FIELD(place, "of the sender's institution, 0 to 2"),
+      FIELD(own, "check value of the part with the number of the place"),
+      FIELD(next, "check value of the part (place + 1) % 3"),
+      FIELD(is_destroyed, "1: both parts are destroyed; the check values are ignored"),
   };
 };
 

@@ -57,4 +57,9 @@ std::optional<EvaluatorsState> find_evaluators(const ledger::StateReader& state)
 /// All rows, also incomplete ones, ascending by first day.
 std::vector<PseudonymKeysState> stored_pseudonym_keys(const ledger::StateReader& state);
 
+/// The first day on which the keys of `first_day` may be destroyed; nullopt for those of tags,
+/// and while no later keys are complete. `all`: stored_pseudonym_keys().
+std::optional<std::uint32_t> destruction_day(const std::vector<PseudonymKeysState>& all,
+                                             std::uint32_t first_day, std::uint64_t key_years);
+
 }  // namespace baolian::contracts

@@ -18,7 +18,7 @@ struct ChainRules {
   std::vector<ledger::InstitutionKind> attestor_kinds;
 
   FIELDS(ChainRules){
-      FIELD(contracts_version, "version of the native contracts"),
+      FIELD(contracts_version, "the protocol version from version 3 on; 1 before"),
       FIELD(utc_offset_minutes, "civil zone"),
       FIELD(attestor_kinds, set_of(6), "institutions whose attestors count"),
   };

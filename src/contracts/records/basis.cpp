@@ -93,9 +93,13 @@ BasisAnswer judge_consent_basis(const OperationContext& context, const Reading& 
   auto consent = find_consent(context.state, id_cast<ConsentId>(reading.basis.id));
   // The record of a bill has no subject until a claim is filed, so no consent can cover it.
   if (!reading.found.record.subject) return {Code::consent_of_other_subject, std::move(consent)};
+  // Each visit has its own pseudonym, so only the custodian can compare the persons.
+  const bool is_stated =
+      context.rules().has_evaluators && consent && consent->terms.subject.is_care();
+  const SubjectId subject = is_stated ? consent->terms.subject : *reading.found.record.subject;
   const Code code = check_consent(context, consent,
                                   ConsentUse{.grantee = reading.reader,
-                                             .subject = *reading.found.record.subject,
+                                             .subject = subject,
                                              .custodian = reading.found.record.custodian,
                                              .purpose = reading.purpose,
                                              .record_class = reading.found.record.record_class,
@@ -155,6 +159,27 @@ Code check_originator(const OperationContext& context, const Originator& origina
   const bool is_program = found->member.kind == ledger::MemberKind::system;
   if (is_program != (mode == ReadMode::automatic)) return Code::mode_contradicts_originator;
   return Code::applied;
+}
+
+Code check_own_originator(const OperationContext& context, const Originator& originator,
+                          const MemberState*& found) {
+  if (originator.institution != context.sender.institution) return Code::not_your_institution;
+  found = context.roster.find(context.state, originator.institution, originator.member);
+  const bool is_program = found != nullptr && found->member.kind == ledger::MemberKind::system;
+  return check_originator(context, originator, is_program ? ReadMode::automatic : ReadMode::human,
+                          {}, found);
+}
+
+Code check_employee(const OperationContext& context, const std::optional<Originator>& employee) {
+  if (!context.rules().employees_sign) return Code::applied;
+  const MemberState* found = nullptr;
+  if (employee) return check_own_originator(context, *employee, found);
+  if (std::ranges::count(context.cosigners, ledger::Capacity::originator, &Cosigner::capacity) >
+      0) {
+    return Code::originator_not_bound;
+  }
+  const bool is_program = context.sender.member.kind == ledger::MemberKind::system;
+  return is_program && context.person_keys.empty() ? Code::employee_missing : Code::applied;
 }
 
 void deny_reading(OperationContext& context, const RefusedReading& refused, Code code) {

@@ -1,16 +1,22 @@
+#include "contracts/calendar.h"
 #include "contracts/facts_writer.h"
+#include "contracts/records/access_report.h"
 
 namespace baolian::contracts {
 namespace {
 
-void write_enforced_basis(FactWriter& facts, const Basis& basis) {
-  facts.enforced("basis", name_text(basis.kind));
-  facts.enforced("basis_id", basis.id.hex());
-}
-
 void write_stated_basis(FactWriter& facts, const Basis& basis, const InstitutionId& reader) {
   facts.stated("basis", name_text(basis.kind), institution_text(reader));
   facts.stated("basis_id", basis.id.hex(), institution_text(reader));
+}
+
+/// Adds the basis of an allowed access. It is enforced only if validators know whose it is.
+void write_basis(FactWriter& facts, const Basis& basis, const InstitutionId& reader) {
+  if (basis.kind == BasisKind::consent && facts.rules().has_evaluators) {
+    return write_stated_basis(facts, basis, reader);
+  }
+  facts.enforced("basis", name_text(basis.kind));
+  facts.enforced("basis_id", basis.id.hex());
 }
 
 /// Adds the originator. The member is enforced if it signed, else stated by its institution.
@@ -80,7 +86,7 @@ Result<void> write_read(FactWriter& facts) {
   if (content.basis.kind == BasisKind::care) {
     write_stated_basis(facts, content.basis, event.reader);
   } else {
-    write_enforced_basis(facts, content.basis);
+    write_basis(facts, content.basis, event.reader);
   }
   return ok();
 }
@@ -91,7 +97,7 @@ Result<void> write_granted(FactWriter& facts, const RecordsRequest& content, con
   write_reader(facts, content);
   facts.enforced("custodian", event.custodian.hex());
   write_subject(facts, event.subject, event.custodian);
-  write_enforced_basis(facts, content.basis);
+  write_basis(facts, content.basis, event.reader);
   // A grant by legal order has no consent. A second person signed it instead.
   if (!facts.has_texts(2) || !event.consent.is_zero()) {
     facts.enforced("consent", event.consent.hex());
@@ -168,6 +174,34 @@ void write_deposit(FactWriter& facts, const RecordsDeposit&, const Deposited& ev
   facts.enforced("receive_until", facts.time(event.due));
 }
 
+/// Row i is line i + 1, so that the report's entry in a log shows no rows.
+void write_access_report(FactWriter& facts, const RecordsReport& content,
+                         const AccessesReported& event) {
+  const std::string by = institution_text(event.institution);
+  facts.enforced("reporter", event.institution.hex());
+  facts.enforced("system", content.system);
+  facts.enforced("report_number", std::to_string(content.number));
+  facts.stated("rows", std::to_string(content.rows.size()), by);
+  if (!content.rows.empty()) facts.stated("access_day", civil_date_text(content.day), by);
+  facts.stated("complete_until", facts.time(content.complete_until), by);
+  facts.stated("lines_missing", std::to_string(content.missing), by);
+  facts.stated("unassigned", std::to_string(content.unassigned), by);
+  facts.stated("log_hash", content.log.hex(), by);
+  if (content.is_ended) facts.stated("system_ended", "yes", by);
+  const auto two_digits = [](int number) { return std::to_string(100 + number).substr(1); };
+  std::uint16_t line = 0;
+  for (const ReportedAccess& row : content.rows) {
+    facts.set_line(++line);
+    facts.stated("reported_person", row.person.hex(), by);
+    facts.stated("reported_reader", row.reader.hex(), by);
+    facts.stated("first_access", two_digits(row.minute / 60) + ":" + two_digits(row.minute % 60),
+                 by);
+    facts.stated("access_kind", name_text(row.kind), by);
+    facts.stated("accesses", std::to_string(row.count), by);
+    facts.stated("mode", name_text(row.mode), by);
+  }
+}
+
 }  // namespace
 
 std::span<const FactHandler> records_facts() {
@@ -179,6 +213,7 @@ std::span<const FactHandler> records_facts() {
       {OperationKind::records_receive, decoded<write_receive>},
       {OperationKind::records_list, decoded<write_list>},
       {OperationKind::records_deposit, decoded<write_deposit>},
+      {OperationKind::records_report, decoded<write_access_report>},
   };
   return kHandlers;
 }

@@ -13,6 +13,12 @@ bool may_list(const MemberState& member) {
          member.has(Role::lawful_access);
 }
 
+bool may_ask_at_work(const MemberState& member) {
+  if (member.member.kind == ledger::MemberKind::system) return member.has(Role::gateway);
+  return may_list(member) || member.has(Role::clinician) || member.has(Role::claims_adjuster) ||
+         member.has(Role::gateway);
+}
+
 }  // namespace
 
 Code record_list_query(OperationContext& context, const RecordsList& content) {
@@ -20,8 +26,13 @@ Code record_list_query(OperationContext& context, const RecordsList& content) {
   const InstitutionId& reader = content.originator.institution;
   if (reader != context.sender.institution) return Code::not_your_institution;
   const MemberState* originator = nullptr;
-  TRY_CODE(check_originator(context, content.originator, ReadMode::human, {}, originator));
-  if (!may_list(*originator)) return Code::originator_role;
+  if (context.rules().records_staff_questions) {
+    TRY_CODE(check_own_originator(context, content.originator, originator));
+    if (!may_ask_at_work(*originator)) return Code::originator_role;
+  } else {
+    TRY_CODE(check_originator(context, content.originator, ReadMode::human, {}, originator));
+    if (!may_list(*originator)) return Code::originator_role;
+  }
   // Only the reader's log gets an entry. An entry in the person's log would reveal to others who is
   // investigated.
   context.log(ledger::LogKind::reads_by_institution, reader);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "contracts/context.h"
+#include "contracts/records/access_report.h"
 
 namespace baolian::contracts {
 
@@ -11,6 +12,7 @@ Code request_record(OperationContext& context, const RecordsRequest& content);
 Code release_record(OperationContext& context, const RecordsRelease& content);
 Code receive_record(OperationContext& context, const RecordsReceive& content);
 Code record_list_query(OperationContext& context, const RecordsList& content);
+Code report_accesses(OperationContext& context, const RecordsReport& content);
 
 /// Appends the keys of the rows that an operation of this contract reads first, as far as its first
 /// field names them. Adds none for other operations. See StateReader::expect.
@@ -53,6 +55,12 @@ BasisAnswer judge_consent_basis(const OperationContext& context, const Reading& 
 /// another institution, `via` must contain it. Sets `found` to the member.
 Code check_originator(const OperationContext& context, const Originator& originator, ReadMode mode,
                       const std::vector<InstitutionId>& via, const MemberState*& found);
+/// As check_originator(), for a person or a program of the sender's institution.
+Code check_own_originator(const OperationContext& context, const Originator& originator,
+                          const MemberState*& found);
+/// Checks the member who acts for an insured person. None is needed if that person signs, or if the
+/// sender is no program.
+Code check_employee(const OperationContext& context, const std::optional<Originator>& employee);
 /// Whether one of the member's roles allows reading for this purpose.
 bool may_read_for(const OperationContext& context, const MemberState& member, Purpose purpose);
 /// Whether the sender may submit readings. Returns: applied or role_not_allowed.

@@ -5,6 +5,7 @@
 #include "contracts/claims/claims.h"
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
+#include "contracts/records/access_report.h"
 #include "ledger/members.h"
 
 namespace baolian::contracts {
@@ -27,10 +28,11 @@ bool has_validator(const OperationContext& context) {
   });
 }
 
-void emit_alarms(OperationContext& context, const std::vector<Alarm>& alarms) {
+template <typename Event>
+void emit_alarms(OperationContext& context, const decltype(Event::alarms)& alarms) {
   for (std::size_t first = 0; first < alarms.size(); first += kAlarmsPerEvent) {
     const std::size_t end = std::min<std::size_t>(alarms.size(), first + kAlarmsPerEvent);
-    AlarmsRaised event;
+    Event event;
     event.alarms.assign(alarms.begin() + static_cast<std::ptrdiff_t>(first),
                         alarms.begin() + static_cast<std::ptrdiff_t>(end));
     context.emit(event);
@@ -45,6 +47,7 @@ InstitutionId debtor_of(const ClaimState& claim, DeadlineKind kind) {
     case DeadlineKind::hospital_deposit:
       return claim.reporter;
     case DeadlineKind::person_paper:
+    case DeadlineKind::access_report:
     case DeadlineKind::none:
       return {};
     case DeadlineKind::insurer_request:
@@ -66,17 +69,24 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
   if (content.count_max == 0 || content.count_max > kSweepMax) return Code::sweep_count;
 
   std::vector<Alarm> alarms;
+  std::vector<DueReport> reports;
   const Bytes prefix = keys::deadlines();
   const Bytes later = keys::deadlines_from(TimeMs{content.up_to.value + 1});
   for (const ledger::KeyValue& entry : context.state.scan({prefix, {}, later}, content.count_max)) {
     const auto due = keys::read_deadline(entry.key);
     ASSERT(due.has_value());
+    context.state.erase(entry.key);
+    if (due->kind == DeadlineKind::access_report) {
+      const auto report = decode<DueReport>(entry.value);
+      ASSERT(report.has_value());
+      reports.push_back(*report);
+      continue;
+    }
     auto claim = find_claim(context.state, due->claim);
     ASSERT(claim.has_value());
     context.log(LogKind::alarms, Hash{}, alarms.size());
     context.log(LogKind::claim, due->claim, alarms.size());
     alarms.push_back({due->claim, due->kind, due->time, debtor_of(*claim, due->kind)});
-    context.state.erase(entry.key);
     const bool waits = claim->phase == ClaimPhase::waiting_paper &&
                        due->kind == DeadlineKind::person_paper && claim->due == due->time;
     if (context.rules().adjusters_handle_papers && waits) {
@@ -85,7 +95,11 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
       begin_review(context, due->claim, std::move(*claim), decide_due);
     }
   }
-  emit_alarms(context, alarms);
+  for (std::size_t i = 0; i < reports.size(); ++i) {
+    context.log(LogKind::alarms, Hash{}, alarms.size() + i);
+  }
+  emit_alarms<AlarmsRaised>(context, alarms);
+  emit_alarms<ReportsMissed>(context, reports);
   return Code::applied;
 }
 

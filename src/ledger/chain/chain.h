@@ -49,7 +49,7 @@ struct ExecutedBlock {
   StateOverlay::Writes writes;  ///< writes of contracts; append() adds the frontiers of logs
   /// The next epoch, if this block fixes one (RULES.md E1). Requires: no other change is pending,
   /// and the epoch begins L + 1 heights above this block, with L of the present epoch. After an
-  /// emergency plan it begins directly above.
+  /// emergency plan it begins directly above, and replaces a pending one.
   std::optional<crypto::EpochRecord> next_epoch{};
 };
 

@@ -36,6 +36,9 @@ std::span<const TextTemplate> text_templates_2();
 std::span<const NameText> name_texts_2();
 std::span<const TextTemplate> text_templates_3();
 std::span<const NameText> name_texts_3();
+/// Rows that only files about chains of protocol version 3 use, with every version of the texts.
+std::span<const TextTemplate> protocol_3_templates();
+std::span<const NameText> protocol_3_names();
 
 /// The local time at a fixed offset: 2026-01-31T08:00:00.000+08:00. From the year 9999 on, and for
 /// offsets of more than 14 hours, the number of milliseconds: "253370764800000 ms".

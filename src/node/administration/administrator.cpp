@@ -105,7 +105,9 @@ Result<ProposalInWords> explain_proposal(const std::vector<ApiRoute>& governance
   const auto& changes = proposal->changes;
   const auto votes = std::ranges::count(proposal->approvals, self) +
                      std::ranges::count(proposal->rejections, self);
-  return ProposalInWords{words_of(changes, view), strength_of(changes, view).text(),
+  std::vector<Words> sentences = words_of(changes, view);
+  for (const Words& one : words_of(proposal->pseudonyms, view)) sentences.push_back(one);
+  return ProposalInWords{std::move(sentences), strength_of(changes, view).text(),
                          side_effects(changes, view), objection_to_vote(self, changes, view),
                          votes > 0};
 }

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "contracts/membership/membership.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "crypto/validator_set.h"
 #include "ledger/json.h"
@@ -231,6 +232,15 @@ crypto::EpochRecord GovernanceView::epoch() const {
   return out;
 }
 
+std::vector<InstitutionId> GovernanceView::evaluators() const {
+  std::vector<InstitutionId> out;
+  for (const json& row : answer.value("evaluators", json::array())) {
+    const auto id = InstitutionId::from_hex_text(exact_text_at(row, "institution"));
+    if (id) out.push_back(*id);
+  }
+  return out;
+}
+
 std::vector<PublicKey> GovernanceView::successors(const PublicKey& validator) const {
   std::vector<PublicKey> out;
   for (const json& row : answer.value("nodes", json::array())) {
@@ -287,9 +297,35 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
   return out;
 }
 
+std::vector<Words> words_of(const contracts::PseudonymChange& change, const GovernanceView& view) {
+  std::vector<Words> out;
+  if (change == contracts::PseudonymChange{}) return out;
+  if (change.evaluators.size() == contracts::kEvaluators) {
+    const auto name = [&](std::size_t place) {
+      return view.institution_name(change.evaluators[place]);
+    };
+    out.push_back(words(
+        "the evaluators of pseudonyms are {}, {} and {}; any two of them together could name all "
+        "persons",
+        "由{}、{}、{}担任假名计算方；其中任意两家串通即可识别所有人员", name(0), name(1), name(2)));
+  }
+  out.push_back(
+      {"the evaluators make new pseudonym keys, which are used from the day after they are "
+       "complete",
+       "假名计算方生成新的假名密钥，自三方确认的次日起启用"});
+  return out;
+}
+
 std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
                                 const GovernanceView& view) {
   std::vector<Words> out = names_and_addresses_in_use(changes, view);
+  if (changes.protocol_version > crypto::kProtocolVersionReleased) {
+    out.push_back(
+        words("protocol version {} is for trials: a later program may refuse this chain, and no "
+              "vote leads back",
+              "第 {} 版协议仅供试用：后续版本的程序可能不再支持本链，且无法通过表决回退",
+              changes.protocol_version));
+  }
   for (const auto& one : changes.nodes_added) {
     const json* const replaced = one.replaces ? view.node(*one.replaces) : nullptr;
     const std::string present = replaced != nullptr ? exact_text_at(*replaced, "address") : "";
@@ -318,6 +354,11 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
     const json* const found = view.institution(one.id);
     if (contracts::may_act(one.standing) || found == nullptr) continue;
     const json& row = *found;
+    if (std::ranges::count(view.evaluators(), one.id) > 0) {
+      out.push_back(
+          words("{} is an evaluator. No new pseudonym keys are made until a vote replaces it",
+                "{}是假名计算方。表决更换之前，无法生成新的假名密钥", text_at(row, "name")));
+    }
     if (is_of_kind(row, "hospital")) {
       out.push_back(words(
           "only {} knows whose bills without a claim are. Its auditor cannot answer questions "

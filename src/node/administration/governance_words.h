@@ -32,6 +32,8 @@ struct GovernanceView {
   /// The protocol version, and the parameters to which the next change applies: those of a pending
   /// epoch, if there is one. Nothing else is filled in.
   crypto::EpochRecord epoch() const;
+  /// The evaluator of pseudonyms in each place; empty if the network has none.
+  std::vector<InstitutionId> evaluators() const;
   /// Nodes that take this validator's place once they have all blocks.
   std::vector<PublicKey> successors(const PublicKey& validator) const;
 };
@@ -39,6 +41,8 @@ struct GovernanceView {
 /// One sentence for each change.
 std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
                             const GovernanceView& view);
+
+std::vector<Words> words_of(const contracts::PseudonymChange& change, const GovernanceView& view);
 
 /// Effects that are easily overlooked: what an institution that would be removed still has to do,
 /// addresses that a new key of the same node would take back, and names and addresses of others.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <set>
 
 #include "attestation/person_number.h"
@@ -182,6 +183,12 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
   RequestEvidence out;
   TRY(std::string reference, form_reference(call.body));
   TRY(out.person_signs, flag_or(call.body, "person_signs", false));
+  TRY(const bool employee_signs, flag_or(call.body, "employee_signs", false));
+  if (call.services.rules().employees_sign && !out.person_signs) {
+    using contracts::SignedBy;
+    out.employee = {call.services.self, call.member.member.id,
+                    employee_signs ? SignedBy::member : SignedBy::institution};
+  }
   TRY(std::string code, read_one_time_code(call.body));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
                         call.member.member.signing_key);
@@ -196,6 +203,16 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
   out.forms = shown(out.kept);
   out.forms.forms.front().code = std::move(code);
   TRY(action.log_form(out.forms.forms.front(), out.person_signs));
+  return out;
+}
+
+json for_employee(const ApiCall& call, const ledger::Operation& operation) {
+  // Several requests of one member can wait for their signature.
+  static std::atomic<std::uint64_t> prepared = 0;
+  const auto used = ledger::read_as<contracts::NonceWindow>(
+      call.services.state(), contracts::keys::nonce(call.member.member.signing_key));
+  json out = to_sign(call, operation);
+  out["nonce"] = std::to_string((used ? used->highest.value : 0) + 1 + prepared++ % 64);
   return out;
 }
 

@@ -73,13 +73,17 @@ struct RequestEvidence {
   KeptForms kept;    ///< exactly one
   ShownForms forms;  ///< the same with the code
   bool person_signs = false;
+  std::optional<contracts::Originator> employee;  ///< since protocol version 3
 };
-/// Reads "form", "code" and "person_signs", and stores the form and who acted. Returns:
+/// Reads the evidence_fields(), and stores the form and who acted. Returns:
 /// Errc::bad_argument if there is no evidence.
 Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& about);
 
-/// Writes such a request with the signature of an attestor, or returns it for the person's own
-/// signature. `about`: the consent or claim. `content`: everything but the evidence.
+/// As to_sign(), with a fresh nonce of the caller's key.
+json for_employee(const ApiCall& call, const ledger::Operation& operation);
+
+/// Writes such a request with the signature of an attestor, or returns it for the person's or the
+/// employee's own. `about`: the consent or claim. `content`: everything but the evidence.
 /// `needs_attestor` is false if the chain lets this institution decide alone.
 template <typename Content>
 Result<std::string> write_request(const ApiCall& call, Content content, const Hash& about,
@@ -92,6 +96,7 @@ Result<std::string> write_request(const ApiCall& call, Content content, const Ha
     const StaffAction action{call, command, about.hex()};
     TRY(const RequestEvidence evidence, take_evidence(action, about));
     content.evidence = commitment_of(evidence.kept.forms.front());
+    content.employee = evidence.employee;
     ledger::Operation operation = contracts::make_operation(content, id);
     if (evidence.person_signs) return to_sign(call, operation).dump();
     const bool has_code = !evidence.forms.forms.front().code.empty();
@@ -99,6 +104,9 @@ Result<std::string> write_request(const ApiCall& call, Content content, const Ha
       TRY(const auto cosignature,
           action.step(call.node.attestation.attest(operation, evidence.forms)));
       operation.cosignatures.push_back(cosignature);
+    }
+    if (content.employee && content.employee->signed_by == contracts::SignedBy::member) {
+      return for_employee(call, operation).dump();
     }
     TRY(auto outcome, action.step(send(services, std::move(operation))));
     written = {std::move(outcome), std::move(content), /*repeated=*/false};

@@ -62,10 +62,10 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
                             Height after, Height last) {
   std::vector<contracts::EncounterState> stays;
   for (const InvoiceTag& tag : tags) {
-    const auto invoice = contracts::find_invoice(services.state(), tag);
-    auto stay =
-        invoice ? contracts::find_encounter(services.state(), invoice->encounter) : std::nullopt;
-    if (stay) stays.push_back(*std::move(stay));
+    for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
+      auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
+      if (stay) stays.push_back(*std::move(stay));
+    }
   }
   if (stays.empty()) {
     return fail(Errc::not_found,

@@ -95,8 +95,8 @@ Result<void> add_content(const Services& services, const contracts::MemberState&
 
 Result<void> compare_with_chain(const Services& services, CaseFile& file) {
   for (const InvoiceTag& tag : file.encounter.invoices) {
-    TRY(const auto invoice,
-        read_state<contracts::InvoiceState>(services, keys::invoice(tag), "an invoice"));
+    const Bytes key = contracts::invoice_key(services.state(), tag, file.encounter.reporter);
+    TRY(const auto invoice, read_state<contracts::InvoiceState>(services, key, "an invoice"));
     file.reported.push_back({tag, invoice.reported});
   }
   contracts::ReportOnChain report;

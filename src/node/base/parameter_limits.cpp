@@ -12,13 +12,10 @@ namespace {
 using contracts::OperationKind;
 using contracts::ParameterId;
 
-/// A hundred years. Deadlines are sums, and sums of larger values begin again at zero.
-constexpr std::uint64_t kLongestMs = 36'525ULL * 86'400'000;
-
 /// A weight below the default is less than what the operation writes, so that it is always refused.
 Result<void> check_value(const crypto::Parameter& changed, std::uint16_t protocol_version) {
   const std::string name(enum_name(static_cast<ParameterId>(changed.id)));
-  if (name.ends_with("_ms") && changed.value > kLongestMs) {
+  if (name.ends_with("_ms") && changed.value > contracts::kLongestMs) {
     return fail(Errc::bad_argument, name + " is a time in milliseconds, at most 100 years");
   }
   if (name == "cover_days_min" && changed.value > contracts::kCoverDaysMax) {

@@ -226,7 +226,8 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
   }
   TRY(file.product, contents.product(product.content));
   for (const InvoiceTag& tag : file.encounter.invoices) {
-    TRY(const auto invoice, require(contracts::find_invoice(state, tag), "an invoice"));
+    TRY(const auto invoice,
+        require(contracts::find_invoice(state, tag, claim.reporter), "an invoice"));
     file.reported.push_back({tag, invoice.reported});
   }
   TRY(add_bill(services, person, look, file));

@@ -78,7 +78,7 @@ bool is_stale(const Error& error) {
   using contracts::Code;
   const auto code = refusal_code(error);
   return code == Code::stale_payload || code == Code::stale_balance || code == Code::stale_total ||
-         code == Code::stale_accumulator;
+         code == Code::stale_accumulator || code == Code::invoice_doubled;
 }
 
 /// Replaces a decision by one that passes the claim to a person and pays nothing.
@@ -145,6 +145,14 @@ void keep_from_program(const Services& services, const CaseFile& file,
                        contracts::Decision& decision) {
   using contracts::ReasonCode;
   const contracts::ClaimState& claim = file.claim;
+  const auto is_doubled = [&](const InvoiceTag& tag) {
+    return contracts::find_paid_double(services.state(), tag, claim.reporter).has_value();
+  };
+  // First, because an adjuster who signs for another reason would pay the invoice twice unawares.
+  if (services.rules().keeps_invoices_by_reporter &&
+      std::ranges::any_of(file.encounter.invoices, is_doubled)) {
+    return leave_to_person(decision, ReasonCode::invoice_doubled);
+  }
   if (services.store.has(kHeldPolicies, claim.policy) ||
       may_have_lost_mark(services, claim.policy)) {
     return leave_to_person(decision, ReasonCode::policy_under_review);
@@ -405,7 +413,7 @@ Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
   const CaseFile& file = draft.file;
   TRY(const std::vector<InvoiceTag> tags, contracts::match_invoices(file.payload, file.reported));
   for (std::size_t i = 0; i < tags.size(); ++i) {
-    const auto invoice = contracts::find_invoice(services_.state(), tags[i]);
+    const auto invoice = contracts::find_invoice(services_.state(), tags[i], file.claim.reporter);
     if (!invoice) return fail(Errc::not_found, "an invoice is not on the chain");
     if (invoice->frozen && invoice->frozen->claim != file.id) {
       return fail(Errc::busy, "an invoice is held by an uncountersigned decision");

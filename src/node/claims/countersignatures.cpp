@@ -123,7 +123,8 @@ bool Countersignatures::is_current(const ClaimState& claim, const ClaimsDecide& 
   }
   return std::ranges::all_of(content.lines, [&](const auto& line) {
     const auto invoice =
-        line.invoice ? contracts::find_invoice(services_.state(), *line.invoice) : std::nullopt;
+        line.invoice ? contracts::find_invoice(services_.state(), *line.invoice, claim.reporter)
+                     : std::nullopt;
     return invoice && invoice->balance == line.balance_before &&
            (!invoice->frozen || invoice->frozen->claim == content.claim);
   });
@@ -207,7 +208,7 @@ Result<void> Countersignatures::ask_balances_of(const InstitutionId& whom, const
 bool Countersignatures::has_balances(const ClaimState& claim) const {
   const auto encounter = contracts::find_encounter(services_.state(), claim.encounter);
   return encounter && std::ranges::all_of(encounter->invoices, [&](const InvoiceTag& tag) {
-           const auto invoice = contracts::find_invoice(services_.state(), tag);
+           const auto invoice = contracts::find_invoice(services_.state(), tag, claim.reporter);
            return invoice && (invoice->balance == invoice->reported ||
                               services_.openings.sum(invoice->balance));
          });

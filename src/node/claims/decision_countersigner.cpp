@@ -77,12 +77,17 @@ Result<contracts::ClaimState> claim_to_sign(const Services& services, const Inst
   return *claim;
 }
 
+InstitutionId reporter_of(const ledger::StateReader& state, const ClaimsDecide& content) {
+  const auto claim = contracts::find_claim(state, content.claim);
+  return claim ? claim->reporter : InstitutionId{};
+}
+
 /// Checks a payout, and opens the balance that it leaves.
-Result<BalanceOpening> check_line(const Services& services, const contracts::PayoutLine& line,
-                                  const BalanceOpening& payout) {
+Result<BalanceOpening> check_line(const Services& services, const InstitutionId& reporter,
+                                  const contracts::PayoutLine& line, const BalanceOpening& payout) {
   if (!line.invoice) return fail(Errc::bad_argument, "a line names no invoice");
   auto before = services.openings.sum(line.balance_before);
-  if (!before) before = open_balance(services, *line.invoice, line.balance_before);
+  if (!before) before = open_balance(services, *line.invoice, reporter, line.balance_before);
   if (!before) {
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                   "that balance is not known here");
@@ -107,8 +112,10 @@ Result<DecisionFile> open_by_balances(const Services& services, const ClaimsDeci
   DecisionFile out;
   out.content = body.content;
   out.payouts = body.payouts;
+  const InstitutionId reporter = reporter_of(services.state(), content);
   for (std::size_t i = 0; i < content.lines.size(); ++i) {
-    TRY(const BalanceOpening after, check_line(services, content.lines[i], body.payouts[i]));
+    TRY(const BalanceOpening after,
+        check_line(services, reporter, content.lines[i], body.payouts[i]));
     out.balances.push_back(after);
   }
   return out;
@@ -149,7 +156,7 @@ Result<void> check_awaited(const Services& services, const contracts::ClaimState
     return fail(Errc::bad_argument, "the decision is not on the chain yet");
   }
   for (const auto& line : content.lines) {
-    const auto invoice = contracts::find_invoice(services.state(), *line.invoice);
+    const auto invoice = contracts::find_invoice(services.state(), *line.invoice, claim.reporter);
     if (invoice && invoice->encounter != claim.encounter) {
       return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
                     "an invoice belongs to another stay");
@@ -184,7 +191,8 @@ bool is_as_posted(const Services& services, const contracts::DecisionState& deci
         *posted, [&](const auto& one) { return encode(one.content) == encode(content); });
   }
   const auto led_to_balance = [&](const contracts::PayoutLine& line, const InvoiceTag& tag) {
-    const auto invoice = contracts::find_invoice(services.state(), tag);
+    const auto invoice =
+        contracts::find_invoice(services.state(), tag, reporter_of(services.state(), content));
     return line.invoice == tag && invoice && claims::leaves(line, invoice->balance);
   };
   return content.escrow == decided.escrow &&
@@ -228,9 +236,10 @@ Result<SumOpenings> known_balances(const Services& services,
                                    const FetchEscrow& fetch) {
   SumOpenings out;
   for (const InvoiceTag& tag : encounter.invoices) {
-    const auto invoice = contracts::find_invoice(services.state(), tag);
+    const auto invoice = contracts::find_invoice(services.state(), tag, encounter.reporter);
     auto opening = invoice ? services.openings.sum(invoice->balance) : std::nullopt;
-    if (invoice && !opening) opening = open_balance(services, tag, invoice->balance);
+    if (invoice && !opening)
+      opening = open_balance(services, tag, encounter.reporter, invoice->balance);
     if (invoice && !opening && reads_escrows(services)) {
       opening = balance_from_escrow(services, *invoice, tag, fetch);
       // The insurer asks again after some seconds, and the answer is then here.
@@ -293,7 +302,8 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
     for (const contracts::PayoutLine& one : paid) {
       if (remains && one.invoice == line.invoice) remains = crypto::subtract(*remains, one.payout);
     }
-    const auto invoice = contracts::find_invoice(chain.state(), *line.invoice);
+    const auto invoice =
+        contracts::find_invoice(chain.state(), *line.invoice, reporter_of(chain.state(), content));
     if (remains && invoice && *remains == invoice->balance) continue;
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                   "the decision rests on an earlier one that is void");

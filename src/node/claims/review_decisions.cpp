@@ -135,7 +135,7 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
   };
   if (claim.payload.version != content.payload_version) return changed("the bill");
   for (const auto& line : content.lines) {
-    const auto invoice = contracts::find_invoice(state, *line.invoice);
+    const auto invoice = contracts::find_invoice(state, *line.invoice, claim.reporter);
     if (!invoice || invoice->balance != line.balance_before) {
       return changed("what remains of an invoice");
     }

@@ -59,9 +59,10 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
 }
 
 std::optional<BalanceOpening> open_balance(const Services& services, const InvoiceTag& invoice,
+                                           const InstitutionId& reporter,
                                            const GroupElement& balance) {
   const ledger::StateReader& state = services.state();
-  const auto stands = contracts::find_invoice(state, invoice);
+  const auto stands = contracts::find_invoice(state, invoice, reporter);
   if (!stands || stands->balance != balance) return std::nullopt;
   auto out = services.openings.sum(stands->reported);
   if (!out) return std::nullopt;

@@ -18,6 +18,7 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
 /// Opens what remains of an invoice, and keeps the opening. nullopt: the invoice has another
 /// balance, or its amount or a payout is not known here.
 std::optional<BalanceOpening> open_balance(const Services& services, const InvoiceTag& invoice,
+                                           const InstitutionId& reporter,
                                            const GroupElement& balance);
 
 }  // namespace baolian::node

@@ -61,7 +61,7 @@ bool has_same_amounts(const Services& services, const contracts::EncounterState&
   if (!has_period) return false;
   std::multiset<std::uint64_t> reported;
   for (const InvoiceTag& tag : report.invoices) {
-    const auto invoice = contracts::find_invoice(services.state(), tag);
+    const auto invoice = contracts::find_invoice(services.state(), tag, report.reporter);
     const auto opening = invoice ? services.openings.sum(invoice->reported) : std::nullopt;
     if (!opening) return false;
     reported.insert(opening->amount);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "contracts/claims/encounter_id.h"
+#include "contracts/state.h"
 #include "contracts/state_keys.h"
 #include "core/normalized_text.h"
 
@@ -63,7 +64,7 @@ bool has_old_reports(const Services& services) {
 }
 
 bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
-  return services.state().read(keys::invoice(tag)).has_value();
+  return contracts::find_invoice(services.state(), tag, services.self).has_value();
 }
 
 }  // namespace

@@ -298,7 +298,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
 bool ReportedStays::has_invoice_of_another(const std::vector<InvoiceTag>& invoices,
                                            const EncounterId& own, const StaysOfFile& file) const {
   return std::any_of(invoices.begin(), invoices.end(), [&](const InvoiceTag& tag) {
-    const auto invoice = contracts::find_invoice(services_.state(), tag);
+    const auto invoice = contracts::find_invoice(services_.state(), tag, services_.self);
     return invoice && invoice->encounter != own && !file.corrected.contains(invoice->encounter) &&
            !may_be_replaced(invoice->encounter);
   });
@@ -509,7 +509,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   }
   const InvoiceTag further = further_invoice_tag(services_, services_.self, invoice.number, stay);
   if (!reported) return file.invoices.contains(tag) ? further : tag;
-  const auto owner = contracts::find_invoice(services_.state(), tag);
+  const auto owner = contracts::find_invoice(services_.state(), tag, services_.self);
   const auto other =
       owner ? contracts::find_encounter(services_.state(), owner->encounter) : std::nullopt;
   if (!other || owner->encounter == stay) return tag;

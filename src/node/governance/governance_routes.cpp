@@ -8,6 +8,7 @@
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
 #include "contracts/membership/network.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/state.h"
 #include "ledger/json.h"
@@ -57,7 +58,8 @@ json proposal_json(const Services& services, const ProposalId& id, const Proposa
           {"expires_ms", proposal.expires_at.value},
           {"approvals", named(services, proposal.approvals)},
           {"rejections", named(services, proposal.rejections)},
-          {"changes", ledger::to_json_form(proposal.changes)}};
+          {"changes", ledger::to_json_form(proposal.changes)},
+          {"pseudonyms", ledger::to_json_form(proposal.pseudonyms)}};
 }
 
 json nodes_json(const Services& services, const std::set<InstitutionId>& connected) {
@@ -140,6 +142,15 @@ json institutions_json(const Services& services) {
   return out;
 }
 
+json evaluators_json(const ledger::StateReader& state) {
+  json out = json::array();
+  const auto evaluators = contracts::find_evaluators(state).value_or(contracts::EvaluatorsState{});
+  for (const InstitutionId& id : evaluators.places) {
+    out.push_back({{"institution", id.hex()}, {"name", institution_name(state, id)}});
+  }
+  return out;
+}
+
 /// All parameters of the epoch. Weights of operations have no name.
 json parameters_json(const crypto::EpochRecord& epoch) {
   json out = json::array();
@@ -207,6 +218,7 @@ Result<std::string> overview(const Services& services, const Connected& connecte
               {"nodes", nodes_json(services, connected())},
               {"institutions", institutions_json(services)},
               {"parameters", parameters_json(epoch)},
+              {"evaluators", evaluators_json(services.state())},
               {"proposals", json::array()},
               {"voters", json::array()},
               {"approvals_needed", 0}};
@@ -281,7 +293,8 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
            "standing open_claims:int waiting_letters:int policies_in_force:int}] "
            "parameters:[Parameter={id:int name value:int default:int}] proposals:[{proposal by "
            "by_name reason outcome expired_because proposed_ms:int expires_ms:int approvals:[text] "
-           "rejections:[text] changes:object}] proposals_left_out:int voters:[text] "
+           "rejections:[text] changes:object pseudonyms:{evaluators:[text] new_keys:bool}}] "
+           "evaluators:[{institution name}] proposals_left_out:int voters:[text] "
            "approvals_needed:int next_epoch_height?:int next_parameters?:[Parameter]",
        .handler = [&services, connected](const ApiCall&) { return overview(services, connected); }},
       {.method = "GET",

@@ -203,7 +203,9 @@ class RequiredCheck {
   /// the first of them.
   bool has_balances(const contracts::EncounterState& encounter) const {
     return std::ranges::any_of(encounter.invoices, [&](const InvoiceTag& tag) {
-      const auto invoice = state_value<contracts::InvoiceState>(&chain_, keys::invoice(tag));
+      auto invoice =
+          state_value<contracts::InvoiceState>(&chain_, keys::invoice(tag, encounter.reporter));
+      if (!invoice) invoice = state_value<contracts::InvoiceState>(&chain_, keys::invoice(tag));
       return invoice && has_row(kSums, {invoice->reported, Hash()},
                                 "openings/sums-" + invoice->reported.hex());
     });

@@ -71,6 +71,12 @@ export const REASONS: [code: number, name: string, zh: string, en: string][] = [
     '退费项目“…”无法与同一票据上的收费项目对应，须由人工核定',
     'the returned item … does not match the charges of its invoice; a person decides',
   ],
+  [
+    113,
+    'invoice_doubled',
+    '另一家机构也上报了同一张票据，且已有理赔决定，须由人工核对',
+    'another institution reported the same invoice, and a claim on it is decided; a person compares them',
+  ],
   [201, 'outside_cover', '就医日期全部或部分不在保障期间内', 'the dates lie wholly or partly outside of the cover'],
   [202, 'in_waiting_period', '就医日期全部或部分在等待期内', 'the dates lie wholly or partly in the waiting period'],
   [203, 'dates_reversed', '出院日期早于入院日期，请医院更正', 'the stay ends before it begins; the hospital corrects it'],
