@@ -24,18 +24,19 @@ Error bad_block(Height height, const std::string& why) {
 Executor::Executor(ledger::Chain& chain, const crypto::Verifier& verifier, EpochChanges changes)
     : chain_(chain), verifier_(verifier), changes_(std::move(changes)) {}
 
-/// RULES.md E1: a change fixed at height n begins at A = n + L + 1. Only one may be pending.
+/// RULES.md E1: a change fixed at height n begins at A = n + L + 1. Only one may be pending,
+/// and only an emergency plan replaces it.
 std::optional<crypto::EpochRecord> Executor::change_fixed_by(
     Height height, const crypto::EpochRecord& present,
     const ledger::StateOverlay::Writes& writes) const {
-  if (chain_.epoch(present.epoch.next()).has_value()) return std::nullopt;
+  const bool is_pending = chain_.epoch(present.epoch.next()).has_value();
   const auto voted = writes.find(contracts::keys::epoch(present.epoch.next()));
   if (voted != writes.end()) {
     auto next = decode<crypto::EpochRecord>(*voted->second);
     ASSERT(next.has_value());
-    return *std::move(next);
+    if (!is_pending || next->first_height == height.next()) return *std::move(next);
   }
-  if (!changes_) return std::nullopt;
+  if (is_pending || !changes_) return std::nullopt;
   std::optional<crypto::EpochRecord> next = changes_(height, present);
   if (!next.has_value()) return std::nullopt;
   next->epoch = present.epoch.next();

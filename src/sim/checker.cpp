@@ -25,6 +25,7 @@ Checker::Checker(const World& world) : world_(world) {
 
 void Checker::on_epoch(node::ReplicaId node, const crypto::EpochRecord& next) {
   if (!is_correct(node)) return;
+  if (next == replaced_epoch_ && epochs_.contains(next.epoch)) return;
   const auto [known, is_new] = epochs_.emplace(next.epoch, next);
   if (!is_new && known->second != next) {
     violation("I1: " + name(node) + " fixed another epoch " + std::to_string(next.epoch.value));
@@ -205,6 +206,10 @@ void Checker::on_bounds(node::ReplicaId node, std::size_t pool_bytes, std::size_
 void Checker::on_emergency(Height base) {
   if (certified_height() > base) {
     violation("E1: the emergency plan loses a certified block" + at(certified_height()));
+  }
+  if (const auto last = std::prev(epochs_.end()); last->second.first_height > base.next()) {
+    replaced_epoch_ = last->second;
+    epochs_.erase(last);
   }
   blocks_.erase(blocks_.upper_bound(base), blocks_.end());
   const auto is_above = [&](const auto& one) { return one.second > base; };

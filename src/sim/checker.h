@@ -189,6 +189,7 @@ class Checker {
   std::map<NodeEpoch, NodeView> nodes_;
   std::map<node::ReplicaId, Height> executed_by_;
   std::map<Epoch, crypto::EpochRecord> epochs_;
+  std::optional<crypto::EpochRecord> replaced_epoch_;  ///< by an emergency plan
   std::map<NodeEpoch, Durable> durable_;
   RaftChecker raft_{[this](const std::string& what) { violation(what); },
                     [this](Epoch epoch) { return membership(epoch); }};

@@ -24,7 +24,10 @@ bool EmergencyDrill::choose_survivors() {
   }
   if (newest == nullptr) return false;
   epoch_ = newest->epoch_at(newest->height().next());
-  if (newest->epoch(epoch_.epoch.next())) return false;  // a change is pending
+  const bool is_pending = newest->epoch(epoch_.epoch.next()).has_value();
+  if (is_pending && !contracts::Rules{epoch_.protocol_version}.emergency_replaces_epoch) {
+    return false;
+  }
   std::vector<EndpointId> present;
   for (std::size_t i = 0; i < stage_.nodes.size(); ++i) {
     const auto id = static_cast<EndpointId>(i);

@@ -7,6 +7,7 @@
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "contracts/state.h"
+#include "ledger/members.h"
 
 namespace baolian::sim {
 namespace {
@@ -65,10 +66,15 @@ std::vector<ledger::OperationLeaf> OperationChain::run(
 void OperationChain::check(const ledger::OperationLeaf& leaf) {
   const auto receipt = decode<ledger::Receipt>(leaf.receipt);
   ASSERT(receipt.has_value());
+  // No vote of version 3 can make a weight too low.
+  const bool began_with_3 = ledger::first_members(genesis_).epoch().protocol_version >= 3;
+  if (began_with_3 && receipt->code == static_cast<std::uint16_t>(Code::weight_exceeded)) {
+    violate("an operation wrote more than its weight");
+  }
   if (receipt->code != static_cast<std::uint16_t>(Code::inconsistent_state)) return;
   const auto operation = decode<ledger::Operation>(leaf.operation);
   ASSERT(operation.has_value());
-  if (is_known_gap(state_, *operation)) return;
+  if (!began_with_3 && is_known_gap(state_, *operation)) return;
   violate(std::string(contracts::kind_name(operation->kind)) +
           " met a state that its rule does not expect");
 }

@@ -69,6 +69,13 @@ OperationWorld make_operation_world(std::uint64_t seed, TimeMs begins, std::uint
   return out;
 }
 
+void prepare_version_3(OperationWorld& world) {
+  world.reaches_version_3 = true;
+  auto& kinds =
+      std::ranges::find(world.genesis.institutions, world.bureau, &ledger::Institution::id)->kinds;
+  kinds.insert(kinds.begin(), InstitutionKind::hospital);
+}
+
 OperationGenerator::OperationGenerator(OperationWorld& world, const OperationChain& chain,
                                        std::uint64_t seed)
     : world_(world), chain_(chain), prng_(seed), actors_(prng_.fork(1)) {
@@ -138,6 +145,11 @@ std::vector<ledger::TransactionBody> OperationGenerator::draw_block() {
     std::size_t draw = 0;
     while (at >= weights_[draw]) at -= weights_[draw++];
     (this->*draws()[draw])();
+  }
+  if (world_.reaches_version_3) {
+    if (prng_.chance_percent(3)) propose_evaluators();
+    if (prng_.chance_percent(30)) confirm_keys();
+    if (prng_.chance_percent(10)) report_accesses();
   }
   if (drafts_.empty()) return {};
   if (prng_.chance_percent(10)) drafts_.push_back(one_of(drafts_));

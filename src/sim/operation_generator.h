@@ -28,10 +28,13 @@ struct OperationWorld {
   std::vector<InstitutionId> institutions;
   std::map<InstitutionId, MemberId> vaults;
   std::map<PublicKey, std::shared_ptr<const crypto::Signer>> signers;
+  bool reaches_version_3 = false;
 };
 
 /// A world that depends only on its arguments.
 OperationWorld make_operation_world(std::uint64_t seed, TimeMs begins, std::uint16_t version);
+/// Lets the members vote for version 3, and the bureau report stays as a second hospital.
+void prepare_version_3(OperationWorld& world);
 
 class OperationGenerator {
  public:
@@ -123,6 +126,18 @@ class OperationGenerator {
     sign(operation, sender, signatures);
     drafts_.push_back({sender.member.signing_key, std::move(operation)});
   }
+  /// A request for a person at the bureau's counter.
+  template <typename Content>
+  void add_request(Content content) {
+    std::vector<Signature> signatures;
+    if (world_.reaches_version_3 && prng_.chance_percent(is_version_3() ? 95 : 5)) {
+      const Actor employee = actor(world_.bureau, ledger::Role::clinician);
+      content.employee = originator(employee);
+      signatures.push_back({ledger::Capacity::originator, employee.signer});
+    }
+    add(actor(world_.bureau, ledger::Role::attestor), content, signatures);
+  }
+  bool is_version_3() const { return chain_.epoch().protocol_version >= 3; }
   void sign(ledger::Operation& operation, const Actor& sender,
             const std::vector<Signature>& signatures);
 
@@ -139,6 +154,7 @@ class OperationGenerator {
   void receive_record();
   void read_record();
   void list_records();
+  void report_accesses();
   void deposit_record();
   void publish_catalog();
   std::optional<Grant> any_grant();
@@ -176,6 +192,8 @@ class OperationGenerator {
   void suspend_member();
   void rotate_key();
   void switch_version();
+  void propose_evaluators();
+  void confirm_keys();
   contracts::GovernanceChanges draw_changes();
   void change_one(contracts::GovernanceChanges& changes,
                   const std::optional<contracts::NodeState>& node);

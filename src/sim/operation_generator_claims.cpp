@@ -94,6 +94,13 @@ void OperationGenerator::report() {
   for (std::uint64_t i = prng_.between(1, prng_.chance_percent(5) ? 64 : 2); i > 0; --i) {
     content.invoices.push_back({draw_id<InvoiceTag>(prng_), one_of(amounts_)});
   }
+  const bool copies = world_.reaches_version_3 && prng_.chance_percent(25);
+  const InstitutionId& reporter = copies ? world_.bureau : world_.hospital;
+  if (copies && !claims_.empty()) {
+    const auto claim = contracts::find_claim(chain_.state(), one_of(claims_));
+    const auto stay = contracts::find_encounter(chain_.state(), claim->encounter);
+    if (stay && !stay->invoices.empty()) content.invoices.front().tag = stay->invoices.front();
+  }
   std::sort(content.invoices.begin(), content.invoices.end());
   content.first_month = static_cast<std::uint16_t>(contracts::civil_month(today()));
   content.last_month = content.first_month;
@@ -107,10 +114,10 @@ void OperationGenerator::report() {
         {policy->second.subject, contracts::enrolment_consent(policy->first)});
   }
   make_set(content.filings);
-  disclosures_[contracts::encounter_id(world_.hospital, content.encounter)] = disclosure;
+  disclosures_[contracts::encounter_id(reporter, content.encounter)] = disclosure;
   if (!content.filings.empty()) content.disclosure = std::move(disclosure);
-  content.vault = vault_of(world_.hospital);
-  add(actor(world_.hospital, Role::agent), content);
+  content.vault = vault_of(reporter);
+  add(actor(reporter, Role::agent), content);
 }
 
 void OperationGenerator::file() {
@@ -213,7 +220,7 @@ void OperationGenerator::supplement() {
 void OperationGenerator::withdraw() {
   const auto claim = any_claim();
   if (!claim || prng_.chance_percent(70)) return;
-  add(actor(world_.bureau, Role::attestor), contracts::ClaimsWithdraw{{}, claim->first, {}});
+  add_request(contracts::ClaimsWithdraw{{}, claim->first, {}});
 }
 
 void OperationGenerator::pay() {
@@ -235,7 +242,7 @@ void OperationGenerator::explain() {
 void OperationGenerator::request_review() {
   const auto claim = any_claim();
   if (!claim) return;
-  add(actor(world_.bureau, Role::attestor), contracts::ClaimsRequestReview{{}, claim->first, {}});
+  add_request(contracts::ClaimsRequestReview{{}, claim->first, {}});
 }
 
 void OperationGenerator::countersign_late() {

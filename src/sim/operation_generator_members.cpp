@@ -1,6 +1,8 @@
 /// Votes on institutions, nodes and parameters; the members of an institution.
+#include "contracts/calendar.h"
 #include "contracts/membership/governance.h"
 #include "contracts/membership/network.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "sim/operation_generator.h"
 
@@ -18,16 +20,16 @@ std::shared_ptr<const crypto::Signer> OperationGenerator::new_signer() {
   return signer;
 }
 
-/// Any parameter, also at its limits. The weights of membership operations are left out: versions 1
-/// and 2 accept values that make a later vote impossible, so the commands refuse them.
+/// Any parameter, also at its limits. The weights of membership operations are left out in versions
+/// 1 and 2, which accept values that make a later vote impossible, so the commands refuse them.
 crypto::Parameter OperationGenerator::draw_parameter() {
-  const auto known = contracts::default_parameters(2);
+  const auto known = contracts::default_parameters(is_version_3() ? 3 : 2);
   const auto is_of_membership = [](const crypto::Parameter& one) {
     constexpr auto kLast = static_cast<std::uint16_t>(contracts::OperationKind::consent_give);
     return one.id > 1000 && one.id < 1000 + kLast;
   };
   crypto::Parameter out = one_of(known);
-  while (is_of_membership(out)) out = one_of(known);
+  while (!is_version_3() && is_of_membership(out)) out = one_of(known);
   constexpr auto kWeightMax = static_cast<std::uint16_t>(ParameterId::transaction_weight_max);
   if (prng_.chance_percent(20)) out.id = kWeightMax;
   if (prng_.chance_percent(40)) {
@@ -94,6 +96,41 @@ GovernanceChanges OperationGenerator::draw_changes() {
 void OperationGenerator::propose() {
   const Actor sender = actor(one_of(world_.institutions), Role::security_admin);
   add(sender, contracts::MembershipPropose{{}, "drawn", draw_changes()});
+}
+
+/// Before version 3 it proposes that version instead.
+void OperationGenerator::propose_evaluators() {
+  contracts::MembershipPropose content;
+  auto& places = content.pseudonyms.evaluators;
+  const auto present = contracts::find_evaluators(chain_.state());
+  if (!is_version_3()) {
+    content.changes.protocol_version = 3;
+  } else if (!present) {
+    places = {world_.hospital, world_.bureau, one_of(world_.institutions)};
+  } else if (prng_.chance_percent(70)) {
+    places = present->places;
+    const std::size_t place = prng_.below(places.size());
+    places[place] = one_of(world_.institutions);
+  } else {
+    content.pseudonyms.new_keys = true;
+  }
+  add(actor(world_.hospital, Role::security_admin), content);
+}
+
+void OperationGenerator::confirm_keys() {
+  const auto evaluators = contracts::find_evaluators(chain_.state());
+  if (!evaluators) return;
+  contracts::MembershipPseudonymKeys content;
+  content.first_day =
+      prng_.chance_percent(20)
+          ? contracts::first_day_of_month((contracts::civil_month(today()) / 12 + 1) * 12)
+          : one_of(contracts::stored_pseudonym_keys(chain_.state())).first_day;
+  content.round = evaluators->round;
+  content.place = static_cast<std::uint8_t>(prng_.below(contracts::kEvaluators));
+  content.own = amounts_[content.place];
+  content.next = amounts_[(content.place + 1U) % contracts::kEvaluators];
+  content.is_destroyed = prng_.chance_percent(5);
+  add(actor(evaluators->places[content.place], Role::agent), content);
 }
 
 /// Most votes are for the newest proposals, so that some succeed.

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "contracts/consent/consent.h"
+#include "contracts/records/access_report.h"
 #include "crypto/hash.h"
 #include "sim/operation_generator.h"
 
@@ -123,7 +124,7 @@ void OperationGenerator::revoke_consent() {
   } else {
     return;
   }
-  add(actor(world_.bureau, Role::attestor), content);
+  add_request(content);
 }
 
 void OperationGenerator::register_person_key() {
@@ -222,6 +223,22 @@ void OperationGenerator::list_records() {
   content.originator = originator(person);
   content.query = draw_id<Commitment>(prng_);
   add(person, content);
+}
+
+void OperationGenerator::report_accesses() {
+  contracts::RecordsReport content;
+  content.system = std::to_string(prng_.below(4));
+  const auto source =
+      contracts::find_access_source(chain_.state(), world_.hospital, content.system);
+  if (source) content.number = source->last_number + 1;
+  content.complete_until =
+      source && prng_.chance_percent(30) ? source->complete_until : chain_.now();
+  content.day = today() - static_cast<std::uint32_t>(prng_.below(34));
+  content.rows.resize(prng_.below(4));
+  for (auto& row : content.rows) row.person = draw_id<contracts::AccessPseudonym>(prng_);
+  make_set(content.rows);
+  content.is_ended = prng_.chance_percent(5);
+  add(actor(world_.hospital, Role::gateway), content);
 }
 
 /// The keeper signs as countersigner.

@@ -19,8 +19,11 @@ std::uint64_t draw_pause(Prng& prng) {
 
 void run(const OperationsConfig& config, OperationsReport& report) {
   Prng prng(config.seed);
-  const std::uint16_t version = prng.chance_percent(20) ? 1 : 2;
+  std::uint16_t version = prng.chance_percent(20) ? 1 : 2;
+  // Every third seed reaches version 3: half of them by a vote.
+  if (config.seed % 6 == 3) version = 3;
   OperationWorld world = make_operation_world(prng.next(), kBegins, version);
+  if (config.seed % 3 == 0) prepare_version_3(world);
   OperationChain chain(world.genesis, kBegins);
   OperationGenerator generator(world, chain, prng.next());
   for (std::uint64_t i = 0; i < config.blocks && !chain.violation(); ++i) {

@@ -27,13 +27,19 @@ SwarmLimits limits_of(const SimulationConfig& config) {
           config.conditions, config.consensus};
 }
 
+/// Every second drill is on version 3, where a plan can replace a pending epoch.
+std::uint16_t protocol_of(const SimulationConfig& config) {
+  if (!config.is_governed) return 1;
+  return config.has_emergency && config.seed % 2 == 1 ? 3 : 2;
+}
+
 class Simulation {
  public:
   explicit Simulation(const SimulationConfig& config)
       : config_(config),
         prng_(config.seed),
         world_(make_world(config.validators, config.observers, prng_.next(), config.consensus,
-                          config.is_governed ? 2 : 1)),
+                          protocol_of(config))),
         stage_(world_, prng_.fork(1), config.trace),
         swarm_(draw_swarm(prng_, limits_of(config))),
         faults_(swarm_, stage_, prng_.fork(3)) {
@@ -59,6 +65,9 @@ class Simulation {
     run_until(Tick{config_.safety_ms}, [] { return false; });
     finish_costs();
     faults_.heal();
+    if (protocol_of(config_) == 3) {
+      run_until(stage_.events.now() + 20'000, [this] { return has_pending_epoch(); });
+    }
     if (governance_) governance_->drain();
     if (config_.has_emergency && !stage_.checker.first_violation()) drill();
     work_->drain([this](const SimNode& node) { return !is_lost(node); });
@@ -70,11 +79,19 @@ class Simulation {
   }
 
  private:
+  bool has_pending_epoch() const {
+    return std::ranges::any_of(stage_.nodes, [](const auto& node) {
+      if (!node->is_up()) return false;
+      const ledger::Chain& chain = node->chain();
+      return chain.epoch(chain.epoch_at(chain.height().next()).epoch.next()).has_value();
+    });
+  }
+
   void drill() {
     const auto run_for = [this](std::uint64_t ms) {
       run_until(stage_.events.now() + ms, [] { return false; });
     };
-    run_for(prng_.between(0, 2'000));
+    if (protocol_of(config_) < 3) run_for(prng_.between(0, 2'000));
     if (stage_.checker.first_violation()) return;
     lost_ = EmergencyDrill(stage_, faults_, run_for, prng_.fork(5)).run();
   }

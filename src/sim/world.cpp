@@ -46,8 +46,7 @@ void add_hospital(Prng& prng, std::size_t index, bool votes, World& world) {
 /// Adds a security administrator to each institution.
 void add_administrators(Prng& prng, World& world) {
   ledger::Genesis& genesis = world.genesis;
-  genesis.epoch.protocol_version = 2;
-  genesis.epoch.parameters = contracts::default_parameters(2);
+  genesis.epoch.parameters = contracts::default_parameters(genesis.epoch.protocol_version);
   for (const auto& node : world.node_signers) {
     for (ledger::Institution& one : genesis.institutions) {
       if (one.nodes[0].consensus_key != node->public_key()) continue;
@@ -133,6 +132,7 @@ World make_world(std::size_t validators, std::size_t observers, std::uint64_t se
   for (std::size_t i = 0; i < validators + observers; ++i) {
     add_hospital(prng, i, i < validators, world);
   }
+  world.genesis.epoch.protocol_version = protocol_version;
   finish_world(prng, world, protocol_version >= 2);
   return world;
 }

@@ -38,18 +38,18 @@ std::string enum_table() {
   return out;
 }
 
-std::string texts_table(std::uint16_t texts) {
+std::string texts_table(std::span<const TextTemplate> rows) {
   std::string out = "| text | where | English | Chinese |\n|---|---|---|---|\n";
-  for (const TextTemplate& t : text_templates(texts)) {
+  for (const TextTemplate& t : rows) {
     out += "| " + std::to_string(t.number) + " | " + std::string(t.when) + " | `" +
            std::string(t.en) + "` | `" + std::string(t.zh) + "` |\n";
   }
   return out;
 }
 
-std::string names_table(std::uint16_t texts) {
+std::string names_table(std::span<const NameText> rows) {
   std::string out = "| name | English | Chinese |\n|---|---|---|\n";
-  for (const NameText& n : name_texts(texts)) {
+  for (const NameText& n : rows) {
     out += "| `" + std::string(n.name) + "` | `" + std::string(n.en) + "` | `" + std::string(n.zh) +
            "` |\n";
   }
@@ -91,12 +91,14 @@ std::map<std::string, std::string> format_tables() {
   }
   add<net::SignedHello, net::Hello, net::VotePosition>(tables);
   tables["ObjectType"] = enum_table<crypto::ObjectType>();
-  tables["texts 1"] = texts_table(1);
-  tables["names 1"] = names_table(1);
-  tables["texts 2"] = texts_table(2);
-  tables["names 2"] = names_table(2);
-  tables["texts 3"] = texts_table(3);
-  tables["names 3"] = names_table(3);
+  tables["texts 1"] = texts_table(text_templates(1));
+  tables["names 1"] = names_table(name_texts(1));
+  tables["texts 2"] = texts_table(text_templates(2));
+  tables["names 2"] = names_table(name_texts(2));
+  tables["texts 3"] = texts_table(text_templates(3));
+  tables["names 3"] = names_table(name_texts(3));
+  tables["texts protocol 3"] = texts_table(protocol_3_templates());
+  tables["names protocol 3"] = names_table(protocol_3_names());
   return tables;
 }
 

@@ -76,6 +76,9 @@ TEST_CASE("emergency: no validator gives up its vote for a plan that cannot exis
   CHECK(check_plan_possible(epoch, std::nullopt).has_value());
   crypto::EpochRecord next = epoch;
   next.first_height = Height{57};
+  crypto::EpochRecord third = epoch;
+  third.protocol_version = 3;
+  CHECK(check_plan_possible(third, next).has_value());
   const auto pending = check_plan_possible(epoch, next);
   REQUIRE_FALSE(pending.has_value());
   CHECK_THAT(pending.error().context, Catch::Contains("begins with block 57"));

@@ -37,7 +37,8 @@ function checkGenesis(genesis) {
   checkMembers(genesis);
   checkNodes(genesis);
   checkFirstEpoch(genesis);
-  checkSubjectKeys(genesis);
+  if (genesis.evaluators) checkEvaluators(genesis);
+  else checkSubjectKeys(genesis);
 }
 
 const membersOf = (genesis) => genesis.institutions.flatMap((institution) => institution.members);
@@ -51,7 +52,7 @@ function checkChain(genesis) {
   demand(genesis.minor_digits <= 4, 'genesis: too many minor_digits');
   demand(genesis.hash_algorithm === SHA_256, 'genesis: unknown hash algorithm');
   demand(genesis.signature_algorithm === ED25519, 'genesis: unknown signature algorithm');
-  demand(genesis.subject_id_scheme === 0, 'genesis: unknown scheme of pseudonyms');
+  demand(genesis.subject_id_scheme === (genesis.evaluators ? 1 : 0), 'genesis: unknown scheme of pseudonyms');
   demand(genesis.second_generator === SECOND_GENERATOR, 'genesis: another second_generator');
   demand(genesis.person_id_systems.every((system) => system !== ''), 'genesis: an empty system of person ids');
   demandUnique(genesis.person_id_systems, 'person_id_systems');
@@ -110,7 +111,7 @@ function checkNodes(genesis) {
 // 10 and 11
 function checkFirstEpoch({ epoch, institutions }) {
   demand(epoch.epoch === 0n && epoch.first_height === 1n, 'genesis: its epoch is not epoch 0 from height 1');
-  demand(epoch.protocol_version === 1 || epoch.protocol_version === 2, 'genesis: unknown protocol_version');
+  demand([1, 2, 3].includes(epoch.protocol_version), 'genesis: unknown protocol_version');
   demand(epoch.log_window >= 1, 'genesis: log_window is 0');
   demand(epoch.in_flight_max >= 1 && epoch.in_flight_max <= epoch.log_window, 'genesis: in_flight_max is not in 1 .. log_window');
   demandUnique(epoch.parameters.map(({ id }) => id), 'ids of parameters');
@@ -119,6 +120,16 @@ function checkFirstEpoch({ epoch, institutions }) {
     voters.length === epoch.validators.length && voters.every((key, i) => key === epoch.validators[i]),
     'genesis: the validators are not the nodes that vote',
   );
+}
+
+// 13
+function checkEvaluators(genesis) {
+  demand(genesis.epoch.protocol_version >= 3, 'genesis: evaluators before protocol version 3');
+  const hasNoChecks = genesis.subject_key_checks.length === 0 && genesis.invoice_tag_check === ZERO_HASH && genesis.day_tag_check === ZERO_HASH;
+  demand(hasNoChecks, 'genesis: evaluators and check values of key files');
+  const named = genesis.institutions.filter(({ id }) => genesis.evaluators.includes(id));
+  demand(named.length === new Set(genesis.evaluators).size, 'genesis: an evaluator is no institution');
+  demand(named.filter(({ kinds }) => kinds.includes('insurer')).length <= 1, 'genesis: several evaluators are insurers');
 }
 
 // 12

@@ -308,6 +308,24 @@ export function struct(name, fields, orderedBy) {
   return type;
 }
 
+// A struct of version 1 whose version 2 has one more field, which is not empty.
+export function extended(name, fields, added) {
+  const first = struct(name, fields);
+  const second = struct(name, [['version', version(2)], ...fields.slice(1), added]);
+  const typeOf = (value) => (added[0] in value ? second : first);
+  const checked = (value) => {
+    demand(value[added[0]] !== null, `${name}: ${added[0]} is empty`);
+    return value;
+  };
+  return {
+    ...first,
+    decode: (reader) => checked((reader.buffer[reader.at] === 2 ? second : first).decode(reader)),
+    encode: (value, write) => typeOf(value).encode(value, write),
+    fromJson: (node, where) => checked((node instanceof Map && node.has(added[0]) ? second : first).fromJson(node, where)),
+    toJson: (value) => typeOf(value).toJson(value),
+  };
+}
+
 // A text that can only be this one.
 export function constant(type, only) {
   return {

@@ -1,6 +1,6 @@
 // Section 16: bodies of the events in receipts, and their numbers.
 
-import { bool, enumeration, fixed, list, option, struct, u16, u32, u64, version } from './codec.mjs';
+import { bool, enumeration, fixed, list, option, struct, text, u16, u32, u64, version } from './codec.mjs';
 import { Countersigning, Outcome, ReceiveResult, RecordRef, SubjectId, Withheld } from './operations.mjs';
 
 export const Attestation = enumeration('Attestation', {
@@ -9,7 +9,7 @@ export const Attestation = enumeration('Attestation', {
 export const FlagRule = enumeration('FlagRule', { 1: 'receive_mismatch', 2: 'silent_countersigner', 3: 'corrected_too_late' });
 export const DeadlineKind = enumeration('DeadlineKind', {
   0: 'none', 1: 'insurer_request', 2: 'hospital_release', 3: 'insurer_decide', 4: 'person_paper', 5: 'insurer_review', 6: 'insurer_pay',
-  7: 'insurer_explain', 8: 'insurer_receive', 9: 'hospital_deposit', 10: 'insurer_open',
+  7: 'insurer_explain', 8: 'insurer_receive', 9: 'hospital_deposit', 10: 'insurer_open', 14: 'access_report',
 });
 
 export const FiledClaim = struct('FiledClaim', [
@@ -248,6 +248,24 @@ export const AlarmsRaised = struct('AlarmsRaised', [
   ['alarms', list(Alarm, 1, 64)],
 ]);
 
+const AccessesReported = struct('AccessesReported', [
+  ['version', version(1)],
+  ['institution', fixed(32)],
+  ['system', text(1, 32)],
+  ['number', u64],
+  ['due', u64],
+]);
+
+const DueReport = struct('DueReport', [['version', version(1)], ['institution', fixed(32)], ['system', text(1, 32)], ['due', u64]]);
+const ReportsMissed = struct('ReportsMissed', [['version', version(1)], ['alarms', list(DueReport, 1, 64)]]);
+
+const InvoicesDoubled = struct('InvoicesDoubled', [
+  ['version', version(1)],
+  ['encounter', fixed(32)],
+  ['reporter', fixed(32)],
+  ['invoices', list(struct('DoubledInvoice', [['tag', fixed(32)], ['other', fixed(32)]]), 1, 64)],
+]);
+
 export const FlagRaised = struct('FlagRaised', [
   ['version', version(1)],
   ['rule', FlagRule],
@@ -330,6 +348,7 @@ const TABLE = [
   [206, 'received', Received],
   [207, 'list_queried', ListQueried],
   [208, 'deposited', Deposited],
+  [209, 'accesses_reported', AccessesReported],
   [301, 'product_registered', ProductRegistered],
   [311, 'enrolled', Enrolled],
   [321, 'catalog_published', CatalogPublished],
@@ -351,8 +370,10 @@ const TABLE = [
   [416, 'decision_voided', DecisionVoided],
   [417, 'regulator_countersigned', RegulatorCountersigned],
   [418, 'discharge_amended', DischargeAmended],
+  [419, 'invoices_doubled', InvoicesDoubled],
   [901, 'flag_raised', FlagRaised],
   [902, 'alarms_raised', AlarmsRaised],
+  [903, 'reports_missed', ReportsMissed],
 ];
 
 export const EVENT_KINDS = new Map(TABLE.map(([kind, name, body]) => [kind, { name, body }]));

@@ -69,6 +69,17 @@ const WHO_READS = [
   stated('trigger', (c) => c.content.trigger, byReader),
 ];
 
+const employee = (c) => c.content.employee;
+const EMPLOYEE = [
+  enforced('employee', (c) => employee(c).member, (c) => employee(c)?.signed_by === 'member'),
+  stated('employee', (c) => employee(c).member, (c) => INSTITUTION(employee(c).institution), (c) => employee(c)?.signed_by === 'institution'),
+];
+
+// From protocol version 3 on, validators do not know whether two care pseudonyms are of one person.
+const listed = (name, value, when = always) => (c) => (c.protocol >= 3 ? stated(name, value, bySender, when) : enforced(name, value, when))(c);
+const isStatedConsent = (c) => c.protocol >= 3 && c.content.basis.kind === 'consent';
+const grantedBasis = (name, value) => (c) => (isStatedConsent(c) ? stated(name, value, byReader, granted) : enforced(name, value, granted))(c);
+
 const CONSENTED = (terms) => [
   attested('purposes', (c) => SET(terms(c).purposes)),
   attested('classes', (c) => SET(terms(c).classes)),
@@ -144,6 +155,7 @@ const CONSENT_REVOKE = {
     enforced('subject', (c) => SUBJECT(c.first.consent_revoked.subject)),
     enforced('grantee', (c) => c.first.consent_revoked.grantee),
     attested('the_person_wants_it', () => 'yes'),
+    ...EMPLOYEE,
     enforced('claims_withdrawn', (c) => withdrawn(c).length, (c) => c.first.claims_withdrawn !== undefined),
   ],
   lines: {
@@ -171,7 +183,7 @@ const RECORDS_REGISTER = {
   ],
 };
 
-const isCare = (c) => c.content.basis.kind === 'care';
+const isStatedBasis = (c) => c.content.basis.kind === 'care' || isStatedConsent(c);
 const byLocalReader = (c) => INSTITUTION(c.first.record_read.reader);
 
 // Texts version 1 know no denied local reading: nothing follows its kind.
@@ -186,10 +198,10 @@ const RECORDS_READ = {
       'subject', (c) => SUBJECT(c.first.record_read.subject),
       (c) => INSTITUTION(c.first.record_read.custodian), (c) => c.first.record_read.subject !== null,
     ),
-    enforced('basis', (c) => c.content.basis.kind, (c) => !isCare(c)),
-    stated('basis', (c) => c.content.basis.kind, byLocalReader, isCare),
-    enforced('basis_id', (c) => c.content.basis.id, (c) => !isCare(c)),
-    stated('basis_id', (c) => c.content.basis.id, byLocalReader, isCare),
+    enforced('basis', (c) => c.content.basis.kind, (c) => !isStatedBasis(c)),
+    stated('basis', (c) => c.content.basis.kind, byLocalReader, isStatedBasis),
+    enforced('basis_id', (c) => c.content.basis.id, (c) => !isStatedBasis(c)),
+    stated('basis_id', (c) => c.content.basis.id, byLocalReader, isStatedBasis),
   ],
 };
 
@@ -208,9 +220,9 @@ const WHO_REQUESTS = [
     (c) => INSTITUTION(c.first.granted.custodian), (c) => granted(c) && c.first.granted.subject !== null,
   ),
   stated('subject', (c) => SUBJECT(c.first.denied.subject), () => 'custodian', (c) => denied(c) && c.first.denied.subject !== null),
-  enforced('basis', (c) => c.content.basis.kind, granted),
+  grantedBasis('basis', (c) => c.content.basis.kind),
   stated('basis', (c) => c.content.basis.kind, byDenied, denied),
-  enforced('basis_id', (c) => c.content.basis.id, granted),
+  grantedBasis('basis_id', (c) => c.content.basis.id),
   stated('basis_id', (c) => c.content.basis.id, byDenied, denied),
 ];
 
@@ -334,8 +346,11 @@ const CLAIMS_REPORT = {
       'not_filed', (c) => c.first.not_filed.filings.map((filing) => `${filing.insurer} ${c.code(filing.code)}`),
       (c) => c.first.not_filed !== undefined,
     ),
+    (c) => (c.first.invoices_doubled?.invoices ?? []).flatMap(({ tag, other }) => [
+      ...enforced('doubled_invoice', () => tag)(c), ...enforced('other_reporter', () => other)(c),
+    ]),
     stated('care_subject', (c) => SUBJECT(c.content.disclosure.care_subject), bySender, disclosed),
-    enforced('listed_record', listedRecords, disclosed),
+    listed('listed_record', listedRecords, disclosed),
   ],
   lines: FILED_LINES,
 };
@@ -346,7 +361,7 @@ const CLAIMS_FILE = {
     enforced('subject', (c) => SUBJECT(c.content.filing.subject)),
     enforced('consent', (c) => c.content.filing.consent),
     stated('care_subject', (c) => SUBJECT(c.content.disclosure.care_subject), bySender),
-    enforced('listed_record', listedRecords),
+    listed('listed_record', listedRecords),
   ],
   lines: FILED_LINES,
 };
@@ -407,7 +422,7 @@ const CLAIMS_SUPPLEMENT = {
     enforced('claim', (c) => c.content.claim),
     enforced('insurer', (c) => c.first.claim_supplemented.insurer),
     enforced('brought_by', (c) => c.first.claim_supplemented.brought_by),
-    enforced('record', (c) => c.content.records.map(RECORD)),
+    listed('record', (c) => c.content.records.map(RECORD)),
     enforced('next_due', (c) => c.time(c.first.claim_supplemented.due)),
   ],
 };
@@ -432,6 +447,7 @@ const CLAIMS_WITHDRAW = {
     enforced('claim', (c) => c.first.claim_withdrawn.claim),
     enforced('insurer', (c) => c.first.claim_withdrawn.insurer),
     enforced('attested_by', (c) => c.first.claim_withdrawn.attested_by, (c) => notZeros(c.first.claim_withdrawn.attested_by)),
+    ...EMPLOYEE,
   ],
 };
 
@@ -442,6 +458,7 @@ const CLAIMS_REQUEST_REVIEW = {
     enforced('insurer', (c) => c.first.review_requested.insurer),
     enforced('attested_by', (c) => c.first.review_requested.attested_by, (c) => notZeros(c.first.review_requested.attested_by)),
     enforced('next_due', (c) => c.time(c.first.review_requested.due)),
+    ...EMPLOYEE,
   ],
 };
 
@@ -480,10 +497,11 @@ const SYSTEM_SWEEP = {
   lines: {
     count: (c) => c.alarms.length,
     rows: [
-      enforced('claim', (c, i) => c.alarms[i].claim),
-      enforced('overdue', (c, i) => c.alarms[i].kind),
+      enforced('claim', (c, i) => c.alarms[i].claim, (c, i) => 'claim' in c.alarms[i]),
+      enforced('system', (c, i) => c.alarms[i].system, (c, i) => 'system' in c.alarms[i]),
+      enforced('overdue', (c, i) => c.alarms[i].kind ?? 'access_report'),
       enforced('was_due', (c, i) => c.time(c.alarms[i].due)),
-      enforced('debtor', (c, i) => c.alarms[i].debtor, (c, i) => notZeros(c.alarms[i].debtor)),
+      enforced('debtor', (c, i) => c.alarms[i].debtor ?? c.alarms[i].institution, (c, i) => notZeros(c.alarms[i].debtor)),
       enforced('next_step', () => 'insurer_review', (c, i) => c.texts >= 2 && c.protocol >= 2 && c.alarms[i].kind === 'person_paper'),
     ],
   },
@@ -534,8 +552,8 @@ const RECORDS_READ_2 = {
       const name = field === 'kind' ? 'basis' : 'basis_id';
       const value = (c) => c.content.basis[field];
       return [
-        enforced(name, value, (c) => localRead(c) && !isCare(c)),
-        stated(name, value, byLocalReader, (c) => localRead(c) && isCare(c)),
+        enforced(name, value, (c) => localRead(c) && !isStatedBasis(c)),
+        stated(name, value, byLocalReader, (c) => localRead(c) && isStatedBasis(c)),
         stated(name, value, byDenied, localDenied),
       ];
     }),
@@ -671,7 +689,39 @@ const CLAIMS_AMEND_DISCHARGE = {
   },
 };
 
+const reported = (name, value, when) => stated(name, value, (c) => INSTITUTION(c.first.accesses_reported.institution), when);
+const ofRow = (name, value) => reported(name, (c, i) => value(c.content.rows[i - 1]), (c, i) => i > 0);
+const CLOCK = (minute) => [Math.floor(minute / 60), minute % 60].map((part) => String(part).padStart(2, '0')).join(':');
+
+const RECORDS_REPORT = {
+  needs: ['accesses_reported'],
+  rows: [
+    enforced('reporter', (c) => c.first.accesses_reported.institution),
+    enforced('system', (c) => c.content.system),
+    enforced('report_number', (c) => c.content.number),
+    reported('rows', (c) => c.content.rows.length),
+    reported('access_day', (c) => DATE(c.content.day), (c) => c.content.rows.length > 0),
+    reported('complete_until', (c) => c.time(c.content.complete_until)),
+    reported('lines_missing', (c) => c.content.missing),
+    reported('unassigned', (c) => c.content.unassigned),
+    reported('log_hash', (c) => c.content.log),
+    reported('system_ended', () => 'yes', (c) => c.content.is_ended),
+  ],
+  lines: {
+    count: (c) => c.content.rows.length + 1,
+    rows: [
+      ofRow('reported_person', (one) => one.person),
+      ofRow('reported_reader', (one) => one.reader),
+      ofRow('first_access', (one) => CLOCK(one.minute)),
+      ofRow('access_kind', (one) => one.kind),
+      ofRow('accesses', (one) => one.count),
+      ofRow('mode', (one) => one.mode),
+    ],
+  },
+};
+
 const FACT_ROWS_2 = new Map([
+  ['records.report', RECORDS_REPORT],
   ['claims.amend_discharge', CLAIMS_AMEND_DISCHARGE],
   ['records.read', RECORDS_READ_2],
   ['records.request', RECORDS_REQUEST_2],

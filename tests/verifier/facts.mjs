@@ -5,6 +5,7 @@ import { Operation, Receipt } from './schemas.mjs';
 import { operationKind } from './operations.mjs';
 import { EVENT_KINDS } from './events.mjs';
 import { codeName } from './codes.mjs';
+import { PROTOCOL_3 } from './protocol3.mjs';
 import { factRows } from './factrows.mjs';
 import { chainTime, civilTime, utcTime } from './civil.mjs';
 import { Refused, demand, refuse } from './refuse.mjs';
@@ -23,6 +24,8 @@ export function formAt(s, height) {
 export const timeOf = (texts, time, offset) => (texts >= 2 ? chainTime(time, offset) : civilTime(time, offset));
 
 const enforced = (name, value) => ({ name, value: String(value), label: 'enforced', by: '' });
+
+const addedIn = (form, table, number) => (form.protocol >= 3 ? table.get(number) : undefined);
 
 function decodePart(type, hex, what) {
   try {
@@ -60,7 +63,7 @@ export function readLeaf(leaf, where, form = FORM_1) {
     return { leaf, receipt, form, operation: null, kind: undefined, rows: undefined };
   }
   const operation = decodePart(Operation, leaf.operation, `${where}: the operation`);
-  const kind = operationKind(operation.kind, form.texts);
+  const kind = operationKind(operation.kind, form.texts) ?? addedIn(form, PROTOCOL_3.kinds, operation.kind);
   const rows = receipt.status === 'applied' && kind !== undefined ? factRows(kind.name, form.texts) : undefined;
   const read = { leaf, receipt, form, operation, kind, rows };
   if (rows !== undefined) read.context = readContext(read, where);
@@ -88,7 +91,7 @@ function readContext({ operation, receipt, form, kind, rows }, where) {
     content: decodePart(kind.content, operation.content, `${where}: the content of ${kind.name}`),
     first: Object.fromEntries([...events].map(([name, bodies]) => [name, bodies[0]])),
     filed: (events.get('filed') ?? []).flatMap((body) => body.claims),
-    alarms: (events.get('alarms_raised') ?? []).flatMap((body) => body.alarms),
+    alarms: ['alarms_raised', 'reports_missed'].flatMap((name) => events.get(name) ?? []).flatMap((body) => body.alarms),
     attestor: capacity('attestor') !== undefined,
     person: capacity('person') !== undefined,
   };
@@ -99,7 +102,7 @@ export function leafFacts({ operation, receipt, form, kind, rows, context }, lin
   if (operation === null || receipt.status === 'transaction_rejected') return [];
   const facts = kind === undefined ? [] : [enforced('operation', kind.name)];
   if (receipt.status === 'rejected') {
-    const name = codeName(receipt.code, form.texts);
+    const name = codeName(receipt.code, form.texts) ?? addedIn(form, PROTOCOL_3.codes, receipt.code);
     return name === undefined ? facts : [...facts, enforced('code_name', name)];
   }
   if (rows === undefined || context.isEmpty) return facts;

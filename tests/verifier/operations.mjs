@@ -1,6 +1,6 @@
 // Section 15: contents of the operations of the native contracts, and the numbers and names of their kinds.
 
-import { ASCENDING, enumeration, fixed, list, option, struct, u16, u32, u64, u8, version } from './codec.mjs';
+import { ASCENDING, bool, enumeration, extended, fixed, list, option, struct, text, u16, u32, u64, u8, version } from './codec.mjs';
 
 export const Purpose = enumeration('Purpose', {
   1: 'TREAT', 2: 'HPAYMT', 3: 'HOPERAT', 4: 'PATRQT',
@@ -141,11 +141,11 @@ export const ConsentConfirm = struct('ConsentConfirm', [
   ['consents', list(ConsentReference, 1, 1000, ASCENDING)],
 ]);
 
-export const ConsentRevoke = struct('ConsentRevoke', [
+export const ConsentRevoke = extended('ConsentRevoke', [
   ['version', version(1)],
   ['consent', fixed(32)],
   ['evidence', fixed(32)],
-]);
+], ['employee', option(Originator)]);
 
 export const ConsentRegisterKey = struct('ConsentRegisterKey', [
   ['version', version(1)],
@@ -312,17 +312,17 @@ export const ClaimsPay = struct('ClaimsPay', [
   ['payee', option(fixed(32))],
 ]);
 
-export const ClaimsWithdraw = struct('ClaimsWithdraw', [
+export const ClaimsWithdraw = extended('ClaimsWithdraw', [
   ['version', version(1)],
   ['claim', fixed(32)],
   ['evidence', fixed(32)],
-]);
+], ['employee', option(Originator)]);
 
-export const ClaimsRequestReview = struct('ClaimsRequestReview', [
+export const ClaimsRequestReview = extended('ClaimsRequestReview', [
   ['version', version(1)],
   ['claim', fixed(32)],
   ['evidence', fixed(32)],
-]);
+], ['employee', option(Originator)]);
 
 export const ClaimsLateCountersign = struct('ClaimsLateCountersign', [
   ['version', version(1)],
@@ -389,6 +389,28 @@ export const SystemSweep = struct('SystemSweep', [
   ['count_max', u16],
 ]);
 
+const ReportedAccess = struct('ReportedAccess', [
+  ['person', fixed(16)],
+  ['reader', fixed(8)],
+  ['minute', u16],
+  ['count', u16],
+  ['kind', enumeration('AccessKind', { 1: 'opened', 2: 'listed', 3: 'copied', 4: 'changed' })],
+  ['mode', enumeration('ReadMode', { 1: 'human', 2: 'automatic' })],
+]);
+
+export const RecordsReport = struct('RecordsReport', [
+  ['version', version(1)],
+  ['system', text(1, 32)],
+  ['number', u64],
+  ['day', u32],
+  ['rows', list(ReportedAccess, 0, 1000, ASCENDING)],
+  ['complete_until', u64],
+  ['missing', u64],
+  ['unassigned', u64],
+  ['log', fixed(32)],
+  ['is_ended', bool],
+]);
+
 // "Kinds, version 1" of section 11: [kind, name, type of the content]; reserved kinds have a name, but no content.
 const TABLE = [
   [10, 'membership.propose', null],
@@ -409,7 +431,7 @@ const TABLE = [
   [206, 'records.list', RecordsList],
   [207, 'records.export', null],
   [208, 'records.break_glass', null],
-  [209, 'records.report', null],
+  [209, 'records.report', RecordsReport],
   [210, 'records.restrict', null],
   [211, 'records.erase', null],
   [212, 'records.erase_receipt', null],

@@ -22,6 +22,7 @@ export function sample(type, random) {
   if (type.size !== undefined) return random.below(8) === 0 ? '00'.repeat(type.size) : random.hex(type.size);
   if (type.name.startsWith('option of')) return random.below(2) === 0 ? null : sample(type.inner, random);
   if (type.name.startsWith('list of')) return sampleList(type, random);
+  if (type.name === 'text') return random.hex(4);
   if (type.name === 'u64') return BigInt(`0x${random.hex(random.below(8) === 0 ? 8 : 5)}`);
   if (type.name.startsWith('version')) return 1;
   return random.below(SMALL[type.name]);

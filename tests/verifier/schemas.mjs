@@ -1,6 +1,6 @@
 // The tables of sections 4 to 11: names, order, types and limits of the fields, as in formats.md.
 
-import { ASCENDING, bool, bytes, enumeration, fixed, i16, list, option, struct, text, u16, u32, u64, u8, version } from './codec.mjs';
+import { ASCENDING, bool, bytes, enumeration, extended, fixed, i16, list, option, struct, text, u16, u32, u64, u8, version } from './codec.mjs';
 
 export const InstitutionKind = enumeration('InstitutionKind', {
   1: 'hospital', 2: 'insurer', 3: 'pharmacy', 4: 'medical_insurance',
@@ -76,7 +76,7 @@ export const Institution = struct('Institution', [
   ['nodes', list(Node, 0, 16)],
 ]);
 
-export const Genesis = struct('Genesis', [
+export const Genesis = extended('Genesis', [
   ['version', version(1)],
   ['name', text(1, 128)],
   ['created', u64],
@@ -94,7 +94,7 @@ export const Genesis = struct('Genesis', [
   ['attestor_kinds', list(InstitutionKind, 0, 6, ASCENDING)],
   ['second_generator', text(1, 128)],
   ['institutions', list(Institution, 1, 1000)],
-]);
+], ['evaluators', list(fixed(32), 3, 3)]);
 
 export const Cosignature = struct('Cosignature', [
   ['capacity', Capacity],

@@ -29,7 +29,6 @@ const SEED = 20261122;
 const FLIPS_GIVEN = 300;
 const FLIPS_SYNTHETIC = 60;
 const SHAPES = 200;
-const LEAVES = fileURLToPath(new URL('./leaves.txt', import.meta.url));
 const VERIFY = fileURLToPath(new URL('./verify.mjs', import.meta.url));
 
 const total = { passed: 0, failed: 0 };
@@ -208,11 +207,11 @@ function testSynthetic() {
 
 // leaves.txt: operations of a real chain from the decision of a claim to its end, each with the facts that the node's program gives.
 // A fact of a line belongs to that line alone: asked for one line, the others are left out.
-function testLeaves() {
-  const blocks = readFileSync(LEAVES, 'utf8').split('leaf\t').slice(1).map((block) => block.replace(/\n$/, '').split('\n'));
+function testLeaves(file, fewest, form) {
+  const blocks = readFileSync(new URL(file, import.meta.url), 'utf8').split('leaf\t').slice(1).map((block) => block.replace(/\n$/, '').split('\n'));
   const asText = ({ name, value, label, by }) => [label, name, value, by].join('\t');
   for (const [hex, ...rows] of blocks) {
-    const read = readLeaf(decode(OperationLeaf, hexToBytes(hex)), 'leaf');
+    const read = readLeaf(decode(OperationLeaf, hexToBytes(hex)), 'leaf', form);
     const wanted = rows.map((row) => row.split('\t').slice(1));
     const textOf = (chosen) => chosen.map(([, ...fact]) => fact.join('\t')).join('\n');
     const what = `facts of ${read.kind.name} ${hex.slice(0, 8)}`;
@@ -223,7 +222,7 @@ function testLeaves() {
       count(leafFacts(read, Number(line)).map(asText).join('\n') === textOf(own), `${what}, line ${line}`);
     }
   }
-  count(blocks.length > 20, 'leaves.txt has few leaves');
+  count(blocks.length >= fewest, `${file} has few leaves`);
 }
 
 function testGenesis(genesis) {
@@ -283,7 +282,8 @@ function testDirectory(directory) {
 
 function testDocument(document) {
   testSynthetic();
-  section('facts of decided, paid and swept claims', testLeaves);
+  section('facts of decided, paid and swept claims', () => testLeaves('leaves.txt', 21));
+  section('facts of protocol version 3', () => testLeaves('leaves3.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('examples of formats.md', () => runVectors(document).forEach(([name, ok]) => count(ok, `example ${name}`)));
   section('tables of formats.md', () => runTables(document).forEach(([name, ok]) => count(ok, `table ${name}`)));
 }

@@ -82,9 +82,11 @@ function summaryOfOperation(s, say, time) {
   const name = valueOf(group, 'operation');
   const code = valueOf(group, 'denied_because') ?? valueOf(group, 'code_name') ?? valueOf(group, 'code');
   const institution = signerOf(s.genesis, sender)?.institution.name;
+  const isBare = name === 'records.report' && code !== undefined;
+  const words = isBare ? name : lookedUp(`operation=${name}`, name, s.evidence.texts);
   return [
     say(answerNumber(s, group), {
-      operation: name === undefined ? say(148, { kind: valueOf(group, 'operation_kind') }) : lookedUp(`operation=${name}`, name, s.evidence.texts),
+      operation: name === undefined ? say(148, { kind: valueOf(group, 'operation_kind') }) : words,
       reason: lookedUp(`reason=${code}`, code, s.evidence.texts),
     }),
     institution === undefined ? say(118, { id: sender }) : say(111, { name: institution }),

@@ -10,6 +10,7 @@ import { AccumulatorAmount, ClaimsDecide, OPERATION_KINDS, OPERATION_KINDS_2 } f
 import { NAMES, TEMPLATES } from './texts.mjs';
 import { NAMES_2, TEMPLATES_2 } from './texts2.mjs';
 import { NAMES_3, TEMPLATES_3 } from './texts3.mjs';
+import { PROTOCOL_3 } from './protocol3.mjs';
 import { frontierRoot, rangeRoot, stateRoot } from './merkle.mjs';
 import { civilDate, civilTime, utcTime } from './civil.mjs';
 import { logKey } from './proofs.mjs';
@@ -146,7 +147,7 @@ const TABLES = [
 
 // The tables of texts, names, codes and kinds, as the document has them.
 export function runTables(document) {
-  return TABLES.flatMap((tables, i) => tablesOf(document, i + 1, tables));
+  return TABLES.flatMap((tables, i) => tablesOf(document, i + 1, tables)).concat(tablesOf(document, 'protocol 3', PROTOCOL_3));
 }
 
 function tablesOf(document, texts, tables) {

@@ -105,6 +105,7 @@ export function makeLimits(s) {
       say(62, { from: civil(s.question.from), to: civil(s.question.to) }),
       ...(SUBJECT_LOGS.includes(s.question.log.kind) && !isNamed ? [say(70, {})] : []),
       ...(isNamed ? [say(74, {})] : []),
+      ...(SUBJECT_LOGS.includes(s.question.log.kind) && s.record.protocol_version >= 3 ? [say(77, {})] : []),
       ...(s.evidence.texts >= 2 && AMOUNT_LOGS.includes(s.question.log.kind) ? [say(75, {})] : []),
     ],
     operation: () => [say(63, {})],
@@ -114,10 +115,11 @@ export function makeLimits(s) {
   return [
     say(60, {}),
     ...ofKind[s.kind](),
+    ...(s.facts.some(({ facts }) => facts.some(({ name }) => name === 'report_number')) ? [say(78, {})] : []),
     say(65, {}),
     ...(s.kind === 'state' ? [] : [say(71, {})]),
     say(66, {}),
-    ...(s.genesis.subject_id_scheme === 0 ? [say(67, {})] : []),
+    say(s.genesis.subject_id_scheme === 0 ? 67 : 76, {}),
     s.record.consensus_kind === 'pbft' ? say(68, { faulty: faulty(s.record), validators }) : say(69, {}),
     ...trailLimits(s, say),
   ];

@@ -66,9 +66,11 @@ void print_overdue(const json& answer) {
                       {"hospital"},
                       {"now"}});
   for (const json& one : answer["deadlines"]) {
-    table.add_row({table_time(number_at(one, "due_ms")), text_at(one, "debtor_name"),
-                   deadline_words(text_at(one, "deadline")), short_id(one.value("claim", json())),
-                   text_at(one, "insurer_name"), text_at(one, "reporter_name"),
+    const std::string owed = one.contains("system") ? "report accesses of " + text_at(one, "system")
+                                                    : deadline_words(text_at(one, "deadline"));
+    table.add_row({table_time(number_at(one, "due_ms")), text_at(one, "debtor_name"), owed,
+                   short_id(one.value("claim", json())), text_at(one, "insurer_name"),
+                   text_at(one, "reporter_name"),
                    one.value("open", false) ? "still owed" : "done or passed on"});
   }
   if (answer["deadlines"].empty()) {
@@ -83,6 +85,9 @@ void print_overdue(const json& answer) {
   for (const json& flag : answer["flags"]) {
     fmt::print("flag {}: {} {}, about {}\n", text_at(flag, "flag"), text_at(flag, "raised_on_name"),
                table_time(number_at(flag, "raised_ms")), short_id(flag.value("about", json())));
+    if (!flag.contains("other")) continue;
+    fmt::print("  {} had reported {} of this stay before\n", text_at(flag, "other_name"),
+               counted(number_at(flag, "invoices"), "invoice", "invoices"));
   }
   print_gaps(answer);
 }

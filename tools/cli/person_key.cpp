@@ -2,9 +2,11 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstdlib>
 
 #include "cli/person_file.h"
 #include "contracts/operations.h"
+#include "contracts/rules.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
 #include "ledger/transaction.h"
@@ -50,6 +52,47 @@ bool is_what_was_asked(const ledger::Operation& operation, const json& asked,
   return registration && registration->key == own_key;
 }
 
+Result<json> send_cosigned(ApiClient& client, const Profile& profile, const json& asked,
+                           const json& prepared, const crypto::Signer& signer,
+                           ledger::Capacity capacity) {
+  if (!prepared.contains("to_sign")) return prepared;  // done before: the first outcome
+  const json& wanted = prepared["to_sign"];
+  ledger::Operation operation;
+  operation.kind = wanted.value("kind", std::uint16_t{0});
+  TRY(operation.content, from_hex(wanted.value("content", "")));
+  TRY(const InstitutionId institution,
+      InstitutionId::from_hex_text(wanted.value("institution", "")));
+  if (!is_what_was_asked(operation, asked, signer.public_key())) {
+    return fail(Errc::bad_argument, "the node prepared something else than was asked; not signed");
+  }
+  const Nonce nonce{std::strtoull(prepared.value("nonce", "0").c_str(), nullptr, 10)};
+  const TimeMs not_after{now_ms().value + kCosignatureLifeMs};
+  const ledger::Cosignature cosignature =
+      ledger::cosign(operation, capacity, institution, nonce, not_after, profile.chain_id, signer);
+  json body = {{"request_id", prepared["request_id"]},
+               {"kind", operation.kind},
+               {"content", wanted["content"]},
+               {"cosignatures", wanted["cosignatures"]}};
+  body["cosignatures"].push_back(to_hex(encode(cosignature)));
+  return client.request_json("POST", "/v1/operations", body);
+}
+
+/// Sends a request with the signature of the member, if the chain takes one.
+Result<json> send_as_employee(Context& context, const std::string& target, json body,
+                              const json& asked) {
+  TRY(ApiClient client, context.connect());
+  TRY(const json network, client.request_json("GET", "/v1/governance"));
+  // Nodes of earlier releases would refuse the field.
+  if (!contracts::Rules{network.value("protocol_version", std::uint16_t{1})}.employees_sign) {
+    return client.request_json("POST", target, body);
+  }
+  TRY(const Profile profile, context.profile());
+  TRY(const auto signer, context.signer());
+  body["employee_signs"] = true;
+  TRY(const json prepared, client.request_json("POST", target, body));
+  return send_cosigned(client, profile, asked, prepared, *signer, ledger::Capacity::originator);
+}
+
 }  // namespace
 
 Result<PublicKey> new_person_key(const std::string& path, const std::string& passphrase_file) {
@@ -69,26 +112,7 @@ Result<PersonKey> PersonKey::load(const std::string& path, const std::string& pa
 
 Result<json> PersonKey::sign_and_send(ApiClient& client, const Profile& profile, const json& asked,
                                       const json& prepared) const {
-  if (!prepared.contains("to_sign")) return prepared;  // done before: the first outcome
-  const json& wanted = prepared["to_sign"];
-  ledger::Operation operation;
-  operation.kind = wanted.value("kind", std::uint16_t{0});
-  TRY(operation.content, from_hex(wanted.value("content", "")));
-  TRY(const InstitutionId institution,
-      InstitutionId::from_hex_text(wanted.value("institution", "")));
-  if (!is_what_was_asked(operation, asked, public_key())) {
-    return fail(Errc::bad_argument, "the node prepared something else than was asked; not signed");
-  }
-  const TimeMs not_after{now_ms().value + kCosignatureLifeMs};
-  const ledger::Cosignature cosignature =
-      ledger::cosign(operation, ledger::Capacity::person, institution, Nonce{}, not_after,
-                     profile.chain_id, *signer_);
-  json body = {{"request_id", prepared["request_id"]},
-               {"kind", operation.kind},
-               {"content", wanted["content"]},
-               {"cosignatures", wanted["cosignatures"]}};
-  body["cosignatures"].push_back(to_hex(encode(cosignature)));
-  return client.request_json("POST", "/v1/operations", body);
+  return send_cosigned(client, profile, asked, prepared, *signer_, ledger::Capacity::person);
 }
 
 void KeyOptions::add_to(CLI::App& command, const char* name) {
@@ -121,8 +145,11 @@ Result<json> send_request(Context& context, const std::string& target, const cha
   if (!options.code_file.empty()) {
     TRY(body["code"], read_one_code(options.code_file));
   }
+  if (options.key.file.empty()) {
+    return send_as_employee(context, target, std::move(body), {{about, id}});
+  }
   // Named again, so that the key signs nothing else.
-  if (!options.key.file.empty()) body[about] = id;
+  body[about] = id;
   return send_for_person(context, target, std::move(body), options.key);
 }
 

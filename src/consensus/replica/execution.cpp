@@ -100,7 +100,8 @@ CheckResult ReplicaEngine::on_applied(AppliedInput& input) {
     ASSERT(input.next_epoch->first_height == input.height + config_.epoch.log_window + 1 ||
            input.next_epoch->first_height == input.height.next());
     ending_.next = std::move(input.next_epoch);
-    ending_.last_height = Height{ending_.next->first_height.value - 1};
+    const Height last{ending_.next->first_height.value - 1};
+    ending_.last_height = std::min(last, ending_.last_height.value_or(last));
   }
   on_executed();
   slot.execution.header_hash = input.header_hash;
@@ -264,7 +265,9 @@ void ReplicaEngine::note_certified_header(BytesView header) {
   const Result<HeaderFacts> facts = read_header_(header);
   if (!facts.has_value()) return;
   at_.change_known = std::max(at_.change_known, facts->height);
-  if (facts->epoch_last_height.value != 0) ending_.last_height = facts->epoch_last_height;
+  // An emergency plan can end the epoch earlier than older headers say (E1).
+  const Height last = facts->epoch_last_height;
+  if (last.value != 0) ending_.last_height = std::min(last, ending_.last_height.value_or(last));
 }
 
 /// The window moved up from `from`. Sends EXEC for heights that were executed while they were above

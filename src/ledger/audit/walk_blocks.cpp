@@ -288,11 +288,21 @@ class BlockWalk {
     check_epoch_fields(header);
   }
 
+  /// Whether an emergency plan replaced the epoch that this header announces.
+  bool is_overtaken(const Header& header) const {
+    const auto& epochs = walk_.result.epochs;
+    const auto next = std::ranges::find(epochs, header.epoch.next(), &crypto::EpochRecord::epoch);
+    if (next == epochs.end()) return false;
+    const Height plan = walk_.result.fixed_at[static_cast<std::size_t>(next - epochs.begin())];
+    return plan.next() == next->first_height && header.height < plan &&
+           plan <= header.epoch_last_height;
+  }
+
   void check_epoch_fields(const Header& header) {
     const Height height = header.height;
     const crypto::EpochRecord* pending = walk_.pending_at(height);
     const bool announces = header.epoch_last_height.value != 0;
-    if (announces && pending == nullptr && !walk_.epochs_known_to) {
+    if (announces && pending == nullptr && !walk_.epochs_known_to && !is_overtaken(header)) {
       found(Damage::epoch, height, "record of the next epoch",
             "a header announces it, but no record that holds is stored");
       walk_.epochs_known_to = header.epoch_last_height;

@@ -166,11 +166,13 @@ const crypto::EpochRecord* Chain::State::pending_at(Height height) const {
 
 void Chain::State::fix_epoch(Height height, const crypto::EpochRecord& next, RowBatch& rows) {
   const crypto::EpochRecord& present = epoch_at(height);
-  ASSERT(pending_at(height) == nullptr && next.epoch == present.epoch.next());
-  ASSERT(next.first_height == height + present.log_window + 1 ||
+  const bool replaces = pending_at(height) != nullptr;
+  ASSERT(next.epoch == present.epoch.next());
+  ASSERT((!replaces && next.first_height == height + present.log_window + 1) ||
          next.first_height == height.next());  // an emergency plan
   rows.put_as(Family::meta, chain_keys::epoch(next.epoch), next);
   const std::unique_lock lock(mutex);
+  if (replaces) epochs.pop_back();
   epochs.push_back(next);
 }
 

@@ -265,9 +265,9 @@ std::optional<crypto::EpochRecord> Chain::epoch_fixed_at(Height height) const {
   auto next = epoch(present.epoch.next());
   if (!next || height + present.log_window + 1 < next->first_height) return std::nullopt;
   // The block that fixed the epoch has the first header that announces it.
-  const auto announces = [this](Height at) {
+  const auto announces = [this, hash = crypto::validators_hash(*next)](Height at) {
     const auto found = header(at);
-    return found && found->epoch_last_height.value != 0;
+    return found && found->next_validators_hash == hash;
   };
   const bool is_known_before = height > present.first_height && announces({height.value - 1});
   return announces(height) && !is_known_before ? next : std::nullopt;
@@ -486,6 +486,10 @@ Result<SnapshotHead> Chain::snapshot_head(const StateSnapshot& cut) const {
   head.certificate = std::move(covering.certificate);
   TRY(head.trail, trail(cut.header.epoch));
   if (cut.header.epoch_last_height.value != 0) head.pending = epoch(cut.header.epoch.next());
+  if (head.pending && crypto::validators_hash(*head.pending) != cut.header.next_validators_hash) {
+    return fail(Errc::wrong_epoch,
+                "an emergency plan replaced the epoch that this block announces");
+  }
   return head;
 }
 

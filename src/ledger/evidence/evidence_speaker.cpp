@@ -99,6 +99,9 @@ const TextTemplate& Speaker::text(std::uint16_t number) const {
     const auto found = std::ranges::find(rows, number, &TextTemplate::number);
     if (found != rows.end()) out = &*found;
   }
+  for (const TextTemplate& row : protocol_3_templates()) {
+    if (row.number == number) out = &row;
+  }
   ASSERT(out != nullptr);
   return *out;
 }
@@ -109,7 +112,9 @@ const NameText* Speaker::find_name(std::string_view name) const {
     const auto found = std::ranges::find(rows, name, &NameText::name);
     if (found != rows.end()) return &*found;
   }
-  return nullptr;
+  const auto rows = protocol_3_names();
+  const auto found = std::ranges::find(rows, name, &NameText::name);
+  return texts_ >= 2 && found != rows.end() ? &*found : nullptr;
 }
 
 Sentence Speaker::say(std::uint16_t number, const TextArguments& arguments) const {

@@ -166,6 +166,10 @@ class Summary {
 
   TwoTexts operation(const FactGroup& group) const {
     if (const Fact* const name = find_fact(group, "operation")) {
+      // Published files about a refused report have no words for it.
+      if (name->value == "records.report" && find_fact(group, "code") != nullptr) {
+        return {name->value, name->value};
+      }
       return speaker_.value_or("operation", name->value, name->value);
     }
     const Fact* const kind = find_fact(group, "operation_kind");

@@ -176,16 +176,21 @@ std::vector<Sentence> evidence_limits(const Evidence& evidence, const Genesis& g
     const bool is_named = evidence.added.person.has_value();
     if (is_of_subject(window->log.kind) && !is_named) say(70);
     if (is_named) say(74);
+    if (is_of_subject(window->log.kind) && words.epoch().protocol_version >= 3) say(77);
     if (evidence.texts >= 2 && is_of_amounts(window->log.kind)) say(75);
   } else if (std::holds_alternative<OperationQuestion>(evidence.question)) {
     say(63);
   } else {
     say(64, {{"height", std::to_string(evidence.header.height.value)}});
   }
+  const auto is_report = [](const FactGroup& group) {
+    return find_fact(group, "report_number") != nullptr;
+  };
+  if (std::ranges::any_of(evidence.facts, is_report)) say(78);
   say(65);
   if (!std::holds_alternative<StateQuestion>(evidence.question)) say(71);
   say(66);
-  if (genesis.subject_id_scheme == 0) say(67);
+  say(genesis.subject_id_scheme == 0 ? 67 : 76);
   const crypto::Quorum quorum{words.epoch().validators.size()};
   const bool is_raft = words.epoch().consensus_kind == crypto::ConsensusKind::raft;
   say(is_raft ? 69 : 68, {{"faulty", std::to_string(quorum.faulty_max())},

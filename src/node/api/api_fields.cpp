@@ -102,7 +102,9 @@ Fields scope_fields() {
   return {{"purposes", Field::texts}, {"classes", Field::texts}, {"level_max", Field::number}};
 }
 
-Fields evidence_fields() { return {{"form"}, {"code"}, {"person_signs", Field::flag}}; }
+Fields evidence_fields() {
+  return {{"form"}, {"code"}, {"person_signs", Field::flag}, {"employee_signs", Field::flag}};
+}
 
 Fields enrolment_fields() {
   const Fields line = {person_field(), {"form"}, {"class"},         {"from"},

@@ -33,7 +33,28 @@ bool may_be_cosigned(std::uint64_t kind) {
          known == Kind::claims_withdraw || known == Kind::claims_request_review;
 }
 
-Result<ledger::Operation> read_operation(const json& body, const RequestId& id) {
+/// Whether this is a request in the name of an employee. The node sends it only for that employee,
+/// with the own signature, and if it has taken down the evidence.
+template <typename Content>
+Result<bool> is_by_employee(const ApiCall& call, const ledger::Operation& operation) {
+  const auto content = contracts::content_of<Content>(operation);
+  if (!content || !content->employee) return false;
+  const contracts::Originator caller{call.services.self, call.member.member.id,
+                                     contracts::SignedBy::member};
+  const auto form = call.services.forms.find(content->evidence);
+  const auto request = request_in(operation, call.services.state());
+  const bool is_attested = std::ranges::count(operation.cosignatures, ledger::Capacity::attestor,
+                                              &ledger::Cosignature::capacity) > 0;
+  if (content->employee != caller || !form || !request ||
+      form->form.consent.bytes != request->about.bytes ||
+      !(is_attested || has_paper_number(form->form))) {
+    return api::bad_body("'content' was not prepared for you with 'employee_signs'");
+  }
+  return true;
+}
+
+Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& id) {
+  const json& body = call.body;
   TRY(const std::uint64_t kind, api::number_or(body, "kind", 0, 1, UINT16_MAX));
   if (!may_be_cosigned(kind)) return api::bad_body("'kind' is none that a person cosigns");
   ledger::Operation out;
@@ -45,6 +66,12 @@ Result<ledger::Operation> read_operation(const json& body, const RequestId& id) 
     return api::bad_body("'cosignatures' must be a list of 1 to 4");
   }
   TRY(out.cosignatures, api::read_cosignatures(list));
+  for (const auto check :
+       {&is_by_employee<contracts::ConsentRevoke>, &is_by_employee<contracts::ClaimsWithdraw>,
+        &is_by_employee<contracts::ClaimsRequestReview>}) {
+    TRY(const bool by_employee, check(call, out));
+    if (by_employee) return out;
+  }
   const bool by_person =
       std::any_of(out.cosignatures.begin(), out.cosignatures.end(),
                   [](const auto& one) { return one.capacity == ledger::Capacity::person; });
@@ -112,7 +139,7 @@ Result<std::string> send_cosigned(const ApiCall& call) {
   const Stopwatch watch;
   call.is_signed_by_person = true;
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(ledger::Operation operation, read_operation(call.body, id));
+  TRY(ledger::Operation operation, read_operation(call, id));
   TRY(std::optional<api::Earlier> earlier, api::find_earlier(call.services, id));
   const bool repeated = earlier.has_value();
   if (repeated && (earlier->operation.kind != operation.kind ||
@@ -128,6 +155,9 @@ Result<std::string> send_cosigned(const ApiCall& call) {
   const OperationOutcome& outcome = earlier->outcome;
   json out = api::write_fields(outcome, watch.ms());
   if (repeated) out["repeated"] = true;
+  if (const auto asked = contracts::find_event<contracts::ReviewRequested>(outcome.receipt)) {
+    out["due_ms"] = asked->due.value;
+  }
   if (const auto given = contracts::find_event<contracts::ConsentGiven>(outcome.receipt)) {
     out["consent"] = given->consent.hex();
     out["attestation"] = std::string(enum_name(given->attestation));
@@ -153,10 +183,10 @@ std::vector<ApiRoute> person_key_routes() {
        .handler = register_person_key},
       {.method = "POST",
        .path = "/v1/operations",
-       .summary = "Sends an operation that a person has signed.",
+       .summary = "Sends an operation that a person or an employee has signed.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
-       .answer = "...Written consent? attestation?",
+       .answer = "...Written consent? attestation? due_ms?:int",
        .handler = send_cosigned},
   };
 }

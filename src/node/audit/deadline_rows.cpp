@@ -1,8 +1,10 @@
 #include "node/audit/deadline_rows.h"
 
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "contracts/events.h"
+#include "contracts/records/access_report.h"
 #include "node/audit/ask.h"
 
 namespace baolian::node {
@@ -63,9 +65,39 @@ json flag_json(const ledger::StateReader& state, const contracts::FlagRaised& fl
           {"leaf", place.entry.operation}};
 }
 
+json missed_report_json(const ledger::StateReader& state, const contracts::DueReport& report,
+                        const ledger::PositionedEntry& place, TimeMs now) {
+  json out =
+      alarm_json(state, {{}, DeadlineKind::access_report, report.due, report.institution}, place);
+  const auto source = contracts::find_access_source(state, report.institution, report.system);
+  out["claim"] = "";
+  out["system"] = report.system;
+  out["open"] = source && !source->is_ended && source->due <= now;
+  return out;
+}
+
+/// A flag for each other reporter.
+void add_doubled(const ledger::StateReader& state, const contracts::InvoicesDoubled& doubled,
+                 const ledger::PositionedEntry& place, json& flags) {
+  std::map<InstitutionId, std::size_t> counts;
+  for (const contracts::DoubledInvoice& invoice : doubled.invoices) ++counts[invoice.other];
+  contracts::FlagRaised flag;
+  flag.about = contracts::id_cast<Hash>(doubled.encounter);
+  flag.raised_on = doubled.reporter;
+  for (const auto& [other, count] : counts) {
+    flags.push_back(flag_json(state, flag, place));
+    flags.back().update({{"flag", "invoice_doubled"},
+                         {"other", other.hex()},
+                         {"other_name", institution_name(state, other)},
+                         {"invoices", count}});
+  }
+}
+
 /// Alarms raised by an operation of a block, in the order of its lines, and its flags.
 struct Raised {
   std::vector<Alarm> alarms;
+  std::vector<contracts::DueReport> reports;
+  std::optional<contracts::InvoicesDoubled> doubled;
   std::vector<contracts::FlagRaised> flags;
 };
 
@@ -75,9 +107,12 @@ Raised raised_at(const ledger::Chain& chain, const ledger::LogEntry& place) {
   if (!leaves || place.operation >= leaves->size()) return out;
   const auto receipt = decode<ledger::Receipt>((*leaves)[place.operation].receipt);
   if (!receipt) return out;
+  out.doubled = contracts::find_event<contracts::InvoicesDoubled>(*receipt);
   for (const ledger::Event& event : receipt->events) {
     if (const auto alarms = contracts::event_as<contracts::AlarmsRaised>(event)) {
       out.alarms.insert(out.alarms.end(), alarms->alarms.begin(), alarms->alarms.end());
+    } else if (const auto missed = contracts::event_as<contracts::ReportsMissed>(event)) {
+      out.reports.insert(out.reports.end(), missed->alarms.begin(), missed->alarms.end());
     } else if (const auto flag = contracts::event_as<contracts::FlagRaised>(event)) {
       out.flags.push_back(*flag);
     }
@@ -106,6 +141,13 @@ json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uin
       if (from <= alarm.due && alarm.due < to) {
         deadlines.push_back(alarm_json(services.state(), alarm, place));
       }
+    } else if (place.entry.line < raised.alarms.size() + raised.reports.size()) {
+      const auto& report = raised.reports[place.entry.line - raised.alarms.size()];
+      if (from <= report.due && report.due < to) {
+        deadlines.push_back(missed_report_json(services.state(), report, place, services.clock()));
+      }
+    } else if (raised.doubled) {
+      if (place.entry.time < to) add_doubled(services.state(), *raised.doubled, place, flags);
     } else if (raised.flags.empty()) {
       ++unreadable;
     } else if (!is_same && place.entry.time < to) {

@@ -396,11 +396,12 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .summary = "Deadlines that were missed.",
        .roles = kAuditRoles | Role::claims_adjuster,
        .parameters = api::window_fields() + Fields{{"after", Field::number}},
-       .answer = "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
-                 "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
-                 "raised_ms:int height:int leaf:int insurer_name? reporter_name? open?:bool}] "
-                 "flags:[{index:int flag about raised_on raised_on_name raised_ms:int height:int "
-                 "leaf:int}]",
+       .answer =
+           "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
+           "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
+           "raised_ms:int height:int leaf:int insurer_name? reporter_name? system? open?:bool}] "
+           "flags:[{index:int flag about raised_on raised_on_name raised_ms:int height:int "
+           "leaf:int other? other_name? invoices?:int}]",
        .handler = list_overdue},
       {.method = "GET",
        .path = "/v1/audit/payouts",

@@ -64,7 +64,7 @@ bool has_old_reports(const Services& services) {
 }
 
 bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
-  return contracts::find_invoice(services.state(), tag, services.self).has_value();
+  return !contracts::invoices_of_tag(services.state(), tag).empty();
 }
 
 }  // namespace

@@ -512,6 +512,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   const auto owner = contracts::find_invoice(services_.state(), tag, services_.self);
   const auto other =
       owner ? contracts::find_encounter(services_.state(), owner->encounter) : std::nullopt;
+  if (!owner && services_.rules().keeps_invoices_by_reporter) return further;
   if (!other || owner->encounter == stay) return tag;
   if (other->reporter != services_.self) return further;
   const StayFacts earlier = facts_of_report(owner->encounter, *other);

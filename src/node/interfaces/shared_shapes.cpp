@@ -15,7 +15,7 @@ constexpr const char* kSharedObjects[] = {
     // to_sign()
     "ToSign={kind:int content institution cosignatures:[text]}",
     // write_request()
-    "WrittenOrToSign={...Written? request_id to_sign?:ToSign due_ms?:int}",
+    "WrittenOrToSign={...Written? request_id to_sign?:ToSign nonce? due_ms?:int}",
     // note_state()
     "EnrolmentLine={policy state reason?}",
     // decision_json()

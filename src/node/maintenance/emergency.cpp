@@ -163,7 +163,7 @@ Result<void> check_plan_possible(const crypto::EpochRecord& epoch,
                     " validators, and with that many the network works without it. Bring a lost "
                     "machine or its disk back. This node keeps its vote");
   }
-  if (next) {
+  if (next && !contracts::Rules{epoch.protocol_version}.emergency_replaces_epoch) {
     return fail(Errc::bad_argument,
                 "a change of validators, parameters or rules is pending: it begins with block " +
                     std::to_string(next->first_height.value) +

@@ -140,12 +140,16 @@ Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
 Result<contracts::SubjectId> subject_of_request(const Services& services, const PhoneOwner& owner,
                                                 const ledger::Operation& operation) {
   if (const auto revoke = contracts::content_of<contracts::ConsentRevoke>(operation)) {
+    if (revoke->employee) return api::bad_body("'content' names an employee");
     TRY(const auto consent, consent_of_owner(services, owner, revoke->consent));
     return consent.terms.subject;
   }
   const auto withdraw = contracts::content_of<contracts::ClaimsWithdraw>(operation);
   const auto review = contracts::content_of<contracts::ClaimsRequestReview>(operation);
   if (!withdraw && !review) return api::bad_body("'kind' and 'content' are no request of a person");
+  if (review ? review->employee : withdraw->employee) {
+    return api::bad_body("'content' names an employee");
+  }
   TRY(const OwnClaim claim,
       claim_of_owner(services, owner, review ? review->claim : withdraw->claim));
   if (review) TRY(check_insurer_stays(services.state(), claim.state.insurer()));

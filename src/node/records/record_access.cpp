@@ -35,12 +35,20 @@ contracts::ReadMode mode_of(const contracts::MemberState& member) {
                                                           : contracts::ReadMode::human;
 }
 
-/// Whether the contract records questions of this member (contracts/records/list.cpp).
-bool may_ask_on_chain(const contracts::MemberState& member) {
+bool has_auditing_role(const contracts::MemberState& member) {
   return member.member.kind == ledger::MemberKind::person &&
          (member.has(Role::auditor) || member.has(Role::compliance) ||
           member.has(Role::audit_admin) || member.has(Role::data_officer) ||
           member.has(Role::lawful_access));
+}
+
+/// Whether the contract records questions of this member (contracts/records/list.cpp).
+bool may_ask_on_chain(const ledger::Chain& chain, const contracts::MemberState& member) {
+  const contracts::Rules rules{chain.epoch_at(chain.height().next()).protocol_version};
+  if (has_auditing_role(member)) return rules.records_questions;
+  const bool is_staff = member.member.kind == ledger::MemberKind::person &&
+                        (member.has(Role::clinician) || member.has(Role::claims_adjuster));
+  return rules.records_staff_questions && (is_staff || member.has(Role::gateway));
 }
 
 /// Errc::rejected with the text of the code, for callers that cannot return a denial.
@@ -86,11 +94,12 @@ Result<Height> RecordAccess::record_question(const contracts::MemberState& membe
                 "this institution was suspended or removed, so its members may not ask about "
                 "persons");
   }
-  if (!records_denials() || !may_ask_on_chain(member) || !may_act) {
-    TRY(parts_.staff_log.add(
-        {wall_clock(), member.member.id, std::move(question), std::move(about), {}, {}}));
-    return Height{0};
+  const bool is_on_chain = may_act && may_ask_on_chain(parts_.chain, member);
+  // The institution's auditors find all that the staff did in one list.
+  if (!is_on_chain || !has_auditing_role(member)) {
+    TRY(parts_.staff_log.add({wall_clock(), member.member.id, question, about, {}, {}}));
   }
+  if (!is_on_chain) return Height{0};
   TRY(ledger::Operation operation,
       question_operation(member, std::move(question), std::move(about)));
   TRY(const Outcomes outcomes, record(key_name::kGateway, {std::move(operation)}));
@@ -117,8 +126,11 @@ Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
     TRY(outcomes, record(key_name::kGateway,
                          {contracts::make_operation(reading, crypto::random_id<RequestId>())}));
   } else {
-    if (!records_denials() || !may_ask_on_chain(member)) return Height{0};
-    return record_question(member, "letter deliver", id.hex());
+    if (!may_ask_on_chain(parts_.chain, member)) return Height{0};
+    if (has_auditing_role(member)) return record_question(member, "letter deliver", id.hex());
+    // The counter makes its own entry in the staff log.
+    TRY(ledger::Operation asked, question_operation(member, "letter deliver", id.hex()));
+    TRY(outcomes, record(key_name::kGateway, {std::move(asked)}));
   }
   for (const OperationOutcome& outcome : outcomes) TRY(check_not_denied(outcome));
   return outcomes.back().height;
@@ -129,12 +141,12 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     const contracts::MemberState* person, bool by_program, const std::vector<ClaimRecord>& records,
     std::string_view question) const {
   std::vector<ledger::Operation> operations;
-  const bool is_named = person != nullptr && may_ask_on_chain(*person);
-  if (is_named && by_program && records_denials()) {
+  const bool is_named = person != nullptr && has_auditing_role(*person);
+  if (by_program && person != nullptr && may_ask_on_chain(parts_.chain, *person)) {
     TRY(ledger::Operation asked, question_operation(*person, "claims", std::string(question)));
     operations.push_back(std::move(asked));
   }
-  // The chain takes questions only from persons.
+  // Before protocol version 3 the chain takes questions only from persons.
   if (by_program && person != nullptr && person->member.kind == ledger::MemberKind::system) {
     TRY(parts_.staff_log.add(
         {wall_clock(), person->member.id, "claim read", std::string(question), {}, {}}));

@@ -94,8 +94,9 @@ class RecordAccess {
                                 std::string_view question) const;
 
   /// Records that a member asks about persons, before the answer. The chain records auditing roles
-  /// (records.list, from protocol version 2 on), the staff log all others. `question`: the command,
-  /// such as "consent list". Returns: the block of the entry, 0 for the staff log; the errors of
+  /// (records.list, from protocol version 2 on), the staff log all others. From version 3 on the
+  /// chain records clinicians, adjusters and gateways too. `question`: the command, such as
+  /// "consent list". Returns: the block of the entry, 0 for the staff log; the errors of
   /// the submitter; Errc::io_failed.
   Result<Height> record_question(const contracts::MemberState& member, std::string question,
                                  std::string about) const;

@@ -20,7 +20,7 @@ const SHORT_ID = 12;
 const BRIEF_ID = 8;
 const OBJECTS = 'record claim claim_filed claim_withdrawn consent product policy catalog encounter subject'.split(' ');
 const INSTITUTION_FACTS =
-  'attested_by brought_by challenger countersigned_by custodian debtor flag_on grantee insurer keeper publisher reader regulator reporter via'.split(
+  'attested_by brought_by challenger countersigned_by custodian debtor flag_on grantee insurer keeper other_reporter publisher reader regulator reporter via'.split(
     ' ',
   );
 const TEMPLATE_OF_LABEL = { enforced: 40, agreed: 41, stated: 42, recomputed: 43 };

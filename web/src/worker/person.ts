@@ -26,12 +26,21 @@ export function keyRegistration(key: Key, { operation, notAfterMs }: Prepared) {
   return own.cosign(operation, 'person', notAfterMs);
 }
 
-export function personRequest(
-  key: Key,
-  { operation, notAfterMs, request, id }: Prepared & { request: keyof typeof REQUESTS; id: string },
-) {
+type Selected = { operation: Operation; request: keyof typeof REQUESTS; id: string };
+
+function checkRequest({ operation, request, id }: Selected) {
   const { kind, type, about } = REQUESTS[request];
   mustAgree(operation.kind === kind, 'kind');
   mustAgree(decode(type, fromHex(operation.content))[about] === id, about);
-  return keyFor(key, operation.audience).cosign(operation, 'person', notAfterMs);
+}
+
+export function personRequest(key: Key, selected: Prepared & Selected) {
+  checkRequest(selected);
+  return keyFor(key, selected.operation.audience).cosign(selected.operation, 'person', selected.notAfterMs);
+}
+
+/** The same request, signed by the employee who takes it at a counter. */
+export function employeeRequest(key: Key, selected: Selected & { notAfterMs: number; nonce: string }) {
+  checkRequest(selected);
+  return key.cosign(selected.operation, 'originator', selected.notAfterMs, BigInt(selected.nonce));
 }

@@ -28,6 +28,7 @@ export const overdueWords = defineWords({
 
 export const flagWords = defineWords({
   receive_mismatch: ['收到的病历与登记不符', 'The received record differs from the registered one'],
+  invoice_doubled: ['两家机构上报了同一张票据', 'Two institutions reported the same invoice'],
   silent_countersigner: ['医院未按时会签', 'The hospital did not countersign in time'],
   corrected_too_late: ['医院在理赔决定之后更正账单', 'The hospital corrected the bill after a decision'],
 });

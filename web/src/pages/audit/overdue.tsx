@@ -1,7 +1,7 @@
 // Deadlines that were missed, and flags.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, useLoad, useReloadOn, wordFor } from '../../core';
+import { api, dayTime, listed, useLoad, useReloadOn, wordFor } from '../../core';
 import { Head, Id, Loaded, Panel, Table } from '../../ui';
 import { chainWord, gapWords } from './access_words';
 import { useClaimFilter } from './claim_search';
@@ -46,20 +46,25 @@ export async function countOwed() {
   return next === null ? owed || '' : `${owed}+`;
 }
 
+/** The others name an access or a stay, whose claim the page does not know. */
+const namesClaim = (flag: string) => flag !== 'receive_mismatch' && flag !== 'invoice_doubled';
+
 const Flags = ({ flags, filter }: Pick<Answer, 'flags'> & { filter: ReturnType<typeof useClaimFilter> }) => (
   <Panel title={overdueWords.flags}>
     <Table
-      // A mismatch names an access, whose claim the page does not know, so no search hides it.
-      rows={flags.filter((row) => row.flag === 'receive_mismatch' || filter.keeps({ claim: row.about }))}
-      rowKey={(row) => row.index + row.about + row.flag}
+      rows={flags.filter((row) => !namesClaim(row.flag) || filter.keeps({ claim: row.about }))}
+      rowKey={(row) => row.index + row.about + row.flag + row.other}
       empty={filter.isOn ? words.noMatch : overdueWords.noFlag}
       columns={[
         { title: overdueWords.raised, cell: (row) => dayTime(row.raised_ms) },
-        { title: words.institution, cell: (row) => row.raised_on_name },
+        {
+          title: words.institution,
+          cell: (row) => (row.other_name ? listed([row.raised_on_name, row.other_name]) : row.raised_on_name),
+        },
         { title: overdueWords.flag, cell: (row) => wordFor(flagWords, row.flag) },
         {
           title: words.about,
-          cell: (row) => (row.flag === 'receive_mismatch' ? <Id of={row.about} /> : <ClaimLink id={row.about} />),
+          cell: (row) => (namesClaim(row.flag) ? <ClaimLink id={row.about} /> : <Id of={row.about} />),
         },
       ]}
     />
@@ -100,14 +105,15 @@ function Missed({ answer }: { answer: Answer }) {
               { title: overdueWords.owed, cell: (row) => chainWord('overdue', row.deadline) },
               {
                 title: words.claim,
-                cell: (row) => (
-                  <>
-                    <ClaimLink id={row.claim} />
-                    <p class="small soft">
-                      {row.reporter_name} → {row.insurer_name}
-                    </p>
-                  </>
-                ),
+                cell: (row) =>
+                  row.system ?? (
+                    <>
+                      <ClaimLink id={row.claim} />
+                      <p class="small soft">
+                        {row.reporter_name} → {row.insurer_name}
+                      </p>
+                    </>
+                  ),
               },
               {
                 title: words.state,

@@ -36,6 +36,7 @@ import {
 } from '../../ui';
 import { type Consent, canRevoke, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
+import { sendForPerson } from './requests';
 import { FormAction, type ForPerson, formNumber, hasWrongCheckDigit } from './visit';
 import { codeWords, words } from './words';
 
@@ -223,9 +224,7 @@ export function Consents({ person }: ForPerson) {
       <FormAction
         label={requestWords.revoke}
         confirm={words.confirmRevoke(row.grantee_name)}
-        act={(client, form) =>
-          client.post('/v1/consents/{id}/revoke', { path: { id: row.consent }, body: { form } }).then(load.reload)
-        }
+        act={(client, form) => sendForPerson(client, 'revoke', row.consent, form).then(load.reload)}
       >
         <p>{revocationEffect(row, given)}</p>
       </FormAction>

@@ -4,6 +4,7 @@ import { claimStateWords, common, Loaded, Notice, Panel, printOnly, Select, Tabl
 import { canReview, canWithdraw, LetterText } from '../person/parts';
 import { words as personWords } from '../person/words';
 import { TakePaper } from './papers';
+import { sendForPerson } from './requests';
 import { FormAction } from './visit';
 import { letterWords, words } from './words';
 
@@ -64,7 +65,7 @@ function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) =>
         <FormAction
           label={words.review}
           confirm={words.sendToInsurer}
-          act={(client, form) => client.post('/v1/claims/{id}/review', { path, body: { form } }).then(done)}
+          act={(client, form) => sendForPerson(client, 'review', claim.claim, form).then(done)}
         >
           {which}
           <p>{personWords.reviewEffect}</p>
@@ -74,7 +75,7 @@ function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) =>
         <FormAction
           label={words.withdraw}
           confirm={words.confirmWithdraw(claim.insurer_name)}
-          act={(client, form) => client.post('/v1/claims/{id}/withdraw', { path, body: { form } }).then(done)}
+          act={(client, form) => sendForPerson(client, 'withdraw', claim.claim, form).then(done)}
         >
           {which}
           <p>{personWords.withdrawEffect}</p>

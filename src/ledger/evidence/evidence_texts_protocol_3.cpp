@@ -1,0 +1,66 @@
+#include <array>
+
+#include "ledger/evidence/evidence_texts.h"
+
+namespace baolian::ledger {
+namespace {
+
+// These rows may change until protocol version 3 is released.
+constexpr std::array kProtocol3Templates = {
+    TextTemplate{76, "limits: subject_id_scheme 1",
+                 "The pseudonyms of this chain are made by three evaluators (scheme 1). One alone "
+                 "cannot derive them; any two together can. An institution that may ask them finds "
+                 "the pseudonyms of a person whose number it knows.",
+                 "本链假名由三家假名计算方共同生成（方案 "
+                 "1）：任何一家均无法单独推导，任意两家联合则可以。有权向其查询的机构，可凭已知的证"
+                 "件号码得到该人的假名。"},
+    TextTemplate{
+        77, "limits: log_window of a person, protocol version 3",
+        "Once a chain has evaluators, each visit has a pseudonym of its own. This list is about "
+        "one pseudonym. The chain does not prove which other lists belong to the same person. "
+        "Accesses that hospitals report from their own systems are not in this list.",
+        "启用假名计算方后，每次就诊各用一个假名。本列表仅涉及其中一个假名，还有哪些列表属于同一人，"
+        "链上不予证明。医院从自有系统上报的访问不在本列表之内。"},
+    TextTemplate{
+        78, "limits: a fact report_number",
+        "Reported accesses are what the institution stated and signed. The chain proves neither "
+        "that they took place nor that none is missing.",
+        "上报的访问记录系该机构所作并签名的陈述。访问是否确实发生、有无遗漏，链上均不予证明。"},
+};
+
+constexpr std::array kProtocol3Names = {
+    NameText{"operation=records.report", "accesses in an own system reported",
+             "上报自有系统的访问记录"},
+    NameText{"operation=membership.pseudonym_keys",
+             "parts of pseudonym keys confirmed or destroyed", "确认或销毁假名密钥分片"},
+    NameText{"overdue=access_report", "report of accesses", "上报访问记录"},
+    NameText{"employee", "employee who acted for the person", "经办人"},
+    NameText{"doubled_invoice", "invoice that was reported before", "重复上报的票据"},
+    NameText{"other_reporter", "reported before by", "先行上报的机构"},
+    NameText{"system", "system", "系统"},
+    NameText{"report_number", "number of the report", "上报序号"},
+    NameText{"rows", "rows", "记录条数"},
+    NameText{"access_day", "day of the accesses", "访问日期"},
+    NameText{"complete_until", "log complete until", "日志完整截至"},
+    NameText{"lines_missing", "lines missing", "缺失行数"},
+    NameText{"unassigned", "accesses without a person", "未对应到人的访问数"},
+    NameText{"log_hash", "hash of the log", "日志哈希值"},
+    NameText{"system_ended", "the system has ended", "系统已停用"},
+    NameText{"system_ended=yes", "yes", "是"},
+    NameText{"reported_person", "pseudonym of the person", "个人假名"},
+    NameText{"reported_reader", "reader", "访问者"},
+    NameText{"first_access", "first access", "首次访问时间"},
+    NameText{"access_kind", "kind of access", "访问类型"},
+    NameText{"access_kind=opened", "opened", "查看"},
+    NameText{"access_kind=listed", "listed", "查询"},
+    NameText{"access_kind=copied", "copied", "打印或导出"},
+    NameText{"access_kind=changed", "changed", "修改"},
+    NameText{"accesses", "accesses", "访问次数"},
+};
+
+}  // namespace
+
+std::span<const TextTemplate> protocol_3_templates() { return kProtocol3Templates; }
+std::span<const NameText> protocol_3_names() { return kProtocol3Names; }
+
+}  // namespace baolian::ledger
