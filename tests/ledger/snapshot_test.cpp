@@ -6,6 +6,7 @@
 
 #include "core/prng.h"
 #include "crypto/hash.h"
+#include "ledger/audit/chain_audit.h"
 #include "ledger/chain/log_proof.h"
 #include "ledger/chain/snapshot_installer.h"
 #include "ledger/evidence_fixture.h"
@@ -306,6 +307,42 @@ TEST_CASE("snapshot files: what is not whole is not opened, and a stop leaves no
   CHECK(file->read(3, file->chunk_bytes(3), 10).value().empty());
   std::filesystem::resize_file(directory.path() + "/whole/chunks", file->size_bytes() - 1);
   CHECK(SnapshotFile::open(directory.path() + "/whole").error().code == Errc::store_corrupt);
+}
+
+TEST_CASE("an emergency plan replaces the epoch that earlier headers announce", "[snapshot]") {
+  const TemporaryDirectory directory;
+  const auto writes = test::genesis_writes();
+  Network net;
+  net.chain =
+      Chain::open(open_rocksdb_store(directory.path()).value(), net.genesis(), writes).value();
+  net.grow(kChangeHeight + 2);
+  {
+    const StateSnapshot overtaken = net.chain->cut();
+    ExecutedBlock block = next_block(*net.chain);
+    crypto::EpochRecord plan = net.chain->epoch(Epoch{1}).value();
+    plan.first_height = block.height.next();
+    block.next_epoch = plan;
+    net.chain->append(std::move(block));
+    net.certify_newest();
+    CHECK(net.chain->epoch_fixed_at(net.chain->height()) == plan);
+    CHECK_FALSE(net.chain->epoch_fixed_at(Height{kChangeHeight}).has_value());
+    CHECK(net.chain->snapshot_head(overtaken).error().code == Errc::wrong_epoch);
+  }
+  net.grow(2);
+  CHECK(net.accepts(net.head()));
+  net.chain->flush();
+  net.chain.reset();
+
+  // These blocks have no real batches, so only findings about announced epochs count.
+  const BatchReader batches = [](const Header&, BytesView) { return BatchFacts{}; };
+  const OpenedForAudit opened = open_rocksdb_for_audit(directory.path()).value();
+  AuditReport report;
+  const auto result = audit_chain(
+      *opened.store, {net.genesis(), writes, batches, crypto::ed25519_verifier()}, report);
+  CHECK(result.certified == Height{kChangeHeight + 5});
+  for (const Finding& finding : report.findings()) {
+    CHECK(finding.what.find("announce") == std::string::npos);
+  }
 }
 
 }  // namespace baolian::ledger

@@ -230,6 +230,15 @@ function testGenesis(genesis) {
   nodes[1].address = '[::1]:65535';
   nodes[0].address = 'h:1';
   count(!isRefused(() => readGenesis(genesisFile(genesis))), 'a genesis without mistake');
+  const zeros = '00'.repeat(32);
+  const third = {
+    ...genesis, version: 2, epoch: { ...genesis.epoch, protocol_version: 3 }, subject_id_scheme: 1, subject_key_checks: [],
+    invoice_tag_check: zeros, day_tag_check: zeros, evaluators: Array(3).fill(genesis.institutions[0].id),
+  };
+  count(!isRefused(() => readGenesis(genesisFile(third))), 'a genesis with evaluators');
+  for (const field of ['version', 'epoch', 'subject_id_scheme', 'subject_key_checks']) {
+    count(isRefused(() => readGenesis(genesisFile({ ...third, [field]: genesis[field] }))), `evaluators and the old ${field}`);
+  }
   GENESIS_MISTAKES.forEach(([number, change], i) => {
     const changed = structuredClone(genesis);
     change(changed);
