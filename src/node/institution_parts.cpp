@@ -26,6 +26,7 @@
 #include "node/monitoring/monitor.h"
 #include "node/persons/person_routes.h"
 #include "node/records/record_access.h"
+#include "node/reports/access_reports.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/old_files.h"
 #include "node/store/reencryption.h"
@@ -131,6 +132,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<ClaimAgent> claims;
   std::optional<ClaimNotices> claim_notices;
   std::unique_ptr<AuditRoutes> audit;
+  AccessReports reports{services, monitor};
   GovernanceAgent governance{services};
   std::unique_ptr<EventDispatcher> dispatcher;
   WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
@@ -228,6 +230,7 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
   auto state = std::make_unique<State>(base, std::move(stores));
   TRY(state->open_discharges());
   TRY(state->open_claims());
+  TRY(state->reports.logs().load());
   state->report_problems();
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
 }
@@ -235,6 +238,7 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
 void InstitutionParts::start(Height known_certified) {
   state_->dispatcher->start(known_certified);
   on_certified(state_->chain.certified_height());
+  state_->reports.start();
   // These folders have files for each claim, so the start does not wait for their listing.
   for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
     state_->sweeper.post(
@@ -242,13 +246,19 @@ void InstitutionParts::start(Height known_certified) {
   }
 }
 
-void InstitutionParts::end_waiting() { state_->receiver->stop(); }
+void InstitutionParts::end_waiting() {
+  state_->receiver->stop();
+  state_->reports.end_waiting();
+}
+
+void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
 
 void InstitutionParts::stop() {
   state_->discharges->stop();
   state_->adjudication->stop();
   state_->attestor->stop();
   state_->letters->stop();
+  state_->reports.stop();
   state_->notice_program.stop();
   state_->claims->stop();
   state_->dispatcher->stop();
@@ -256,9 +266,16 @@ void InstitutionParts::stop() {
   if (state_->payment_program) state_->payment_program->stop();
 }
 
-void InstitutionParts::on_certified(Height height) { state_->dispatcher->on_certified(height); }
+void InstitutionParts::on_certified(Height height) {
+  state_->dispatcher->on_certified(height);
+  state_->reports.lists().requests().on_certified(height);
+}
 
 void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
+  if (!message.empty() &&
+      (message[0] == kReportedAccessesRequest || message[0] == kReportedAccessesReply)) {
+    return state_->reports.lists().on_message(from, std::move(message));
+  }
   state_->dispatcher->on_message(from, std::move(message));
 }
 
@@ -288,21 +305,32 @@ ApiParts InstitutionParts::api_parts() const {
       all.monitor,
       [&all](const auto& call, const auto& log) { return all.audit->rights().admit(call, log); },
       [&all](const auto& facts) { return all.audit->rights().check_operation(facts); },
-      [&all](const auto& key) { return all.phones->owner_of(key).has_value(); }};
+      [&all](const auto& key) { return all.phones->owner_of(key).has_value(); },
+      &all.reports.lists()};
 }
 
 std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
   const auto governance = governance_routes(all.services, all.connected);
-  return joined({all.attestation_api->routes(), all.attestation_api->enrolment_routes(),
-                 all.letter_routes->routes(), review_routes(*all.adjudication),
+  return joined({all.attestation_api->routes(),
+                 all.attestation_api->enrolment_routes(),
+                 all.letter_routes->routes(),
+                 review_routes(*all.adjudication),
                  case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
                  option_routes(*all.pending_decisions),
                  mailing_routes(all.letters->letters(), *all.letter_counter),
-                 all.audit->routes(desk::bill_json), governance, administrator_routes(governance),
-                 product_terms_routes(), insured_routes(),
-                 stay_routes(*all.reported, *all.stays, *all.filings), phone_routes(*all.phones),
-                 my_routes(*all.phones, *all.letter_counter), search_routes(), fhir_claim_routes(),
+                 all.audit->routes(desk::bill_json),
+                 governance,
+                 administrator_routes(governance),
+                 product_terms_routes(),
+                 insured_routes(),
+                 access_report_routes(all.reports),
+                 kept_line_routes(all.reports.logs()),
+                 stay_routes(*all.reported, *all.stays, *all.filings),
+                 phone_routes(*all.phones),
+                 my_routes(*all.phones, *all.letter_counter),
+                 search_routes(),
+                 fhir_claim_routes(),
                  fhir_audit_routes(all.audit->routes(desk::bill_json))});
 }
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "net/tls_identity.h"
 #include "node/api/resources.h"
 #include "node/base/services.h"
 
@@ -33,6 +34,8 @@ class InstitutionParts {
 
   /// Work begins as soon as this height is certified here.
   void start(Height known_certified);
+  /// `own`: the certificate of the API.
+  void open_syslog(const net::TlsIdentity& own);
   /// Wakes the calls that wait for a record of another institution. Call it before stop().
   void end_waiting();
   void stop();

@@ -316,6 +316,7 @@ Result<void> Node::State::open_api() {
   net::TlsIdentity identity;
   identity.certificate_der = to_bytes(certificate->view());
   identity.private_key_der = key->clone();
+  institution->open_syslog(identity);
   open_console();
   TRY(server, net::HttpsServer::start(https_config(listen, std::move(identity)),
                                       site->handler(Listener::api, api->handler())));

@@ -330,9 +330,11 @@ def check_answers(misfits, collected):
     return not found
 
 
-def main(test):
-    """Runs test(network factory, options) with the programs of the command line."""
+def main(test, **numbers):
+    """Runs test(network factory, options) with the programs of the command line. `numbers`: more options, with their defaults."""
     parser = argparse.ArgumentParser()
+    for name, default in numbers.items():
+        parser.add_argument(f"--{name}", type=int, default=default)
     parser.add_argument("--node", required=True, help="baoliand")
     parser.add_argument("--cli", required=True, help="baolian")
     parser.add_argument("--load", required=True, help="baolian-load")

@@ -39,7 +39,7 @@ def test(_make, options):
     empty = [name for name, one in operations.items() if {"schema": {"type": "object"}} in one["responses"]["200"]["content"].values()]
     check(not empty, f"routes without `.answer`: {empty}")
     check(len({one["operationId"] for one in operations.values()}) == len(operations), "two operations have one id")
-    by_hand = r"/v1/(audit|tokens|members|governance|operations|consents|proposals|my)\b|/(decision|proposal)$|AuditEvent"
+    by_hand = r"/v1/(audit|tokens|members|governance|operations|consents|proposals|my)\b|/(decision|proposal)$|GET .*AuditEvent"
     opened = [name for name, one in operations.items() if {"token": []} in one["security"] and re.search(by_hand, name)]
     check(not opened, f"these need a key, and allow a token: {opened}")
     check_manual(operations)

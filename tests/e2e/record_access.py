@@ -320,6 +320,10 @@ def routes(world):
         # Called by decide() and withdraw(), which need a signature and a claim of their own.
         "POST /v1/claims/*/decision": None,
         "POST /v1/claims/*/withdraw": None,
+        "GET /v1/audit/reports": Line("/v1/audit/reports", profiles=(COMPLIANCE,)),
+        # They need protocol version 3: access_logs.py.
+        **{f"POST /v1/accesses/{end}": None
+           for end in ("patients", "staff", "*", "*/AuditEvent", "*/report", "*/check", "*/lines", "*/original", "*/end")},
         **administration_routes(world),
         **audit_routes(world),
         **person_routes(world),

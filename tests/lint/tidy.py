@@ -23,7 +23,9 @@ LAYERS = {
     "attestation": ["core", "ledger", "contracts", "vault", "fhir"],
     "claims": ["core", "crypto", "ledger", "contracts"],
     "input": ["core", "ledger", "contracts", "vault", "fhir"],
-    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims", "input"],
+    "access_log": ["core", "crypto", "contracts", "fhir", "input"],
+    "node": ["core", "crypto", "consensus", "ledger", "contracts", "net", "vault", "replica", "fhir", "attestation", "claims", "input",
+             "access_log"],
     "sim": ["core", "crypto", "consensus", "ledger", "contracts", "vault", "replica", "attestation", "claims"],
 }
 
@@ -31,7 +33,7 @@ LAYERS = {
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
     "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "claims",
-             "discharges", "api", "governance", "audit", "desk", "persons", "administration", "interfaces", "console", "maintenance", ""],
+             "discharges", "api", "governance", "reports", "audit", "desk", "persons", "administration", "interfaces", "console", "maintenance", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way; src/sim is one program
 
@@ -46,7 +48,7 @@ LIBRARIES = {
     "CLI/": ["tools"],
     "toml++/": ["node"],
     "spdlog/": ["replica", "node"],
-    "pugixml": ["fhir"],
+    "pugixml": ["fhir", "access_log"],
     "fmt/": ["ledger", "net", "vault", "fhir", "input", "node", "sim", "tools"],
 }
 

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <cstdio>
 
+#include "cli/access_log_commands.h"
 #include "cli/administration_commands.h"
 #include "cli/commands.h"
 #include "cli/counter_commands.h"
@@ -64,6 +65,7 @@ int run(int argc, char** argv) {
   baolian::cli::add_search_commands(app, context);
   baolian::cli::add_port_commands(app, context);
   baolian::cli::add_audit_commands(app, context);
+  baolian::cli::add_access_log_commands(app, context);
   baolian::cli::add_verify_command(app, context);
   baolian::cli::add_archive_commands(app, context);
 

@@ -8,7 +8,14 @@
 #include <string_view>
 #include <vector>
 
+#include "input/table_cells.h"
+
 namespace baolian::cli {
+
+using input::is_about_list;
+using input::kTableSeparators;
+using input::split_row;
+using input::TableCells;
 
 struct TableHeading {
   std::string separator;             ///< one of , ; | and tab
@@ -17,21 +24,8 @@ struct TableHeading {
                                      ///< longer is shifted, and its columns are others'
 };
 
-/// The cells of a row. A quoted cell may contain separators and line breaks.
-struct TableCells {
-  std::vector<std::string> cells;
-  bool is_open = false;         ///< the last quotation mark has no partner yet
-  bool has_loose_text = false;  ///< behind a closing quotation mark, so one is missing elsewhere
-};
-
-constexpr std::string_view kTableSeparators = ",;\t|";
-TableCells split_row(std::string_view row, std::string_view separators);
-
 /// nullopt if the row names no column of persons' numbers.
 std::optional<TableHeading> read_heading(std::string_view row);
-
-/// "合计", "小计", "填表人" and the like: a row that is about the list, not about a person.
-bool is_about_list(const std::vector<std::string>& cells);
 
 /// The cell by which an employer reports that the person leaves ("减员"); empty if there is none.
 std::string leaving_mark(const std::vector<std::string>& cells);

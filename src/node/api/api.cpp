@@ -100,6 +100,8 @@ net::HttpResponse refused_token_response(const Error& error) {
 /// The chain names the member of an access, but only the institution of other writes.
 Result<void> log_token_write(const ApiRoute& route, const ApiCall& call) {
   if (!call.key.is_zero() || route.records_access || only_asks(call.http)) return ok();
+  // The lines of an access log are kept with their sender, and may come one by one.
+  if (route.path.starts_with("/v1/accesses/*")) return ok();
   return api::log_action(call.services, call.member, "token use", route_name(route),
                          "from " + call.http.remote_address);
 }
@@ -112,6 +114,9 @@ bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
   const std::string type =
       lower_ascii(net::find_header(request.headers, "content-type").value_or(""));
   if (route.takes_file && type.find("xml") != std::string::npos) return true;
+  if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
+    return !type.starts_with("multipart/");
+  }
   return type.empty() || type.find("json") != std::string::npos || type.starts_with("text/plain") ||
          type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
 }

@@ -20,6 +20,7 @@ class PaymentOutbox;
 class PendingDecisions;
 class PublicContents;
 class Replica;
+class ReportedLists;
 
 /// The parts of the node that handlers use besides Services. They must outlive the API.
 struct ApiParts {
@@ -38,6 +39,7 @@ struct ApiParts {
   /// Whether a key may sign requests to the routes for kPerson. It runs on the server's threads,
   /// before a signature is verified, so it must be quick.
   std::function<bool(const PublicKey&)> is_person_key = {};
+  ReportedLists* reported = nullptr;
 };
 
 std::vector<ApiRoute> status_routes();

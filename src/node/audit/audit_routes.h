@@ -12,6 +12,7 @@
 namespace baolian::node {
 
 class DeliveryReceiver;
+class KeptLogs;
 class PublicContents;
 struct CaseFile;
 
@@ -25,6 +26,7 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
                                             BillJson show_bill);
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
 std::vector<ApiRoute> staff_log_routes();
+std::vector<ApiRoute> kept_line_routes(KeptLogs& logs);
 
 /// Adds this authority's own staff who read letters or decisions to the answer about a person or a
 /// record. It holds no bill, so the chain does not name them as readers. At every institution it

@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 
+#include "contracts/records/access_report.h"
 #include "ledger/files/archive.h"
 #include "net/loopback.h"
 
@@ -157,6 +158,34 @@ Setter command(std::vector<std::string>& out) {
   };
 }
 
+Setter syslog_listener(Config& out, const std::string& directory) {
+  return [&out, &directory](std::string_view key, const toml::node& node) -> Result<void> {
+    const toml::array* const list = node.as_array();
+    if (list == nullptr || list->size() != 2) {
+      return bad(key, R"(must be an address and a file, as in ["0.0.0.0:6514", "senders.pem"])");
+    }
+    TRY(address(out.access_syslog_listen)(key, (*list)[0]));
+    return path(out.access_syslog_senders, directory)(key, (*list)[1]);
+  };
+}
+
+Setter log_programs(std::map<std::string, std::string>& out) {
+  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
+    const Error wrong = bad(key, R"(must name each system once, as in ["his=/usr/bin/read-log"])");
+    if (!node.is_array()) return wrong;
+    for (const toml::node& one : *node.as_array()) {
+      const std::string both = one.value_or(std::string());
+      const std::string system = both.substr(0, both.find('='));
+      if (system == both || !contracts::is_system_name(system) || out.contains(system))
+        return wrong;
+      out[system] = both.substr(system.size() + 1);
+      std::vector<std::string> checked;
+      TRY(command(checked)(key, toml::array{out[system]}));
+    }
+    return ok();
+  };
+}
+
 Setter level(std::string& out) {
   const auto take = [&out](const std::string& value) {
     out = value;
@@ -245,6 +274,10 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
       {"archive_span", number(config.archive_span, 1, ledger::kArchiveSpanMax)},
       {"snapshot_heights", number(config.snapshot_heights, 0, 100'000'000)},
       {"snapshot_gap_s", number(config.snapshot_gap_s, 0, 30 * 86'400)},
+      {"access_syslog", syslog_listener(config, directory)},
+      {"access_programs", log_programs(config.access_programs)},
+      {"access_report_every", span(config.access_report_every_ms)},
+      {"access_keep_days", number(config.access_keep_days, 40, 36'500)},
       {"notice_program", command(config.notice_program)},
       {"notice_program_limit", span(config.notice_program_limit_ms)},
       {"payment_program", command(config.payment_program)},

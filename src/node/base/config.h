@@ -59,6 +59,12 @@ struct Config {
   std::vector<std::string> payment_program;
   std::uint64_t notice_program_limit_ms = 60'000;
   std::uint64_t payment_program_limit_ms = 60'000;
+  /// Address for access logs over syslog, and a PEM file of the senders. Empty: none.
+  std::string access_syslog_listen;
+  std::string access_syslog_senders;
+  std::map<std::string, std::string> access_programs;  ///< that print a log, by system
+  std::uint64_t access_report_every_ms = 3'600'000;
+  std::uint64_t access_keep_days = 1096;  ///< of the original lines
   /// Loopback address of the browser console, without TLS. Empty: none.
   std::string console_listen;
   /// The built pages. Empty: share/baolian/console beside the program's folder.

@@ -20,13 +20,12 @@ namespace baolian::node {
 namespace {
 
 constexpr auto kExitPollEvery = std::chrono::milliseconds(20);
-constexpr std::size_t kOutputBytesMax = 64 * 1024;
 constexpr int kNoOutput = -1;
 
-bool is_output_too_long(int output) {
+std::size_t size_of_output(int output) {
   struct stat facts {};
-  return output != kNoOutput && ::fstat(output, &facts) == 0 &&
-         static_cast<std::size_t>(facts.st_size) > kOutputBytesMax;
+  if (output == kNoOutput || ::fstat(output, &facts) != 0) return 0;
+  return static_cast<std::size_t>(facts.st_size);
 }
 
 /// An anonymous file in memory. Unlike a pipe it never blocks the writer.
@@ -86,13 +85,14 @@ Result<void> judge_exit(int status) {
 }
 
 Result<void> run_to_end(const std::vector<std::string>& command, BytesView input, int output,
-                        std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
+                        std::size_t bytes_max, std::uint64_t limit_ms,
+                        const std::atomic<bool>& stopping) {
   ASSERT(!command.empty());
   if (stopping) return fail(Errc::timed_out, "the node stops");
   TRY(const files::Descriptor file, memory_file(input));
   TRY(const pid_t pid, start_program(command, file.value(), output));
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
-  for (std::chrono::milliseconds pause(1); !is_output_too_long(output);
+  for (std::chrono::milliseconds pause(1); size_of_output(output) <= bytes_max;
        pause = std::min(2 * pause, kExitPollEvery)) {
     int status = 0;
     const pid_t ended = ::waitpid(pid, &status, WNOHANG);
@@ -111,18 +111,22 @@ Result<void> run_to_end(const std::vector<std::string>& command, BytesView input
 
 Result<void> run_program(const std::vector<std::string>& command, BytesView input,
                          std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
-  return run_to_end(command, input, kNoOutput, limit_ms, stopping);
+  return run_to_end(command, input, kNoOutput, 0, limit_ms, stopping);
 }
 
 Result<std::string> ask_program(const std::vector<std::string>& command, BytesView input,
-                                std::uint64_t limit_ms, const std::atomic<bool>& stopping) {
+                                std::uint64_t limit_ms, const std::atomic<bool>& stopping,
+                                std::size_t bytes_max) {
   TRY(const files::Descriptor output, memory_file({}));
-  const Result<void> ended = run_to_end(command, input, output.value(), limit_ms, stopping);
-  if (is_output_too_long(output.value())) {
-    return fail(Errc::limit_exceeded, "it wrote more than 64 KiB");
+  const Result<void> ended =
+      run_to_end(command, input, output.value(), bytes_max, limit_ms, stopping);
+  const std::size_t written = size_of_output(output.value());
+  if (written > bytes_max) {
+    return fail(Errc::limit_exceeded,
+                "it wrote more than " + std::to_string(bytes_max / 1024) + " KiB");
   }
   if (!ended) return ended.error();
-  std::string out(kOutputBytesMax, '\0');
+  std::string out(written, '\0');
   const ssize_t size = ::pread(output.value(), out.data(), out.size(), 0);
   if (size < 0) return fail(Errc::io_failed, "its output cannot be read");
   out.resize(static_cast<std::size_t>(size));

@@ -17,8 +17,9 @@ namespace baolian::node {
 /// Errc::rejected with the exit code or signal in the text.
 Result<void> run_program(const std::vector<std::string>& command, BytesView input,
                          std::uint64_t limit_ms, const std::atomic<bool>& stopping);
-/// The same, but returns its standard output. Returns also: Errc::limit_exceeded above 64 KiB.
+/// The same, but returns its standard output. Returns also: Errc::limit_exceeded above `bytes_max`.
 Result<std::string> ask_program(const std::vector<std::string>& command, BytesView input,
-                                std::uint64_t limit_ms, const std::atomic<bool>& stopping);
+                                std::uint64_t limit_ms, const std::atomic<bool>& stopping,
+                                std::size_t bytes_max = 64 * 1024);
 
 }  // namespace baolian::node

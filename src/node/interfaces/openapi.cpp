@@ -95,17 +95,18 @@ json openapi_request_body(const ApiRoute& route) {
       request_object_schema(route.takes_file ? Fields() : route.members + Fields{{"request_id"}});
   out["content"]["application/json"]["schema"] = schema;
   if (route.takes_file) out["content"]["application/xml"] = json::object();
+  if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
+    out["content"]["text/csv"] = json::object();
+  }
   out["required"] = route.takes_file || schema.contains("required");
   return out;
 }
 
 /// The name of a star in a path follows from the segment before it.
 std::string name_of_star(const std::string& before) {
-  static const std::map<std::string, std::string> kNames = {{"headers", "height"},
-                                                            {"questions", "height"},
-                                                            {"height", "leaf"},
-                                                            {"person-keys", "key"},
-                                                            {"phones", "key"}};
+  static const std::map<std::string, std::string> kNames = {
+      {"headers", "height"}, {"accesses", "system"}, {"questions", "height"},
+      {"height", "leaf"},    {"person-keys", "key"}, {"phones", "key"}};
   return kNames.contains(before) ? kNames.at(before) : "id";
 }
 

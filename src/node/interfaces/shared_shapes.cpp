@@ -46,6 +46,10 @@ constexpr const char* kSharedObjects[] = {
     "Recorded={request_id height:int leaf:int time_ms:int repeated?:bool}",
     // log_json()
     "ChainList={kind id count:int}",
+    // ReportedLists::add_to()
+    "ReportedRow={time_ms:int reader reader_name code:text|null member:text|null member_name? "
+    "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
+    "height:int leaf:int}",
     // left_out_row()
     "LeftOut={what institution:text|null institution_name:text|null standing? from_ms?:int "
     "to_ms?:int}",

@@ -62,8 +62,8 @@ bool is_certificate(const fs::path& file) {
 bool never_copied(const std::string& name) {
   return name == "log" || name == "log.key" || name.starts_with("log-of-") ||
          name.starts_with("peers.bin") || name == "snapshots" || name == "reindex.tmp" ||
-         name == kBackupList || name == "old-files" || name.starts_with("local.") ||
-         name.starts_with("store");
+         name == kBackupList || name == "old-files" || name == "report-index" ||
+         name.starts_with("local.") || name.starts_with("store");
 }
 
 /// 0 to 2 in the order of copying.

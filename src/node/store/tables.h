@@ -10,6 +10,7 @@
 
 namespace baolian::contracts {
 struct BalanceOpening;
+struct RecordsReport;
 enum class ClaimPhase : std::uint8_t;
 }  // namespace baolian::contracts
 
@@ -24,10 +25,14 @@ struct KeptDecision;
 struct KeptForms;
 struct KeptOrder;
 struct KeptQuestion;
+struct KeptReader;
 struct KeptStay;
+struct KeptSystem;
 struct KeptToken;
 struct Letter;
 struct LetterNumber;
+struct LogOpening;
+struct LogPart;
 struct Notice;
 struct NoticeReceipt;
 struct OtherVersion;
@@ -160,6 +165,26 @@ inline constexpr Table<MemberId, std::string> kMemberNames{95, "member_names"};
 /// kTables, because the attestor can be asked again.
 inline constexpr Table<PolicyId, std::string> kAttestorAnswers{96, "attestor_answers"};
 
+/// Access logs of the institution's own systems (reports/kept_logs.h).
+using SystemId = FixedBytes<struct SystemIdTag, 16>;  ///< hash of the name
+using LogMark = FixedBytes<struct LogMarkTag, 16>;    ///< hash under a key of this node, or random
+using LogPartKey = std::pair<SystemId, std::pair<TimeMs, LogMark>>;  ///< with the hour
+using ReportNumber = Number<struct ReportNumberTag>;
+inline constexpr Table<SystemId, KeptSystem> kLogSystems{130, "log_systems"};
+inline constexpr Table<LogMark, std::string> kPatientNumbers{131, "patient_numbers"};
+inline constexpr Table<LogMark, KeptReader> kLogReaders{132, "log_readers"};
+/// The accesses and the persons of a day.
+inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kLogMarks{133, "log_marks"};
+inline constexpr Table<LogPartKey, LogPart> kLogParts{134, "log_parts"};
+inline constexpr Table<std::pair<SystemId, ReportNumber>, LogOpening> kLogOpenings{135,
+                                                                                   "log_openings"};
+/// Accesses that wait for their person or their time; how many of a part wait for a report; reports
+/// on their way. Not in kTables: those of a backup may have been reported since.
+inline constexpr Table<LogPartKey, LogPart> kHeldLogParts{136, "held_log_parts"};
+inline constexpr Table<LogPartKey, std::uint64_t> kQueuedLogParts{137, "queued_log_parts"};
+inline constexpr Table<std::pair<SystemId, ReportNumber>, contracts::RecordsReport> kOpenReports{
+    138, "open_reports"};
+
 /// When a member was enrolled. The node computes these rows from its blocks.
 inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,
                                                                                  "members_since"};
@@ -267,6 +292,12 @@ inline constexpr std::array kTables = {
     info_of(kStays, "pending", false),
     info_of(kStaysOfPersons, "pending", false),
     info_of(kFiledStays, "pending-filed", false),
+    info_of(kLogSystems, "", false),
+    info_of(kPatientNumbers, "", false),
+    info_of(kLogReaders, "", false),
+    info_of(kLogMarks, "", false),
+    info_of(kLogParts, "", false),
+    info_of(kLogOpenings, "", false),
     info_of(kMemberNames, "", false),
     info_of(kMembersSince, "", false),
     info_of(kUnanswered, "", false),

@@ -1,0 +1,99 @@
+#include "access_log/intake.h"
+
+#include <set>
+#include <tuple>
+
+#include "access_log/formats.h"
+#include "access_log/lists.h"
+#include "access_log/log_time.h"
+#include "contracts/calendar.h"
+#include "crypto/hash.h"
+#include "fhir/person_number.h"
+
+namespace baolian::access_log {
+namespace {
+
+/// A number alone is not enough, because a sender of syslog counts from 1 after each start.
+/// Spreadsheets drop seconds and leading zeros.
+Hash identity_of(const Line& line, const std::string& patient) {
+  if (line.number.empty()) {
+    return crypto::sha256({encode(*line.time), line.content.view(), as_bytes(patient)});
+  }
+  const std::string_view id = without_leading(patient, "0");
+  return crypto::sha256({encode(line.time->value / kMinuteMs),
+                         as_bytes(without_leading(line.number, "0")), as_bytes("\n"),
+                         as_bytes(id)});
+}
+
+void add_access(const Line& line, const Patient& patient, const Surroundings& around,
+                std::set<Hash>& in_file, Intake& out) {
+  Access access{&line, {}, patient.id.empty() ? patient.number : patient.id, {}};
+  access.identity = identity_of(line, access.patient);
+  if (!in_file.insert(access.identity).second || around.is_known(*line.time, access.identity)) {
+    ++out.counts.repeated;
+    return;
+  }
+  const auto person = fhir::read_person_number(patient.number, around.person_id_systems);
+  access.person = person ? person->number : around.person_of(access.patient);
+  ++(*line.time > around.now ? out.counts.waiting
+     : access.person.empty() ? out.counts.unassigned
+                             : out.counts.accesses);
+  out.accesses.push_back(std::move(access));
+}
+
+}  // namespace
+
+Intake take_in(const Log& log, const Surroundings& around) {
+  Intake out;
+  out.notes = log.notes;
+  if (log.lines.empty()) out.complete_until = around.now;
+  const std::uint32_t today = contracts::civil_day(around.now, around.utc_offset_minutes);
+  std::uint32_t day = today;
+  std::set<Hash> in_file;
+  for (const Line& line : log.lines) {
+    if (!line.defect.empty()) {
+      ++out.counts.unreadable;
+      add_note(out.notes, line.place, line.defect);
+      continue;
+    }
+    if (line.time) day = contracts::civil_day(*line.time, around.utc_offset_minutes);
+    if (line.time && *line.time <= around.now) {
+      out.complete_until = std::max(out.complete_until, *line.time);
+    }
+    // In a table, a row without a time is a remark such as the number of rows.
+    const auto counter = counter_of(line.number, day);
+    if (counter && (line.time || log.format == Format::atna)) {
+      out.numbers.push_back({day, *counter, *counter});
+    }
+    if (line.patients.empty()) {
+      ++out.counts.ignored;
+    } else if (day + kDaysBack < today) {
+      out.counts.too_old += line.patients.size();
+    } else {
+      for (const Patient& patient : line.patients) add_access(line, patient, around, in_file, out);
+    }
+  }
+  return out;
+}
+
+std::vector<Row> join_rows(std::vector<Row> rows, std::int16_t utc_offset_minutes) {
+  const auto key = [&](const Row& row) {
+    return std::tuple(start_of(kHourMs, row.first, utc_offset_minutes),
+                      std::string_view(row.person), std::string_view(row.reader), row.is_program,
+                      row.kind);
+  };
+  std::ranges::sort(rows, {}, key);
+  std::vector<Row> out;
+  for (Row& row : rows) {
+    if (out.empty() || key(out.back()) != key(row)) {
+      out.push_back(std::move(row));
+    } else {
+      out.back().first = std::min(out.back().first, row.first);
+      out.back().count += row.count;
+    }
+  }
+  std::ranges::stable_sort(out, {}, &Row::first);
+  return out;
+}
+
+}  // namespace baolian::access_log

@@ -1,0 +1,73 @@
+/// What becomes of the lines of a log, and how accesses become rows.
+#pragma once
+
+#include <functional>
+
+#include "access_log/log.h"
+#include "access_log/log_numbers.h"
+
+namespace baolian::access_log {
+
+/// So many days before today an access is still taken.
+inline constexpr std::uint32_t kDaysBack = 31;
+
+/// Each patient of a line counts; `ignored` and `unreadable` count lines.
+struct Counts {
+  std::uint64_t accesses = 0;
+  std::uint64_t repeated = 0;
+  std::uint64_t ignored = 0;
+  std::uint64_t unassigned = 0;
+  std::uint64_t too_old = 0;
+  std::uint64_t waiting = 0;
+  std::uint64_t unreadable = 0;
+
+  FIELDS(Counts){
+      FIELD(accesses, "become rows now"),
+      FIELD(repeated, "came before"),
+      FIELD(ignored, "no access to a patient's data"),
+      FIELD(unassigned, "wait for the person's number"),
+      FIELD(too_old, "not taken"),
+      FIELD(waiting, "wait for their time"),
+      FIELD(unreadable, "not taken"),
+  };
+};
+
+/// One patient of a line.
+struct Access {
+  const Line* line = nullptr;
+  Hash identity;
+  std::string patient;  ///< id, or else the text in place of the number
+  std::string person;   ///< empty: unassigned
+};
+
+struct Surroundings {
+  TimeMs now;
+  std::int16_t utc_offset_minutes = 0;
+  std::vector<std::string> person_id_systems;
+  /// Empty for an unknown patient id.
+  std::function<std::string(const std::string& patient)> person_of;
+  /// Whether an earlier file had this access.
+  std::function<bool(TimeMs time, const Hash& identity)> is_known;
+};
+
+struct Intake {
+  Counts counts;
+  std::vector<Access> accesses;  ///< new ones, also unassigned and waiting; they point into the log
+  std::vector<NumberRun> numbers;
+  TimeMs complete_until;
+  std::vector<std::string> notes;
+};
+Intake take_in(const Log& log, const Surroundings& around);
+
+struct Row {
+  TimeMs first;
+  std::string person;
+  std::string reader;
+  bool is_program = false;
+  Kind kind = Kind::opened;
+  std::uint64_t count = 1;
+};
+/// Joins the rows of one person, reader, kind and hour. In the order of time.
+std::vector<Row> join_rows(std::vector<Row> rows, std::int16_t utc_offset_minutes);
+
+}  // namespace baolian::access_log

@@ -1,0 +1,84 @@
+#include "access_log/lists.h"
+
+#include <sstream>
+
+#include "access_log/csv_table.h"
+#include "access_log/formats.h"
+#include "core/normalized_text.h"
+#include "fhir/person_number.h"
+
+namespace baolian::access_log {
+
+void add_note(std::vector<std::string>& notes, std::size_t line, const std::string& what) {
+  if (notes.size() < 10) notes.push_back("line " + std::to_string(line) + ": " + what);
+}
+
+Result<PatientList> read_patients(std::string_view bytes, const std::vector<std::string>& systems) {
+  TRY(const std::string text, text_of_file(bytes));
+  CsvTable table(
+      text,
+      {{"patient", {"PATIENT", "PATIENTID", "患者ID", "病人ID", "患者编号", "病历号", "病案号"}},
+       {"number", {"NUMBER", "PERSON", "身份证号", "身份证号码", "证件号码"}}});
+  if (!table.has("patient") || !table.has("number")) {
+    return fail(Errc::bad_argument, "a list of patients needs the headings patient and number");
+  }
+  PatientList out;
+  std::map<std::string, std::string> known;
+  while (auto row = table.next()) {
+    const std::string id = normalized(table.cell(*row, "patient"));
+    const std::string_view number = table.cell(*row, "number");
+    if (number.empty() && row->defect.empty()) {
+      ++out.without_number;
+      continue;
+    }
+    const auto person = fhir::read_person_number(number, systems);
+    if (!person && row->defect.empty()) row->defect = person.error().context;
+    if (id.empty() || id.size() > kNameBytesMax) row->defect = "it has no patient id";
+    if (row->defect.empty() &&
+        known.try_emplace(id, person->number).first->second != person->number) {
+      row->defect = "an earlier line has another number for this patient";
+    }
+    if (row->defect.empty()) {
+      out.numbers.emplace_back(id, person->number);
+    } else {
+      ++out.unreadable;
+      add_note(out.notes, row->line, row->defect);
+    }
+  }
+  return out;
+}
+
+Result<std::vector<StaffLogin>> read_staff(std::string_view bytes) {
+  TRY(const std::string text, text_of_file(bytes));
+  CsvTable table(text, {{"member", {"MEMBER", "成员"}},
+                        {"name", {"NAME", "姓名"}},
+                        {"department", {"DEPARTMENT", "科室"}},
+                        {"login", {"LOGIN", "LOGINS", "登录名", "工号"}}});
+  if (!table.has("login") || !(table.has("member") || table.has("name"))) {
+    return fail(Errc::bad_argument, "a list of staff needs the headings login, and member or name");
+  }
+  std::vector<StaffLogin> out;
+  std::map<std::string, std::string> owners;
+  while (auto row = table.next()) {
+    const auto cell = [&](const char* meaning) {
+      const std::string_view value = table.cell(*row, meaning);
+      if (value.size() > kNameBytesMax) row->defect = "a cell is longer than 256 bytes";
+      return std::string(value);
+    };
+    std::istringstream logins(cell("login"));
+    for (std::string login; logins >> login;) {
+      out.push_back(
+          {row->line, normalized(login), cell("member"), cell("name"), cell("department")});
+      const std::string owner = out.back().member + "\n" + out.back().name;
+      if (owners.try_emplace(out.back().login, owner).first->second != owner) {
+        row->defect = "an earlier line gives this login to another person";
+      }
+    }
+    if (!row->defect.empty()) {
+      return fail(Errc::bad_argument, "line " + std::to_string(row->line) + ": " + row->defect);
+    }
+  }
+  return out;
+}
+
+}  // namespace baolian::access_log

@@ -1,0 +1,33 @@
+/// The hospital's lists of patients and staff. Ids and logins are normalized.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/result.h"
+
+namespace baolian::access_log {
+
+struct PatientList {
+  std::vector<std::pair<std::string, std::string>> numbers;  ///< patient id, person's number
+  std::size_t without_number = 0;
+  std::size_t unreadable = 0;
+  std::vector<std::string> notes;  ///< about the first unreadable lines
+};
+/// `systems`: genesis `person_id_systems`. Returns: Errc::bad_argument.
+Result<PatientList> read_patients(std::string_view bytes, const std::vector<std::string>& systems);
+
+struct StaffLogin {
+  std::size_t line = 0;
+  std::string login;
+  std::string member;  ///< may be empty
+  std::string name;
+  std::string department;
+};
+/// Returns: Errc::bad_argument, also if two persons have one login.
+Result<std::vector<StaffLogin>> read_staff(std::string_view bytes);
+
+/// Adds "line 5: what", up to ten times.
+void add_note(std::vector<std::string>& notes, std::size_t line, const std::string& what);
+
+}  // namespace baolian::access_log

@@ -1,0 +1,23 @@
+/// Rows of tables that programs and spreadsheets save as text.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace baolian::input {
+
+/// The cells of a row. A quoted cell may contain separators and line breaks.
+struct TableCells {
+  std::vector<std::string> cells;
+  bool is_open = false;         ///< the last quotation mark has no partner yet
+  bool has_loose_text = false;  ///< behind a closing quotation mark, so one is missing elsewhere
+};
+
+constexpr std::string_view kTableSeparators = ",;\t|";
+TableCells split_row(std::string_view row, std::string_view separators);
+
+/// "合计", "小计", "填表人" and the like: a row that is about the list, not about a person.
+bool is_about_list(const std::vector<std::string>& cells);
+
+}  // namespace baolian::input

@@ -1,0 +1,263 @@
+// Requests for the kept originals: the lines behind a row or a report, and the comparison with
+// an export.
+#include "access_log/log_time.h"
+#include "crypto/hash.h"
+#include "node/api/api_fields.h"
+#include "node/api/api_json.h"
+#include "node/api/consent_request.h"
+#include "node/audit/ask.h"
+#include "node/audit/audit_routes.h"
+#include "node/reports/access_reports.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+/// The parts of the hours from `from` until before `to`, for as long as `visit` returns true.
+Result<void> each_log_part(const ApiCall& call, const Table<LogPartKey, LogPart>& table,
+                           TimeMs from, TimeMs to,
+                           const std::function<bool(const LogPart&)>& visit) {
+  const SystemId id = system_id(call.path[2]);
+  Result<void> out;
+  TRY(call.services.store.find_key(table, part_key(id, from), [&](const LogPartKey& key) {
+    if (key.first != id || hour_of(key) >= to) return true;
+    const auto part = call.services.store.get(table, key);
+    if (!part) out = part.error();
+    return !part || (*part && !visit(**part));
+  }));
+  return out;
+}
+
+TimeMs hour_at(const ApiCall& call, TimeMs time) {
+  return access_log::start_of(access_log::kHourMs, std::max(time, TimeMs{access_log::kDayMs}),
+                              call.services.genesis.utc_offset_minutes);
+}
+
+/// Removes the pairs that have the same key from both lists.
+void remove_pairs(std::vector<const KeptAccess*>& exported, std::vector<const KeptAccess*>& kept,
+                  const std::function<std::string(const KeptAccess&)>& key_of) {
+  std::multimap<std::string, const KeptAccess*> open;
+  for (const KeptAccess* one : std::exchange(kept, {})) open.emplace(key_of(*one), one);
+  std::erase_if(exported,
+                [&](const KeptAccess* one) { return !open.extract(key_of(*one)).empty(); });
+  for (const auto& [key, one] : open) kept.push_back(one);
+}
+
+/// Leaves in `exported` what the node lacks of this hour. Returns the times of what only the node
+/// has. Closer matches go first, so that the right line remains.
+Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& call, TimeMs hour,
+                                         std::vector<const KeptAccess*>& exported) {
+  std::map<LogMark, KeptAccess> stored;
+  // In this order, a part that is released meanwhile is not missed.
+  for (const auto* table : {&kHeldLogParts, &kLogParts}) {
+    TRY(each_log_part(call, *table, hour, hour + 1, [&](const LogPart& part) {
+      for (const KeptAccess& one : part.accesses) stored[one.identity] = one;
+      return true;
+    }));
+  }
+  std::vector<const KeptAccess*> kept;
+  for (const auto& [identity, one] : stored) kept.push_back(&one);
+  std::map<std::string, std::string> codes;
+  const auto who = [&](const KeptAccess& one) {
+    std::string& code = codes[one.login];
+    if (code.empty()) code = logs.reader_of(one.login).code.hex();
+    return code + (one.person.empty() ? one.patient : one.person);
+  };
+  remove_pairs(exported, kept,
+               [](const KeptAccess& one) { return one.identity.hex() + one.login; });
+  for (const std::uint64_t unit_ms :
+       {std::uint64_t{1000}, access_log::kMinuteMs, access_log::kHourMs}) {
+    remove_pairs(exported, kept, [&](const KeptAccess& one) {
+      return std::to_string((one.time.value - hour.value) / unit_ms) + " " + who(one);
+    });
+  }
+  std::vector<TimeMs> out;
+  for (const KeptAccess* one : kept) out.push_back(one->time);
+  return out;
+}
+
+/// The lines of these accesses, each with only the patients that the node lacks.
+access_log::Log log_with(const access_log::Log& log,
+                         const std::set<const access_log::Access*>& accesses) {
+  access_log::Log out{.format = log.format, .heading = log.heading};
+  for (const access_log::Access* access : accesses) {
+    if (out.lines.empty() || out.lines.back().place != access->line->place) {
+      out.lines.emplace_back(*access->line).patients.clear();
+    }
+    out.lines.back().patients.push_back({access->patient, access->person});
+  }
+  return out;
+}
+
+Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
+  TRY(const SystemView system, system_of_request(logs, call));
+  TRY(const std::uint64_t sends, api::query_number(call.http, "send", 0));
+  if (sends != 0) TRY(Roles{Role::data_officer}.require(call.member));
+  TRY(const access_log::Log log, log_of_request(call));
+  TRY(const access_log::Intake intake, logs.read_anew(log));
+  std::vector<KeptAccess> all;
+  for (const auto& access : intake.accesses) all.push_back(logs.kept_form(system.name, access));
+  std::map<TimeMs, std::vector<const KeptAccess*>> hours;
+  TimeMs first{UINT64_MAX};
+  TimeMs last;
+  for (const KeptAccess& one : all) {
+    hours[hour_at(call, one.time)].push_back(&one);
+    first = std::min(first, one.time);
+    last = std::max(last, one.time);
+  }
+  std::set<const access_log::Access*> lacking;
+  std::int64_t only_at_node = 0;
+  for (auto& [hour, exported] : hours) {
+    TRY(const auto others, compare_hour(logs, call, hour, exported));
+    only_at_node +=
+        std::ranges::count_if(others, [&](TimeMs at) { return first <= at && at <= last; });
+    for (const KeptAccess* one : exported)
+      lacking.insert(intake.accesses.data() + (one - all.data()));
+  }
+  const access_log::Log rest = log_with(log, lacking);
+  json out = {{"compared", all.size()},
+              {"not_reported", lacking.size()},
+              {"only_at_node", only_at_node},
+              {"unreadable", intake.counts.unreadable},
+              {"notes", intake.notes},
+              {"lines", json::array()},
+              {"sent", 0}};
+  for (const auto& line : std::span(rest.lines).first(std::min(rest.lines.size(), api::kPageMax))) {
+    out["lines"].push_back({{"line", line.place},
+                            {"number", line.number},
+                            {"time_ms", line.time->value},
+                            {"login", line.login},
+                            {"kind", enum_name(line.kind)}});
+  }
+  TRY(api::log_action(
+      call.services, call.member, "access check", system.name,
+      std::to_string(lacking.size()) + " of " + std::to_string(all.size()) + " not reported"));
+  if (sends != 0 && !lacking.empty()) {
+    TRY(const TakenLog taken, logs.take(system.name, rest, sender_of_request(call)));
+    out["sent"] = taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
+  }
+  return out.dump();
+}
+
+/// The lines may name documents and patients.
+Result<audit::RecordedQuestion> record_look(const ApiCall& call, const char* question,
+                                            const std::string& about) {
+  return audit::record_question(call.services, call, call.body, {{}, question, about, {}},
+                                contracts::Purpose::hoperat);
+}
+
+json kept_line_json(const KeptLogs& logs, const LogPart& part, const KeptAccess& access) {
+  const KeptReader reader = logs.reader_of(access.login);
+  return {{"time_ms", access.time.value},
+          {"patient", access.patient},
+          {"login", access.login},
+          {"code", access.reader.hex()},
+          {"name", reader.name},
+          {"department", reader.department},
+          {"kind", enum_name(access.kind)},
+          {"heading", part.heading},
+          {"text", part.lines.at(access.line)},
+          {"received_ms", part.received.value},
+          {"sender", part.sender}};
+}
+
+Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
+  TRY(const SystemView system, system_of_request(logs, call));
+  TRY(const bool wants_unassigned, api::flag_or(call.body, "unassigned", false));
+  if (wants_unassigned == call.body.contains("person"))
+    return api::bad_body("give either 'person' or 'unassigned'");
+  TRY(const std::string person,
+      wants_unassigned ? std::string() : api::person_number(call.services, call.body));
+  TRY(const std::uint64_t from_ms, api::number_or(call.body, "from_ms", 0, 0, INT64_MAX));
+  TRY(const std::uint64_t to_ms,
+      api::number_or(call.body, "to_ms", UINT64_MAX, from_ms, UINT64_MAX));
+  const TimeMs latest = TimeMs{from_ms} + 32 * access_log::kDayMs;
+  if (!wants_unassigned && std::min(TimeMs{to_ms}, call.services.clock()) > latest) {
+    return api::bad_body("name a period of at most 31 days; `baolian audit person` shows the days");
+  }
+  TRY(record_look(call, "kept lines", wants_unassigned ? "unassigned" : person));
+  std::multimap<TimeMs, json> found;
+  const auto& table = wants_unassigned ? kHeldLogParts : kLogParts;
+  TRY(each_log_part(
+      call, table, hour_at(call, TimeMs{from_ms}), TimeMs{to_ms}, [&](const LogPart& part) {
+        for (const KeptAccess& one : part.accesses) {
+          if (one.person != person || one.time.value < from_ms || one.time.value >= to_ms) continue;
+          if (found.size() < api::kPageMax)
+            found.emplace(one.time, kept_line_json(logs, part, one));
+        }
+        return found.size() < api::kPageMax;
+      }));
+  json out = {{"lines", json::array()}, {"more", found.size() == api::kPageMax}};
+  for (auto& [time, line] : found) out["lines"].push_back(std::move(line));
+  return out.dump();
+}
+
+Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
+  TRY(const SystemView system, system_of_request(logs, call));
+  TRY(const std::uint64_t number, api::number_or(call.body, "report", 0, 1, UINT64_MAX));
+  const SystemId id = system_id(system.name);
+  const Error gone =
+      fail(Errc::not_found, "this report has no rows, or its lines are no longer kept");
+  TRY(const auto rows,
+      call.services.store.scan(kLogOpenings, std::pair{id, ReportNumber{number - 1}}, 1));
+  if (rows.empty() || rows[0].key.first != id || rows[0].value.first_report > number) return gone;
+  const LogOpening& opening = rows[0].value;
+  TRY(record_look(call, "original of report", system.name + " " + std::to_string(number)));
+  json lines = json::array();
+  Bytes hashes;
+  for (const PartName& name : opening.parts) {
+    TRY(const auto part, call.services.store.get(kLogParts, part_key(id, name.hour, name.id)));
+    if (!part) return gone;
+    for (const std::string& line : part->lines) {
+      lines.push_back(line);
+      append(hashes, crypto::sha256(as_bytes(line)).view());
+    }
+  }
+  return json{{"first_report", opening.first_report},
+              {"last_report", rows[0].key.second.value},
+              {"salt", opening.salt.hex()},
+              {"log", commit_lines(opening.salt, hashes).hex()},
+              {"lines", std::move(lines)}}
+      .dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
+  constexpr Roles kInspectors = {Role::data_officer, Role::compliance};
+  return {
+      {.method = "POST",
+       .path = "/v1/accesses/*/check",
+       .summary = "Compares an export of a system's log with what the node got.",
+       .roles = kInspectors,
+       .parameters = {{"columns"}, {"send", Field::flag}},
+       .takes_file = true,
+       .is_known_by_content = true,
+       .answer =
+           "compared:int not_reported:int only_at_node:int unreadable:int sent:int notes:[text] "
+           "lines:[{line:int number time_ms:int login kind:AccessKind="
+           "'opened'|'listed'|'copied'|'changed'}]",
+       .handler = std::bind_front(check_export, std::ref(logs))},
+      {.method = "POST",
+       .path = "/v1/accesses/*/lines",
+       .summary = "The kept lines about a person, or those without one.",
+       .roles = kInspectors,
+       .members = api::window_fields() + Fields{api::person_field(), {"unassigned", Field::flag}},
+       .records_access = true,
+       .answer =
+           "lines:[{time_ms:int patient login code name department kind:AccessKind heading text "
+           "received_ms:int sender}] more:bool",
+       .handler = std::bind_front(find_kept_lines, std::cref(logs))},
+      {.method = "POST",
+       .path = "/v1/accesses/*/original",
+       .summary = "The lines and the salt that open the hash in a report.",
+       .roles = kInspectors,
+       .members = {required({"report", Field::count})},
+       .records_access = true,
+       .answer = "first_report:int last_report:int salt log lines:[text]",
+       .handler = std::bind_front(open_report, std::cref(logs))},
+  };
+}
+
+}  // namespace baolian::node

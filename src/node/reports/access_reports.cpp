@@ -1,0 +1,171 @@
+#include "node/reports/access_reports.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "access_log/log_time.h"
+#include "core/clock.h"
+#include "core/thread_name.h"
+#include "crypto/hash.h"
+#include "net/pem_identity.h"
+#include "net/stream_server.h"
+#include "node/correspondence/program_run.h"
+#include "node/monitoring/monitor.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kLogProgramLimitMs = 5 * access_log::kMinuteMs;
+
+/// An AuditSourceID can be any text. The hash keeps different ones apart.
+std::string system_of_source(std::string source) {
+  if (contracts::is_system_name(source)) return source;
+  const std::string hash = crypto::sha256(as_bytes(source)).hex().substr(0, 6);
+  std::erase_if(source, [](char c) { return !contracts::is_system_name({&c, 1}); });
+  return (source.empty() ? "syslog" : source.substr(0, 25)) + "-" + hash;
+}
+
+}  // namespace
+
+AccessReports::AccessReports(const Services& services, Monitor& monitor)
+    : services_(services), monitor_(monitor) {}
+
+AccessReports::~AccessReports() { stop(); }
+
+bool AccessReports::pause(std::uint64_t ms) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(ms);
+  const MutexLock lock(mutex_);
+  while (!stopping_ && stopped_.wait_until(mutex_, end)) {
+  }
+  return !stopping_;
+}
+
+void AccessReports::repeat(const char* name, std::uint64_t pause_ms, std::function<void()> work) {
+  threads_.emplace_back([this, name, pause_ms, work = std::move(work)] {
+    name_thread(name);
+    // An older state would not show which reports the chain has.
+    while (pause(500) && !(services_.rules().has_access_reports && monitor_.has_caught_up())) {
+    }
+    for (; !stopping_; pause(pause_ms)) work();
+  });
+}
+
+void AccessReports::note(const std::string& subject, const Result<void>& result) {
+  monitor_.set_problem(
+      subject, result ? std::nullopt : std::optional(subject + ": " + result.error().context));
+}
+
+void AccessReports::start() {
+  repeat("reports", 200, [this] {
+    note("access logs", logs_.release_due());
+    sender_.send_due();
+  });
+  repeat("report index", 500, [this] { maintain(); });
+  const std::uint64_t every_ms =
+      std::min(access_log::kMinuteMs, services_.config.access_report_every_ms);
+  for (const auto& program : services_.config.access_programs) {
+    repeat("log program", every_ms, [this, program] {
+      note("access_programs, " + program.first, read_program(program.first, program.second));
+    });
+  }
+  if (index_.has_all_reporters()) lists_.requests().start(2);
+}
+
+void AccessReports::end_waiting() {
+  const MutexLock lock(mutex_);
+  stopping_ = true;
+  stopped_.notify_all();
+}
+
+void AccessReports::stop() {
+  end_waiting();
+  syslog_.reset();
+  lists_.requests().stop();
+  for (std::thread& thread : std::exchange(threads_, {})) thread.join();
+}
+
+std::vector<std::string> AccessReports::warnings(const SystemView& system) const {
+  std::vector<std::string> out = system.warnings;
+  if (const auto problem = sender_.problem(system.name))
+    out.push_back("reports wait: " + problem->context);
+  return out;
+}
+
+void AccessReports::maintain() {
+  const auto followed = index_.follow();
+  note("index of reported accesses", followed ? ok() : followed.error());
+  for (const SystemView& system : logs_.systems()) {
+    const std::string text = fmt::format("{}", fmt::join(warnings(system), "; "));
+    note("access log of " + system.name, text.empty() ? ok() : fail(Errc::busy, text));
+  }
+  if (steady_ms() < next_sweep_ms_) return;
+  next_sweep_ms_ = steady_ms() + access_log::kHourMs;
+  note("old access logs", logs_.sweep());
+}
+
+/// Runs it again for as long as it has new lines, so it may print a few at a time.
+Result<void> AccessReports::read_program(const std::string& system, const std::string& path) {
+  const auto last_number = [&]() -> std::string {
+    for (const SystemView& one : logs_.systems()) {
+      if (one.name == system && !one.last_number.empty()) return one.last_number;
+    }
+    return "0";
+  };
+  do {
+    const std::string last = last_number();
+    TRY(monitor_.accept_work());
+    TRY(const std::string output, ask_program({path, last}, {}, kLogProgramLimitMs, stopping_,
+                                              services_.config.api_body_mib * 1024 * 1024));
+    TRY(const auto log, access_log::read_log(output, {services_.genesis.utc_offset_minutes}));
+    TRY(logs_.take(system, log, KeptLogs::kProgram));
+    if (last_number() != last) continue;
+    // It has printed all that its table has.
+    TRY(logs_.take(system, {}, KeptLogs::kProgram));
+    break;
+  } while (pause(1000));
+  return ok();
+}
+
+void AccessReports::take_syslog(const std::vector<std::string>& messages) {
+  std::map<std::string, access_log::Log> by_system;
+  for (const std::string& message : messages) {
+    auto line = access_log::read_syslog_message(message, services_.genesis.utc_offset_minutes);
+    if (line.source.empty() && line.patients.empty()) {
+      if (!line.defect.empty())
+        note("access_syslog, a message", fail(Errc::bad_argument, line.defect));
+      continue;
+    }
+    access_log::Log& log = by_system[system_of_source(line.source)];
+    log.format = access_log::Format::atna;
+    log.lines.push_back(std::move(line));
+  }
+  // Syslog has no answers. While the node does not read, senders keep their messages.
+  while (!monitor_.accept_work() && pause(1000)) {
+  }
+  for (const auto& [system, log] : by_system) {
+    const auto taken = logs_.take(system, log, "syslog");
+    note("access_syslog", taken ? ok() : taken.error());
+  }
+}
+
+void AccessReports::listen(const net::TlsIdentity& own) {
+  const Config& config = services_.config;
+  if (config.access_syslog_listen.empty()) return;
+  const auto open = [&]() -> Result<void> {
+    TRY(const HostPort address, parse_host_port(config.access_syslog_listen));
+    std::optional<net::TlsIdentity> issued;
+    if (!config.public_api_certificate.empty()) {
+      TRY(issued, net::load_pem_identity(config.public_api_certificate, config.public_api_key));
+    }
+    TRY(syslog_,
+        net::StreamServer::start(
+            {address.host, address.port, config.access_syslog_senders,
+             access_log::take_syslog_message, std::bind_front(&AccessReports::take_syslog, this),
+             [this](const Error& error) { note("access_syslog", error); }},
+            issued ? *issued : own));
+    return ok();
+  };
+  if (const auto opened = open(); !opened) note("access_syslog", opened);
+}
+
+}  // namespace baolian::node

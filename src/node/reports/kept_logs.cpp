@@ -1,0 +1,453 @@
+#include "node/reports/kept_logs.h"
+
+#include "access_log/log_time.h"
+#include "crypto/hash.h"
+#include "crypto/random.h"
+#include "node/api/api_json.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kTakenForMs = (access_log::kDaysBack + 1) * access_log::kDayMs;
+constexpr std::uint64_t kHarmlessLeadMs = 5 * access_log::kMinuteMs;
+
+/// Erases the rows after `first` for as long as `is_old` says so.
+template <typename Key, typename Value>
+Result<void> erase_old_rows(const LocalStore& store, const Table<Key, Value>& table,
+                            const Key& first, const auto& is_old) {
+  Changes changes;
+  TRY(store.find_key(table, first, [&](const Key& key) {
+    if (!is_old(key)) return true;
+    changes.erase(table, key);
+    if (changes.size() >= 10'000) store.commit_later(std::exchange(changes, {}));
+    return false;
+  }));
+  if (changes.size() > 0) store.commit_later(std::move(changes));
+  return ok();
+}
+
+contracts::AccessReader reader_code(BytesView id) {
+  return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
+}
+
+}  // namespace
+
+SystemId system_id(std::string_view name) {
+  return SystemId::from(crypto::sha256(as_bytes(name)).view().first(SystemId::kSize));
+}
+
+KeptLogs::KeptLogs(const Services& services)
+    : services_(services),
+      store_(services.store),
+      zone_(services.genesis.utc_offset_minutes),
+      key_(services.keys.salt_of("access-logs", {})) {}
+
+LogMark KeptLogs::mark_of(std::string_view kind, BytesView of) const {
+  const Hash hash = crypto::hmac_sha256(key_.view(), {as_bytes(kind), as_bytes("\n"), of});
+  return LogMark::from(hash.view().first(LogMark::kSize));
+}
+
+TimeMs KeptLogs::day_start(TimeMs time) const {
+  return access_log::start_of(access_log::kDayMs, time, zone_);
+}
+
+/// A clock that is set ahead by mistake must not make the node give up anything.
+TimeMs KeptLogs::safe_now() const {
+  return std::min(services_.clock(), services_.chain.header(services_.chain.height())->timestamp);
+}
+
+Result<void> KeptLogs::load() {
+  const MutexLock lock(mutex_);
+  TRY(const auto rows, store_.scan(kLogSystems, std::nullopt, LocalStore::kAllRows));
+  for (const auto& row : rows) {
+    System& system = systems_[row.value.name];
+    system.kept = row.value;
+    TRY(const auto queued, store_.scan_of(kQueuedLogParts, row.key));
+    for (const auto& [key, accesses] : queued) system.queue[key] = accesses;
+    // They are due at once: the node may have stopped after it stored new patients.
+    TRY(store_.find_key(kHeldLogParts, part_key(row.key, {}), [&](const LogPartKey& key) {
+      if (key.first == row.key) system.held[key] = {};
+      return key.first != row.key;
+    }));
+  }
+  return ok();
+}
+
+Result<void> KeptLogs::check_reporter() const {
+  if (!services_.rules().has_access_reports) {
+    return fail(Errc::rejected,
+                "kind_reserved: reports of accesses need protocol version 3; nothing was stored");
+  }
+  if (api::is_own_kind(services_, ledger::InstitutionKind::hospital) ||
+      api::is_own_kind(services_, ledger::InstitutionKind::pharmacy)) {
+    return ok();
+  }
+  return fail(Errc::not_authorized, "only hospitals and pharmacies report accesses");
+}
+
+Result<std::string> KeptLogs::person_of(const std::string& patient) const {
+  TRY(const auto number, store_.get(kPatientNumbers, mark_of("#patient", as_bytes(patient))));
+  return number.value_or("");
+}
+
+KeptReader KeptLogs::reader_of(const std::string& login) const {
+  if (login.empty()) return {};
+  const LogMark mark = mark_of("#login", as_bytes(login));
+  return store_.find(kLogReaders, mark).value_or(KeptReader{{}, reader_code(mark.view()), {}, {}});
+}
+
+bool KeptLogs::has_access(const std::string& person, TimeMs day) const {
+  return store_.has(kLogMarks, {day, mark_of("#person", as_bytes(person))});
+}
+
+Result<access_log::Intake> KeptLogs::read(const access_log::Log& log, const std::string* system,
+                                          TimeMs now) const {
+  std::map<std::string, std::string> persons;
+  std::optional<Error> failure;
+  const auto find_person = [&](const std::string& patient) {
+    if (!persons.contains(patient)) {
+      const auto number = person_of(patient);
+      if (!number) failure = number.error();
+      persons[patient] = number ? *number : "";
+    }
+    return persons[patient];
+  };
+  const auto is_known = [&](TimeMs time, const Hash& identity) {
+    return system != nullptr &&
+           store_.has(kLogMarks, {day_start(time), mark_of(*system, identity.view())});
+  };
+  auto out = take_in(log, {now, zone_, services_.genesis.person_id_systems, find_person, is_known});
+  if (failure) return *failure;
+  return out;
+}
+
+/// Seen from the beginning of time, no line is too old.
+Result<access_log::Intake> KeptLogs::read_anew(const access_log::Log& log) const {
+  return read(log, nullptr, {});
+}
+
+KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Access& access) const {
+  const access_log::Line& line = *access.line;
+  return {*line.time,     mark_of(system, access.identity.view()),
+          access.patient, access.person,
+          line.login,     {},
+          line.kind,      line.is_program};
+}
+
+KeptLogs::Held KeptLogs::held_of(const LogPart& part, TimeMs now) const {
+  Held out;
+  const TimeMs end = day_start(std::min(part.accesses.front().time, part.received)) + kTakenForMs;
+  out.due = std::max(end, now + access_log::kHourMs);
+  for (const KeptAccess& access : part.accesses) {
+    if (access.person.empty()) out.patients.insert(access.patient);
+    if (access.time > now) out.due = std::min(out.due, access.time);
+    ++(access.time > now ? out.waiting : out.unassigned);
+    out.newest = std::max(out.newest, access.time);
+  }
+  return out;
+}
+
+/// Queues the accesses that can be reported and holds the others.
+void KeptLogs::place(System& system, const LogPart& part, TimeMs now, Changes& changes) const {
+  const TimeMs hour = access_log::start_of(access_log::kHourMs, part.accesses.front().time, zone_);
+  const auto key = part_key(system_id(system.kept.name), hour, crypto::random_id<LogMark>());
+  LogPart ready = part.emptied();
+  LogPart held = part.emptied();
+  std::set<std::string_view> persons;
+  for (const KeptAccess& one : part.accesses) {
+    const bool is_ready = one.time <= now && !one.person.empty();
+    (is_ready ? ready : held).add(one, part.lines.at(one.line));
+    if (one.time <= now)
+      system.kept.complete_until = std::max(system.kept.complete_until, one.time);
+    if (!is_ready) continue;
+    if (persons.insert(one.person).second) {
+      changes.put(kLogMarks, {day_start(hour), mark_of("#person", as_bytes(one.person))}, {});
+    }
+    if (system.rows.size() < contracts::kReportRowsMax) {
+      system.rows.insert(crypto::sha256(
+          {encode(hour), one.reader.view(), encode(one.kind), as_bytes(one.person)}));
+    }
+  }
+  if (!ready.accesses.empty()) {
+    changes.put(kLogParts, key, ready);
+    changes.put(kQueuedLogParts, key, system.queue[key] = ready.accesses.size());
+  }
+  if (!held.accesses.empty()) {
+    changes.put(kHeldLogParts, key, held);
+    system.held[key] = held_of(held, now);
+  }
+}
+
+Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& log,
+                                const std::string& sender) {
+  TRY(check_reporter());
+  if (!contracts::is_system_name(name)) {
+    return fail(Errc::bad_argument,
+                "a system's name has 1 to 32 letters, digits, '-', '_' or '.', and is neither "
+                "patients nor staff");
+  }
+  const MutexLock lock(mutex_);
+  if (!systems_.contains(name) && systems_.size() >= contracts::kSystemsMax) {
+    return fail(Errc::limit_exceeded, "an institution has at most 256 systems; use a known name");
+  }
+  const TimeMs now = services_.clock();
+  TRY(access_log::Intake intake, read(log, &name, now));
+  System& system = systems_[name];
+  KeptSystem& kept = system.kept;
+  kept.name = name;
+  kept.numbers.add(intake.numbers);
+  kept.complete_until = std::max(kept.complete_until, intake.complete_until);
+  kept.is_ended = kept.is_ended && intake.accesses.empty();
+  for (const access_log::Line& line : log.lines) {
+    const bool has_number =
+        line.time && !line.number.empty() && is_text_within(line.number, access_log::kNameBytesMax);
+    if (sender == kProgram && has_number) kept.last_number = line.number;
+    if (line.defect.empty()) continue;
+    system.unreadable = line.defect;
+    system.unreadable_at = now;
+  }
+  Changes changes;
+  const LogPart empty{{}, now, sender, log.heading, {}, {}};
+  std::map<TimeMs, LogPart> hours;
+  std::map<std::string, contracts::AccessReader> readers;
+  for (const access_log::Access& access : intake.accesses) {
+    KeptAccess one = kept_form(name, access);
+    if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login).code;
+    one.reader = readers[one.login];
+    changes.put(kLogMarks, {day_start(one.time), one.identity}, {});
+    const TimeMs hour = access_log::start_of(access_log::kHourMs, one.time, zone_);
+    LogPart& part = hours.try_emplace(hour, empty).first->second;
+    if (part.accesses.size() == kAccessesOfPart)
+      place(system, std::exchange(part, empty), now, changes);
+    part.add(std::move(one), access.line->text);
+  }
+  for (const auto& [hour, part] : hours) place(system, part, now, changes);
+  changes.put(kLogSystems, system_id(name), kept);
+  store_.commit(std::move(changes));
+  return TakenLog{intake.counts, kept.numbers.missing(), std::move(intake.notes)};
+}
+
+Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) const {
+  const TimeMs now = services_.clock();
+  TRY(auto part, store_.get(kHeldLogParts, key));
+  if (!part) return fail(Errc::store_corrupt, "lines that wait are missing in the local store");
+  const bool is_over =
+      day_start(std::min(hour_of(key), part->received)) + kTakenForMs <= safe_now();
+  std::uint64_t assigned = 0;
+  bool has_ready = false;
+  for (KeptAccess& access : part->accesses) {
+    if (access.person.empty() && !is_over) {
+      TRY(access.person, person_of(access.patient));
+      if (!access.person.empty()) ++assigned;
+    }
+    has_ready = has_ready || (access.time <= now && !access.person.empty());
+  }
+  if (assigned == 0 && !has_ready && !is_over) {
+    system.held[key] = held_of(*part, now);
+    return assigned;
+  }
+  Changes changes;
+  changes.erase(kHeldLogParts, key);
+  system.held.erase(key);
+  if (is_over) {
+    for (const KeptAccess& access : part->accesses) {
+      ++(access.person.empty() ? system.kept.never_assigned : system.kept.never_reported);
+    }
+    changes.put(kLogParts, part_key(key.first, hour_of(key), crypto::random_id<LogMark>()), *part);
+  } else {
+    place(system, *part, now, changes);
+  }
+  changes.put(kLogSystems, key.first, system.kept);
+  store_.commit_later(std::move(changes));
+  return assigned;
+}
+
+Result<std::uint64_t> KeptLogs::release_if(const std::function<bool(const Held&)>& is_due) {
+  std::uint64_t out = 0;
+  for (auto& [name, system] : systems_) {
+    std::vector<LogPartKey> due;
+    for (const auto& [key, held] : system.held) {
+      if (is_due(held)) due.push_back(key);
+    }
+    for (const LogPartKey& key : due) {
+      TRY(const std::uint64_t assigned, release(system, key));
+      out += assigned;
+    }
+  }
+  return out;
+}
+
+Result<void> KeptLogs::release_due() {
+  const MutexLock lock(mutex_);
+  TRY(release_if([now = services_.clock()](const Held& held) { return held.due <= now; }));
+  return ok();
+}
+
+Result<std::uint64_t> KeptLogs::add_patients(const access_log::PatientList& list) {
+  TRY(check_reporter());
+  Changes changes;
+  std::set<std::string_view> patients;
+  for (const auto& [patient, number] : list.numbers) {
+    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
+    patients.insert(patient);
+    if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
+  }
+  store_.commit(std::move(changes));
+  const MutexLock lock(mutex_);
+  return release_if([&](const Held& held) {
+    return std::ranges::any_of(held.patients,
+                               [&](const auto& id) { return patients.contains(id); });
+  });
+}
+
+Result<std::vector<std::string>> KeptLogs::add_staff(
+    const std::vector<access_log::StaffLogin>& list) {
+  TRY(check_reporter());
+  std::multimap<std::string, MemberId> known;  // by name, and by the first digits of the id
+  const ledger::Members members = services_.members();
+  if (const auto own = members.institution(services_.self)) {
+    for (const ledger::Member& member : own->members) {
+      for (const std::size_t digits : {8U, 12U, 16U, 64U})
+        known.emplace(member.id.hex().substr(0, digits), member.id);
+      if (const auto name = store_.find(kMemberNames, member.id)) known.emplace(*name, member.id);
+    }
+  }
+  Changes changes;
+  std::vector<std::string> notes;
+  std::size_t noted = 0;
+  for (const access_log::StaffLogin& one : list) {
+    const LogMark login = mark_of("#login", as_bytes(one.login));
+    KeptReader reader{{}, reader_code(login.view()), one.name, one.department};
+    if (!one.member.empty() && known.count(one.member) == 1) {
+      reader.code = reader_code(known.find(one.member)->second.view());
+    } else if (!one.member.empty()) {
+      reader.code = reader_code(mark_of("#member", as_bytes(one.member)).view());
+      if (std::exchange(noted, one.line) != one.line) {
+        access_log::add_note(notes, one.line,
+                             "its member is not in `baolian member list`; the reader gets a code");
+      }
+    }
+    changes.put(kLogReaders, login, reader);
+  }
+  store_.commit(std::move(changes));
+  return notes;
+}
+
+Result<void> KeptLogs::end(const std::string& name) {
+  const MutexLock lock(mutex_);
+  // The chain may know a system whose rows this node has lost.
+  if (!systems_.contains(name) &&
+      !contracts::find_access_source(services_.state(), services_.self, name)) {
+    return fail(Errc::not_found, "no system has this name; `baolian audit reports` lists them");
+  }
+  KeptSystem& kept = systems_[name].kept;
+  kept.name = name;
+  kept.is_ended = true;
+  store_.put(kLogSystems, system_id(name), kept);
+  return ok();
+}
+
+Result<void> KeptLogs::sweep() const {
+  const TimeMs now = safe_now();
+  const auto is_old = [&](TimeMs hour) {
+    return hour + services_.config.access_keep_days * access_log::kDayMs < now;
+  };
+  TRY(erase_old_rows(store_, kLogMarks, {}, [&](const auto& key) {
+    return key.first + kTakenForMs + access_log::kDayMs < now;
+  }));
+  for (const SystemView& system : systems()) {
+    const SystemId id = system_id(system.name);
+    TRY(erase_old_rows(store_, kLogParts, part_key(id, {}), [&](const LogPartKey& key) {
+      return key.first == id && is_old(hour_of(key)) && !store_.has(kQueuedLogParts, key);
+    }));
+    TRY(erase_old_rows(store_, kLogOpenings, {id, {}}, [&](const auto& key) {
+      const auto opening = store_.find(kLogOpenings, key);
+      return key.first == id && opening && is_old(opening->parts.back().hour);
+    }));
+  }
+  return ok();
+}
+
+SystemView KeptLogs::view_of(const System& system) const {
+  const KeptSystem& kept = system.kept;
+  const TimeMs now = services_.clock();
+  const auto gaps = kept.numbers.missing();
+  SystemView out;
+  out.name = kept.name;
+  out.last_number = kept.last_number;
+  out.standing = {kept.complete_until, gaps.value_or(0) + kept.never_reported, kept.never_assigned,
+                  kept.is_ended};
+  out.reported = kept.reported;
+  out.reports = kept.reports;
+  out.has_numbers = gaps.has_value();
+  out.fills_report = system.rows.size() >= contracts::kReportRowsMax;
+  for (const auto& [key, accesses] : system.queue) out.queued += accesses;
+  TimeMs newest;
+  for (const auto& [key, held] : system.held) {
+    out.standing.unassigned += held.unassigned;
+    out.waiting += held.waiting;
+    newest = std::max(newest, held.newest);
+  }
+  if (kept.is_ended) return out;
+  if (newest > now + kHarmlessLeadMs) {
+    out.warnings.emplace_back("lines from the future wait; check the system's clock and time zone");
+  }
+  if (kept.complete_until + access_log::kDayMs * 3 / 2 < now) {
+    out.warnings.emplace_back(
+        "its newest line is older than 36 hours; send its log, or an empty file if it was not "
+        "used");
+  }
+  if (now < system.unreadable_at + access_log::kDayMs) {
+    out.warnings.push_back("a line was not taken in the last 24 hours: " + system.unreadable);
+  }
+  return out;
+}
+
+std::vector<SystemView> KeptLogs::systems() const {
+  const MutexLock lock(mutex_);
+  std::vector<SystemView> out;
+  for (const auto& [name, system] : systems_) out.push_back(view_of(system));
+  return out;
+}
+
+std::pair<SystemView, std::vector<LogPartKey>> KeptLogs::queue_of(const std::string& name) {
+  const MutexLock lock(mutex_);
+  System& system = systems_.at(name);
+  system.rows.clear();
+  std::vector<LogPartKey> keys;
+  for (const auto& [key, accesses] : system.queue) keys.push_back(key);
+  return {view_of(system), std::move(keys)};
+}
+
+void KeptLogs::replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
+                                  const std::vector<contracts::RecordsReport>& reports) {
+  const MutexLock lock(mutex_);
+  const contracts::RecordsReport& last = reports.back();
+  const SystemId id = system_id(last.system);
+  System& system = systems_.at(last.system);
+  Changes changes;
+  LogOpening opening{{}, reports.front().number, salt, {}};
+  for (const LogPartKey& key : parts) {
+    changes.erase(kQueuedLogParts, key);
+    system.queue.erase(key);
+    opening.parts.push_back({hour_of(key), key.second.second});
+  }
+  if (!parts.empty()) changes.put(kLogOpenings, {id, {last.number}}, opening);
+  for (const auto& report : reports) changes.put(kOpenReports, {id, {report.number}}, report);
+  system.kept.reports = last.number;
+  system.kept.reported = {last.complete_until, last.missing, last.unassigned, last.is_ended};
+  changes.put(kLogSystems, id, system.kept);
+  store_.commit(std::move(changes));
+}
+
+void KeptLogs::give_up_rows(contracts::RecordsReport& report) {
+  const MutexLock lock(mutex_);
+  KeptSystem& kept = systems_.at(report.system).kept;
+  for (const auto& row : std::exchange(report.rows, {})) kept.never_reported += row.count;
+  Changes changes;
+  changes.put(kOpenReports, {system_id(kept.name), {report.number}}, report);
+  changes.put(kLogSystems, system_id(kept.name), kept);
+  store_.commit(std::move(changes));
+}
+
+}  // namespace baolian::node

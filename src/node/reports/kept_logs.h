@@ -1,0 +1,126 @@
+/// Takes the access logs of this institution's systems exactly once, and keeps the originals.
+///
+/// One commit stores the lines of a file, the marks by which they are known, and their place in
+/// the queue. Another replaces places in the queue by numbered reports. So a crash loses nothing
+/// and doubles nothing.
+///
+/// Threads: safe for concurrent use.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "access_log/lists.h"
+#include "core/mutex.h"
+#include "node/base/services.h"
+#include "node/reports/kept_rows.h"
+
+namespace baolian::node {
+
+SystemId system_id(std::string_view name);
+inline LogPartKey part_key(const SystemId& system, TimeMs hour, const LogMark& id = {}) {
+  return {system, {hour, id}};
+}
+inline TimeMs hour_of(const LogPartKey& key) { return key.second.first; }
+
+struct TakenLog {
+  access_log::Counts counts;
+  std::optional<std::uint64_t> missing;
+  std::vector<std::string> notes;
+};
+
+/// A system as only its own node knows it.
+struct SystemView {
+  std::string name;
+  std::string last_number;
+  LogStanding standing;
+  LogStanding reported;
+  std::uint64_t reports = 0;
+  bool has_numbers = false;
+  bool fills_report = false;  ///< 1,000 rows wait
+  std::uint64_t queued = 0;   ///< accesses for the next report
+  std::uint64_t waiting = 0;  ///< accesses from the future
+  std::vector<std::string> warnings;
+};
+
+class KeptLogs {
+ public:
+  static constexpr const char* kProgram = "program";
+
+  explicit KeptLogs(const Services& services);
+  /// Call it first. Returns: errors of the local store.
+  Result<void> load();
+
+  /// All three are durable when they return. Returns: Errc::rejected before protocol version 3;
+  /// Errc::bad_argument; errors of the local store.
+  Result<TakenLog> take(const std::string& system, const access_log::Log& log,
+                        const std::string& sender);
+  /// Returns how many accesses got their person.
+  Result<std::uint64_t> add_patients(const access_log::PatientList& list);
+  /// Returns notes about members that the institution does not have.
+  Result<std::vector<std::string>> add_staff(const std::vector<access_log::StaffLogin>& list);
+  /// Returns: Errc::not_found.
+  Result<void> end(const std::string& system);
+
+  /// Queues accesses whose time has come, and gives up those that became too old.
+  Result<void> release_due();
+  /// Erases old marks and originals.
+  Result<void> sweep() const;
+
+  std::vector<SystemView> systems() const;
+  /// The system and its queue at one moment, oldest hour first. Requires: a name of systems(), here
+  /// and below.
+  std::pair<SystemView, std::vector<LogPartKey>> queue_of(const std::string& system);
+  /// `reports` follow each other and have the rows of `parts`.
+  void replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
+                          const std::vector<contracts::RecordsReport>& reports);
+  /// For a report that the chain no longer takes. Its accesses count as missing from now on.
+  void give_up_rows(contracts::RecordsReport& report);
+
+  /// Reads a log as take() does, but as if all its lines were new.
+  Result<access_log::Intake> read_anew(const access_log::Log& log) const;
+  KeptAccess kept_form(const std::string& system, const access_log::Access& access) const;
+  KeptReader reader_of(const std::string& login) const;
+  /// In any system. Known for 31 days.
+  bool has_access(const std::string& person, TimeMs day_start) const;
+
+ private:
+  /// Why a part is not in the queue.
+  struct Held {
+    std::set<std::string> patients;
+    TimeMs due;  ///< of the next look
+    TimeMs newest;
+    std::uint64_t unassigned = 0;
+    std::uint64_t waiting = 0;
+  };
+  struct System {
+    KeptSystem kept;
+    std::map<LogPartKey, std::uint64_t> queue;
+    std::map<LogPartKey, Held> held;
+    std::set<Hash> rows;  ///< of the queue, as far as they fill a report
+    std::string unreadable;
+    TimeMs unreadable_at;
+  };
+
+  LogMark mark_of(std::string_view kind, BytesView of) const;
+  TimeMs day_start(TimeMs time) const;
+  TimeMs safe_now() const;
+  Result<void> check_reporter() const;
+  Result<std::string> person_of(const std::string& patient) const;
+  Result<access_log::Intake> read(const access_log::Log& log, const std::string* system,
+                                  TimeMs now) const;
+  SystemView view_of(const System& system) const;
+  void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
+  Held held_of(const LogPart& part, TimeMs now) const;
+  Result<std::uint64_t> release(System& system, const LogPartKey& key) const;
+  Result<std::uint64_t> release_if(const std::function<bool(const Held&)>& is_due) REQUIRES(mutex_);
+
+  const Services& services_;
+  const LocalStore& store_;
+  const std::int16_t zone_;
+  const Salt key_;
+  mutable Mutex mutex_;
+  std::map<std::string, System> systems_ GUARDED_BY(mutex_);
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,218 @@
+// Requests that bring logs and lists to the node, and the state of each system.
+#include <sstream>
+
+#include "access_log/log_time.h"
+#include "contracts/calendar.h"
+#include "contracts/parameters.h"
+#include "node/api/api_answer.h"
+#include "node/api/api_json.h"
+#include "node/api/consent_request.h"
+#include "node/discharges/unfiled_encounters.h"
+#include "node/reports/access_reports.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+constexpr Roles kLogSenders = {Role::gateway, Role::agent, Role::data_officer};
+
+Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
+  TRY(const access_log::Log log, log_of_request(call));
+  TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
+  json out = api::answer_json(taken.counts);
+  out["missing"] = api::answer_json(taken.missing);
+  out["notes"] = taken.notes;
+  return out.dump();
+}
+
+/// A FHIR client reads the answer as a resource.
+Result<std::string> take_audit_event(KeptLogs& logs, const ApiCall& call) {
+  TRY(const std::string counts, take_log(logs, call));
+  const json issue = {
+      {"severity", "information"}, {"code", "informational"}, {"diagnostics", counts}};
+  return json{{"resourceType", "OperationOutcome"}, {"issue", json::array({issue})}}.dump();
+}
+
+Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
+  TRY(const auto list,
+      access_log::read_patients(call.http.body, call.services.genesis.person_id_systems));
+  TRY(const std::uint64_t assigned, logs.add_patients(list));
+  return json{{"patients", list.numbers.size()},
+              {"without_number", list.without_number},
+              {"unreadable", list.unreadable},
+              {"assigned", assigned},
+              {"notes", list.notes}}
+      .dump();
+}
+
+Result<std::string> take_staff(KeptLogs& logs, const ApiCall& call) {
+  TRY(const auto list, access_log::read_staff(call.http.body));
+  TRY(const auto notes, logs.add_staff(list));
+  TRY(api::log_action(call.services, call.member, "access staff",
+                      std::to_string(list.size()) + " logins", ""));
+  return json{{"logins", list.size()}, {"notes", notes}}.dump();
+}
+
+json own_system_json(const AccessReports& reports, const Services& services,
+                     const SystemView& view) {
+  auto source = contracts::find_access_source(services.state(), services.self, view.name)
+                    .value_or(contracts::AccessSourceState{});
+  source.institution = services.self;
+  source.system = view.name;
+  json out = system_json(services, source);
+  const bool knows_missing = view.has_numbers || view.standing.missing > 0;
+  out["at_node"] = {{"complete_until_ms", view.standing.complete_until.value},
+                    {"missing", knows_missing ? json(view.standing.missing) : json()},
+                    {"unassigned", view.standing.unassigned},
+                    {"queued", view.queued},
+                    {"waiting", view.waiting},
+                    {"warnings", reports.warnings(view)}};
+  return out;
+}
+
+Result<std::string> report_now(AccessReports& reports, const ApiCall& call) {
+  TRY(system_of_request(reports.logs(), call));
+  TRY(reports.sender().send_now(call.path[2]));
+  TRY(const SystemView view, system_of_request(reports.logs(), call));
+  return own_system_json(reports, call.services, view).dump();
+}
+
+Result<std::string> end_system(AccessReports& reports, const ApiCall& call) {
+  TRY(reports.logs().end(call.path[2]));
+  TRY(api::log_action(call.services, call.member, "access end", call.path[2], ""));
+  return report_now(reports, call);
+}
+
+/// Somebody opens the chart of each patient who is admitted. Stays without that show logs that lack
+/// lines. Looks at the days from `first_day` until before `end_day`.
+Result<json> stays_without_access(const KeptLogs& logs, const Services& services,
+                                  std::uint32_t first_day, std::uint32_t end_day) {
+  const TimeMs lapse =
+      api::day_start(services, first_day) +
+      contracts::parameter(services.epoch(), contracts::ParameterId::filing_lapse_ms);
+  std::uint64_t claimed = 0;
+  std::uint64_t without = 0;
+  TRY(services.store.find_key(
+      kFiledStays, std::pair{day_of_lapse(lapse), EncounterId{}}, [&](const auto& key) {
+        const auto stay = services.store.find(kFiledStays, key);
+        if (!stay || stay->admitted_day < first_day || stay->admitted_day >= end_day) return false;
+        ++claimed;
+        if (!logs.has_access(stay->person, api::day_start(services, stay->admitted_day))) ++without;
+        return false;
+      }));
+  return json{{"from", contracts::civil_date_text(first_day)},
+              {"to", contracts::civil_date_text(end_day - 1)},
+              {"claimed", claimed},
+              {"without_access", without}};
+}
+
+Result<std::string> list_systems(AccessReports& reports, const ApiCall& call) {
+  const Services& services = call.services;
+  const std::int16_t zone = services.genesis.utc_offset_minutes;
+  json out = {{"systems", json::array()}};
+  std::set<std::string> own;
+  for (const SystemView& view : reports.logs().systems()) {
+    out["systems"].push_back(own_system_json(reports, services, view));
+    own.insert(view.name);
+  }
+  std::uint32_t first_day = UINT32_MAX;
+  std::uint32_t end_day = 0;
+  for (const auto& source : contracts::stored_access_sources(services.state())) {
+    if (source.institution != services.self || !own.contains(source.system)) {
+      out["systems"].push_back(system_json(services, source));
+    } else if (source.first_day > 0) {
+      first_day = std::min(first_day, source.first_day);
+      end_day = std::max(end_day, contracts::civil_day(source.complete_until, zone));
+    }
+  }
+  first_day =
+      std::max(first_day, contracts::civil_day(services.clock(), zone) - access_log::kDaysBack);
+  if (first_day < end_day) {
+    TRY(out["stays"], stays_without_access(reports.logs(), services, first_day, end_day));
+  }
+  return out.dump();
+}
+
+std::vector<ApiRoute> file_routes(KeptLogs& logs) {
+  const auto route = [&](const char* path, const char* summary, std::string answer, auto handler) {
+    return ApiRoute{.method = "POST",
+                    .path = path,
+                    .summary = summary,
+                    .roles = kLogSenders,
+                    .takes_file = true,
+                    .is_known_by_content = true,
+                    .allows_token = true,
+                    .answer = std::move(answer),
+                    .handler = std::bind_front(handler, std::ref(logs))};
+  };
+  ApiRoute log =
+      route("/v1/accesses/*", "Takes lines of a system's access log.",
+            api::members_of<access_log::Counts>() + "missing:int|null notes:[text]", take_log);
+  log.parameters = {{"columns"}};
+  ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
+                         "resourceType issue:[{severity code diagnostics}]", take_audit_event);
+  // The first route that matches counts.
+  return {
+      route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
+            "patients:int without_number:int unreadable:int assigned:int notes:[text]",
+            take_patients),
+      route("/v1/accesses/staff", "Takes the logins of the staff.", "logins:int notes:[text]",
+            take_staff),
+      log, event};
+}
+
+}  // namespace
+
+Result<access_log::Log> log_of_request(const ApiCall& call) {
+  access_log::ReadOptions options{call.services.genesis.utc_offset_minutes};
+  std::istringstream columns(call.http.query.contains("columns") ? call.http.query.at("columns")
+                                                                 : "");
+  for (std::string one; std::getline(columns, one, ',');) options.columns.push_back(one);
+  return access_log::read_log(call.http.body, options);
+}
+
+std::string sender_of_request(const ApiCall& call) {
+  return call.member.member.id.hex() + " from " + call.http.remote_address;
+}
+
+Result<SystemView> system_of_request(const KeptLogs& logs, const ApiCall& call) {
+  for (SystemView& view : logs.systems()) {
+    if (view.name == call.path[2]) return std::move(view);
+  }
+  return fail(Errc::not_found, "no system has this name; `baolian audit reports` lists them");
+}
+
+std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
+  const std::vector<ApiRoute> others = {
+      {.method = "POST",
+       .path = "/v1/accesses/*/report",
+       .summary = "Reports the queued accesses of a system at once.",
+       .roles = kLogSenders,
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = "...ReportingSystem",
+       .handler = std::bind_front(report_now, std::ref(reports))},
+      {.method = "POST",
+       .path = "/v1/accesses/*/end",
+       .summary = "Reports that a system has ended.",
+       .roles = {Role::data_officer},
+       .is_known_by_content = true,
+       .answer = "...ReportingSystem",
+       .handler = std::bind_front(end_system, std::ref(reports))},
+      {.method = "GET",
+       .path = "/v1/audit/reports",
+       .summary = "The systems that report accesses.",
+       .roles = kAuditRoles,
+       .answer =
+           "systems:[ReportingSystem={institution institution_name system "
+           "state:'reporting'|'overdue'|'ended' reports:int complete_until_ms:int due_ms:int|null "
+           "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
+           "unassigned:int queued:int waiting:int warnings:[text]}}] "
+           "stays?:{from to claimed:int without_access:int}",
+       .handler = std::bind_front(list_systems, std::ref(reports))},
+  };
+  return joined({file_routes(reports.logs()), others});
+}
+
+}  // namespace baolian::node

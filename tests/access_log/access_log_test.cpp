@@ -1,0 +1,196 @@
+#include <fstream>
+#include <random>
+#include <set>
+#include <sstream>
+
+#include "access_log/intake.h"
+#include "access_log/lists.h"
+#include "access_log/log_time.h"
+#include "support/catch.h"
+
+namespace baolian::access_log {
+namespace {
+
+constexpr std::int16_t kZone = 480;
+const std::string kHeading = "id,time,reader,patient,action\n";
+
+TimeMs at(std::string_view text) { return read_time(text, kZone).value().at; }
+Log log_of(const std::string& text) { return *read_log(text, {kZone}); }
+
+std::string example(const std::string& name) {
+  std::ostringstream out;
+  out << std::ifstream(BAOLIAN_SOURCE_DIR "/examples/access-logs/" + name).rdbuf();
+  return out.str();
+}
+
+std::string replaced(std::string text, const std::string& from, const std::string& to) {
+  return text.replace(text.find(from), from.size(), to);
+}
+
+std::string framed(const std::string& xml) {
+  const std::string message = "<85>1 - host app - - [meta sequenceId=\"7\"] " + xml;
+  return std::to_string(message.size()) + " " + message;
+}
+
+struct Receiver {
+  std::set<Hash> known;
+  Intake take(const Log& log) {
+    return take_in(log, {at("2026-12-15 12:00"),
+                         kZone,
+                         {"urn:oid:2.16.156.10011.1.3"},
+                         [](const std::string& id) { return id == "X" ? "" : id; },
+                         [this](TimeMs, const Hash& id) { return !known.insert(id).second; }});
+  }
+  Counts counts(const std::string& text) { return take(log_of(text)).counts; }
+};
+
+TEST_CASE("times of logs have many spellings and one meaning") {
+  for (const char* text :
+       {"2026-12-04T06:05:00Z", "2026/12/4 14:05", "2026年12月4日 下午2:05", "20261204140500",
+        "2026-12-04 2:05:00 PM", "2026-12-04 14:05:00.000000+08", "2026-12-04 01:05 -0500",
+        "2026-12-04　１４：０５"}) {
+    INFO(text);
+    CHECK(at(text).value == 1'796'364'300'000);
+  }
+  for (const char* text : {"", "2026-12-04", "04/12/2026 14:05", "2026-02-30 1:00",
+                           "2026-12-04 24:00", "2026-12-04 14:05 CST", "46360.58"}) {
+    INFO(text);
+    CHECK_FALSE(read_time(text, kZone));
+  }
+}
+
+TEST_CASE("each line of a log has one fate") {
+  CHECK(Receiver().counts(
+            "title\n" + kHeading +
+            "1,2026-11-14 00:00,a,P,R\n1,2026-11-14 00:00,a,P,R\n2,2026-11-13 23:59,a,P,R\n"
+            "3,2026-12-15 12:01,a,P,R\n4,2026-12-15 11:00,a,X,R\n5,2026-12-15 11:00,a,P,查看失败\n"
+            "6,yesterday,a,P,R\n7,2026-12-15 11:00,\"a,P,R\n8,2026-12-15 11:00,a,P,R\n9,2026-12-15 "
+            "11:00,a,P") == Counts{2, 1, 1, 1, 1, 1, 3});
+}
+
+TEST_CASE("a line is recognized in another export, and a reused number is not") {
+  Receiver node;
+  CHECK(node.counts(kHeading + "007,2026-12-15 08:01:30,a,0012,R").accesses == 1);
+  CHECK(node.counts("patient;ID;time;reader\r\n12;7;2026/12/15 8:01;A").repeated == 1);
+  CHECK(node.counts(kHeading + "007,2026-12-15 09:30:00,a,0012,R").accesses == 1);
+  CHECK(node.counts("time,reader,patient,what\n2026-12-15 08:01,a,P,x\n2026-12-15 08:01,a,P,y")
+            .accesses == 2);
+  CHECK(node.counts("what\ttime\treader\tpatient\ny\t2026-12-15T00:01Z\ta\tP").repeated == 1);
+}
+
+TEST_CASE("other headings and actions can be named") {
+  const std::string text = "time,账号,patient,action\n2026-12-15 08:01,a,P,审核";
+  CHECK_THAT(read_log(text, {kZone}).error().context, Catch::Contains("HEADING=reader"));
+  CHECK(read_log(text, {kZone, {"账号=reader"}})->notes.size() == 1);
+  CHECK(read_log(text, {kZone, {"账号=reader", "审核=changed"}})->lines.at(0).kind ==
+        Kind::changed);
+  CHECK_FALSE(read_log(text, {kZone, {"账号=nobody"}}));
+}
+
+TEST_CASE("an AuditEvent is the same alone, in a Bundle and in XML") {
+  const std::string event = example("audit_event.json");
+  const std::string bundle = R"({"resourceType":"Bundle","entry":[{"resource":)" + event + "}]}";
+  CHECK(Receiver().counts(event + "{\"cut off\n" + bundle) ==
+        Counts{.accesses = 1, .repeated = 1, .unreadable = 1});
+  const std::string xml =
+      "<AuditEvent xmlns='http://hl7.org/fhir'><action value='U'/><recorded "
+      "value='2026-12-14T02:12:31Z'/>"
+      "<agent><who><reference value='Practitioner/linsl'/></who><requestor value='true'/></agent>"
+      "<entity><what><reference "
+      "value='http://emr/Patient/ZY2041/_history/2'/></what></entity></AuditEvent>";
+  for (const std::string& text : {event, xml}) {
+    const Line line = log_of(text).lines.at(0);
+    CHECK(line.login == "LINSL");
+    CHECK(line.patients.at(0).id == "ZY2041");
+    CHECK(line.kind == Kind::changed);
+    CHECK(line.time == at("2026-12-14 10:12:31"));
+  }
+  CHECK_FALSE(read_log(R"({"resourceType":"Patient"})", {kZone}));
+}
+
+TEST_CASE("an audit message names a person or a program") {
+  const std::string xml =
+      replaced(example("audit_message.xml"), "UserID=", "UserTypeCode='2' UserID=");
+  const Line line = log_of(framed(xml)).lines.at(0);
+  CHECK((line.is_program && line.kind == Kind::copied && line.number == "7" &&
+         line.source == "pacs"));
+  const std::string user =
+      "<ParticipantObjectIdentification ParticipantObjectID='he' "
+      "ParticipantObjectTypeCodeRole='6'/>";
+  const Line named = log_of(replaced(xml, "</AuditMessage>", user + "</AuditMessage>")).lines.at(0);
+  CHECK((named.login == "HE" && !named.is_program));
+  CHECK(log_of(replaced(xml, "Indicator=\"0", "Indicator=\"4")).lines.at(0).patients.empty());
+}
+
+TEST_CASE("a syslog message is taken only when it is complete") {
+  for (const std::string_view whole : {"10 <85>1 text", "<85>1 text\n"}) {
+    for (std::size_t size = 0; size <= whole.size(); ++size) {
+      std::string_view stream = whole.substr(0, size);
+      CHECK(take_syslog_message(stream)->value_or("") == (size < whole.size() ? "" : "<85>1 text"));
+    }
+  }
+  for (std::string_view wrong : {"GET /", "99999999 <", "000"})
+    CHECK_FALSE(take_syslog_message(wrong));
+}
+
+TEST_CASE("the parts of a log have its accesses, and damaged logs can be stored") {
+  std::mt19937 random(1);
+  const std::string xml = example("audit_message.xml");
+  for (const std::string& text :
+       {example("his.csv"), example("audit_event.json"), xml, framed(xml)}) {
+    Receiver node;
+    std::uint64_t accesses = 0;
+    for (const std::string& part : split_log(log_of(text), 1))
+      accesses += node.counts(part).accesses;
+    CHECK(
+        (accesses > 0 && node.counts(text).repeated == accesses && node.known.size() == accesses));
+    for (int round = 0; round < 500; ++round) {
+      std::string damaged = text;
+      damaged.replace(random() % text.size(), random() % 9,
+                      text.substr(random() % text.size(), random() % 9));
+      const auto log = read_log(damaged, {kZone});
+      if (!log) continue;
+      for (const Access& one : Receiver().take(*log).accesses)
+        REQUIRE(is_utf8(one.line->text + one.patient));
+    }
+  }
+}
+
+TEST_CASE("gaps in log numbers open and close") {
+  LogNumbers numbers;
+  CHECK_FALSE(numbers.missing());
+  numbers.add({{1, 500, 510}, {2, 514, 520}});
+  CHECK(numbers.missing() == 3U);
+  numbers.add({{1, 511, 511}, {2, 512, 513}});
+  CHECK(numbers.missing() == 0U);
+  numbers.add({{3, 1, 9}, {4, 1, 4}, {4, 6, 7}});  // each day begins again
+  CHECK(numbers.missing() == 1U);
+  std::vector<NumberRun> sparse;
+  for (std::uint64_t n = 1; n <= 5000; ++n) sparse.push_back({5, 2 * n, 2 * n});
+  numbers.add(sparse);
+  CHECK((numbers.missing() == 5000U && numbers.runs.size() == LogNumbers::kRunsMax));
+  CHECK(counter_of("L197001020007", 1) == 7U);
+  CHECK_FALSE(counter_of("3F2A-77", 1));
+}
+
+TEST_CASE("a row has one hour of the chain's zone") {
+  const auto row = [](const char* time) { return Row{at(time), "P", "A"}; };
+  const auto rows = join_rows(
+      {row("2026-12-15 08:59+05:30"), row("2026-12-15 09:00+05:30"), row("2026-12-15 08:00+05:30")},
+      330);
+  REQUIRE(rows.size() == 2);
+  CHECK((rows[0].count == 2 && rows[0].first == at("2026-12-15 08:00+05:30")));
+}
+
+TEST_CASE("lists of patients and staff name their wrong lines") {
+  const auto list =
+      read_patients(example("patients.csv") + "A,\nB,9.99999E+17\nZY2041,999999198001010018",
+                    {"urn:oid:2.16.156.10011.1.3"});
+  CHECK((list->numbers.size() == 2 && list->without_number == 1 && list->unreadable == 2));
+  CHECK(read_staff(example("staff.csv"))->size() == 3);
+  CHECK_THAT(read_staff(example("staff.csv") + ",other,,LINSL").error().context,
+             Catch::Contains("line 4"));
+}
+
+}  // namespace
+}  // namespace baolian::access_log

@@ -1,0 +1,20 @@
+/// `access` and `audit reports`: accesses in a hospital's own systems.
+#pragma once
+
+#include "cli/commands.h"
+
+namespace baolian::cli {
+
+inline constexpr std::size_t kLogFileBytesMax = std::size_t{1} << 30;
+inline constexpr const char* kColumnHelp =
+    "another heading, as in 账号=reader, or word for an action, as in 审核=changed; repeatable";
+
+/// Requires: the group `audit`.
+void add_access_log_commands(CLI::App& app, Context& context);
+void add_access_try_command(CLI::App& access_group, Context& context);
+
+std::string complete_until_text(const nlohmann::json& system);
+/// The counts of a log in one line, then its notes.
+void print_log_counts(const nlohmann::json& counts);
+
+}  // namespace baolian::cli

@@ -1,0 +1,79 @@
+#include "cli/reported_rows.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <map>
+#include <set>
+
+#include "cli/access_log_commands.h"
+#include "cli/audit_query.h"
+
+namespace baolian::cli {
+
+using nlohmann::json;
+
+std::vector<std::string> reported_cells(const json& row) {
+  const std::uint64_t count = number_at(row, "count");
+  return {table_time(number_at(row, "time_ms")).substr(0, 16),
+          text_at(row, "reader_name"),
+          row["member"].is_null() ? text_at(row, "code").substr(0, kShortIdDigits)
+                                  : short_id(row["member"]),
+          listed(row["roles"], row["read_by"] == "person" ? "staff" : "-"),
+          text_at(row, "read_by"),
+          "-",
+          "-",
+          "REPORTED: " + text_at(row, "kind") + (count > 1 ? fmt::format(", {} times", count) : ""),
+          text_at(row, "system")};
+}
+
+void add_reports_to_prove(json& answer) {
+  std::set<std::pair<std::uint64_t, std::uint64_t>> places;
+  for (const json& row : answer.value("reported", json::array())) {
+    places.emplace(number_at(row, "height"), number_at(row, "leaf"));
+  }
+  for (const auto& [height, leaf] : places) {
+    answer["lists"].push_back({{"kind", "report"}, {"height", height}, {"leaf", leaf}});
+  }
+}
+
+void print_reported(const json& answer) {
+  std::map<std::string, std::uint64_t> counts;
+  for (const json& row : answer.value("reported", json::array())) {
+    counts[text_at(row, "reader_name")] += number_at(row, "count");
+  }
+  std::map<std::string, std::vector<std::string>> systems;
+  for (const json& system : answer.value("systems", json::array())) {
+    systems[text_at(system, "institution_name")].push_back(fmt::format(
+        "{}: complete until {}, {} missing{}", text_at(system, "system"),
+        complete_until_text(system), counted(number_at(system, "missing"), "line", "lines"),
+        system["state"] == "overdue" ? ", OVERDUE" : ""));
+  }
+  for (const auto& [name, count] : counts) {
+    fmt::print("{} only reported by {} ({})\n", count, name, fmt::join(systems[name], "; "));
+    systems.erase(name);
+  }
+  if (const std::uint64_t count = number_at(answer, "reported_listed"); count > 0) {
+    fmt::print("{} in the results of a search; --all shows them\n",
+               counted(count, "time", "times"));
+  }
+  if (!systems.empty()) {
+    fmt::print("no row from {}; 'baolian audit reports' shows how complete the logs are\n",
+               counted(systems.size(), "institution that reports", "institutions that report"));
+  }
+  if (const std::uint64_t from = number_at(answer, "reported_more_from_ms"); from > 0) {
+    fmt::print("INCOMPLETE: more reported accesses follow: --from '{}'\n", table_time(from));
+  }
+  for (const json& one : answer.value("left_out", json::array())) {
+    if (one["what"] == "reported_elsewhere") {
+      fmt::print(
+          "NOT INCLUDED: what other institutions reported. No bureau's node answered; ask again\n");
+    } else if (one["what"] == "reported_in_older_blocks") {
+      fmt::print(
+          "INCOMPLETE: the node lacks older blocks with reported accesses; ask a node that has all "
+          "blocks\n");
+    }
+  }
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,17 @@
+/// The reported accesses in the answer about a person.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+namespace baolian::cli {
+
+/// For the columns of `audit person`.
+std::vector<std::string> reported_cells(const nlohmann::json& row);
+/// Adds each report with a row to the answer's "lists", for write_evidence().
+void add_reports_to_prove(nlohmann::json& answer);
+/// Who reported how many accesses, and what the list lacks.
+void print_reported(const nlohmann::json& answer);
+
+}  // namespace baolian::cli
