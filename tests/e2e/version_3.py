@@ -6,6 +6,7 @@ import shutil
 
 import insured_stays
 import network
+import shifted_clock
 
 PERSON, STRANGER = "999999198504040046", "999999197003030038"
 ADJUSTER, AUDITOR, CLERK = "insurer-a-adjuster", "bureau-compliance", "hospital-a-registrar"
@@ -111,8 +112,27 @@ def evaluators(net):
     network.check("new pseudonym keys" in decide(net, "--new-pseudonym-keys"), "a vote asks for new keys")
 
 
+def silent_system(net, clock):
+    file = net.root / "quiet.csv"
+    file.write_text("id,time,reader,person,action\n")
+    net.cli(CLERK, "access", "send", file, "--system", "his", "--now")
+    net.equal_roots()
+    number = net.root / "person.txt"
+    number.write_text(PERSON)
+    lists = net.cli(AUDITOR, "audit", "person", "--number-file", number)["lists"]
+    of_person = next(one["id"] for one in lists if one["kind"] == "reads_of_subject" and one["count"])
+    for kind, of, limit in (("reads_by_institution", net.institution("hospital-a"), 78), ("reads_of_subject", of_person, 77)):
+        limits = proved(net, "log", "--kind", kind, "--id", of)["limits"]
+        network.check(limit in [one["text"] for one in limits], f"the evidence says what it does not prove: {limits}")
+    clock.move(3 * 86400)
+    missed = network.wait_for("the alarm", 60, lambda: [one for one in net.cli(AUDITOR, "audit", "overdue")["deadlines"] if "system" in one])
+    network.check([(one["system"], one["open"]) for one in missed] == [("his", True)], f"the report is still owed: {missed}")
+    network.check("access_report" in json.dumps(proved(net, "overdue")), "the evidence has the alarm")
+
+
 def test(make, _options):
     net = make(protocol_version=2)
+    clock = shifted_clock.install(net.programs, net.root)
     net.start()
     insured_stays.insure(net, PERSON, insured_stays.publish(net, "full-indemnity"))
     wait(net, claim_of(net, 1), "paid", "closed")
@@ -122,6 +142,7 @@ def test(make, _options):
     network.wait_for("version 3 has begun", 60, lambda: net.cli(AUDITOR, "gov", "nodes")["protocol_version"] == 3)
     net.equal_roots()
     employees(net, double_invoices(net))
+    silent_system(net, clock)
     evaluators(net)
     net.equal_roots()
 
