@@ -47,7 +47,10 @@ AttestationState weigh(const AttestationQuestion& question, const PersonEvidence
   if (question.act == AttestedAct::consent && !is_within(question.scope, evidence.scope)) {
     return AttestationState::beyond_evidence;
   }
-  return has_revoked_since(state, question.subject, grantee, evidence.agreed_at)
+  const auto has_revoked = [&](const contracts::SubjectId& subject) {
+    return has_revoked_since(state, subject, grantee, evidence.agreed_at);
+  };
+  return has_revoked(question.subject) || std::ranges::any_of(question.other_subjects, has_revoked)
              ? AttestationState::revoked_since
              : AttestationState::confirmed;
 }

@@ -77,6 +77,8 @@ struct AttestationQuestion {
   AgreedScope scope;                     ///< for a key only `grantee` is used
   const PersonNumber* person = nullptr;  ///< from the form; null if it has no valid number
   InstitutionId attestor;                ///< the institution that would sign
+  /// The same person in other years or visits. A revocation there counts too.
+  std::vector<contracts::SubjectId> other_subjects{};
 };
 
 /// The result for one person, as nodes exchange and display it.

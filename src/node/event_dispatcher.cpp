@@ -29,9 +29,9 @@ constexpr auto kTurn = std::chrono::milliseconds(10);
 
 /// Requests that need none of the parts that only the dispatcher's thread may use.
 bool is_request(std::uint8_t kind) {
-  return kind == kAttestRequest || kind == kConfirmRequest || kind == kCountersignRequest ||
-         kind == kBalanceRequest || kind == kEscrowRequest || kind == kContentRequest ||
-         kind == kOpeningsRequest;
+  return kind == kSamePersonRequest || kind == kAttestRequest || kind == kConfirmRequest ||
+         kind == kCountersignRequest || kind == kBalanceRequest || kind == kEscrowRequest ||
+         kind == kContentRequest || kind == kOpeningsRequest;
 }
 
 }  // namespace
@@ -91,12 +91,15 @@ void EventDispatcher::on_certified(Height height) {
   }
   wake_.notify_one();
   requests_.on_certified(height);
+  parts_.pseudonyms.on_certified(height);
 }
 
 void EventDispatcher::on_message(const InstitutionId& from, Bytes message) {
   if (message.empty()) return;
   const std::uint8_t kind = message.front();
+  if (PseudonymAgent::takes(kind)) return parts_.pseudonyms.on_message(from, std::move(message));
   // A reply wakes the thread that waits for it.
+  if (kind == kSamePersonReply) return parts_.matcher.on_reply(from, message);
   if (kind == kAttestReply || kind == kConfirmReply)
     return parts_.attestation.on_reply(from, message);
   if (kind == kCountersignReply) return parts_.adjudication.on_countersign_reply(from, message);
@@ -130,6 +133,7 @@ void EventDispatcher::run(Height known_certified) {
     if (stopping_) return;
   }
   requests_.start(kRequestThreads);
+  parts_.pseudonyms.start();
   records_.done = claims_.done = load_cursor();
   parts_.contents.start();
   parts_.claims.start(claims_.done);
@@ -210,6 +214,8 @@ std::optional<Height> EventDispatcher::answer(const InstitutionId& from, BytesVi
     case kAttestRequest:
     case kConfirmRequest:
       return parts_.attestation.attestor().answer(from, message, is_last);
+    case kSamePersonRequest:
+      return parts_.matcher.on_request(from, message);
     case kCountersignRequest:
       return parts_.countersign.on_countersign_request(from, message);
     case kBalanceRequest:
@@ -305,6 +311,7 @@ InstitutionId EventDispatcher::hospital_of(const ledger::Event& event) const {
 void EventDispatcher::act_on_reading(const ledger::Event& event, Height height,
                                      std::uint32_t index) {
   index_records(services_, event);
+  parts_.pseudonyms.evaluator().on_event(event, height, index);
   if (const auto granted = contracts::event_as<contracts::Granted>(event)) {
     parts_.release.on_granted(*granted);
   } else if (const auto released = contracts::event_as<contracts::Released>(event)) {

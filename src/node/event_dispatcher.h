@@ -30,6 +30,7 @@
 #include "node/governance/deadline_sweeper.h"
 #include "node/governance/governance_agent.h"
 #include "node/mesh/institution_requests.h"
+#include "node/pseudonyms/pseudonym_agent.h"
 #include "node/records/bill_deposits.h"
 #include "node/records/delivery_receiver.h"
 #include "node/records/record_sender.h"
@@ -43,6 +44,8 @@ class EventDispatcher {
   struct Parts {
     DischargeReporter& discharges;
     ClaimFiler& filings;
+    PseudonymAgent& pseudonyms;
+    ConsentMatcher& matcher;
     RecordSender& release;
     DeliveryReceiver& reading;
     AttestationClient& attestation;

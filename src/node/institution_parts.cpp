@@ -94,12 +94,28 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ClaimantIndex claimants{*local};
   Readiness readiness{config.institution,
                       {connected, send, [this] { return chain.certified_height(); }}};
-  Services services{config,       genesis,   config.institution,
-                    vault_member, keys,      subjects,
-                    chain,        submitter, records,
-                    access,       *local,    forms,
-                    openings,     readiness, send,
-                    wall_clock,   directory, consents};
+  PseudonymAgent pseudonyms{services,
+                            {connected, std::bind_front(&Monitor::set_problem, &monitor)}};
+  Services services{config,
+                    genesis,
+                    config.institution,
+                    vault_member,
+                    keys,
+                    subjects,
+                    chain,
+                    submitter,
+                    records,
+                    access,
+                    *local,
+                    forms,
+                    openings,
+                    readiness,
+                    send,
+                    wall_clock,
+                    directory,
+                    consents,
+                    pseudonyms.pseudonyms()};
+  ConsentMatcher matcher{services, connected};
   std::optional<FileChannel> notice_channel;
   NoticeProgram notice_program{config,
                                std::bind_front(&Monitor::set_problem, &monitor, "notice program")};
@@ -152,7 +168,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
-  stays.emplace(*local, keys.storage(), subjects);
+  stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
@@ -161,7 +177,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   discharges = std::make_unique<DischargeReporter>(
       services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
       *filings);
-  sender = std::make_unique<RecordSender>(services, gate, claimants);
+  sender = std::make_unique<RecordSender>(services, gate, claimants, matcher);
   receiver = std::make_unique<DeliveryReceiver>(services, gate, config.data_directory + "/vault");
   return ok();
 }
@@ -206,10 +222,12 @@ Result<void> InstitutionParts::State::open_claims() {
   claim_notices.emplace(services, claimants, *notices);
   audit = std::make_unique<AuditRoutes>(services, *receiver, *contents);
   dispatcher = std::make_unique<EventDispatcher>(
-      services, EventDispatcher::Parts{*discharges, *filings, *sender, *receiver, *attestation,
-                                       *claims, index, *claim_notices, *countersign, *adjudication,
-                                       *deposits, *content_exchange, *notices, *letters,
-                                       *letter_counter, audit->escrows(), governance, *recovery});
+      services,
+      EventDispatcher::Parts{*discharges,     *filings,          pseudonyms,   matcher,
+                             *sender,         *receiver,         *attestation, *claims,
+                             index,           *claim_notices,    *countersign, *adjudication,
+                             *deposits,       *content_exchange, *notices,     *letters,
+                             *letter_counter, audit->escrows(),  governance,   *recovery});
   return ok();
 }
 
@@ -254,6 +272,8 @@ void InstitutionParts::end_waiting() {
 void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
 
 void InstitutionParts::stop() {
+  state_->pseudonyms.stop();
+  state_->matcher.stop();
   state_->discharges->stop();
   state_->adjudication->stop();
   state_->attestor->stop();
@@ -296,6 +316,7 @@ ApiParts InstitutionParts::api_parts() const {
   return {
       *all.discharges,
       *all.receiver,
+      all.matcher,
       *all.attestation,
       *all.adjudication,
       all.index,

@@ -94,6 +94,8 @@ std::string normalize_person_id(std::string_view id) {
 Result<SubjectKeys> SubjectKeys::load(const crypto::Keystore& keystore,
                                       const ledger::Genesis& genesis) {
   SubjectKeys out;
+  out.are_wanted_ = genesis.subject_id_scheme == 0 && keystore.find(kForgottenEntry) == nullptr;
+  if (genesis.subject_id_scheme != 0) return out;
   for (const auto& entry : keystore.entries()) {
     const bool is_subject_key =
         entry.name.starts_with(kSubjectEntry) || entry.name.starts_with(kJoinedEntry);
@@ -162,22 +164,26 @@ InvoiceTag SubjectKeys::invoice_tag(std::string_view code, std::string_view numb
                          {as_bytes("invoice"), length, as_bytes(code), as_bytes(number)});
 }
 
-std::vector<DayTag> SubjectKeys::day_tags(std::string_view person_id, std::uint32_t first_day,
-                                          std::uint32_t last_day) const {
-  ASSERT(can_tag() && first_day <= last_day);
+DayTag SubjectKeys::day_tag(std::string_view person_id, std::uint32_t day) const {
+  ASSERT(can_tag());
   const std::string normalized = normalize_person_id(person_id);
+  return tag<DayTag>(day_tag_, {as_bytes("day"), as_bytes(normalized), u32_bytes(day)});
+}
+
+std::set<std::uint32_t> tagged_days(std::uint32_t first_day, std::uint32_t last_day) {
+  ASSERT(first_day <= last_day);
   std::set<std::uint32_t> days;
   for (std::uint32_t i = 0; i < kDaysEachEnd && i <= last_day - first_day; ++i) {
     days.insert(first_day + i);
     days.insert(last_day - i);
   }
-  std::set<DayTag> tags;
-  for (const std::uint32_t day : days) {
-    tags.insert(tag<DayTag>(day_tag_, {as_bytes("day"), as_bytes(normalized), u32_bytes(day)}));
-  }
-  std::size_t padded = 4;
-  while (padded < tags.size()) padded *= 2;
-  while (tags.size() < padded) tags.insert(crypto::random_id<DayTag>());
+  return days;
+}
+
+std::vector<DayTag> padded(std::set<DayTag> tags) {
+  std::size_t size = 4;
+  while (size < tags.size()) size *= 2;
+  while (tags.size() < size) tags.insert(crypto::random_id<DayTag>());
   return {tags.begin(), tags.end()};
 }
 

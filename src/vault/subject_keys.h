@@ -10,6 +10,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,15 @@ Hash key_check(BytesView name, const crypto::Secret& key);
 /// not included, because a person has the same number in all systems of one chain.
 std::string normalize_person_id(std::string_view id);
 
+/// The days from first to last, both included; of a stay longer than 64 days, only the first and
+/// last 32. Requires: first_day <= last_day.
+std::set<std::uint32_t> tagged_days(std::uint32_t first_day, std::uint32_t last_day);
+/// Ascending, and filled with random tags to 4, 8, 16, 32 or 64, which hides the length of a stay.
+std::vector<DayTag> padded(std::set<DayTag> tags);
+
+/// An entry of the keystore which says that `keys forget-old` removed these keys.
+inline constexpr std::string_view kForgottenEntry = "forgotten/pseudonyms";
+
 /// The keys of this node. Immutable after load; thread-safe. A node of a new network may lack keys
 /// that other institutions have not passed on yet (node/founding/pseudonym_keys.h).
 class SubjectKeys {
@@ -43,6 +53,8 @@ class SubjectKeys {
 
   bool can_derive(const InstitutionId& audience) const { return subject_.contains(audience); }
   bool can_tag() const { return !invoice_tag_.empty() && !day_tag_.empty(); }
+  /// False if the chain never had such keys, or if this institution gave them up.
+  bool are_wanted() const { return are_wanted_; }
   /// Whether the keystore had this entry, for example "tag/day".
   bool holds(std::string_view entry) const;
   /// All audiences whose pseudonyms this node can derive, ascending; zeros = care.
@@ -57,16 +69,13 @@ class SubjectKeys {
   /// Requires: can_tag().
   EncounterTag encounter_tag(const InstitutionId& institution, std::string_view number) const;
   InvoiceTag invoice_tag(std::string_view code, std::string_view number) const;
-  /// Tags of the days from first to last, both included; of a stay longer than 64 days, only the
-  /// first and last 32. Ascending, padded with random tags to 4, 8, 16, 32 or 64, which hides the
-  /// length. Requires: can_tag(), first_day <= last_day.
-  std::vector<DayTag> day_tags(std::string_view person_id, std::uint32_t first_day,
-                               std::uint32_t last_day) const;
+  DayTag day_tag(std::string_view person_id, std::uint32_t day) const;
 
  private:
   std::map<InstitutionId, crypto::Secret> subject_;
   crypto::Secret invoice_tag_;
   crypto::Secret day_tag_;
+  bool are_wanted_ = true;
 };
 
 }  // namespace baolian::vault

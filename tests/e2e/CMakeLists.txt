@@ -1,7 +1,7 @@
 # End to end: processes, sockets, kill -9. Ports are those that network init found free.
 baolian_program(baolian-load
-  SOURCES load.cpp load_run.cpp load_check.cpp load_post.cpp load_enrol.cpp
-          ${CMAKE_SOURCE_DIR}/tools/cli/client.cpp
+  SOURCES load.cpp load_run.cpp load_check.cpp load_post.cpp load_enrol.cpp load_theft.cpp
+          ${CMAKE_SOURCE_DIR}/tools/cli/client.cpp ${CMAKE_SOURCE_DIR}/tools/cli/signed_operation.cpp
   LINK baolian::node nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(baolian-load PRIVATE ${CMAKE_SOURCE_DIR}/tools
                            ${CMAKE_CURRENT_SOURCE_DIR})
@@ -43,6 +43,9 @@ baolian_e2e(one_stay)
 baolian_e2e(agents)
 baolian_e2e(administration)
 baolian_e2e(person_key)
+baolian_e2e(person_key_version3 SCRIPT person_key ARGUMENTS --protocol-version 3)
+baolian_e2e(pseudonyms)
+baolian_e2e(pseudonym_years)
 baolian_e2e(phones)
 baolian_e2e(attestation)
 baolian_e2e(attestation_version1 SCRIPT attestation ARGUMENTS --protocol-version 1)

@@ -27,6 +27,10 @@ int print(const Result<nlohmann::json>& result) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  crypto::initialize();
+  const std::string_view task = argc > 3 ? argv[1] : "";
+  if (task == "--stolen") return print(e2e::use_stolen_nodes(argv[2], {argv + 3, argv + argc}));
+  if (task == "--request" && argc == 5) return print(e2e::force_request(argv[2], argv[3], argv[4]));
   CLI::App app("baolian-load: readings over HTTPS, receipts kept outside of the nodes",
                "baolian-load");
   app.footer(
@@ -74,7 +78,6 @@ int main(int argc, char** argv) {
     options.warm_up = 100;
   }
   try {
-    crypto::initialize();
     if (is_asked) {
       e2e::answer_questions();
       return 0;

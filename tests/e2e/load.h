@@ -77,4 +77,13 @@ Result<nlohmann::json> seal_again(const std::vector<std::string>& keystores);
 /// Sends all calls of a JSON file, a list of "method", "target" and "body", over one connection.
 Result<nlohmann::json> send_calls(const std::string& profile_path, const std::string& path);
 
+/// `--request PROFILE RECORD CONSENT` asks for a record under a consent that no node would choose.
+Result<nlohmann::json> force_request(const std::string& profile_file, const std::string& record,
+                                     const std::string& consent);
+/// `--stolen TASK NODE.TOML...` works on the keystores and disks of stopped nodes. TASK "spoil"
+/// falsifies one part of each key of an evaluator, and "lose" erases all. Any other is a file with
+/// numbers: the answer says which pseudonyms of the chain these nodes together give for each.
+Result<nlohmann::json> use_stolen_nodes(const std::string& task,
+                                        const std::vector<std::string>& configs);
+
 }  // namespace baolian::e2e

@@ -39,12 +39,13 @@ def test(make, options):
 
     # The person signs at hospital A's counter, which is not the one that will read.
     net.cli("hospital-a-doctor", "consent", "register-key", "--person", PERSON, "--form", "counter-1", *own)
+    signer = "person_key" if net.protocol_version < 3 else "attestor"  # on the evidence of the key
     given = net.cli("hospital-b-doctor", *give, *own)
-    network.check(given["attestation"] == "person_key", f"attestation: {given}")
+    network.check(given["attestation"] == signer, f"attestation: {given}")
     network.check(read(net, record)["outcome"] == "granted", "the person consented himself")
 
     log = net.cli("bureau-compliance", "consent", "list", "--person", PERSON)
-    network.check([c["attestation"] for c in log["consents"]] == ["person_key"], f"listed: {log}")
+    network.check([c["attestation"] for c in log["consents"]] == [signer], f"listed: {log}")
     refused = net.cli("hospital-b-doctor", "consent", "revoke", given["consent"], *stranger, fine=(3,))
     network.check("person_key" in refused["message"] + refused["code"], f"another's key revoked: {refused}")
     net.cli("hospital-b-doctor", "consent", "revoke", given["consent"], *own)

@@ -168,6 +168,7 @@ def audit_routes(world):
         "GET /v1/audit/records/*": Line(f"/v1/audit/records/{world.record}", profiles=(COMPLIANCE,)),
         "GET /v1/audit/denials": Line("/v1/audit/denials", profiles=(COMPLIANCE,)),
         "GET /v1/audit/overdue": Line("/v1/audit/overdue", profiles=(COMPLIANCE, ADJUSTER)),
+        "GET /v1/audit/pseudonyms": Line("/v1/audit/pseudonyms", profiles=(COMPLIANCE,)),
         "GET /v1/audit/staff": Line("/v1/audit/staff", profiles=(COMPLIANCE,)),
         "GET /v1/audit/members": Line("/v1/audit/members"),
         "GET /v1/audit/genesis": Line("/v1/audit/genesis"),

@@ -10,6 +10,7 @@ import sys
 import tarfile
 import time
 
+import evaluators
 import insured_stays
 import network
 import shifted_clock
@@ -105,6 +106,7 @@ def return_to_network(net, commit, consensus, known):
     net.genesis = net.directory / "genesis.json"
     clock = shifted_clock.install(net.programs, net.root)
     clock.move(int(known["ended_ms"] / 1000 - time.time()) + 60)
+    return clock
 
 
 def continue_network(net, known):
@@ -124,6 +126,18 @@ def continue_network(net, known):
                        known["unused_code"]["person"], "--codes", codes)
     network.check(enrolled["attested"], f"the code of that time counts: {enrolled}")
     net.equal_roots()
+
+
+def change_to_version3(net, clock, known):
+    """The old blocks stay, an old bill is known, and an old policy pays a stay under the new keys."""
+    checkpoint = net.root / "checkpoint.json"
+    checkpoint.write_text(json.dumps(net.cli("bureau-compliance", "audit", "checkpoint")))
+    evaluators.change_to_version3(net)
+    evaluators.go_to(clock, bundles.today() + datetime.timedelta(days=1))
+    again = net.cli("hospital-a-registrar", "discharge", net.root / "stay-50.json")["discharges"][0]
+    network.check(again.get("repeated"), f"a bill from before the change: {again}")
+    evaluators.pay(net, 51, known["insured"])
+    network.check(net.cli("bureau-compliance", "audit", "checkpoint", checkpoint)["checkpoint"] == "same", "the old blocks stay")
 
 
 def recompute_payouts(net, directory, consensus):
@@ -221,8 +235,9 @@ def test(make, options):
             known = stored_network(make(), commit, consensus)
             if "ended_ms" in known and consensus == "pbft":
                 net = make()
-                return_to_network(net, commit, consensus, known)
+                clock = return_to_network(net, commit, consensus, known)
                 continue_network(net, known)
+                change_to_version3(net, clock, known)
     return 0
 
 

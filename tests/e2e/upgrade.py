@@ -1,9 +1,10 @@
-"""A network of commit 90ad32a gets today's programs node by node under load, then protocol version 2. Nothing that was
+"""A network of commit 90ad32a gets today's programs node by node under load, then protocol versions 2 and 3. Nothing that was
 acknowledged is lost, all nodes have one chain, and the old `baolian verify` takes evidence made after the change."""
 
 import json
 import pathlib
 
+import evaluators
 import network
 from insured_stays import OldReport
 from paid_claims import Claims
@@ -154,6 +155,8 @@ def test(make, options):
     old.check_recognized()
     Claims(net).pay_one("after the change")
     verify_with_old_program(net)
+    evaluators.change_to_version3(net)
+    old.check_recognized()
     print(f"{net.check_receipts()['receipts']} acknowledged readings are there", flush=True)
     check_one_chain(net)
     return 0

@@ -20,6 +20,7 @@ baolian_test(baolian_node_discharges_test LABEL unit
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_attestation_test LABEL unit
   SOURCES attestation_test.cpp ../ledger/fixture.cpp
+  ALONE evaluation_test.cpp
   LINK baolian::node)
 baolian_test(baolian_person_file_test LABEL unit
   SOURCES person_file_test.cpp

@@ -370,13 +370,16 @@ TEST_CASE("lists: who stands on one is found after a restart, and nobody else", 
   CHECK(desk.open()->add(head, persons).value() == 5000);
   const auto lists = desk.open();
   for (std::uint32_t i = 0; i < 5000; i += 7) {
-    const auto found = lists->find(subject_number(i), kInsurer, kBureau);
+    const auto found =
+        evidence_of(lists->heads(subject_number(i), kInsurer), subject_number(i), kBureau);
     REQUIRE(found.size() == 1);
     CHECK(found[0].agreed_at == kNow);
     CHECK(found[0].scope == scope());
   }
-  CHECK(lists->find(subject_number(5000), kInsurer, kBureau).empty());
-  CHECK(lists->find(subject_number(1), kHospital, kBureau).empty());
+  CHECK(evidence_of(lists->heads(subject_number(5000), kInsurer), subject_number(5000), kBureau)
+            .empty());
+  CHECK(
+      evidence_of(lists->heads(subject_number(1), kHospital), subject_number(1), kBureau).empty());
 }
 
 TEST_CASE("lists: a list that is read in again does not count as newer", "[attestation]") {
@@ -389,13 +392,18 @@ TEST_CASE("lists: a list that is read in again does not count as newer", "[attes
   head.taken_at = kNow + kDay;
   REQUIRE(lists->add(head, {subject_number(1)}).has_value());
   REQUIRE(lists->add(head, {subject_number(1), subject_number(2)}).has_value());  // it has grown
-  for (const auto& found : lists->find(subject_number(1), kInsurer, kBureau)) {
+  for (const auto& found :
+       evidence_of(lists->heads(subject_number(1), kInsurer), subject_number(1), kBureau)) {
     CHECK(found.agreed_at == kNow);
   }
-  CHECK(lists->find(subject_number(2), kInsurer, kBureau).at(0).agreed_at == kNow + kDay);
+  CHECK(evidence_of(lists->heads(subject_number(2), kInsurer), subject_number(2), kBureau)
+            .at(0)
+            .agreed_at == kNow + kDay);
   head.agreed_at = kNow + 2 * kDay;  // an officer says when it was drawn up
   REQUIRE(lists->add(head, {subject_number(1)}).has_value());
-  CHECK(lists->find(subject_number(1), kInsurer, kBureau).back().agreed_at == kNow + 2 * kDay);
+  CHECK(evidence_of(lists->heads(subject_number(1), kInsurer), subject_number(1), kBureau)
+            .back()
+            .agreed_at == kNow + 2 * kDay);
 }
 
 TEST_CASE("lists: a damaged file is named and not believed", "[attestation]") {

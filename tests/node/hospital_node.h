@@ -20,6 +20,7 @@
 #include "node/base/attested_consents.h"
 #include "node/base/services.h"
 #include "node/maintenance/network_init.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
@@ -107,7 +108,8 @@ class HospitalNode {
                   },
                   [this] { return clock(); },
                   members_,
-                  *consents_} {
+                  *consents_,
+                  pseudonyms_} {
     submitter_.start();
   }
   ~HospitalNode() { submitter_.stop(); }
@@ -208,6 +210,7 @@ class HospitalNode {
   ConsentForms forms_;
   CommitmentOpenings openings_;
   Readiness readiness_;
+  Pseudonyms pseudonyms_{services_, nullptr};  ///< these chains have no evaluators
   Services services_;
 };
 

@@ -95,7 +95,8 @@ struct Hospital : test::HospitalNode {
   FileChannel channel = FileChannel::open(path("notices")).value();
   std::unique_ptr<NotificationOutbox> notices =
       NotificationOutbox::open(services().store, channel).value();
-  UnfiledEncounters stays{services().store, kek(), services().subjects};
+  UnfiledEncounters stays{services().store, kek(),
+                          std::bind_front(subjects_of_stay, std::cref(services()))};
   ClaimFiler filings{services(), stays, claimants, *notices};
   ReportedStays reported{services(), stays, claimants};
   UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();

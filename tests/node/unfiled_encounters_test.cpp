@@ -42,7 +42,8 @@ struct Stays {
     stays.reset();
     rows.reset();
     rows = test::open_store(directory.path());
-    stays.emplace(*rows, key(9), subjects);
+    stays.emplace(*rows, key(9),
+                  [this](const auto& one) { return subjects.subjects_of(one.person); });
   }
   std::vector<UnfiledEncounter> of(const InstitutionId& insurer, std::string_view person) const {
     return stays->of_subject(subjects.subject(insurer, person).value());

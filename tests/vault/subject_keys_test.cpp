@@ -147,6 +147,13 @@ TEST_CASE("encounter and invoice tags depend on every part", "[vault][subject]")
   CHECK(tags.size() == 7);
 }
 
+std::vector<DayTag> day_tags(const SubjectKeys& keys, std::string_view person, std::uint32_t first,
+                             std::uint32_t last) {
+  std::set<DayTag> tags;
+  for (const std::uint32_t day : tagged_days(first, last)) tags.insert(keys.day_tag(person, day));
+  return padded(tags);
+}
+
 /// The tag of one day, from a stay of that day alone: the one tag that two lists share.
 std::set<DayTag> common(const std::vector<DayTag>& a, const std::vector<DayTag>& b) {
   std::set<DayTag> out;
@@ -160,36 +167,36 @@ TEST_CASE("formats.md: day tags are padded to 4, 8, 16, 32 or 64 and ascend", "[
       {1, 4},   {2, 4},   {4, 4},   {5, 8},   {8, 8},   {9, 16},   {16, 16},     {17, 32},
       {32, 32}, {33, 64}, {63, 64}, {64, 64}, {65, 64}, {200, 64}, {100'000, 64}};
   for (const auto& [days, count] : expected) {
-    const auto tags = keys.day_tags(kPerson, 20'000, 20'000 + days - 1);
+    const auto tags = day_tags(keys, kPerson, 20'000, 20'000 + days - 1);
     CHECK(tags.size() == count);
     CHECK(std::is_sorted(tags.begin(), tags.end()));
     CHECK(std::adjacent_find(tags.begin(), tags.end()) == tags.end());
     // All that two lists of one stay share are its days; the padding is random.
-    const auto again = keys.day_tags(kPerson, 20'000, 20'000 + days - 1);
+    const auto again = day_tags(keys, kPerson, 20'000, 20'000 + days - 1);
     CHECK(common(tags, again).size() == std::min<std::size_t>(days, 64));
   }
 }
 
 TEST_CASE("two stays of one person share a tag for each day they share", "[vault][subject]") {
   const SubjectKeys keys = hospital();
-  const auto stay = keys.day_tags(kPerson, 100, 109);
-  CHECK(common(stay, keys.day_tags(kPerson, 109, 120)).size() == 1);
-  CHECK(common(stay, keys.day_tags(kPerson, 105, 120)).size() == 5);
-  CHECK(common(stay, keys.day_tags(kPerson, 110, 120)).empty());
-  CHECK(common(stay, keys.day_tags("110105194912310038", 100, 109)).empty());
-  CHECK(common(stay, keys.day_tags("11010519491231002x", 100, 109)).size() == 10);
+  const auto stay = day_tags(keys, kPerson, 100, 109);
+  CHECK(common(stay, day_tags(keys, kPerson, 109, 120)).size() == 1);
+  CHECK(common(stay, day_tags(keys, kPerson, 105, 120)).size() == 5);
+  CHECK(common(stay, day_tags(keys, kPerson, 110, 120)).empty());
+  CHECK(common(stay, day_tags(keys, "110105194912310038", 100, 109)).empty());
+  CHECK(common(stay, day_tags(keys, "11010519491231002x", 100, 109)).size() == 10);
 }
 
 TEST_CASE("of a long stay the first and the last 32 days are tagged", "[vault][subject]") {
   const SubjectKeys keys = hospital();
-  const auto stay = keys.day_tags(kPerson, 1'000, 1'099);
-  CHECK(common(stay, keys.day_tags(kPerson, 1'000, 1'031)).size() == 32);
-  CHECK(common(stay, keys.day_tags(kPerson, 1'068, 1'099)).size() == 32);
-  CHECK(common(stay, keys.day_tags(kPerson, 1'032, 1'067)).empty());
+  const auto stay = day_tags(keys, kPerson, 1'000, 1'099);
+  CHECK(common(stay, day_tags(keys, kPerson, 1'000, 1'031)).size() == 32);
+  CHECK(common(stay, day_tags(keys, kPerson, 1'068, 1'099)).size() == 32);
+  CHECK(common(stay, day_tags(keys, kPerson, 1'032, 1'067)).empty());
   // At the end of the day numbers nothing wraps around.
-  const auto last = keys.day_tags(kPerson, UINT32_MAX - 2, UINT32_MAX);
+  const auto last = day_tags(keys, kPerson, UINT32_MAX - 2, UINT32_MAX);
   CHECK(last.size() == 4);
-  CHECK(common(last, keys.day_tags(kPerson, 0, 3)).empty());
+  CHECK(common(last, day_tags(keys, kPerson, 0, 3)).empty());
 }
 
 }  // namespace

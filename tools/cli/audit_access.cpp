@@ -108,6 +108,14 @@ void print_left_out(const json& answer) {
         "NOT INCLUDED: what an institution refused to its own members before the chain had "
         "protocol version 2.\nThe chain did not record that\n");
   }
+  if (!names_of("visits_under_old_keys").empty()) {
+    fmt::print(
+        "NOT INCLUDED: visits from before the evaluators. This node lacks their key; ask the "
+        "bureau\n");
+  }
+  if (!names_of("visits_under_destroyed_keys").empty()) {
+    fmt::print("NOT INCLUDED: visits of years whose pseudonym keys were destroyed\n");
+  }
   if (const std::string names = names_of("letters_and_decisions"); !names.empty()) {
     fmt::print(
         "NOT INCLUDED: an authority's own staff who handed out letters or read decisions. Let it "

@@ -150,6 +150,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
   add_access_commands(*group, context);
   add_list_commands(*group, context);
   add_invoice_command(*group, context);
+  add_pseudonyms_command(*group, context);
   add_staff_command(*group, context);
   add_checkpoint_command(*group, context);
   add_regulator_commands(*group, context);

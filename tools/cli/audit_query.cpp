@@ -56,8 +56,9 @@ Result<std::string> evidence_of_list(ApiClient& client, const json& answer, cons
     return fetch_evidence(client, fmt::format("height={}&leaf={}", number_at(list, "height"),
                                               number_at(list, "leaf")));
   }
-  const json& statement = answer.value("statement", json::object());
-  if (statement.value("id", "") == text_at(list, "id")) {
+  const json only = json::array({answer.value("statement", json::object())});  // of an older node
+  for (const json& statement : answer.value("statements", only)) {
+    if (statement.value("id", "") != text_at(list, "id")) continue;
     json body = {{"kind", text_at(list, "kind")},
                  {"id", text_at(list, "id")},
                  {"from_ms", number_at(answer, "from_ms")},

@@ -82,6 +82,7 @@ struct NumberOptions {
 void add_access_commands(CLI::App& audit_group, Context& context);     // audit_access.cpp
 void add_list_commands(CLI::App& audit_group, Context& context);       // audit_lists.cpp
 void add_invoice_command(CLI::App& audit_group, Context& context);     // audit_invoice.cpp
+void add_pseudonyms_command(CLI::App& audit_group, Context& context);  // audit_pseudonyms.cpp
 void add_staff_command(CLI::App& audit_group, Context& context);       // audit_staff.cpp
 void add_checkpoint_command(CLI::App& audit_group, Context& context);  // audit_checkpoint.cpp
 void add_regulator_commands(CLI::App& audit_group, Context& context);  // audit_claim.cpp

@@ -118,7 +118,10 @@ void print_form(const json& answer) {
         agreed == 0 ? "an unknown day" : table_time(agreed), short_id(list["taken_by"]),
         table_time(number_at(list, "taken_ms")));
   }
-  if (answer.contains("agreed_lists")) return;
+  if (answer.contains("person_signature")) {
+    print_filled(answer, "signed with the person's own key: {person_signature}\n");
+  }
+  if (!answer.contains("salt")) return;
   print_filled(answer,
                "consent     {consent}\nperson      {person}\nform        {form}\n"
                "salt        {salt}\n");

@@ -21,4 +21,8 @@ Result<crypto::Parameter> parse_parameter(const std::string& text);
 /// "pbft" or "raft". Returns: Errc::bad_argument.
 Result<crypto::ConsensusKind> parse_consensus(const std::string& text);
 
+inline constexpr const char* kEvaluatorsHelp =
+    "A,B,C: short names of the institutions that hold the pseudonym keys of protocol version 3; "
+    "default: authorities first, insurers last";
+
 }  // namespace baolian::cli

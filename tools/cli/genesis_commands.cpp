@@ -57,7 +57,10 @@ json genesis_json(const ledger::Genesis& genesis) {
                             {"members", one.members.size()},
                             {"nodes", nodes}});
   }
+  json evaluators = json::array();
+  for (const auto& id : genesis.evaluators) evaluators.push_back(members.institution(id)->name);
   return {{"name", genesis.name},
+          {"evaluators", evaluators},
           {"chain_id", chain.hex()},
           {"fingerprint", node::spoken_fingerprint(Hash::from(chain.view()))},
           {"created", genesis.created.value},
@@ -85,6 +88,9 @@ void print_genesis(const json& shown) {
     }
   }
   fmt::print("{}", table.text());
+  if (!shown["evaluators"].empty()) {
+    fmt::print("evaluators of pseudonyms: {}\n", input::printable(listed(shown["evaluators"])));
+  }
   for (const auto& [name, value] : shown["parameters"].items()) {
     fmt::print("parameter {} = {}\n", name, value.dump());
   }
@@ -131,13 +137,14 @@ void add_build_command(CLI::App& group, Context& context) {
   command->add_option("--consensus", options->consensus, "pbft (default) or raft");
   command->add_option("--voters", options->terms.voters,
                       "short names of the institutions that vote; default: as the cards say");
+  command->add_option("--evaluators", options->terms.evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--parameter", options->parameters,
                       "name=value: a duration or limit of the contracts, other than the default");
   command->add_option("--person-id-system", options->terms.person_id_systems,
                       "FHIR system of further persons' numbers, for example of passports");
   command
       ->add_option("--protocol-version", options->terms.protocol_version,
-                   "version of the contracts' rules; default: the newest")
+                   "version of the contracts' rules; default: 2. Version 3 is for trials")
       ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
   command->callback([options, &context] {
     show(context, build(*options), [](const json& built) {

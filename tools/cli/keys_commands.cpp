@@ -11,6 +11,7 @@
 #include "cli/member_keys.h"
 #include "cli/output.h"
 #include "cli/storage_key.h"
+#include "contracts/calendar.h"
 #include "input/table.h"
 #include "ledger/genesis_json.h"
 #include "ledger/members.h"
@@ -192,6 +193,7 @@ std::string entry_words(const std::string& name) {
       {"tag/invoice", "pseudonym key: invoice"},
       {"tag/day", "pseudonym key: day"},
       {"subject/" + InstitutionId{}.hex(), "pseudonym key: care"},
+      {"forgotten/pseudonyms", "says that the old pseudonym keys were removed"},
       {"member", "signs as this person"},
       {"encryption", "opens what is sealed to this person"}};
   const auto found = kWords.find(name);
@@ -345,6 +347,10 @@ Result<OwnNode> open_own_node(const KeysPassOptions& options) {
     TRY(out.joined.emplace_back(), load_card(path));
   }
   TRY(out.genesis, node::load_genesis(out.config.genesis_file));
+  if (out.genesis.subject_id_scheme != 0) {
+    return fail(Errc::bad_argument,
+                "this network has no pseudonym keys in keystores: its nodes ask the evaluators");
+  }
   TRY(out.passphrase, passphrase_file.empty() ? read_node_passphrase(out.config)
                                               : read_passphrase_file(passphrase_file));
   TRY(out.keystore, crypto::Keystore::load(out.config.keystore_file, out.passphrase));
@@ -473,6 +479,55 @@ void add_accept_command(CLI::App& group, Context& context) {
       [file, options, &context] { show(context, accept_file(*file, *options), print_accepted); });
 }
 
+// ------------------------------------------------------------------ keys forget-old
+
+Result<json> forget_old(const KeysPassOptions& options) {
+  constexpr std::uint32_t kNeededDays = 1'096;  // a year of cover, and two to file its claims
+  TRY(OwnNode own, open_own_node(options));
+  TRY(check_no_next_keystore(own.config.keystore_file));
+  TRY(const auto members, node::stored_members(own.config.data_directory, own.genesis));
+  for (const ledger::Institution& one : members) {
+    const bool is_authority = node::has_kind(one, ledger::InstitutionKind::medical_insurance) ||
+                              node::has_kind(one, ledger::InstitutionKind::regulator);
+    if (one.id == own.config.institution && is_authority) {
+      return fail(Errc::bad_argument,
+                  "a bureau or regulator keeps the old keys: `audit person` needs them");
+    }
+  }
+  TRY(const auto first, node::stored_first_key_day(own.config.data_directory, own.genesis));
+  if (!first)
+    return fail(Errc::bad_argument, "the old keys are in use: the chain has no keys of evaluators");
+  if (contracts::civil_day(now_ms(), own.genesis.utc_offset_minutes) < *first + kNeededDays) {
+    return fail(Errc::bad_argument,
+                "policies under the old keys can still get claims; run this command from " +
+                    contracts::civil_date_text(*first + kNeededDays) + " on");
+  }
+  crypto::Keystore rest = own.keystore.without(node::key_name::kSubjectPrefix)
+                              .without(node::kJoinedPrefix)
+                              .without("tag/");
+  const std::size_t removed = own.keystore.entries().size() - rest.entries().size();
+  if (rest.find(vault::kForgottenEntry) == nullptr) {
+    TRY(rest.add(std::string(vault::kForgottenEntry), crypto::new_seed()));
+  }
+  TRY(node::replace_keystore(own.config.keystore_file, rest, own.passphrase));
+  return json{{"removed", removed}};
+}
+
+void add_forget_command(CLI::App& group, Context& context) {
+  auto* command =
+      group.add_subcommand("forget-old", "Remove the pseudonym keys from before the evaluators");
+  command->footer(
+      "Possible three years after the evaluators' first keys began. Afterwards only the bureau "
+      "and\n"
+      "the regulator find a person's visits of the time before.\n\n"
+      "Example:\n  baolian keys forget-old --config nodes/hospital-a/node.toml");
+  auto* options = add_action<KeysPassOptions>(
+      *command, context, forget_old,
+      "{removed:d} keys removed. Restart the node, and delete older copies of its keystore.\n");
+  add_own_node_options(*command, *options);
+  command->remove_option(command->get_option("--joined"));
+}
+
 }  // namespace
 
 void add_keys_commands(CLI::App& app, Context& context) {
@@ -481,6 +536,7 @@ void add_keys_commands(CLI::App& app, Context& context) {
   add_show_command(*group, context);
   add_passphrase_command(*group, context);
   add_storage_key_command(*group, context);
+  add_forget_command(*group, context);
   add_pass_command(*group, context);
   add_accept_command(*group, context);
 }

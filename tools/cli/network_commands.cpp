@@ -21,6 +21,7 @@ struct InitOptions {
   std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   std::size_t departments = 0;
   std::vector<std::string> institutions;
+  std::vector<std::string> evaluators;
   std::vector<std::string> parameters;
   std::vector<std::string> person_id_systems;
   std::int16_t utc_offset_minutes = ledger::Genesis{}.utc_offset_minutes;
@@ -71,6 +72,8 @@ nlohmann::json to_json(const node::NetworkFiles& files) {
           {"consensus", std::string(enum_name(files.epoch.consensus_kind))},
           {"trust", crypto::trust_words(files.epoch)},
           {"nodes", nodes},
+          {"evaluators", files.evaluators},
+          {"warnings", files.warnings},
           {"profiles", files.profiles}};
 }
 
@@ -81,6 +84,7 @@ Result<nlohmann::json> init(const InitOptions& options) {
   plan.has_console = options.console || options.console_demo || options.console_port != 0;
   plan.is_demonstration = options.console_demo;
   plan.console_port = options.console_port;
+  plan.evaluators = options.evaluators;
   plan.base_port = options.base_port;
   plan.protocol_version = options.protocol_version;
   TRY(plan.consensus, parse_consensus(options.consensus));
@@ -122,6 +126,9 @@ void print_network(const nlohmann::json& files) {
   for (const auto& node : files["nodes"]) {
     if (node.contains("console")) print_filled(node, "console of {slug}: {console}\n");
   }
+  if (!files["evaluators"].empty())
+    fmt::print("evaluators of pseudonyms: {}\n", listed(files["evaluators"]));
+  for (const auto& text : files["warnings"]) fmt::print("warning: {}\n", text.get<std::string>());
 }
 
 }  // namespace
@@ -155,9 +162,11 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_option("--consensus", options->consensus, "pbft (default) or raft");
   command
       ->add_option("--protocol-version", options->protocol_version,
-                   "version of the contracts' rules: 2 (default), or 1, so that nodes of baolian "
+                   "version of the contracts' rules: 2 (default); 3 for trials; or 1, so that "
+                   "nodes of baolian "
                    "0.1.0 can take part")
       ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
+  command->add_option("--evaluators", options->evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--base-port", options->base_port, "first of the ports; default: free ones");
   command->add_option("--institution", options->institutions, "slug:name:kinds:vote|observe");
   command

@@ -9,6 +9,7 @@
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/claims/public_contents.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -136,12 +137,11 @@ Result<PersonPolicies> query_policies(const ApiCall& call) {
     return fail(Errc::not_authorized, "only an insurer has policies");
   }
   TRY(const std::string person, api::person_number(services, call.body));
-  TRY(const contracts::SubjectId subject, services.subjects.subject(services.self, person));
+  TRY(const Person insured, services.pseudonyms.find(person, {.audience = services.self}));
   TRY(const Height recorded, services.access.record_question(call.member, "policy list", person));
   PersonPolicies out;
   if (recorded.value > 0) out.access_height = recorded;
-  const Bytes prefix = contracts::keys::subject_policies(subject);
-  ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
+  const auto add = [&](const ledger::KeyValue& row) {
     const auto id = contracts::keys::last_id<PolicyId>(row.key);
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy) return;
@@ -154,7 +154,10 @@ Result<PersonPolicies> query_policies(const ApiCall& call) {
                             contracts::civil_date_text(policy->to_day), policy->phase,
                             enrolment_state(services, id, policy->consent),
                             services.store.has(kHeldPolicies, id)});
-  });
+  };
+  for (const contracts::SubjectId& subject : insured.lasting(services.self)) {
+    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject), add);
+  }
   std::ranges::reverse(out.policies);
   return out;
 }

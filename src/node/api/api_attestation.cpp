@@ -6,6 +6,7 @@
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
 
@@ -118,11 +119,11 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
                                "for"));
   TRY(authorization.scope, scope_of_code(services_, call.body, authorization.act));
   const InstitutionId audience = api::audience_of(services_.state(), authorization.scope.grantee);
-  TRY(authorization.subject, services_.subjects.subject(audience, typed));
+  TRY(authorization.subject, services_.pseudonyms.local(audience, typed));
   TRY(const auto guardian, api::read_guardian(services_, call.body, typed));
   if (guardian) {
     authorization.giver = contracts::Giver::guardian;
-    TRY(const contracts::SubjectId of_guardian, services_.subjects.subject(audience, *guardian));
+    TRY(const contracts::SubjectId of_guardian, services_.pseudonyms.local(audience, *guardian));
     authorization.guardian = of_guardian.value;
   } else if (is_minor(*person, civil_date(api::civil_today(services_)))) {
     return api::bad_body("the person is under 18: name the guardian who agrees (--guardian)");
@@ -134,6 +135,7 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
   authorization.officer = call.member.member.id;
   TRY(api::log_action(services_, call.member, "consent authorize", person->number,
                       guardian ? "guardian " + *guardian : ""));
+  services_.pseudonyms.remember(authorization.subject, typed);
   TRY(const std::string code, client_.attestor().give_code(authorization));
   return json{{"code", code},
               {"for", std::string(enum_name(authorization.act))},
@@ -176,7 +178,7 @@ Result<std::string> AttestationApi::take_list(const ApiCall& call) {
       refused.push_back({{"index", i}, {"reason", person.error().context}});
       continue;
     }
-    TRY(const contracts::SubjectId subject, services_.subjects.subject(audience, person->number));
+    TRY(const contracts::SubjectId subject, services_.pseudonyms.local(audience, person->number));
     subjects.push_back(subject);
   }
   std::size_t different = 0;

@@ -11,6 +11,7 @@
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -33,9 +34,12 @@ class OpenPolicies {
   void take(const KeptForms& kept, const std::set<PolicyId>* wanted) {
     for (const KeptForm& form : kept.forms) {
       if (!form.form.consent.is_zero() || form.form.person.empty()) continue;
-      const auto subject = services_.subjects.subject(services_.self, form.form.person);
-      if (!subject) continue;
-      const PolicyId id = contracts::policy_id(*subject, commitment_of(form));
+      PolicyId id;
+      for (const auto& subject :
+           services_.pseudonyms.known(form.form.person).lasting(services_.self)) {
+        id = contracts::policy_id(subject, commitment_of(form));
+        if (contracts::find_policy(services_.state(), id)) break;
+      }
       if (wanted != nullptr && !wanted->contains(id)) continue;
       const auto policy = contracts::find_policy(services_.state(), id);
       if (!policy) continue;
@@ -217,8 +221,10 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   TRY(Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
   TRY(auto written, api::written_before<PoliciesEnrol>(services_, id));
   if (!written) {
-    TRY(const auto turn, client_.turns().begin(enrolment));
-    if (api::has_enrolled(services_, enrolment)) {
+    const auto forms = services_.forms.find_operation(enrolment.lines.front().evidence);
+    const api::EnrolmentRequest request{enrolment, forms ? *forms : KeptForms()};
+    TRY(const auto turn, client_.turns().begin(api::subjects_of(services_, request)));
+    if (api::has_enrolled(services_, request)) {
       return fail(
           Errc::already_exists,
           "a person of this file got a policy of this product since it was prepared. Nobody "

@@ -12,8 +12,11 @@
 #include "contracts/parameters.h"
 #include "fhir/text_encoding.h"
 #include "node/attestation/authorization_codes.h"
+#include "node/attestation/chosen_pseudonyms.h"
 #include "node/base/refusal.h"
 #include "node/discharges/reported_stays.h"
+#include "node/discharges/tag_scope.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -37,12 +40,17 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services, cons
   TRY(const std::string number, text(body, "encounter"));
   if (number.empty()) return bad_body("'encounter' is the number of a stay");
   TRY(fhir::check_visible(number, "'encounter'"));
-  if (!services.subjects.can_tag()) {
+  if (!services.pseudonyms.can_tag()) {
     return fail(Errc::not_authorized,
                 "a consent for one stay is taken down by the hospital of the stay");
   }
-  return std::optional(
-      contracts::encounter_id(services.self, newest_stay(services, number, person)));
+  TagScope tags(services);
+  tags.add_stay(services.self, number);
+  TRY(tags.ask());
+  const EncounterId stay =
+      contracts::encounter_id(services.self, newest_stay(services, number, person));
+  if (!services.pseudonyms.are_evaluated()) services.store.put(kStaysOfConsents, stay, {});
+  return std::optional(stay);
 }
 
 /// Reads what a consent allows.
@@ -62,10 +70,8 @@ std::uint32_t newest_version(const Services& services, const ProductId& product)
   return out;
 }
 
-Result<contracts::EnrolLine> read_enrol_line(const Services& services, const json& line,
-                                             const std::string& person) {
+Result<contracts::EnrolLine> read_enrol_line(const json& line) {
   contracts::EnrolLine out;
-  TRY(out.subject, services.subjects.subject(services.self, person));
   TRY(out.from_day, civil_day_or(line, "from", std::nullopt));
   TRY(out.to_day, civil_day_or(line, "to", std::nullopt));
   TRY(out.premium_source,
@@ -184,10 +190,11 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
   TRY(std::string reference, form_reference(call.body));
   TRY(out.person_signs, flag_or(call.body, "person_signs", false));
   TRY(const bool employee_signs, flag_or(call.body, "employee_signs", false));
-  if (call.services.rules().employees_sign && !out.person_signs) {
+  // Also if the person signs: an attestor's signature may replace that one.
+  if (call.services.rules().employees_sign) {
     using contracts::SignedBy;
     out.employee = {call.services.self, call.member.member.id,
-                    employee_signs ? SignedBy::member : SignedBy::institution};
+                    employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
   }
   TRY(std::string code, read_one_time_code(call.body));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
@@ -224,9 +231,10 @@ Result<ConsentRequest> read_consent(const Services& services, const json& body,
   TRY(std::string reference, form_reference(body));
   terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
   TRY(terms.grantee, id_member<InstitutionId>(body, "grantee"));
-  TRY(terms.subject,
-      services.subjects.subject(audience_of(services.state(), terms.grantee), person));
   TRY(terms.encounter, read_encounter(services, body, person));
+  TRY(terms.subject,
+      subject_of_consent(services, person, audience_of(services.state(), terms.grantee),
+                         terms.encounter));
   TRY(read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
   TRY(const std::uint32_t from, civil_day_or(body, "from", 0));
   TRY(const std::uint32_t to, civil_day_or(body, "to", civil_today(services) + 365));
@@ -266,7 +274,7 @@ Result<EnrolmentRequest> read_enrolment(const Services& services, const json& bo
   for (const json& item : lines) {
     TRY(const std::string person, person_number(services, item));
     TRY(std::string reference, form_reference(item));
-    TRY(contracts::EnrolLine line, read_enrol_line(services, item, person));
+    TRY(contracts::EnrolLine line, read_enrol_line(item));
     TRY(const std::uint32_t until,
         civil_day_or(body, "consent_to",
                      std::max(line.to_day, civil_today(services)) + kDaysAfterCover));
@@ -275,37 +283,67 @@ Result<EnrolmentRequest> read_enrolment(const Services& services, const json& bo
     line.evidence = commitment_of(out.forms.forms.back());
     out.content.lines.push_back(line);
   }
+  TRY(set_subjects(services, out.forms, out.content));
   return out;
 }
 
-bool is_enrolled(const Services& services, const ProductId& product,
-                 const contracts::EnrolLine& line) {
+namespace {
+
+Subjects subjects_of_line(const Services& services, const EnrolmentRequest& request,
+                          std::size_t i) {
+  const auto& forms = request.forms.forms;
+  Subjects out;
+  if (i < forms.size())
+    out = services.pseudonyms.known(forms[i].form.person).lasting(services.self);
+  const contracts::SubjectId& own = request.content.lines[i].subject;
+  if (std::ranges::count(out, own) == 0) out.push_back(own);
+  return out;
+}
+
+bool is_enrolled(const Services& services, const EnrolmentRequest& request, std::size_t i) {
   const ledger::StateReader& state = services.state();
-  const auto rows = state.scan(contracts::keys::subject_policies(line.subject),
-                               contracts::keys::subject_policies_from(line.subject, line.from_day),
-                               contracts::kPoliciesScannedMax);
-  return std::any_of(rows.begin(), rows.end(), [&](const ledger::KeyValue& row) {
-    const auto id = contracts::keys::last_id<PolicyId>(row.key);
-    const auto policy = contracts::find_policy(state, id);
-    return policy && policy->product == product &&
+  const contracts::EnrolLine& line = request.content.lines[i];
+  const auto overlaps = [&](const ledger::KeyValue& row) {
+    const auto policy = contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
+    return policy && policy->product == request.content.product &&
            policy->phase == contracts::PolicyPhase::active && policy->from_day <= line.to_day;
+  };
+  return std::ranges::any_of(subjects_of_line(services, request, i), [&](const auto& subject) {
+    return std::ranges::any_of(
+        state.scan(contracts::keys::subject_policies(subject),
+                   contracts::keys::subject_policies_from(subject, line.from_day),
+                   contracts::kPoliciesScannedMax),
+        overlaps);
   });
 }
 
-bool has_enrolled(const Services& services, const contracts::PoliciesEnrol& enrolment) {
-  return std::ranges::any_of(enrolment.lines, [&](const auto& line) {
-    return is_enrolled(services, enrolment.product, line);
-  });
+}  // namespace
+
+bool has_enrolled(const Services& services, const EnrolmentRequest& request) {
+  for (std::size_t i = 0; i < request.content.lines.size(); ++i) {
+    if (is_enrolled(services, request, i)) return true;
+  }
+  return false;
+}
+
+std::set<contracts::SubjectId> subjects_of(const Services& services,
+                                           const EnrolmentRequest& request) {
+  std::set<contracts::SubjectId> out;
+  for (std::size_t i = 0; i < request.content.lines.size(); ++i) {
+    for (const auto& subject : subjects_of_line(services, request, i)) out.insert(subject);
+  }
+  return out;
 }
 
 Result<std::size_t> leave_out_enrolled(const Services& services, bool may_skip,
                                        EnrolmentRequest& request, std::vector<std::string>& codes) {
-  std::set<contracts::SubjectId> seen;
+  std::set<std::string> seen;
   std::vector<std::size_t> known;
   auto& lines = request.content.lines;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    const bool is_first = seen.insert(lines[i].subject).second;
-    if (!is_first || is_enrolled(services, request.content.product, lines[i])) known.push_back(i);
+    const bool is_first =
+        seen.insert(vault::normalize_person_id(request.forms.forms[i].form.person)).second;
+    if (!is_first || is_enrolled(services, request, i)) known.push_back(i);
   }
   if (known.empty()) return std::size_t{0};
   if (!may_skip) {

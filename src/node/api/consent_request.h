@@ -123,7 +123,10 @@ struct EnrolmentRequest {
 };
 Result<EnrolmentRequest> read_enrolment(const Services& services, const json& body);
 /// Whether a person of the list has a policy of this product for some of these days.
-bool has_enrolled(const Services& services, const contracts::PoliciesEnrol& enrolment);
+bool has_enrolled(const Services& services, const EnrolmentRequest& request);
+/// The pseudonyms of its persons, also those of other years.
+std::set<contracts::SubjectId> subjects_of(const Services& services,
+                                           const EnrolmentRequest& request);
 /// Removes persons who already have a policy of this product for some of these days, in any
 /// version, and persons listed twice: a second enrolment would pay twice. `codes` are the codes of
 /// the request's lines.

@@ -10,7 +10,9 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/shown_persons.h"
 #include "node/records/record_access.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -121,8 +123,11 @@ Result<std::string> revoke_consent(const ApiCall& call) {
 /// Who brought the lists on which the bureau confirmed a consent. There is no form then.
 Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::ConsentState& consent) {
   json lists = json::array();
-  for (const AgreedListHead& head : call.node.attestation.attestor().lists().heads(
-           consent.terms.subject, consent.terms.grantee)) {
+  const contracts::ConsentTerms& terms = consent.terms;
+  const auto noted = call.services.store.find(kListsOfPseudonyms, terms.subject.value);
+  for (const AgreedListHead& head :
+       noted ? noted->heads
+             : call.node.attestation.attestor().lists().heads(terms.subject, terms.grantee)) {
     lists.push_back({{"agreed_ms", head.agreed_at.value},
                      {"taken_ms", head.taken_at.value},
                      {"taken_by", head.officer.hex()}});
@@ -142,6 +147,10 @@ Result<std::string> consent_form(const ApiCall& call) {
   const Commitment evidence =
       consent ? consent->terms.evidence : contracts::id_cast<Commitment>(id);
   const auto operation = call.services.forms.find_operation(evidence);
+  const auto signed_by = call.services.store.find(kPersonSignatures, evidence);
+  const std::string signature = signed_by ? to_hex(encode(signed_by->cosignature)) : "";
+  if (!operation && signed_by)
+    return json{{"consent", id.hex()}, {"person_signature", signature}}.dump();
   if (!operation && !consent) {
     return fail(Errc::not_found, "the chain knows no such consent, and no such form is kept here");
   }
@@ -151,6 +160,7 @@ Result<std::string> consent_form(const ApiCall& call) {
   }
   if (!operation) return operation.error();
   json out = form_json(call.services, *operation, evidence);
+  if (signed_by) out["person_signature"] = signature;
   // Some forms are about a consent or claim that exists, and have no number.
   const std::string person = out["person"];
   if (!person.empty()) {
@@ -183,8 +193,8 @@ Result<json> consents_json(const Services& services, const std::string& person,
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
   json consents = json::array();
   ConsentsLeftOut left_out;
-  for (const auto& audience : services.subjects.audiences()) {
-    TRY(const contracts::SubjectId subject, services.subjects.subject(audience, person));
+  TRY(const Person found, services.pseudonyms.find(person));
+  for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(found)) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
       if (grantee && terms.grantee != *grantee) continue;
@@ -253,7 +263,8 @@ std::vector<ApiRoute> consent_routes() {
        .records_access = true,
        .answer =
            "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
-           "access_height?:int agreed_lists?:[{agreed_ms:int taken_ms:int taken_by}]",
+           "person_signature? access_height?:int agreed_lists?:[{agreed_ms:int taken_ms:int "
+           "taken_by}]",
        .handler = consent_form},
   };
 }

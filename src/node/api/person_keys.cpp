@@ -8,6 +8,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/shown_persons.h"
 
 namespace baolian::node {
 
@@ -109,7 +110,8 @@ Result<std::string> register_person_key(const ApiCall& call) {
   TRY(const InstitutionId audience, read_audience(call.body));
   TRY(const std::string reference, api::form_reference(call.body));
   ConsentRegisterKey content;
-  TRY(content.subject, call.services.subjects.subject(audience, person));
+  TRY(const Person holder, call.services.pseudonyms.find(person, {.audience = audience}));
+  TRY(content.subject, subject_of_key(call.services, holder, audience));
   TRY(content.key, api::id_member<PublicKey>(call.body, "key"));
   const KeptForms forms =
       taken_form(ConsentId{}, person, reference, call.member.member.signing_key);
@@ -149,6 +151,7 @@ Result<std::string> send_cosigned(const ApiCall& call) {
   }
   if (!repeated) {
     const api::StaffAction action = action_of(call, operation);
+    TRY(action.step(call.node.attestation.attest_signature(operation, "")));
     TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     earlier = {std::move(outcome), ledger::Operation{}};
   }

@@ -64,7 +64,8 @@ Result<std::string> enrol_persons(const ApiCall& call) {
   if (!written) {
     TRY(api::EnrolmentRequest enrolment, api::read_enrolment(call.services, call.body));
     TRY(const bool may_skip, api::flag_or(call.body, "skip_enrolled", false));
-    TRY(const auto turn, call.node.attestation.turns().begin(enrolment.content));
+    TRY(const auto turn,
+        call.node.attestation.turns().begin(api::subjects_of(call.services, enrolment)));
     TRY(skipped, api::leave_out_enrolled(call.services, may_skip, enrolment, codes));
     if (enrolment.content.lines.empty()) return nobody_enrolled(call.services, skipped).dump();
     if (api::has_past_cover(call.services, enrolment.content)) {

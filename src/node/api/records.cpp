@@ -20,12 +20,15 @@
 #include "node/claims/claim_index.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/arriving_requests.h"
+#include "node/records/consent_matcher.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/delivery_receiver.h"
 #include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 #include "node/records/record_index.h"
+#include "node/records/search_words.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -119,10 +122,11 @@ std::optional<ConsentId> unattested_consent(const Services& services,
 
 /// A consent to this institution from the record's person. Prefers one in effect; otherwise the
 /// last one for this use, then the last of all, so that a denial names it.
-std::optional<ConsentId> consent_for(const Services& services, const RecordRef& record,
-                                     contracts::Purpose purpose) {
+Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRef& record,
+                                             contracts::Purpose purpose) {
+  const Services& services = call.services;
   const auto facts = record_facts(services.state(), record);
-  if (!facts || !facts->record.subject) return std::nullopt;
+  if (!facts || !facts->record.subject) return std::optional<ConsentId>();
   const auto now = services.chain.header(services.chain.height())->timestamp;
   contracts::ConsentUse use;
   use.custodian = facts->record.custodian;
@@ -135,7 +139,7 @@ std::optional<ConsentId> consent_for(const Services& services, const RecordRef& 
   std::optional<ConsentId> effective;
   std::optional<ConsentId> fitting;
   std::optional<ConsentId> any;
-  services.consents.for_each(*facts->record.subject, [&](const contracts::ConsentState& consent) {
+  const auto weigh = [&](const contracts::ConsentState& consent) {
     const contracts::ConsentTerms& terms = consent.terms;
     if (terms.grantee != services.self || terms.encounter) return;
     const bool for_this = has(terms.purposes, purpose) && has(terms.classes, use.record_class) &&
@@ -143,7 +147,19 @@ std::optional<ConsentId> consent_for(const Services& services, const RecordRef& 
     if (for_this && !effective && is_effective(consent, now)) effective = terms.id;
     if (for_this) fitting = terms.id;
     any = terms.id;
-  });
+  };
+  const auto weigh_all = [&] {
+    for (const auto& subject : call.node.matcher.known(*facts->record.subject)) {
+      services.consents.for_each(subject, weigh);
+    }
+  };
+  weigh_all();
+  if (!effective) {
+    const Result<void> asked = call.node.matcher.ask(record.record, facts->record);
+    weigh_all();
+    // A denial is recorded for good, so it must not rest on a node that is away.
+    if (!asked && !any) return asked.error();
+  }
   if (fitting) return effective ? effective : fitting;
   return any ? any : unattested_consent(services, *facts->record.subject);
 }
@@ -158,7 +174,7 @@ Result<contracts::Basis> basis_of(const ApiCall& call, const NamedRecord& named,
     TRY(const auto claim, claim_of_record(call, named, fits));
     if (claim) return Basis{contracts::BasisKind::claim, contracts::id_cast<Hash>(*claim)};
   }
-  const auto consent = consent_for(call.services, named.record, purpose);
+  TRY(const auto consent, consent_for(call, named.record, purpose));
   return Basis{contracts::BasisKind::consent,
                consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
 }
@@ -237,7 +253,10 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
                                                                  const RequestId& id) {
   contracts::RecordsRegister content;
   content.record = {crypto::random_id<RecordId>(), 1};
-  TRY(content.subject, services.subjects.subject(InstitutionId{}, person));
+  const std::uint32_t today = services.pseudonyms.today();
+  TRY(const Person patient, services.pseudonyms.find(person, {kCare, today, today, true}));
+  TRY(content.subject, patient.visit(today));
+  services.pseudonyms.remember(content.subject, person);
   TRY(content.record_class,
       api::one_of<contracts::RecordClass>(api::text_or(body, "class", "document"), "class"));
   TRY(const std::uint64_t level, api::number_or(body, "level", 3, 1, 5));
@@ -251,12 +270,25 @@ Result<api::Written<contracts::RecordsRegister>> register_record(const Services&
   return api::Written<contracts::RecordsRegister>{std::move(outcome), content, false};
 }
 
+/// The reported stays with this number. A read does not wait for the evaluators.
+std::vector<EncounterId> registered_stays(const Services& services, const std::string& number) {
+  std::vector<EncounterId> out;
+  if (services.subjects.can_tag()) {
+    out.push_back(contracts::encounter_id(services.self, stay_tag(services, number)));
+  }
+  if (const auto indexed = stays_with_number(services, number)) {
+    for (const Hash& id : *indexed) out.push_back(contracts::id_cast<EncounterId>(id));
+  }
+  std::erase_if(out,
+                [&](const auto& id) { return !contracts::find_encounter(services.state(), id); });
+  return out;
+}
+
 /// A commitment to the patient's registration that the reader names; zeros if none is named. The
 /// staff log keeps the registration, and whether a stay with this number was reported: a patient
 /// who is still here has none yet.
 Result<Hash> read_registration(const ApiCall& call, const RecordId& record, const RequestId& id) {
   const Services& services = call.services;
-  const DischargeReporter& discharges = call.node.discharges;
   const contracts::MemberState& member = call.member;
   constexpr std::size_t kRegistrationBytesMax = 128;
   const std::string registration = api::text_or(call.body, "registration", "");
@@ -264,19 +296,19 @@ Result<Hash> read_registration(const ApiCall& call, const RecordId& record, cons
   if (registration.size() > kRegistrationBytesMax) {
     return api::bad_body("'registration' may have 128 bytes at most");
   }
-  std::optional<contracts::EncounterState> stay;
-  std::optional<contracts::SubjectId> patient;
-  if (services.subjects.can_tag()) {
-    const EncounterId named =
-        contracts::encounter_id(services.self, stay_tag(services, registration));
-    stay = contracts::find_encounter(services.state(), named);
-    if (stay) patient = stay->care_subject ? stay->care_subject : discharges.person_of(named);
-  }
-  const auto kept = contracts::find_record(services.state(), record);
+  const std::vector<EncounterId> stays = registered_stays(services, registration);
+  const auto kept = stays.empty() ? std::nullopt : contracts::find_record(services.state(), record);
   // The record may have been reported a moment ago. An urgent read goes on without the index.
-  if (patient && kept && !person_of_record(services, record, *kept)) (void)call.node.index.wait();
-  const auto owner = patient && kept ? person_of_record(services, record, *kept) : std::nullopt;
-  if (owner && *owner != *patient) {
+  if (kept && !person_of_record(services, record, *kept)) (void)call.node.index.wait();
+  const auto owner = kept ? person_of_record(services, record, *kept) : std::nullopt;
+  const auto is_of_other = [&](const EncounterId& stay) {
+    const auto reported = contracts::find_encounter(services.state(), stay);
+    if (!reported || reported->care_subject == owner) return false;
+    const auto patient = ClaimantIndex(services.store).find(stay);
+    return patient ? !services.pseudonyms.is_noted_for(*patient, *owner)
+                   : reported->care_subject.has_value();
+  };
+  if (owner && std::ranges::all_of(stays, is_of_other)) {
     TRY(api::log_action(services, member, "record read", record.hex(),
                         std::string(StaffEntry::kRefused) + "registration of another person"));
     return api::bad_body("'registration' is the stay of another person than the record");
@@ -285,7 +317,9 @@ Result<Hash> read_registration(const ApiCall& call, const RecordId& record, cons
       crypto::domain::kSalted, services.keys.salt_of("registration", id), as_bytes(registration));
   TRY(services.access.staff_log().add(
       {services.clock(), member.member.id, "record read", record.hex(),
-       "registration " + registration + (stay ? ", a reported stay" : ", no reported stay"), out}));
+       "registration " + registration +
+           (stays.empty() ? ", no reported stay" : ", a reported stay"),
+       out}));
   return contracts::id_cast<Hash>(out);
 }
 

@@ -13,6 +13,7 @@ class AttestationClient;
 class ClaimAdjudicator;
 class ClaimIndex;
 class ClaimWork;
+class ConsentMatcher;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
@@ -26,6 +27,7 @@ class ReportedLists;
 struct ApiParts {
   DischargeReporter& discharges;
   DeliveryReceiver& reading;
+  ConsentMatcher& matcher;
   AttestationClient& attestation;
   ClaimAdjudicator& adjudication;
   const ClaimIndex& index;

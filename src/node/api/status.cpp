@@ -10,6 +10,7 @@
 #include "node/discharges/discharge_reporter.h"
 #include "node/founding/pseudonym_keys.h"
 #include "node/monitoring/monitor.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
@@ -131,7 +132,7 @@ Result<std::string> show_status(const ApiCall& call) {
   const consensus::Status& status = replica.consensus;
   const auto header = call.services.chain.header(call.services.chain.height());
   json warnings = json::array();
-  if (call.services.genesis.subject_id_scheme == 0) {
+  if (!call.services.pseudonyms.are_evaluated()) {
     warnings.push_back(
         "subject ids are of scheme 0: anyone who has a key file can derive pseudonyms of that "
         "audience");
@@ -143,8 +144,10 @@ Result<std::string> show_status(const ApiCall& call) {
   warn(call.services.submitter.warnings());
   if (const auto own = call.services.members().institution(call.services.self)) {
     warn(missing_key_warnings(call.services.genesis, *own, call.services.subjects));
-    warn(joined_key_warnings(call.services.genesis, call.services.members(), *own,
-                             call.services.subjects));
+    if (!call.services.pseudonyms.are_evaluated()) {
+      warn(joined_key_warnings(call.services.genesis, call.services.members(), *own,
+                               call.services.subjects));
+    }
   }
   warn(call.node.monitor.approaching());
   json out = {{"name", call.services.config.name},

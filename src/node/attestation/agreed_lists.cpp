@@ -160,10 +160,9 @@ std::vector<AgreedListHead> AgreedLists::heads(const contracts::SubjectId& subje
   return out;
 }
 
-std::vector<PersonEvidence> AgreedLists::find(const contracts::SubjectId& subject,
-                                              const InstitutionId& grantee,
-                                              const InstitutionId& attestor) const {
-  const std::vector<AgreedListHead> lists = heads(subject, grantee);
+std::vector<PersonEvidence> evidence_of(const std::vector<AgreedListHead>& lists,
+                                        const contracts::SubjectId& subject,
+                                        const InstitutionId& attestor) {
   TimeMs first_undated{UINT64_MAX};
   for (const AgreedListHead& head : lists) {
     if (head.agreed_at.value == 0) first_undated = std::min(first_undated, head.taken_at);

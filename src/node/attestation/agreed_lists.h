@@ -7,7 +7,7 @@
 /// |---|---|
 /// | length of the head | u32, little-endian |
 /// | head | canonical AgreedListHead |
-/// | persons | 16 bytes each, ascending: first bytes of a keyed hash of the pseudonym |
+/// | persons | 16 bytes each, ascending: first bytes of a keyed hash of Pseudonyms::local() |
 /// | seal | 32 bytes: a keyed hash of everything before it |
 ///
 /// The digest covers the content of a part, not the time of its import. Importing the same part
@@ -45,6 +45,21 @@ struct AgreedListHead {
   };
 };
 
+struct ListHeads {
+  static constexpr std::uint32_t kMax = 100;
+
+  Version<1> version;
+  std::vector<AgreedListHead> heads;
+
+  FIELDS(ListHeads){FIELD(heads, at_most(kMax), "of the lists that have one person")};
+};
+
+/// What these lists show about their person. Lists without a date count from the first one, so that
+/// a later, longer list does not renew a revoked consent.
+std::vector<PersonEvidence> evidence_of(const std::vector<AgreedListHead>& lists,
+                                        const contracts::SubjectId& subject,
+                                        const InstitutionId& attestor);
+
 /// Threads: safe for concurrent use.
 class AgreedLists {
  public:
@@ -58,13 +73,6 @@ class AgreedLists {
   /// Stores a part durably. Repeated persons count once. Sets `head.persons`. Requires: 1 to
   /// kPersonsOfPartMax subjects. Returns: the number of persons in the part; Errc::io_failed.
   Result<std::size_t> add(AgreedListHead head, const std::vector<contracts::SubjectId>& subjects);
-
-  /// All lists for this institution that contain the person. Lists without a date count from the
-  /// first one that contains the person, so that a later, longer list does not renew a revoked
-  /// consent.
-  std::vector<PersonEvidence> find(const contracts::SubjectId& subject,
-                                   const InstitutionId& grantee,
-                                   const InstitutionId& attestor) const;
 
   /// Who brought the lists that have the person, and when.
   std::vector<AgreedListHead> heads(const contracts::SubjectId& subject,

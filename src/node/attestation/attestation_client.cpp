@@ -5,10 +5,14 @@
 #include <map>
 #include <thread>
 
+#include "contracts/consent/consent.h"
 #include "contracts/membership/network.h"
+#include "contracts/operations.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
+#include "node/attestation/shown_persons.h"
+#include "node/correspondence/claimant_index.h"
 #include "node/founding/institution_card.h"
 #include "replica/chain_clock.h"
 
@@ -56,6 +60,32 @@ std::optional<AttestorAddress> giver_of(const Services& services, const std::str
 
 Error no_attestor() { return fail(Errc::not_found, "no institution of this chain can attest"); }
 
+Result<Bytes> seal_policies(const Services& services, const EncryptionKey& to,
+                            const ShownForms& forms) {
+  TRY(const Bytes plain, encode_for_attestor(services, forms, std::nullopt));
+  return crypto::seal(to, plain);
+}
+
+std::optional<InstitutionId> audience_in(const ledger::Operation& operation) {
+  const auto give = contracts::content_of<contracts::ConsentGive>(operation);
+  if (give) return give->terms.subject.audience;
+  const auto key = contracts::content_of<contracts::ConsentRegisterKey>(operation);
+  return key ? std::optional(key->subject.audience) : std::nullopt;
+}
+
+/// The person of a consent or claim by this institution's own rows; empty if it has none.
+std::string number_in_rows(const Services& services, const PersonRequest& act) {
+  const auto claim =
+      contracts::find_claim(services.state(), contracts::id_cast<ClaimId>(act.about));
+  const auto consent = contracts::find_consent(
+      services.state(), claim ? claim->consent : contracts::id_cast<ConsentId>(act.about));
+  const auto form = services.forms.find(consent ? consent->terms.evidence : act.evidence);
+  if (form) return form->form.person;
+  if (const auto noted = services.pseudonyms.remembered(act.subject)) return *noted;
+  const auto patient = ClaimantIndex(services.store).find(claim ? claim->encounter : EncounterId());
+  return patient ? *patient : "";
+}
+
 }  // namespace
 
 Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& operation,
@@ -71,12 +101,48 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
   if (!attestor) return no_attestor();
   KeptForms kept;  // the form that every version of an attestor reads
   for (const ShownForm& form : forms.forms) kept.forms.push_back(form.kept);
-  TRY(Bytes sealed,
-      crypto::seal(attestor->encryption_key, has_code ? encode(forms) : encode(kept)));
+  TRY(const Bytes plain, encode_for_attestor(services_, forms, audience_in(operation)));
+  const bool needs_more = has_code || services_.rules().has_evaluators;
+  TRY(Bytes sealed, crypto::seal(attestor->encryption_key, needs_more ? plain : encode(kept)));
+  return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
+}
+
+Result<void> AttestationClient::attest_signature(ledger::Operation& operation, std::string number) {
+  const auto signature = std::ranges::find(operation.cosignatures, ledger::Capacity::person,
+                                           &ledger::Cosignature::capacity);
+  if (!services_.rules().has_evaluators || signature == operation.cosignatures.end()) return ok();
+  const auto act = act_in(services_, operation);
+  if (!act) return ok();  // the chain judges it
+  const bool is_to_hospital = act->act == AttestedAct::consent && act->subject.is_care();
+  if (key_of_subject(services_, act->subject) && !is_to_hospital) return ok();
+  if (number.empty())
+    number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, *act));
+  const SignedByPerson shown{{}, number, *signature};
+  if (!number.empty() && attestor_.may_attest_for(act->affected)) {
+    TRY(attestor_.check_signed(services_.self, operation, shown));
+    *signature = own(services_, operation);
+    return ok();
+  }
+  auto attestor = find_bureau(services_);
+  const auto consent =
+      contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act->about));
+  if (number.empty() && consent && consent->attested_by != services_.self) {
+    const auto voucher = services_.members().institution(consent->attested_by);
+    if (voucher) attestor = attestor_at(services_, *voucher);
+  }
+  if (!attestor) return no_attestor();
+  TRY(Bytes sealed, crypto::seal(attestor->encryption_key, encode(shown)));
+  TRY(*signature, ask_at(attestor->institution, operation, std::move(sealed), kAskTimeoutMs));
+  return ok();
+}
+
+Result<ledger::Cosignature> AttestationClient::ask_at(const InstitutionId& attestor,
+                                                      const ledger::Operation& operation,
+                                                      Bytes sealed, std::uint64_t timeout_ms) {
   const AttestRequest request{
       {}, crypto::random_id<RequestId>(), operation.kind, operation.content, std::move(sealed)};
-  asking_.expect(request.request, attestor->institution);
-  services_.send(attestor->institution, encode(request));
+  asking_.expect(request.request, attestor);
+  services_.send(attestor, encode(request));
   const auto reply = asking_.wait(request.request, timeout_ms);
   if (!reply) {
     return fail(Errc::timed_out, "the attestor's node did not answer; try again later");
@@ -98,7 +164,7 @@ Result<ledger::Cosignature> AttestationClient::attest(const ledger::Operation& o
 Result<Bytes> AttestationClient::seal_to_bureau(const ShownForms& forms) const {
   const auto bureau = find_bureau(services_);
   if (!bureau) return no_attestor();
-  return crypto::seal(bureau->encryption_key, encode(forms));
+  return seal_policies(services_, bureau->encryption_key, forms);
 }
 
 Result<std::vector<AttestationState>> AttestationClient::confirm_at(const InstitutionId& attestor,
@@ -129,7 +195,7 @@ std::vector<AttestationState> AttestationClient::confirm(const ShownForms& forms
     const auto giver = giver_of(services_, form.code);
     if (giver && giver->institution != bureau->institution) form.code.clear();
   }
-  if (auto sealed = crypto::seal(bureau->encryption_key, encode(for_bureau))) {
+  if (auto sealed = seal_policies(services_, bureau->encryption_key, for_bureau)) {
     const auto answered = confirm_at(bureau->institution, *std::move(sealed), height);
     if (answered && answered->size() == states.size()) states = *answered;
   }
@@ -158,7 +224,7 @@ void AttestationClient::confirm_by_code(const ShownForms& forms, const Instituti
     part.places.push_back(i);
   }
   for (auto& [institution, part] : parts) {
-    auto sealed = crypto::seal(part.key, encode(part.forms));
+    auto sealed = seal_policies(services_, part.key, part.forms);
     if (!sealed) continue;
     const auto answered = confirm_at(institution, *std::move(sealed), height);
     for (std::size_t i = 0; i < part.places.size(); ++i) {

@@ -41,6 +41,9 @@ class AttestationClient {
   /// or if there is no code; otherwise like ask().
   Result<ledger::Cosignature> attest(const ledger::Operation& operation, const ShownForms& forms);
 
+  /// Replaces a person's signature by an attestor's if the chain cannot connect the key with the
+  /// operation's pseudonym. `number`: the person's; empty if the caller does not know it.
+  Result<void> attest_signature(ledger::Operation& operation, std::string number);
   /// Asks for the confirmation of consents that are on the chain at `height`. The bureau's attestor
   /// gets all forms and also notifies the persons; other attestors get the forms with codes that
   /// they issued. Blocks until the confirmations are certified here. Returns the state of each
@@ -61,6 +64,9 @@ class AttestationClient {
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
+  Result<ledger::Cosignature> ask_at(const InstitutionId& attestor,
+                                     const ledger::Operation& operation, Bytes sealed,
+                                     std::uint64_t timeout_ms);
   Result<std::vector<AttestationState>> confirm_at(const InstitutionId& attestor, Bytes sealed,
                                                    Height height);
   void confirm_by_code(const ShownForms& forms, const InstitutionId& bureau, Height height,

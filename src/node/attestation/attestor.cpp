@@ -14,8 +14,10 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/service_counters.h"
+#include "node/store/tables.h"
 #include "node/submit/submitter.h"
 #include "replica/chain_clock.h"
 
@@ -59,11 +61,15 @@ TimeMs cosignature_end(const Services& services) {
   return expiry_base(services.chain, services.clock()) + AttestationClient::kCosignatureLifeMs;
 }
 
+/// This node has just asked about a person at its own counter.
+Person person_on(const Services& services, const ShownForm& shown) {
+  return shown.person ? *shown.person : services.pseudonyms.known(shown.kept.form.person);
+}
+
 /// Whether the form is the one behind this commitment, and names the person of this pseudonym.
-bool is_form_of(const Services& services, const KeptForm& kept, const Commitment& evidence,
+bool is_form_of(const Services& services, const ShownForm& shown, const Commitment& evidence,
                 const contracts::SubjectId& subject) {
-  const auto named = services.subjects.subject(subject.audience, kept.form.person);
-  return named && *named == subject && commitment_of(kept) == evidence;
+  return commitment_of(shown.kept) == evidence && person_on(services, shown).has(subject);
 }
 
 }  // namespace
@@ -135,10 +141,7 @@ Result<ShownForms> Attestor::open_forms(BytesView sealed) const {
   if (!can_attest()) return fail(Errc::not_authorized, "this node has no attestor");
   auto opened = crypto::open_sealed(services_.keys.vault_encryption(), sealed);
   if (!opened) return fail(Errc::cannot_open, "the forms are not sealed to this attestor");
-  if (const auto kept = decode<KeptForms>(opened->view())) return shown(*kept);
-  auto forms = decode<ShownForms>(opened->view());
-  if (!forms) return fail(Errc::bad_argument, "the forms are malformed");
-  return forms;
+  return decode_for_attestor(services_, opened->view());
 }
 
 // Whole operations, which the asking institution sends itself -------------------------------------
@@ -148,6 +151,10 @@ AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequ
   operation.kind = request.kind;
   operation.content = request.content;
   const auto checked = [&]() -> Result<void> {
+    const auto opened = crypto::open_sealed(services_.keys.vault_encryption(), request.evidence);
+    if (const auto shown = decode<SignedByPerson>(opened ? opened->view() : BytesView())) {
+      return check_signed(from, operation, *shown);
+    }
     TRY(const ShownForms forms, open_forms(request.evidence));
     if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
       const std::uint32_t today =
@@ -222,6 +229,9 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
   for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
   if (!own || !own->key) return ok();
+  const bool is_new = !services_.state().read(contracts::keys::person_key_used(*own->key));
+  if (from == services_.self && is_new)
+    services_.store.put(kSubjectsOfKeys, *own->key, own->subject);
   return key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_));
 }
 
@@ -257,7 +267,8 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const KeptForm& kept = out.forms.forms[i].kept;
     const contracts::SubjectId& subject = lines[i].subject;
-    if (subject.audience != insurer || !is_form_of(services_, kept, lines[i].evidence, subject)) {
+    if (subject.audience != insurer ||
+        !is_form_of(services_, out.forms.forms[i], lines[i].evidence, subject)) {
       return line_error(i, AttestationState::form_differs);
     }
     if (!read_person_number(kept.form.person, services_.genesis.person_id_systems)) {
@@ -357,12 +368,21 @@ bool Attestor::has_counter(const InstitutionId& institution) const {
   return found && found->is(ledger::InstitutionKind::hospital);
 }
 
+std::vector<AgreedListHead> Attestor::lists_of(const Line& line, const ShownForm& shown) const {
+  std::vector<AgreedListHead> out;
+  if (line.act != AttestedAct::consent || line.giver != Giver::self) return out;
+  for (const auto& name :
+       services_.pseudonyms.all_local(line.subject.audience, shown.kept.form.person)) {
+    std::ranges::move(lists_->heads(name, line.scope.grantee), std::back_inserter(out));
+  }
+  return out;
+}
+
 std::vector<PersonEvidence> Attestor::evidence_without_code(const InstitutionId& from,
                                                             const Line& line,
                                                             const ShownForm& shown) const {
-  std::vector<PersonEvidence> out;
-  const bool is_own_consent = line.act == AttestedAct::consent && line.giver == Giver::self;
-  if (is_own_consent) out = lists_->find(line.subject, line.scope.grantee, services_.self);
+  std::vector<PersonEvidence> out =
+      evidence_of(lists_of(line, shown), line.subject, services_.self);
   const FormReference reference = read_reference(shown.kept.form);
   const bool names_giver = (line.giver == Giver::guardian) == reference.guardian.has_value();
   if (has_counter(from) && names_giver && !reference.paper.empty()) {
@@ -387,13 +407,57 @@ Attestor::Judgement Attestor::judge(const InstitutionId& from, const Line& line,
   const bool is_for_itself = line.scope.grantee == from && line.subject.audience == from;
   if (!is_for_itself && !has_counter(from)) return {AttestationState::no_evidence};
   if (form.consent != line.form_consent ||
-      !is_form_of(services_, shown.kept, line.evidence, line.subject)) {
+      !is_form_of(services_, shown, line.evidence, line.subject)) {
     return {AttestationState::form_differs};
   }
-  const auto person = read_person_number(form.person, services_.genesis.person_id_systems);
+  Judgement out = judge_person(from, line, shown);
+  const bool is_consent =
+      out.state == AttestationState::confirmed && line.act == AttestedAct::consent;
+  if (!is_consent || !services_.pseudonyms.calendar()->has_evaluators()) return out;
+  remember_consent(line.subject, form.person);
+  ListHeads lists{{}, lists_of(line, shown)};
+  if (lists.heads.empty()) return out;
+  lists.heads.resize(std::min<std::size_t>(lists.heads.size(), ListHeads::kMax));
+  Changes changes;
+  changes.put(kListsOfPseudonyms, line.subject.value, lists);
+  services_.store.commit_later(std::move(changes));
+  return out;
+}
+
+/// Others ask the attestor of a consent to a hospital whose it is (records/consent_matcher.h).
+void Attestor::remember_consent(const contracts::SubjectId& subject,
+                                const std::string& number) const {
+  if (!subject.is_care()) return;
+  services_.pseudonyms.remember(subject, number);
+  if (const auto old = services_.subjects.subject(kCare, number))
+    services_.pseudonyms.remember(*old, number);
+}
+
+Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line& line,
+                                           const ShownForm& shown) const {
+  const Person person = person_on(services_, shown);
+  const InstitutionId& audience = line.subject.audience;
+  const auto keys = person.calendar->around(person.keys_of(line.subject), person.today);
+  for (const std::uint32_t first_day : keys) {
+    // The sender could hide a revocation under these keys.
+    if (!person.secrets.contains({KeyUse::person, audience, first_day}))
+      return {AttestationState::not_answered};
+  }
+  const auto number =
+      read_person_number(shown.kept.form.person, services_.genesis.person_id_systems);
   AttestationQuestion question{
-      line.act, line.subject, line.giver, line.scope, person ? &*person : nullptr, services_.self};
-  const AttestationDecision found = decide(question, evidence_without_code(from, line, shown));
+      line.act, line.subject, line.giver, line.scope, number ? &*number : nullptr, services_.self};
+  question.other_subjects =
+      audience == kCare ? services_.pseudonyms.with_consents(person) : person.lasting(audience);
+  std::erase(question.other_subjects, line.subject);
+  std::vector<PersonEvidence> evidence = evidence_without_code(from, line, shown);
+  // A revocation under earlier keys cannot be seen, so a list of their time does not count.
+  std::erase_if(evidence, [&](const PersonEvidence& one) {
+    const auto since = person.calendar->between(
+        contracts::civil_day(one.agreed_at, services_.genesis.utc_offset_minutes), person.today);
+    return one.kind == EvidenceKind::agreed_list && !std::ranges::includes(keys, since);
+  });
+  const AttestationDecision found = decide(question, evidence);
   const bool may_help = found.state == AttestationState::no_evidence ||
                         found.state == AttestationState::beyond_evidence ||
                         found.state == AttestationState::revoked_since;
@@ -406,23 +470,25 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
                                          const AttestationQuestion& question) const {
   auto code = read_code(shown.code);
   if (!code) return {AttestationState::code_wrong};
-  const auto found = codes_->find({*code, line.subject, line.scope.grantee, from, line.used_for},
-                                  services_.clock());
+  const auto is_person = [&](const contracts::SubjectId& named) {
+    return named.audience == line.subject.audience &&
+           services_.pseudonyms.is_noted_for(shown.kept.form.person, named);
+  };
+  const auto found = codes_->find(
+      {*code, line.subject, line.scope.grantee, from, line.used_for, is_person}, services_.clock());
   if (found.state != AttestationState::confirmed) return {found.state};
   const Authorization& given = found.authorization;
   // Who got the code could otherwise register a key of its own.
   const bool names_key = line.act != AttestedAct::register_key || !given.used_for.is_zero();
   if (!names_key) return {AttestationState::code_wrong};
   const FormReference reference = read_reference(shown.kept.form);
-  if (given.giver == Giver::guardian) {
-    const auto guardian =
-        services_.subjects.subject(line.subject.audience, reference.guardian.value_or(""));
-    if (!guardian || guardian->value != given.guardian) {
-      return {AttestationState::code_wrong};
-    }
+  if (given.giver == Giver::guardian &&
+      !services_.pseudonyms.is_noted_for(reference.guardian.value_or(""),
+                                         {line.subject.audience, given.guardian})) {
+    return {AttestationState::code_wrong};
   }
   const AttestationDecision decided =
-      decide(question, {{EvidenceKind::code, given.act, given.subject, given.giver, services_.self,
+      decide(question, {{EvidenceKind::code, given.act, line.subject, given.giver, services_.self,
                          given.scope, given.agreed_at}});
   if (decided.state != AttestationState::confirmed) return {decided.state};
   return {decided.state, *std::move(code)};
@@ -456,7 +522,7 @@ Result<void> Attestor::remember_enrolled(const ShownForms& forms) const {
     if (!policy) continue;
     // Otherwise an insurer could have any stranger informed, as often as it wants.
     const bool is_of_policy =
-        is_form_of(services_, form.kept, policy->consent.evidence, policy->subject);
+        is_form_of(services_, form, policy->consent.evidence, policy->subject);
     const bool is_person =
         read_person_number(form.kept.form.person, services_.genesis.person_id_systems).has_value();
     const bool is_told = policy->consent.attested_at != TimeMs{} &&

@@ -23,6 +23,8 @@
 
 namespace baolian::node {
 
+struct SignedByPerson;
+
 class Attestor {
  public:
   /// Services and notices must outlive the attestor. A node without an attestor key has an attestor
@@ -49,6 +51,10 @@ class Attestor {
   /// Returns: Errc::not_authorized or Errc::bad_argument with the reason; Errc::io_failed.
   Result<ledger::Cosignature> sign_own(const ledger::Operation& operation, const ShownForms& forms);
 
+  /// Checks that the person's own key signed a consent or request which `from` will send, and keeps
+  /// that signature. Returns: Errc::not_authorized; the errors of Pseudonyms::find().
+  Result<void> check_signed(const InstitutionId& from, const ledger::Operation& operation,
+                            const SignedByPerson& shown) const;
   /// Issues a one-time code and sets the times of `authorization`. Requires: can_attest(). Returns:
   /// Errc::not_authorized if this institution itself would benefit; Errc::io_failed.
   Result<std::string> give_code(Authorization authorization);
@@ -91,6 +97,9 @@ class Attestor {
   Result<void> check_request(const InstitutionId& from, const PersonRequest& request,
                              const ShownForms& forms) const;
   Judgement judge(const InstitutionId& from, const Line& line, const ShownForm& shown) const;
+  Judgement judge_person(const InstitutionId& from, const Line& line, const ShownForm& shown) const;
+  std::vector<AgreedListHead> lists_of(const Line& line, const ShownForm& shown) const;
+  void remember_consent(const contracts::SubjectId& subject, const std::string& number) const;
   bool has_counter(const InstitutionId& institution) const;
   std::vector<PersonEvidence> evidence_without_code(const InstitutionId& from, const Line& line,
                                                     const ShownForm& shown) const;

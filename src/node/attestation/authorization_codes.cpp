@@ -144,7 +144,8 @@ AuthorizationCodes::Found AuthorizationCodes::find(const Shown& shown, TimeMs no
   auto found = read(shown.code);
   // Treat a code for another person or institution like one that does not exist.
   const bool fits =
-      found && found->subject == shown.subject && found->scope.grantee == shown.grantee;
+      found && found->scope.grantee == shown.grantee &&
+      (found->subject == shown.subject || (shown.is_person && shown.is_person(found->subject)));
   if (!fits) {
     count_wrong(of_person, kWrongOfPersonMax, now);
     count_wrong(of_asking, kWrongOfInstitutionMax, now);

@@ -8,6 +8,7 @@
 /// The node stores only a keyed hash of the code.
 #pragma once
 
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -92,6 +93,8 @@ class AuthorizationCodes {
     InstitutionId grantee;
     InstitutionId asked_by;
     Hash used_for;  ///< a code may be presented again for the same use
+    /// Whether the subject under which a code was issued is this person too.
+    std::function<bool(const contracts::SubjectId&)> is_person{};
   };
   struct Found {
     AttestationState state{AttestationState::code_wrong};  ///< confirmed: the code may be used

@@ -29,9 +29,7 @@ class EnrolmentTurns {
   };
 
   /// Returns: Errc::busy if another enrolment of one of these persons has not ended.
-  Result<std::unique_ptr<const Turn>> begin(const contracts::PoliciesEnrol& enrolment) {
-    std::set<contracts::SubjectId> persons;
-    for (const auto& line : enrolment.lines) persons.insert(line.subject);
+  Result<std::unique_ptr<const Turn>> begin(std::set<contracts::SubjectId> persons) {
     const std::lock_guard lock(mutex_);
     for (const contracts::SubjectId& one : persons) {
       if (!enrolling_.contains(one)) continue;

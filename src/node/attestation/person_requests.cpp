@@ -3,6 +3,8 @@
 #include "crypto/hash.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/attestor.h"
+#include "node/attestation/shown_persons.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -29,6 +31,42 @@ Result<std::string> person_of_consent(const Services& services,
   return fail(Errc::not_found, "the form of the consent is not here");
 }
 
+Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Operation& operation,
+                                    const SignedByPerson& shown) const {
+  TRY(require_key());
+  TRY(const PersonRequest act, act_in(services_, operation));
+  // One text for all causes: the sender must not learn whose a pseudonym is.
+  const Error unknown = fail(Errc::not_authorized,
+                             "person_key_not_registered: this key does not sign for this person "
+                             "here; ask at the counter that registered it");
+  const ledger::Cosignature& signature = shown.cosignature;
+  const bool is_valid =
+      services_.rules().has_evaluators && signature.capacity == ledger::Capacity::person &&
+      services_.clock() <= signature.not_after &&
+      services_.state().read(contracts::keys::person_key_used(signature.key)) &&
+      ledger::check_cosignature(operation, signature, from, services_.chain.chain_id(),
+                                crypto::ed25519_verifier());
+  std::optional<std::string> number =
+      shown.person.empty() ? person_of(signature.key) : shown.person;
+  if (!number) number = services_.pseudonyms.remembered(act.subject);
+  if (!is_valid || !number) return unknown;
+  TRY(const Person person, services_.pseudonyms.find_for(from, *number, {}));
+  const bool is_consent = act.act == AttestedAct::consent;
+  const auto signs_for = [&](const InstitutionId& audience) {
+    const auto subject = subject_of_key(services_, person, audience);
+    const auto key = subject ? key_of_subject(services_, *subject) : std::nullopt;
+    // The grantee could have made a key that it vouched for.
+    return key && key->key == signature.key && !(is_consent && key->attested_by == act.affected);
+  };
+  const bool is_own_key = signs_for(act.subject.audience) || (!is_consent && signs_for(kCare));
+  if (!is_own_key || !person.has(act.subject)) return unknown;
+  if (is_consent) remember_consent(act.subject, *number);
+  if (!services_.store.has(kPersonSignatures, act.evidence)) {
+    services_.store.put(kPersonSignatures, act.evidence, {{}, *number, signature});
+  }
+  return ok();
+}
+
 Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequest& request,
                                      const ShownForms& forms) const {
   if (forms.forms.size() != 1) return refused(AttestationState::form_differs);
@@ -40,8 +78,15 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
   if (!shown.code.empty()) {
     TRY(const CodeText code, read_code(shown.code));
     const Hash use = use_of(request);
-    const auto found =
-        codes_->find({code, request.subject, request.affected, from, use}, services_.clock());
+    Result<bool> is_same = false;
+    const auto is_person = [&](const contracts::SubjectId& named) {
+      const auto number = services_.pseudonyms.remembered(named);
+      if (number) is_same = services_.pseudonyms.is_of(*number, request.subject);
+      return !is_same || *is_same;  // a code is not wrong because evaluators are away
+    };
+    const auto found = codes_->find({code, request.subject, request.affected, from, use, is_person},
+                                    services_.clock());
+    if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);
     return codes_->use(code, use);

@@ -6,6 +6,7 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/legal_orders.h"
 #include "node/records/record_access.h"
 
@@ -106,8 +107,8 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
   report.last_month = file.encounter.last_month;
   report.care_subject = file.encounter.care_subject;
   report.insured = file.claim.subject;
-  TRY(report.insured_derived,
-      services.subjects.subject(file.claim.insurer(), file.payload.person.value));
+  TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
+  if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();

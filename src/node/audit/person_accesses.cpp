@@ -5,6 +5,7 @@
 
 #include "contracts/operations.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/record_index.h"
 #include "node/store/tables.h"
@@ -29,13 +30,12 @@ class PersonRecords {
   bool has_claim = false;
   std::set<InstitutionId> left_out;
 
-  PersonRecords(const Services& services, const SubjectId& care)
-      : services_(services), care_(care) {}
+  PersonRecords(const Services& services, const RecordsOfVisits& person)
+      : services_(services), person_(person) {}
 
   Result<void> find() {
     TRY(add_own_corrections());
-    TRY(const std::vector<RecordId> indexed, records_of_person(services_, care_));
-    for (const RecordId& id : indexed) add(id, /*was_asked_for=*/false);
+    for (const RecordId& id : person_.records) add(id, /*was_asked_for=*/false);
     for (const InstitutionId& id : audit::all_institutions(services_.state())) {
       TRY(add_unassigned(id));
       // The list of a record has no refused accesses.
@@ -43,7 +43,7 @@ class PersonRecords {
                   [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
-      if (one.person == care_) bills.insert(one.record);
+      if (person_.has(one.person)) bills.insert(one.record);
       // A hospital knows its corrections, unless it has lost rows.
       if (one.person || bills.contains(one.record) || own_corrections_.contains(one.bill)) return;
       if (was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
@@ -56,7 +56,7 @@ class PersonRecords {
     if (!record || bills.contains(id)) return;
     const auto person = person_of_record(services_, id, *record);
     if (!person && was_asked_for) left_out.insert(record->custodian);
-    if (person != care_) return;
+    if (!person_.has(person)) return;
     const bool is_bill = record->record_class == contracts::RecordClass::bill;
     if (is_bill) bills.insert(id);
     has_claim = has_claim || (is_bill && record->subject);
@@ -77,14 +77,14 @@ class PersonRecords {
   Result<void> add_own_corrections() {
     TRY(const auto corrected, ClaimantIndex(services_.store).corrected());
     const auto is_person = [&](const std::string& number) {
-      const auto subject = services_.subjects.subject(InstitutionId{}, number);
-      return subject && *subject == care_;
+      const auto subject = services_.pseudonyms.local(kCare, number);
+      return subject && person_.has(*subject);
     };
     for (const auto& [id, persons] : corrected) {
       own_corrections_.insert(id);
       if (std::ranges::none_of(persons, is_person)) continue;
       const auto record = contracts::find_record(services_.state(), id);
-      if (!record || record->subject == care_) continue;
+      if (!record || person_.has(record->subject)) continue;
       bills.insert(id);
       has_claim = has_claim || record->subject.has_value();
     }
@@ -92,27 +92,39 @@ class PersonRecords {
   }
 
   const Services& services_;
-  const SubjectId care_;
+  const RecordsOfVisits& person_;
   std::set<RecordId> own_corrections_;
 };
 
 }  // namespace
 
-Result<bool> has_record(const Services& services, const SubjectId& care) {
-  PersonRecords records(services, care);
+void add_lost_keys(const Services& services, audit::json& left_out) {
+  const auto calendar = services.pseudonyms.calendar();
+  if (calendar->has_old_keys && !services.subjects.can_derive(kCare)) {
+    left_out.push_back(audit::left_out_row("visits_under_old_keys"));
+  }
+  if (std::ranges::any_of(calendar->rows, [](const auto& row) { return row.destroyed != 0; })) {
+    left_out.push_back(audit::left_out_row("visits_under_destroyed_keys"));
+  }
+}
+
+Result<bool> has_record(const Services& services, const RecordsOfVisits& person) {
+  PersonRecords records(services, person);
   TRY(records.find());
   return records.has_others || !records.bills.empty();
 }
 
-Result<PersonAccesses> find_accesses(const Services& services, const SubjectId& care,
+Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
                                      const audit::Window& window) {
-  const Hash person = contracts::subject_log_id(care);
-  PersonRecords records(services, care);
+  PersonRecords records(services, person);
   TRY(records.find());
   PersonAccesses out;
   out.left_out = {records.left_out.begin(), records.left_out.end()};
   out.has_claim = records.has_claim;
-  out.lists = {{LogKind::reads_of_subject, person}, {LogKind::denials_of_subject, person}};
+  for (const SubjectId& visit : person.visits) {
+    out.lists.push_back({LogKind::reads_of_subject, contracts::subject_log_id(visit)});
+    out.lists.push_back({LogKind::denials_of_subject, contracts::subject_log_id(visit)});
+  }
   out.accesses = accesses_of(services.chain, out.lists, window.from, window.to);
   if (records.bills.empty()) return out;
 

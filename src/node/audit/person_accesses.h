@@ -12,6 +12,7 @@
 
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/records/record_index.h"
 
 namespace baolian::node {
 
@@ -25,10 +26,13 @@ struct PersonAccesses {
 };
 
 /// Both functions require ClaimIndex::wait_for_records(). Returns: errors of the local store.
-Result<PersonAccesses> find_accesses(const Services& services, const contracts::SubjectId& care,
+Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
                                      const audit::Window& window);
 /// Whether the chain or this institution connects a record with the person.
-Result<bool> has_record(const Services& services, const contracts::SubjectId& care);
+Result<bool> has_record(const Services& services, const RecordsOfVisits& person);
+/// Says in `left_out` if this node cannot derive the pseudonyms of some years.
+void add_lost_keys(const Services& services, audit::json& left_out);
+
 /// Adds to "accesses" this authority's staff who read letters or decisions of these claims, and to
 /// "left_out" the periods that its staff log has lost.
 Result<void> add_own_staff(const Services& services,

@@ -18,6 +18,8 @@
 #include "node/audit/person_accesses.h"
 #include "node/claims/claim_index.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/discharges/tag_scope.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "vault/subject_keys.h"
 
@@ -32,19 +34,6 @@ using ledger::LogKind;
 
 LogId log_about(LogKind kind, const SubjectId& subject) {
   return {kind, contracts::subject_log_id(subject)};
-}
-
-/// The person's pseudonyms for all audiences that this node can derive; care first.
-Result<std::vector<SubjectId>> pseudonyms_of(const Services& services, const std::string& number) {
-  std::vector<SubjectId> out;
-  for (const InstitutionId& audience : services.subjects.audiences()) {
-    TRY(const SubjectId subject, services.subjects.subject(audience, number));
-    out.push_back(subject);
-  }
-  if (out.empty() || !out.front().is_care()) {
-    return fail(Errc::not_authorized, "this node has no key for the pseudonyms of patients");
-  }
-  return out;
 }
 
 /// The bureau's signed statement that the care pseudonym belongs to this person id, which it
@@ -71,6 +60,7 @@ json left_out_json(const Services& services, const PersonAccesses& found,
                    const audit::Window& window) {
   json out = json::array();
   audit::add_unrecorded_denials(services.chain, window, out);
+  add_lost_keys(services, out);
   for (const InstitutionId& id : found.left_out) {
     out.push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
@@ -100,24 +90,41 @@ json ended_json(const ledger::StateReader& state, const contracts::ConsentState&
           {"accesses", std::move(after)}};
 }
 
-/// Whether this node knows anything about the person. Without this check, "no access" for a
-/// mistyped person id would look correct.
-Result<bool> is_known(const Services& services, const std::vector<SubjectId>& subjects) {
-  for (const SubjectId& subject : subjects) {
-    for (const LogKind kind :
-         {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
-      if (services.chain.log_frontier(log_about(kind, subject)).count > 0) return true;
-    }
-    if (!consents_of(services.state(), subject).empty()) return true;
-  }
-  return has_record(services, subjects.front());
-}
-
 struct PersonQuestion {
-  std::vector<SubjectId> subjects;  ///< care first
+  Subjects subjects;  ///< with policies or consents; care first
+  RecordsOfVisits records;
   Window window;
   json answer;
 };
+
+/// Finds the person's pseudonyms, and returns whether this node knows anything about them. Without
+/// this check, "no access" for a mistyped person id would look correct.
+Result<bool> find_person(const Services& services, const std::string& number, PersonQuestion& out) {
+  TRY(const Person person, services.pseudonyms.find(number));
+  out.subjects = services.pseudonyms.with_consents(person);
+  TRY(out.records, records_of_visits(services, person));
+  for (const Subjects* some : {&out.subjects, &out.records.visits}) {
+    for (const SubjectId& subject : *some) {
+      for (const LogKind kind :
+           {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
+        if (services.chain.log_frontier(log_about(kind, subject)).count > 0) return true;
+      }
+    }
+  }
+  return has_record(services, out.records);
+}
+
+/// One for each visit. "statement" is the first of them.
+Result<void> add_statements(const Services& services, const std::string& number,
+                            PersonQuestion& asked) {
+  for (const SubjectId& visit : asked.records.visits) {
+    TRY(std::string statement, statement_on(services, visit, number));
+    asked.answer["statements"].push_back(
+        {{"id", contracts::subject_log_id(visit).hex()}, {"canonical", std::move(statement)}});
+  }
+  if (!asked.records.visits.empty()) asked.answer["statement"] = asked.answer["statements"].front();
+  return ok();
+}
 
 /// Records the question, then checks that the person is known. The response covers the time until
 /// the question was recorded, even if the question is repeated under the same request id.
@@ -129,42 +136,37 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   PersonQuestion out;
   TRY(const bool names_person, api::flag_or(call.body, "statement", false));
   TRY(out.window, audit::read_window(call.body));
-  TRY(out.subjects, pseudonyms_of(services, number));
-  TRY(call.node.index.wait_for_records());
-  TRY(bool knows, is_known(services, out.subjects));
-  if (!knows) {
-    // Programs of version 0.1.0 stored records under a number of 15 digits as it was typed.
-    TRY(std::string typed, api::person(call.body));
-    TRY(std::vector<SubjectId> as_typed, pseudonyms_of(services, typed));
-    TRY(knows, is_known(services, as_typed));
-    if (knows) {
-      number = std::move(typed);
-      out.subjects = std::move(as_typed);
-    }
+  if (!services.pseudonyms.can_derive(kCare)) {
+    return fail(Errc::not_authorized, "this node has no key for the pseudonyms of patients");
+  }
+  TRY(services.pseudonyms.find(number));  // a question that cannot be answered is not recorded
+  // Programs of version 0.1.0 stored records under a number of 15 digits as it was typed.
+  TRY(std::string typed, api::person(call.body));
+  if (vault::normalize_person_id(typed) != number) {
+    TRY(call.node.index.wait_for_records());
+    TRY(const bool as_read, find_person(services, number, out));
+    TRY(const bool as_typed, find_person(services, typed, out));
+    if (as_typed && !as_read) number = std::move(typed);
   }
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
-  if (!knows) {
-    TRY(knows, is_known(services, out.subjects));  // this node may have been behind
-  }
+  TRY(const bool knows, find_person(services, number, out));
   if (!knows) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "
                 "it. Bills that led to no claim are known only to the hospital that reported them: "
                 "ask there");
   }
-  for (const SubjectId& subject : out.subjects) {
-    rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
+  for (const Subjects* some : {&out.subjects, &out.records.visits}) {
+    for (const SubjectId& subject : *some) {
+      rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
+    }
   }
   out.window.to = std::min(out.window.to, recorded.outcome.block_time);
   out.window.from = std::min(out.window.from, out.window.to);
   out.answer = {{"question", question}, {"recorded", audit::recorded_json(recorded)}};
-  if (names_person) {
-    TRY(std::string statement, statement_on(services, out.subjects.front(), number));
-    out.answer["statement"] = {{"id", contracts::subject_log_id(out.subjects.front()).hex()},
-                               {"canonical", std::move(statement)}};
-  }
+  if (names_person) TRY(add_statements(services, number, out));
   audit::add_window(out.answer, out.window);
   return out;
 }
@@ -194,7 +196,7 @@ void add_coverage(const Services& services, const ListRights& rights, const Pers
 
 Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call) {
   TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
-  TRY(const auto found, find_accesses(call.services, asked.subjects.front(), asked.window));
+  TRY(const auto found, find_accesses(call.services, asked.records, asked.window));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   add_coverage(call.services, rights, found, asked);
@@ -204,7 +206,7 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
 Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& call) {
   const Services& services = call.services;
   TRY(PersonQuestion asked, ask_about_person(rights, call, "after-revocation"));
-  TRY(const PersonAccesses found, find_accesses(services, asked.subjects.front(), asked.window));
+  TRY(const PersonAccesses found, find_accesses(services, asked.records, asked.window));
   json revocations = json::array();
   json expired = json::array();
   add_coverage(services, rights, found, asked);
@@ -246,17 +248,21 @@ Result<std::string> find_invoice_reports(const ApiCall& call) {
   const std::string code = api::text_or(call.body, "code", "");
   TRY(const std::uint64_t after, api::number_or(call.body, "after", 0, 0, UINT64_MAX));
   if (number.empty()) return api::bad_body("'number' must be the number of the invoice");
-  if (!services.subjects.can_tag()) {
-    return fail(Errc::not_authorized, "this node has no key for the tags of invoices");
-  }
+  const auto hospital = InstitutionId::from_hex_text(code);
+  std::vector<InstitutionId> hospitals;  // whose local numbers are meant
+  if (code.empty()) hospitals = audit::all_institutions(services.state());
+  if (hospital) hospitals = {*hospital};
+  TagScope scope(services);
+  scope.add_invoice(code, number);
+  scope.add_invoice("", number);
+  for (const InstitutionId& one : hospitals) scope.add_invoice(one.hex(), number);
+  TRY(scope.ask());
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, "invoice", code + "/" + number, {}},
                              purpose));
-  const auto hospital =
-      code.empty() ? Result<InstitutionId>(InstitutionId{}) : InstitutionId::from_hex_text(code);
   std::vector<InvoiceTag> tags;
-  if (hospital) {
-    tags = reported_local_invoices(services, *hospital, number);
+  if (!hospitals.empty()) {
+    tags = reported_local_invoices(services, hospitals, number);
   } else if (const auto known = reported_invoice(services, code, number)) {
     tags = {*known};
   }

@@ -8,6 +8,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/person_accesses.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -50,12 +51,19 @@ Result<IsAsked> claims_asked(const Services& services, const ApiCall& call, cons
     return IsAsked([record](const auto& claim) { return claim.payload.record == record; });
   }
   TRY(const std::string number, api::known_person(services, call.body));
-  TRY(const contracts::SubjectId care, services.subjects.subject(InstitutionId{}, number));
-  return IsAsked([&services, care](const contracts::ClaimState& claim) {
+  TRY(const Person person, services.pseudonyms.find(number));
+  // Few lists have such entries, so the visits are derived for the first of them.
+  const auto has =
+      [person, visits = std::make_shared<std::set<contracts::SubjectId>>()](const auto& subject) {
+        if (visits->empty())
+          std::ranges::copy(person.possible_visits(), std::inserter(*visits, visits->end()));
+        return subject && visits->contains(*subject);
+      };
+  return IsAsked([&services, has](const contracts::ClaimState& claim) {
     // The hospital may have corrected whose stay it was after the look.
     const auto stay = contracts::find_encounter(services.state(), claim.encounter);
     const auto bill = record_facts(services.state(), claim.payload);
-    return (stay && stay->care_subject == care) || (bill && bill->record.subject == care);
+    return (stay && has(stay->care_subject)) || (bill && has(bill->record.subject));
   });
 }
 

@@ -28,6 +28,7 @@ class AttestedConsents;
 class ConsentForms;
 class LocalStore;
 class CommitmentOpenings;
+class Pseudonyms;
 class Readiness;
 class RecordAccess;
 class Submitter;
@@ -45,7 +46,7 @@ struct Services {
   InstitutionId self;
   MemberId vault_member;  ///< this institution's member of role vault
   const NodeKeys& keys;
-  const vault::SubjectKeys& subjects;
+  const vault::SubjectKeys& subjects;  ///< the old keys; most parts need `pseudonyms`
   const ledger::Chain& chain;
   Submitter& submitter;
   vault::RecordStore& records;
@@ -58,6 +59,7 @@ struct Services {
   std::function<TimeMs()> clock;
   MemberDirectory& directory;
   AttestedConsents& consents;  ///< of persons
+  Pseudonyms& pseudonyms;
 
   /// Members as of the next block.
   ledger::Members members() const { return directory.members(); }

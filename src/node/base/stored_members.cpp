@@ -1,6 +1,7 @@
 #include "node/base/stored_members.h"
 
 #include "contracts/membership/network.h"
+#include "contracts/membership/pseudonym_state.h"
 #include "core/clock.h"
 #include "ledger/audit/chain_audit.h"
 #include "ledger/members.h"
@@ -51,6 +52,19 @@ Result<std::vector<ledger::Institution>> stored_members(const std::string& data_
   TRY(ledger::check_genesis_in(*opened->store, genesis));
   const StoredState state(*opened->store);
   auto out = contracts::read_institutions(genesis, state, wall_clock());
+  TRY(state.problem());
+  return out;
+}
+
+Result<std::optional<std::uint32_t>> stored_first_key_day(const std::string& data_directory,
+                                                          const ledger::Genesis& genesis) {
+  TRY(const auto opened, ledger::open_rocksdb_for_audit(data_directory + "/store"));
+  TRY(ledger::check_genesis_in(*opened.store, genesis));
+  const StoredState state(*opened.store);
+  std::optional<std::uint32_t> out;
+  for (const auto& row : contracts::stored_pseudonym_keys(state)) {
+    if (!out && row.is_complete() && row.first_day != contracts::kTagKeys) out = row.first_day;
+  }
   TRY(state.problem());
   return out;
 }

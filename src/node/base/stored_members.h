@@ -15,4 +15,8 @@ namespace baolian::node {
 Result<std::vector<ledger::Institution>> stored_members(const std::string& data_directory,
                                                         const ledger::Genesis& genesis);
 
+/// The first day of the evaluators' first keys; nullopt if the chain has none.
+Result<std::optional<std::uint32_t>> stored_first_key_day(const std::string& data_directory,
+                                                          const ledger::Genesis& genesis);
+
 }  // namespace baolian::node

@@ -7,6 +7,7 @@
 #include "contracts/adjudication/explain.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/claim_records.h"
 #include "node/records/record_access.h"
 #include "node/records/search_words.h"
@@ -58,7 +59,8 @@ Result<void> check_against_chain(const Services& services, CaseFile& file) {
   report.last_month = file.encounter.last_month;
   report.care_subject = file.encounter.care_subject;
   report.insured = file.claim.subject;
-  TRY(report.insured_derived, services.subjects.subject(services.self, file.payload.person.value));
+  TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
+  if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();

@@ -8,6 +8,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/base/refusal.h"
+#include "node/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
 namespace {
@@ -18,10 +19,11 @@ constexpr std::uint64_t kInsurerAnswerMs = 30'000;
 Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
                                                  const LetterOutbox& letters,
                                                  std::string_view person) {
-  TRY(const contracts::SubjectId subject, services.subjects.subject(services.self, person));
+  TRY(const Person insured, services.pseudonyms.find(person, {.audience = services.self}));
+  const Subjects subjects = insured.lasting(services.self);
   return letters.letters().claims_waiting([&](const ClaimId& id) {
     const auto claim = contracts::find_claim(services.state(), id);
-    return claim && claim->subject == subject;
+    return claim && std::ranges::count(subjects, claim->subject) > 0;
   });
 }
 
@@ -29,13 +31,18 @@ Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
 
 Result<std::vector<ClaimId>> claims_of_person(const Services& services, const LetterOutbox& letters,
                                               std::string_view person) {
-  const InstitutionId care{};  // the audience of hospitals and bureaus
   std::vector<ClaimId> out;
-  if (!services.subjects.can_derive(care)) {
-    TRY(out, claims_with_letters(services, letters, person));
+  Subjects visits;
+  if (services.pseudonyms.can_derive(kCare)) {
+    TRY(const Person patient,
+        services.pseudonyms.find(person, {kCare, 0, services.pseudonyms.today()}));
+    visits = patient.possible_visits();
   } else {
-    TRY(const contracts::SubjectId subject, services.subjects.subject(care, person));
-    const ledger::LogId log{ledger::LogKind::reads_of_subject, contracts::subject_log_id(subject)};
+    TRY(out, claims_with_letters(services, letters, person));
+  }
+  for (const contracts::SubjectId& visit : visits) {
+    const ledger::LogId log{ledger::LogKind::reads_of_subject, contracts::subject_log_id(visit)};
+    if (services.chain.log_frontier(log).count == 0) continue;
     find_entry(services.chain, log, contracts::RecordsRequest::kKind,
                [&](const ledger::LogEntry&, const ledger::Operation& operation) {
                  const auto request = contracts::content_of<contracts::RecordsRequest>(operation);

@@ -18,6 +18,8 @@
 #include "node/claims/claim_index.h"
 #include "node/desk/search_ids.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/discharges/tag_scope.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_index.h"
 #include "node/records/search_words.h"
 
@@ -129,7 +131,8 @@ Result<ClaimSet> found_by_policies(const Services& services, const std::vector<H
 /// Pseudonyms are keyed hashes, so the chain itself is the index.
 Result<ClaimSet> found_by_person(const Services& services, const std::string& number) {
   std::vector<Hash> policies;
-  for (const contracts::SubjectId& subject : services.subjects.subjects_of(number)) {
+  TRY(const Person person, services.pseudonyms.find(number));
+  for (const contracts::SubjectId& subject : person.lasting()) {
     ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
                          [&](const ledger::KeyValue& row) {
                            policies.push_back(contracts::keys::last_id<Hash>(row.key));
@@ -137,11 +140,9 @@ Result<ClaimSet> found_by_person(const Services& services, const std::string& nu
   }
   TRY(ClaimSet out, found_by_policies(services, policies));
   // A node may have the key for patients without that of each insurer.
-  if (const auto care = services.subjects.subject(InstitutionId{}, number)) {
-    TRY(const std::vector<RecordId> records, records_of_person(services, *care));
-    for (const RecordId& record : records) {
-      for (const ClaimId& id : claims_of_record(services, record)) out.insert(id);
-    }
+  TRY(const RecordsOfVisits found, records_of_visits(services, person));
+  for (const RecordId& record : found.records) {
+    for (const ClaimId& id : claims_of_record(services, record)) out.insert(id);
   }
   return out;
 }
@@ -152,9 +153,15 @@ Result<ClaimSet> found_by_stay(const Services& services, const std::string& numb
   TRY(const std::vector<Hash> indexed, stays_with_number(services, number));
   std::set<EncounterId> stays;
   for (const Hash& id : indexed) stays.insert(id_cast<EncounterId>(id));
-  if (services.subjects.can_tag()) {
-    for (const InstitutionId& one : audit::all_institutions(services.state())) {
-      stays.insert(contracts::encounter_id(one, services.subjects.encounter_tag(one, number)));
+  if (services.pseudonyms.can_tag()) {
+    const std::vector<InstitutionId> all = audit::all_institutions(services.state());
+    TagScope tags(services);
+    for (const InstitutionId& one : all) tags.add_stay(one, number);
+    TRY(tags.ask());
+    for (const InstitutionId& one : all) {
+      for (const EncounterTag& tag : stay_tags_at(services, one, number)) {
+        stays.insert(contracts::encounter_id(one, tag));
+      }
     }
     if (const auto tag = reported_stay(services, number)) {
       stays.insert(contracts::encounter_id(services.self, *tag));
@@ -228,10 +235,13 @@ Result<void> check_searchable(const Services& services, SearchTerms& terms) {
                         api::is_own_kind(services, ledger::InstitutionKind::hospital);
   std::string unknown;
   if (!is_party && std::exchange(terms.amount, 0) > 0) unknown = "payouts";
-  if (!is_party && !services.subjects.can_tag() && !std::exchange(terms.stay, {}).empty()) {
+  if (!is_party && !services.pseudonyms.can_tag() && !std::exchange(terms.stay, {}).empty()) {
     unknown = "numbers of stays";
   }
-  if (services.subjects.audiences().empty() && !std::exchange(terms.person, {}).empty()) {
+  const bool knows_persons = services.pseudonyms.are_evaluated()
+                                 ? is_party || services.pseudonyms.can_derive(kCare)
+                                 : !services.subjects.audiences().empty();
+  if (!knows_persons && !std::exchange(terms.person, {}).empty()) {
     unknown = "numbers of persons";
   }
   const bool has_other_reading =

@@ -11,6 +11,7 @@
 #include "node/api/api_answer.h"
 #include "node/api/api_json.h"
 #include "node/claims/claim_index.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -37,7 +38,7 @@ bool concerns_us(const Services& services, IdKind kind, const Hash& id) {
     case IdKind::consent: {  // a counter serves each person whose pseudonym it can derive
       const auto consent = contracts::find_consent(state, id_cast<ConsentId>(id));
       return consent && (consent->terms.grantee == services.self ||
-                         services.subjects.can_derive(consent->terms.subject.audience));
+                         services.pseudonyms.can_derive(consent->terms.subject.audience));
     }
     case IdKind::encounter: {
       const auto stay = contracts::find_encounter(state, id_cast<EncounterId>(id));

@@ -13,6 +13,7 @@
 #include "node/base/attested_consents.h"
 #include "node/correspondence/service_counters.h"
 #include "node/founding/pseudonym_keys.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/submit/backoff.h"
 
 namespace baolian::node {
@@ -160,7 +161,16 @@ std::optional<CoveringConsent> consent_for(const Services& services, const Unfil
   return best;
 }
 
+Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
+  return services.pseudonyms.known(stay.person,
+                                   PersonScope::of_stay(stay.admitted_day, stay.discharged_day));
+}
+
 }  // namespace
+
+Subjects subjects_of_stay(const Services& services, const UnfiledEncounter& stay) {
+  return services.pseudonyms.known(stay.person).lasting();
+}
 
 ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
                        const ClaimantIndex& claimants, NotificationOutbox& notices)
@@ -190,7 +200,9 @@ bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
 ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_correction) const {
   Fileable out;
   if (!is_correction && is_of_other_person(stay)) return out;
-  for (const SubjectId& subject : services_.subjects.subjects_of(stay.person)) {
+  const Person person = person_of_stay(services_, stay);
+  out.lacks_secrets = !person.is_complete;
+  for (const SubjectId& subject : person.lasting()) {
     const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
     const UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
@@ -216,19 +228,17 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_corr
 
 Result<contracts::Disclosure> ClaimFiler::disclose(const UnfiledEncounter& stay) const {
   contracts::Disclosure out;
-  if (!services_.subjects.can_tag()) {
-    return fail(Errc::not_authorized, "this node has no key for the tags of days");
-  }
-  TRY(out.care_subject, services_.subjects.subject(InstitutionId{}, stay.person));
+  const Person person = person_of_stay(services_, stay);
+  TRY(out.care_subject, person.visit(stay.admitted_day));
   out.records = stay.records;
   out.list_salt = stay.list_salt;
-  out.day_tags = services_.subjects.day_tags(stay.person, stay.admitted_day, stay.discharged_day);
+  TRY(out.day_tags, person.day_tags(stay.admitted_day, stay.discharged_day));
   return out;
 }
 
 std::vector<ledger::Operation> ClaimFiler::registrations(const UnfiledEncounter& stay) const {
   std::vector<ledger::Operation> out;
-  const auto subject = services_.subjects.subject(InstitutionId{}, stay.person);
+  const auto subject = person_of_stay(services_, stay).visit(stay.admitted_day);
   if (!subject) return out;
   for (std::size_t i = 0; i < stay.records.size(); ++i) {
     if (record_facts(services_.state(), stay.records[i])) continue;
@@ -254,7 +264,8 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   if (is_of_other_person(stay)) return;  // it waits, because the hospital may take that back
   const Fileable fileable = find(stay);
   // A policy with an insurer whose key is missing cannot be seen.
-  const bool is_complete = fileable.policies == 0 && insurers_without_key_.empty();
+  const bool is_complete =
+      fileable.policies == 0 && !fileable.lacks_secrets && insurers_without_key_.empty();
   if (encounter->claims > 0 && is_complete) return put_aside(stay, encounter->lapses_at);
   if (fileable.filings.empty()) return;
   auto disclosure = disclose(stay);

@@ -24,6 +24,10 @@ namespace baolian::node {
 /// Confidentiality level of a sealed bill.
 inline constexpr auto kPayloadLevel = contracts::Level::three;
 
+/// For UnfiledEncounters.
+std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
+                                                   const UnfiledEncounter& stay);
+
 class ClaimFiler {
  public:
   /// All arguments outlive this object. Writes missing pseudonym keys into the log.
@@ -43,6 +47,7 @@ class ClaimFiler {
     bool lacks_consent = false;  ///< for one of them; false if the person withdrew that claim
     /// Insurers with such a policy that are suspended or removed: their staff could not decide.
     std::vector<InstitutionId> gone;
+    bool lacks_secrets = false;  ///< the evaluators have not answered about each insurer yet
     friend bool operator==(const Fileable&, const Fileable&) = default;
   };
   /// `is_correction`: existing claims do not count, because a corrected report voids them.

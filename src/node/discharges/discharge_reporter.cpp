@@ -11,6 +11,7 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "core/clock.h"
+#include "core/normalized_text.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
@@ -19,6 +20,9 @@
 #include "fhir/person_number.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/discharges/stay_persons.h"
+#include "node/discharges/tag_scope.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "vault/envelope.h"
 
@@ -144,33 +148,6 @@ UnfiledEncounter stay_without_records(const EncounterId& id, const contracts::Cl
   return out;
 }
 
-/// Whether an insurer has a policy or consent under this number.
-bool is_known_person(const Services& services, const std::string& number) {
-  const ledger::StateReader& state = services.state();
-  for (const contracts::SubjectId& subject : services.subjects.subjects_of(number)) {
-    for (const Bytes& rows :
-         {contracts::keys::subject_policies(subject), contracts::keys::subject_consents(subject)}) {
-      if (!state.scan(rows, rows, 1).empty()) return true;
-    }
-  }
-  return false;
-}
-
-/// Refuses a wrong number, and replaces a resident number of 15 digits by the present one. Both
-/// only if no insurer knows the person under the number as it is written.
-Result<void> settle_person(const Services& services, contracts::PersonId& person) {
-  const std::string written = vault::normalize_person_id(person.value);
-  const auto read = fhir::read_person_number(person.value, {person.system});
-  const std::string defect = read ? read->defect : read.error().context;
-  if (defect.empty() && read->number == written) return ok();
-  if (is_known_person(services, written)) return ok();
-  if (!defect.empty()) {
-    return fail(Errc::fhir_no_person, "the person's number: " + defect + "; correct the number");
-  }
-  person.value = read->number;
-  return ok();
-}
-
 }  // namespace
 
 /// The tags of the bill's invoices, in their order.
@@ -201,6 +178,7 @@ Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payloa
     return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
   }
   TRY(settle_person(services_, payload.person));
+  TRY(services_.pseudonyms.known(payload.person.value).visit(payload.admitted_day));
   if (services_.rules().has_second_formats) return ok();
   // A copy: the hashes by which a report is recognised are those of the bill as it came.
   contracts::ClaimPayload fitted = payload;
@@ -255,7 +233,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   report.last_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.discharged_day));
   TRY(report.invoices, invoice_lines(services_, tags, payload));
   TRY(const contracts::SubjectId care,
-      services_.subjects.subject(InstitutionId{}, payload.person.value));
+      services_.pseudonyms.known(out.stay.person).visit(out.stay.admitted_day));
+  services_.pseudonyms.remember(care, out.stay.person, /*is_synced=*/false);
   payload.openings.subject = {care, crypto::new_salt()};
   payload.openings.record_list_salt = out.stay.list_salt;
   payload.records = out.stay.records;
@@ -290,11 +269,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   return out;
 }
 
-std::optional<contracts::SubjectId> DischargeReporter::person_of(const EncounterId& stay) const {
-  const auto person = stores_.claimants.find(stay);
-  if (!person) return std::nullopt;
-  const auto care = services_.subjects.subject(InstitutionId{}, *person);
-  return care ? std::optional(*care) : std::nullopt;
+bool DischargeReporter::can_report() const {
+  return services_.pseudonyms.can_tag() && services_.pseudonyms.can_derive(kCare);
 }
 
 /// Keeps the corrected report and its person, also if the chain refuses the correction because a
@@ -505,7 +481,7 @@ class DischargeReporter::Turn {
   Turn(DischargeReporter& reporter, const std::vector<fhir::Discharge>& discharges)
       : reporter_(reporter) {
     for (const fhir::Discharge& discharge : discharges) {
-      tags_.insert(stay_tag(reporter.services_, discharge.payload.encounter_number));
+      tags_.insert(crypto::sha256(as_bytes(normalized(discharge.payload.encounter_number))));
       // check_number() sees finished reports only.
       for (const std::string& key : identifier_keys(discharge)) {
         tags_.insert(crypto::sha256(as_bytes(key)));
@@ -516,7 +492,7 @@ class DischargeReporter::Turn {
       // A correction of the original must not free its invoices for the copy.
       if (const auto original =
               reporter.stores_.reported.find_copy(discharge.payload, stripped, {}, {})) {
-        tags_.insert(stay_tag(reporter.services_, *original));
+        tags_.insert(crypto::sha256(as_bytes(normalized(*original))));
       }
       const auto invoices = coded_invoices(reporter.services_, discharge.payload);
       tags_.insert(invoices.begin(), invoices.end());
@@ -586,9 +562,11 @@ Result<DischargeReport> DischargeReporter::report(std::string_view file,
 }
 
 Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
-                                                     fhir::BaseCostItem base_cost_item) {
+                                                     fhir::BaseCostItem base_cost_item,
+                                                     TagScope& tags) {
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
   TRY(auto read, fhir::read_discharges(file, fhir_options(services_, base_cost_item)));
+  TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;
   const auto named =
       services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
@@ -655,6 +633,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   }
   TRY(fhir::DischargeFile read,
       fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
+  TagScope tags(services_);
+  TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;
   const auto named =
       services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();

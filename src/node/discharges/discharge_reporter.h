@@ -24,6 +24,8 @@
 
 namespace baolian::node {
 
+class TagScope;
+
 struct ReportedClaim {
   ClaimId claim;
   InstitutionId insurer;
@@ -86,18 +88,15 @@ class DischargeReporter {
                                  const Result<void>& network = ok(),
                                  std::uint64_t wait_ms = kWaitMs);
   static constexpr std::uint64_t kWaitMs = 65'000;
-  /// The stays of a file that report() would take, and those that it would skip. Stores nothing.
-  Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item);
+  /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
+  Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
+                                    TagScope& tags);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
 
   /// Whether this node has the keys for the pseudonyms in a report.
-  bool can_report() const {
-    return services_.subjects.can_tag() && services_.subjects.can_derive(InstitutionId{});
-  }
-  /// The care pseudonym of the person whose stay this institution reported; nullopt if unknown.
-  std::optional<contracts::SubjectId> person_of(const EncounterId& stay) const;
+  bool can_report() const;
 
  private:
   struct Prepared;
@@ -106,7 +105,7 @@ class DischargeReporter {
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
-  using Tag = std::variant<EncounterTag, InvoiceTag, Hash>;
+  using Tag = std::variant<InvoiceTag, Hash>;
   /// A file. If it was kept, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;

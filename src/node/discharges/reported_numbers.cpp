@@ -8,6 +8,10 @@
 #include "contracts/state.h"
 #include "contracts/state_keys.h"
 #include "core/normalized_text.h"
+#include "crypto/hash.h"
+#include "node/discharges/tag_scope.h"
+#include "node/pseudonyms/pseudonyms.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -60,30 +64,95 @@ std::vector<std::string> with_zeros(const std::string& number, std::size_t digit
 /// A chain keeps its reports after an upgrade, so the rules of its genesis count.
 bool has_old_reports(const Services& services) {
   const std::uint16_t first = ledger::first_members(services.genesis).epoch().protocol_version;
-  return !contracts::Rules{first}.normalizes_numbers;
+  return !contracts::Rules{first}.normalizes_numbers && services.subjects.can_tag();
 }
 
 bool is_invoice_reported(const Services& services, const InvoiceTag& tag) {
   return !contracts::invoices_of_tag(services.state(), tag).empty();
 }
 
+template <typename Tag>
+Tag evaluated_tag(const NumberSecret& secret, std::initializer_list<BytesView> parts = {}) {
+  return Tag::from(crypto::hmac_sha256(secret.view(), parts).view());
+}
+
+/// Whether a report has or had this tag, or a consent names it.
+bool is_tag_in_use(const Services& services, const EncounterTag& tag) {
+  const EncounterId stay = contracts::encounter_id(services.self, tag);
+  return is_stay_reported(services, tag) || services.store.has(kStaysOfConsents, stay) ||
+         services.store.has(kPersons, contracts::id_cast<Hash>(stay));
+}
+
+/// `further` tells stays of one number apart; empty for the first.
+EncounterTag own_stay_tag(const Services& services, std::string_view number,
+                          const std::string& further) {
+  const auto secret = TagScope::of_stay(services.self, number);
+  if (!secret || services.subjects.can_tag()) {
+    const EncounterTag old =
+        services.subjects.encounter_tag(services.self, normalized(number) + further);
+    if (!secret || is_tag_in_use(services, old)) return old;
+  }
+  if (further.empty()) return evaluated_tag<EncounterTag>(*secret);
+  // Other hospitals get this secret too. They must not be able to try persons' numbers with it.
+  return evaluated_tag<EncounterTag>(*secret,
+                                     {services.keys.keyed_hash("stay", as_bytes(further)).view()});
+}
+
+/// The tag for a new report, then the one under the old key.
+std::vector<InvoiceTag> tags_of_invoice(const Services& services, const InstitutionId& hospital,
+                                        std::string_view code, std::string_view number) {
+  std::vector<InvoiceTag> out;
+  const auto secret = TagScope::of_invoice(code, number);
+  // Equal numbers without a code at two hospitals are no doubled invoice.
+  const BytesView place = normalized(code).empty() ? hospital.view() : BytesView();
+  if (secret) out.push_back(evaluated_tag<InvoiceTag>(*secret, {place}));
+  if (!secret || services.subjects.can_tag()) {
+    out.push_back(services.subjects.invoice_tag(normalized(code), normalized(number)));
+  }
+  return out;
+}
+
+std::vector<InvoiceTag> further_tags(const Services& services, const InstitutionId& hospital,
+                                     std::string_view number, const EncounterId& stay) {
+  std::vector<InvoiceTag> out;
+  const auto secret = TagScope::of_invoice("", number);
+  if (secret) out.push_back(evaluated_tag<InvoiceTag>(*secret, {hospital.view(), stay.view()}));
+  if (!secret || services.subjects.can_tag()) {
+    out.push_back(
+        services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex()));
+  }
+  return out;
+}
+
 }  // namespace
 
 EncounterTag stay_tag(const Services& services, std::string_view number) {
-  return services.subjects.encounter_tag(services.self, normalized(number));
+  return own_stay_tag(services, number, "");
+}
+
+std::vector<EncounterTag> stay_tags_at(const Services& services, const InstitutionId& hospital,
+                                       std::string_view number) {
+  std::vector<EncounterTag> out;
+  if (const auto secret = TagScope::of_stay(hospital, number)) {
+    out.push_back(evaluated_tag<EncounterTag>(*secret));
+  }
+  if (services.subjects.can_tag()) out.push_back(services.subjects.encounter_tag(hospital, number));
+  return out;
 }
 
 InvoiceTag invoice_tag(const Services& services, std::string_view code, std::string_view number) {
-  return services.subjects.invoice_tag(normalized(code), normalized(number));
+  return tags_of_invoice(services, services.self, code, number).front();
 }
 
 std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_view code,
                                           std::string_view number) {
   std::vector<InvoiceTag> out;
   if (normalized(code).empty()) return out;
+  if (TagScope::of_invoice(code, number)) out.push_back(invoice_tag(services, code, number));
+  if (!services.subjects.can_tag()) return out;
   for (const std::string& code_spelling : with_zeros(normalized(code), kCodeDigitsMax)) {
     for (const std::string& spelling : with_zeros(normalized(number), kNumberDigitsMax)) {
-      out.push_back(invoice_tag(services, code_spelling, spelling));
+      out.push_back(services.subjects.invoice_tag(code_spelling, spelling));
     }
   }
   return out;
@@ -93,30 +162,32 @@ EncounterTag further_stay_tag(const Services& services, std::string_view number,
                               const std::string& person, std::uint32_t admitted_day,
                               std::size_t attempt) {
   // A normalized number has no line breaks, so this text is the number of no other stay.
-  std::string text = normalized(number) + "\n" + person + "\n" + std::to_string(admitted_day);
+  std::string text = "\n" + person + "\n" + std::to_string(admitted_day);
   if (attempt > 0) text += "\n" + std::to_string(attempt);
-  return services.subjects.encounter_tag(services.self, text);
+  return own_stay_tag(services, number, text);
 }
 
 InvoiceTag further_invoice_tag(const Services& services, const InstitutionId& hospital,
                                std::string_view number, const EncounterId& stay) {
-  return services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex());
+  return further_tags(services, hospital, number, stay).front();
 }
 
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,
-                                                const InstitutionId& hospital,
+                                                const std::vector<InstitutionId>& hospitals,
                                                 std::string_view number) {
   const std::optional<InvoiceTag> first = reported_invoice(services, "", number);
   std::set<InvoiceTag> out;
   ledger::for_each_row(services.state(), to_bytes("encounter/"), [&](const ledger::KeyValue& row) {
     const auto stay = decode<contracts::EncounterState>(row.value);
-    if (!stay || (!hospital.is_zero() && stay->reporter != hospital)) return;
+    if (!stay || std::ranges::count(hospitals, stay->reporter) == 0) return;
     const auto id = keys::last_id<EncounterId>(row.key);
-    for (const InvoiceTag& tag : stay->invoices) {
-      const bool is_it = tag == first ||
-                         tag == invoice_tag(services, stay->reporter.hex(), number) ||
-                         tag == further_invoice_tag(services, stay->reporter, number, id);
-      if (is_it) out.insert(tag);
+    for (const auto& tags :
+         {tags_of_invoice(services, stay->reporter, "", number),
+          tags_of_invoice(services, stay->reporter, stay->reporter.hex(), number),
+          further_tags(services, stay->reporter, number, id)}) {
+      for (const InvoiceTag& tag : stay->invoices) {
+        if (tag == first || std::ranges::count(tags, tag) > 0) out.insert(tag);
+      }
     }
   });
   return {out.begin(), out.end()};
@@ -141,8 +212,9 @@ std::optional<EncounterTag> reported_stay(const Services& services, std::string_
 
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
                                            std::string_view number) {
-  const InvoiceTag usual = invoice_tag(services, code, number);
-  if (is_invoice_reported(services, usual)) return usual;
+  for (const InvoiceTag& tag : tags_of_invoice(services, services.self, code, number)) {
+    if (is_invoice_reported(services, tag)) return tag;
+  }
   for (const InvoiceTag& tag : invoice_spellings(services, code, number)) {
     if (is_invoice_reported(services, tag)) return tag;
   }

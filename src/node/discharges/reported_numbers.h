@@ -2,6 +2,9 @@
 /// matter, because the normalized form is used (core/normalized_text.h). Nodes of an earlier
 /// release used the number as written, including the spaces that export programs append. Such
 /// reports must be found too, so that nothing is reported twice.
+///
+/// Once the evaluators' keys are in use, a caller needs a TagScope with the numbers. What has a tag
+/// under the old key keeps it.
 #pragma once
 
 #include <optional>
@@ -14,8 +17,11 @@
 
 namespace baolian::node {
 
-/// Tag of a stay at this institution. Requires: services.subjects.can_tag().
+/// Tag of a stay at this institution.
 EncounterTag stay_tag(const Services& services, std::string_view number);
+/// The tags that the first stay with this number can have at any hospital.
+std::vector<EncounterTag> stay_tags_at(const Services& services, const InstitutionId& hospital,
+                                       std::string_view number);
 /// Tag of an invoice. If it has no invoice code, its number is local to the institution, and `code`
 /// is the id of the institution.
 InvoiceTag invoice_tag(const Services& services, std::string_view code, std::string_view number);
@@ -41,10 +47,10 @@ bool is_stay_reported(const Services& services, const EncounterTag& tag);
 std::optional<EncounterTag> reported_stay(const Services& services, std::string_view number);
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
                                            std::string_view number);
-/// The tags of all reported invoices with this number and no code, of one hospital or, for zeros,
-/// of all. Without a code, several stays can have different invoices of one number.
+/// The tags of all reported invoices with this number and no code, of these hospitals.
+/// Without a code, several stays can have different invoices of one number.
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,
-                                                const InstitutionId& hospital,
+                                                const std::vector<InstitutionId>& hospitals,
                                                 std::string_view number);
 
 }  // namespace baolian::node

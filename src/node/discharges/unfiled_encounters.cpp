@@ -11,10 +11,10 @@ constexpr std::size_t kKeysAtOnce = 1'000;
 }  // namespace
 
 UnfiledEncounters::UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key,
-                                     const vault::SubjectKeys& subjects)
+                                     SubjectsOf subjects)
     : store_(store),
       index_key_(crypto::Secret::copy_of(key.hash_key(vault::HashKey::stays_of_persons).view())),
-      subjects_(subjects) {
+      subjects_(std::move(subjects)) {
   for (std::optional<Commitment> last;;) {
     const auto keys = store_.keys(kStays, last, kKeysAtOnce);
     if (!keys || keys->empty()) return;
@@ -29,7 +29,7 @@ Hash UnfiledEncounters::hash_of(const contracts::SubjectId& subject) const {
 
 std::vector<Hash> UnfiledEncounters::hashes_of_person(const UnfiledEncounter& stay) const {
   std::vector<Hash> out;
-  for (const contracts::SubjectId& subject : subjects_.subjects_of(stay.person)) {
+  for (const contracts::SubjectId& subject : subjects_(stay)) {
     if (!subject.audience.is_zero()) out.push_back(hash_of(subject));
   }
   return out;

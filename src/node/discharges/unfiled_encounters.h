@@ -11,6 +11,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -57,9 +58,10 @@ struct UnfiledEncounter {
 /// Threads: safe for concurrent use.
 class UnfiledEncounters {
  public:
-  /// `store` and `subjects` outlive this object.
-  UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key,
-                    const vault::SubjectKeys& subjects);
+  /// The pseudonyms of the person of a stay, as far as this node has them.
+  using SubjectsOf = std::function<std::vector<contracts::SubjectId>(const UnfiledEncounter&)>;
+  /// `store` outlives this object.
+  UnfiledEncounters(const LocalStore& store, const vault::StorageKeys& key, SubjectsOf subjects);
 
   /// The entry is durable when this returns.
   void keep(const UnfiledEncounter& stay);
@@ -95,7 +97,7 @@ class UnfiledEncounters {
   const LocalStore& store_;
   /// The chain does not show whose a stay without a claim is, so the keys of the index must not.
   const crypto::Secret index_key_;
-  const vault::SubjectKeys& subjects_;
+  const SubjectsOf subjects_;
   std::mutex mutex_;  // held from the look at a stay's row until it is changed and counted
   std::atomic<std::size_t> count_{0};
 };

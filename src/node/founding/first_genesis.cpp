@@ -4,7 +4,9 @@
 #include <map>
 #include <set>
 
+#include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
+#include "contracts/rules.h"
 #include "crypto/hash.h"
 #include "ledger/members.h"
 #include "node/base/parameter_limits.h"
@@ -105,6 +107,35 @@ Result<void> check_parameters(const GenesisTerms& terms) {
   return check_parameter_limits(terms.parameters, first);
 }
 
+Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
+                                                     std::vector<NamedInstitution> all) {
+  std::vector<InstitutionId> out;
+  if (!contracts::Rules{terms.protocol_version}.has_evaluators) {
+    if (terms.evaluators.empty()) return out;
+    return fail(Errc::bad_argument, "--evaluators needs --protocol-version 3");
+  }
+  for (const std::string& name : terms.evaluators) {
+    if (std::ranges::count(all, name, &NamedInstitution::first) != 1) {
+      return fail(Errc::bad_argument,
+                  "--evaluators: " + name + " is not the short name of one institution");
+    }
+    out.push_back(std::ranges::find(all, name, &NamedInstitution::first)->second->id);
+  }
+  if (out.size() == contracts::kEvaluators) return out;
+  if (!out.empty()) return fail(Errc::bad_argument, "--evaluators takes three short names: A,B,C");
+  std::ranges::sort(all, {}, [](const NamedInstitution& one) {
+    const auto is = [&](InstitutionKind kind) { return has_kind(*one.second, kind); };
+    return std::tuple(is(InstitutionKind::insurer), !is(InstitutionKind::medical_insurance),
+                      !is(InstitutionKind::regulator), one.first, one.second->id);
+  });
+  for (const auto& [name, institution] : all) {
+    out.push_back(institution->id);
+    if (has_kind(*institution, InstitutionKind::insurer)) break;
+  }
+  out.resize(contracts::kEvaluators, InstitutionId(out.front()));
+  return out;
+}
+
 Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
                                      std::vector<ledger::Institution> institutions,
                                      PseudonymChecks checks) {
@@ -134,6 +165,8 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
   std::sort(genesis.subject_key_checks.begin(), genesis.subject_key_checks.end());
   genesis.invoice_tag_check = checks.invoice_tag;
   genesis.day_tag_check = checks.day_tag;
+  genesis.subject_id_scheme = checks.evaluators.empty() ? 0 : 1;
+  genesis.evaluators = std::move(checks.evaluators);
   genesis.person_id_systems = {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
                                "https://github.com/synthetichealth/synthea"};
   genesis.person_id_systems.insert(genesis.person_id_systems.end(), terms.person_id_systems.begin(),
@@ -152,7 +185,13 @@ Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
   TRY(check_parameters(terms));
   TRY(check_different(cards));
   TRY(set_votes(cards, terms.voters));
-  TRY(PseudonymChecks checks, join_checks(cards));
+  std::vector<NamedInstitution> named;
+  for (const InstitutionCard& card : cards) named.emplace_back(card.short_name, &card.institution);
+  PseudonymChecks checks;
+  TRY(checks.evaluators, choose_evaluators(terms, named));
+  if (checks.evaluators.empty()) {
+    TRY(checks, join_checks(cards));
+  }
   // Insurers under protocol version 1 ask the first attestor in the genesis, which must be the
   // bureau's.
   std::sort(cards.begin(), cards.end(), [](const InstitutionCard& a, const InstitutionCard& b) {
@@ -169,9 +208,23 @@ Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
   return make_genesis(terms, created, std::move(institutions), std::move(checks));
 }
 
+std::vector<std::string> trial_warnings(const ledger::Genesis& genesis) {
+  std::vector<std::string> out;
+  const std::uint16_t version = ledger::first_members(genesis).epoch().protocol_version;
+  if (version > crypto::kProtocolVersionReleased) {
+    out.push_back("protocol version " + std::to_string(version) +
+                  " is for trials: a later program may refuse this network");
+  }
+  if (std::set(genesis.evaluators.begin(), genesis.evaluators.end()).size() <
+      genesis.evaluators.size()) {
+    out.push_back("one institution has several places of evaluators and can name all persons");
+  }
+  return out;
+}
+
 std::vector<std::string> genesis_warnings(const ledger::Genesis& genesis) {
   const ledger::Members members = ledger::first_members(genesis);
-  std::vector<std::string> out;
+  std::vector<std::string> out = trial_warnings(genesis);
   if (!has_institution_of(members, InstitutionKind::regulator)) {
     out.push_back(
         "no institution is a regulator: no claim can be paid, because each payable "

@@ -28,16 +28,24 @@ struct GenesisTerms {
   std::vector<std::string> person_id_systems;
   /// Short names of the institutions whose nodes vote. Empty: as the cards say.
   std::vector<std::string> voters;
+  /// Short names, from protocol version 3 on. Empty: authorities first, insurers last.
+  std::vector<std::string> evaluators;
 };
 
 /// Returns: Errc::bad_argument for a parameter that the protocol version does not have.
 Result<void> check_parameters(const GenesisTerms& terms);
 
-/// Check values of the pseudonym keys of a network.
+/// The institution in each place; none before protocol version 3. Returns: Errc::bad_argument.
+using NamedInstitution = std::pair<std::string, const ledger::Institution*>;
+Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
+                                                     std::vector<NamedInstitution> all);
+
+/// Check values of the pseudonym keys of a network, or its evaluators.
 struct PseudonymChecks {
   std::vector<ledger::KeyCheck> subject_keys;
   Hash invoice_tag;
   Hash day_tag;
+  std::vector<InstitutionId> evaluators;
 };
 
 /// Keeps the order of the institutions. Returns: Errc::genesis_invalid.
@@ -50,6 +58,8 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
 Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
                                       const GenesisTerms& terms);
 
+/// Why a network is for trials only, in sentences.
+std::vector<std::string> trial_warnings(const ledger::Genesis& genesis);
 /// What a network lacks that it will probably need, in sentences.
 std::vector<std::string> genesis_warnings(const ledger::Genesis& genesis);
 

@@ -130,6 +130,7 @@ std::vector<PseudonymKey> missing_keys(const ledger::Genesis& genesis,
                                        const ledger::Institution& self,
                                        const vault::SubjectKeys& held) {
   std::vector<PseudonymKey> out;
+  if (!held.are_wanted()) return out;
   for (PseudonymKey& key : pseudonym_keys(genesis)) {
     if (may_hold(self, key) && !held.holds(key.entry)) out.push_back(std::move(key));
   }

@@ -58,7 +58,7 @@ constexpr const char* kSharedObjects[] = {
     "more_from_ms:int|null}",
     // ask_about_person(), add_coverage()
     "PersonQuestion={...Coverage question recorded:Recorded statement?:{id canonical} "
-    "lists_elsewhere:[text] not_in_evidence:int}",
+    "statements?:[{id canonical}] lists_elsewhere:[text] not_in_evidence:int}",
     // log_page_json()
     "LogEntry={index:int time_ms:int height:int leaf:int operation outcome institution_name "
     "claim?:text|null}",

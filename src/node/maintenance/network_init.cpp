@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 
+#include "contracts/rules.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "crypto/random.h"
@@ -120,6 +121,7 @@ Result<void> hand_out_keys(InstitutionKeys& to, const SharedKeys& keys) {
 /// An insurer that joins later needs the card of each institution to which it passes its key.
 Result<void> write_card(const std::string& directory, const InstitutionKeys& keys,
                         const SharedKeys& shared) {
+  TRY(make_directories(directory));
   InstitutionCard card;
   for (const auto& [audience, key] : shared.subject_keys) {
     if (audience != keys.institution.id) continue;
@@ -136,8 +138,13 @@ Result<ledger::Genesis> make_genesis_of(const NetworkPlan& plan,
   for (const auto& [audience, key] : keys.subject_keys) {
     checks.subject_keys.push_back({audience, vault::key_check(audience.view(), key)});
   }
-  checks.invoice_tag = vault::key_check(as_bytes("invoice"), keys.invoice_tag);
-  checks.day_tag = vault::key_check(as_bytes("day"), keys.day_tag);
+  std::vector<NamedInstitution> named;
+  for (const auto& one : institutions) named.emplace_back(one.slug, &one.institution);
+  TRY(checks.evaluators, choose_evaluators(plan, named));
+  if (checks.evaluators.empty()) {
+    checks.invoice_tag = vault::key_check(as_bytes("invoice"), keys.invoice_tag);
+    checks.day_tag = vault::key_check(as_bytes("day"), keys.day_tag);
+  }
   std::vector<ledger::Institution> members;
   for (const auto& one : institutions) members.push_back(one.institution);
   return make_genesis(plan, wall_clock(), std::move(members), std::move(checks));
@@ -224,19 +231,28 @@ Result<NetworkFiles> init_network(const NetworkPlan& plan) {
     TRY(InstitutionKeys keys, make_keys(institution, plan, ports));
     institutions.push_back(std::move(keys));
   }
-  const SharedKeys keys = make_shared_keys(institutions);
-  for (auto& institution : institutions) TRY(hand_out_keys(institution, keys));
+  SharedKeys keys;
+  if (!contracts::Rules{plan.protocol_version}.has_evaluators) {
+    keys = make_shared_keys(institutions);
+    for (auto& institution : institutions) TRY(hand_out_keys(institution, keys));
+  }
   TRY(const ledger::Genesis genesis, make_genesis_of(plan, institutions, keys));
 
   NetworkFiles out;
   out.chain_id_hex = ledger::chain_id_of(genesis).hex();
   out.epoch = ledger::first_members(genesis).epoch();
-  TRY(make_directories(plan.directory + "/cards"));
+  out.warnings = trial_warnings(genesis);
+  for (const InstitutionId& id : genesis.evaluators) {
+    for (const auto& one : institutions) {
+      if (one.institution.id == id) out.evaluators.push_back(one.slug);
+    }
+  }
+  TRY(make_directories(plan.directory));
   out.genesis_file = plan.directory + "/genesis.json";
   TRY(write_new_file(out.genesis_file, ledger::genesis_to_json(genesis), 0644));
   for (std::size_t i = 0; i < institutions.size(); ++i) {
     const InstitutionKeys& one = institutions[i];
-    TRY(write_card(plan.directory + "/cards", one, keys));
+    if (genesis.evaluators.empty()) TRY(write_card(plan.directory + "/cards", one, keys));
     TRY(std::string config, write_node_files(plan.directory, one, plan.keystore_cost));
     out.nodes.push_back({one.slug, one.institution.name, std::move(config), one.addresses.api,
                          plan.institutions[i].votes});

@@ -44,6 +44,8 @@ struct NetworkFiles {
   crypto::EpochRecord epoch;  ///< of the genesis
   std::vector<NodeFiles> nodes;
   std::vector<std::string> profiles;
+  std::vector<std::string> evaluators;  ///< short names
+  std::vector<std::string> warnings;
 };
 
 /// Writes all files. Files with secrets have mode 0600 and are protected by a random passphrase in

@@ -78,7 +78,7 @@ struct AttestRequest {
       FIELD(request, "names the reply"),
       FIELD(kind, "operation kind"),
       FIELD(content, at_most(ledger::kOperationContentBytesMax), "canonical content"),
-      FIELD(evidence, at_most(512 * 1024), "sealed KeptForms or ShownForms"),
+      FIELD(evidence, at_most(3 * 1024 * 1024), "sealed KeptForms or ShownForms"),
   };
 };
 
@@ -123,7 +123,7 @@ struct ConfirmRequest {
   FIELDS(ConfirmRequest){
       FIELD(request, "names the reply"),
       FIELD(height, "height at which the consents are there"),
-      FIELD(evidence, at_most(512 * 1024), "sealed ShownForms"),
+      FIELD(evidence, at_most(3 * 1024 * 1024), "sealed ShownForms"),
   };
 };
 

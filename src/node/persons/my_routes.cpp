@@ -33,14 +33,17 @@ Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
   const auto add = [&](const ledger::LogId& log) {
     entries += services.chain.log_frontier(log).count;
   };
-  json insurers = json::array();
-  for (const auto& subject : services.subjects.subjects_of(owner.number)) {
+  std::set<std::string> insurers;
+  for (const auto& subject : services.pseudonyms.with_consents(owner.person)) {
     add({LogKind::consents_of_subject, contracts::subject_log_id(subject)});
-    if (!subject.is_care()) insurers.push_back(subject.audience.hex());
+    const bool needs_key =
+        !services.pseudonyms.are_evaluated() || key_of_subject(services, subject);
+    if (!subject.is_care() && needs_key) insurers.insert(subject.audience.hex());
   }
-  add({LogKind::denials_of_subject, contracts::subject_log_id(owner.care)});
-  TRY(const auto records, records_of_person(services, owner.care));
-  for (const RecordId& id : records) {
+  for (const auto& visit : owner.records.visits) {
+    add({LogKind::denials_of_subject, contracts::subject_log_id(visit)});
+  }
+  for (const RecordId& id : owner.records.records) {
     if (whose_record(services, owner, id) == Whose::own)
       add(audit::log_of(LogKind::reads_of_record, id));
   }
@@ -88,7 +91,7 @@ bool is_repetition(const json& earlier, const json& later) {
 Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
-  TRY(PersonAccesses found, find_accesses(services, owner.care, window));
+  TRY(PersonAccesses found, find_accesses(services, owner.records, window));
   std::set<InstitutionId> corrected;
   std::erase_if(found.accesses.rows, [&](const AccessRow& row) {
     const Whose whose = whose_record(services, owner, row.record.record);
@@ -100,6 +103,7 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
               {"left_out", json::array()}};
   add_gaps(out, found.accesses);
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
+  add_lost_keys(services, out["left_out"]);
   for (const InstitutionId& id : corrected) {
     out["left_out"].push_back(audit::left_out_row(services, "corrected_stays", id));
   }
@@ -109,7 +113,7 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
   if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);
   const auto is_own = [&](const contracts::ClaimState& claim) {
     const auto stay = contracts::find_encounter(services.state(), claim.encounter);
-    return stay && stay->care_subject == owner.care &&
+    return stay && owner.records.has(stay->care_subject) &&
            whose_record(services, owner, claim.payload.record) == Whose::own;
   };
   if (audit::is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
@@ -223,24 +227,24 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
       }
     }
   }
-  for (const auto& subject : services.subjects.subjects_of(owner.number)) {
+  std::map<std::pair<InstitutionId, ProductId>, TimeMs> ends;  // a renewed policy needs no reminder
+  for (const auto& subject : services.pseudonyms.with_consents(owner.person)) {
     for (const auto& consent : consents_of(state, subject)) {
       if (!is_effective(consent, now) || consent.terms.to > now + kReminderMs) continue;
       add("consent_ends", consent.terms.grantee, consent.terms.to)["consent"] =
           consent.terms.id.hex();
     }
-    std::map<ProductId, TimeMs> ends;  // a renewed policy needs no reminder
     ledger::for_each_row(
         state, contracts::keys::subject_policies(subject), [&](const ledger::KeyValue& row) {
           const auto policy =
               contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
           if (!policy || policy->phase != contracts::PolicyPhase::active) return;
-          TimeMs& last = ends[policy->product];
+          TimeMs& last = ends[{subject.audience, policy->product}];
           last = std::max(last, api::day_start(services, policy->to_day + 1));
         });
-    for (const auto& [product, end] : ends) {
-      if (now < end && end <= now + kReminderMs) add("cover_ends", subject.audience, end);
-    }
+  }
+  for (const auto& [product, end] : ends) {
+    if (now < end && end <= now + kReminderMs) add("cover_ends", product.first, end);
   }
   return json{{"reminders", rows}}.dump();
 }

@@ -11,24 +11,22 @@
 
 namespace baolian::node {
 
-bool is_owners_subject(const Services& services, const PhoneOwner& owner,
-                       const contracts::SubjectId& subject) {
-  const auto own = services.subjects.subject(subject.audience, owner.number);
-  return own && *own == subject;
-}
-
 Whose whose_record(const Services& services, const PhoneOwner& owner, const RecordId& record) {
   const auto later = ClaimantIndex(services.store).later_persons(record);
   if (!later || later->size() > 1) return Whose::in_doubt;
   if (!later->empty()) return later->contains(owner.number) ? Whose::own : Whose::other;
-  return may_be_of_other_person(services, record, owner.care, InstitutionId{}) ? Whose::in_doubt
-                                                                               : Whose::own;
+  const auto is_in_doubt = [&](const contracts::SubjectId& visit) {
+    return may_be_of_other_person(services, record, visit, InstitutionId{});
+  };
+  const Subjects& visits = owner.records.visits;
+  return is_in_doubt(owner.care) && std::ranges::all_of(visits, is_in_doubt) ? Whose::in_doubt
+                                                                             : Whose::own;
 }
 
 Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owner,
                                 const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
-  const Whose whose = claim && is_owners_subject(services, owner, claim->subject)
+  const Whose whose = claim && owner.person.has(claim->subject)
                           ? whose_record(services, owner, claim->payload.record)
                           : Whose::other;
   if (whose == Whose::other || (whose == Whose::in_doubt && contracts::is_over(claim->phase))) {
@@ -40,15 +38,14 @@ Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owne
 Result<contracts::ConsentState> consent_of_owner(const Services& services, const PhoneOwner& owner,
                                                  const ConsentId& id) {
   const auto consent = contracts::find_consent(services.state(), id);
-  if (consent && is_owners_subject(services, owner, consent->terms.subject)) return *consent;
+  if (consent && owner.person.has(consent->terms.subject)) return *consent;
   return fail(Errc::not_found, "you have no such consent");
 }
 
 Result<std::vector<OwnClaim>> claims_of_owner(const Services& services, const PhoneOwner& owner) {
-  TRY(const std::vector<RecordId> records, records_of_person(services, owner.care));
   std::set<ClaimId> seen;
   std::vector<OwnClaim> out;
-  for (const RecordId& record : records) {
+  for (const RecordId& record : owner.records.records) {
     for (const ClaimId& id : claims_of_record(services, record)) {
       if (!seen.insert(id).second) continue;
       if (auto claim = claim_of_owner(services, owner, id)) out.push_back(*std::move(claim));

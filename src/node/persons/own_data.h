@@ -29,7 +29,5 @@ Result<contracts::ConsentState> consent_of_owner(const Services& services, const
                                                  const ConsentId& id);
 /// The newest first. Requires: ClaimIndex::wait_for_records().
 Result<std::vector<OwnClaim>> claims_of_owner(const Services& services, const PhoneOwner& owner);
-bool is_owners_subject(const Services& services, const PhoneOwner& owner,
-                       const contracts::SubjectId& subject);
 
 }  // namespace baolian::node

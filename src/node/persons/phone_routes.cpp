@@ -23,7 +23,8 @@ Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
   TRY(call.node.attestation.attestor().require_key());
   PhoneOwner owner;
   TRY(owner.number, api::person_number(services, call.body));
-  TRY(owner.care, services.subjects.subject(InstitutionId{}, owner.number));
+  TRY(const Person holder, services.pseudonyms.find(owner.number));
+  TRY(owner.care, subject_of_key(services, holder, kCare));
   TRY(owner.key, api::id_member<PublicKey>(call.body, "key"));
   TRY(const std::string form, api::form_reference(call.body));
   if (!has_paper_number({{}, {}, {}, form})) {
@@ -59,7 +60,8 @@ Result<std::string> find_phone(const ApiCall& call) {
   TRY(const std::string person, api::person_number(services, call.body));
   TRY(const Height recorded, services.access.record_question(call.member, "phone list", person));
   json keys = json::array();
-  for (const auto& subject : services.subjects.subjects_of(person)) {
+  TRY(const Person holder, services.pseudonyms.find(person));
+  for (const auto& subject : holder.lasting()) {
     const auto key = key_of_subject(services, subject);
     if (!key) continue;
     keys.push_back(
@@ -85,7 +87,8 @@ Result<std::string> remove_phone(Phones& phones, const ApiCall& call) {
   TRY(action.log(api::logged_form(form)));
   std::size_t removed = 0;
   Height height = services.chain.certified_height();
-  for (const auto& subject : services.subjects.subjects_of(person)) {
+  TRY(const Person holder, services.pseudonyms.find(person));
+  for (const auto& subject : holder.lasting()) {
     phones.end_admission(subject);
     if (!key_of_subject(services, subject)) continue;
     // One commitment or transaction for all keys would connect the pseudonyms.
@@ -120,7 +123,7 @@ Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
   keys[InstitutionId{}] = owner.key;
   json prepared = json::array();
   for (const auto& [audience, key] : keys) {
-    TRY(const auto subject, services.subjects.subject(audience, owner.number));
+    TRY(const auto subject, subject_of_key(services, owner.person, audience));
     const auto present = key_of_subject(services, subject);
     if (present && present->key == key) continue;
     if (is_key_taken(services, key)) return fail(Errc::already_exists, "a key was used before");
@@ -165,15 +168,22 @@ Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner
       {{{}, contracts::id_cast<ConsentId>(about), "", ""},
        call.services.keys.salt_of("own-request",
                                   RequestId::from(about.view().first(RequestId::kSize)))});
-  const auto operation = contracts::make_operation(
-      Content{{}, about, commitment_of(forms.forms.front())}, RequestId{});
-  TRY(const auto subject, subject_of_request(call.services, owner, operation));
-  if (!key_of_subject(call.services, subject)) {
+  Content content{{}, about, commitment_of(forms.forms.front())};
+  TRY(auto subject,
+      subject_of_request(call.services, owner, contracts::make_operation(content, RequestId{})));
+  const bool has_key = key_of_subject(call.services, subject).has_value();
+  const auto agent = member_of_key(call.services.state(), call.services.agent_key().public_key());
+  if (!has_key && call.services.rules().has_evaluators && agent) {
+    // An attestor will sign in the person's place, so the chain names who acts: this program.
+    content.employee = {call.services.self, agent->member.id, contracts::SignedBy::institution};
+    subject = owner.care;
+  } else if (!has_key) {
     return fail(
         Errc::not_authorized,
         "this phone has no key for that insurer; ask at a counter, or register the phone again");
   }
   call.services.forms.keep(forms);
+  const auto operation = contracts::make_operation(content, RequestId{});
   return json{{"to_sign", for_phone(call, operation, subject.audience)}}.dump();
 }
 
@@ -190,7 +200,7 @@ Result<void> check_owner_may_send(const Services& services, const PhoneOwner& ow
     return ok();
   }
   const auto key = contracts::content_of<ConsentRegisterKey>(operation);
-  if (key && is_owners_subject(services, owner, key->subject)) return ok();
+  if (key && owner.person.has(key->subject)) return ok();
   return fail(Errc::not_authorized, "this phone must register its keys first");
 }
 
@@ -214,7 +224,10 @@ Result<std::string> send_for_owner(const ApiCall& call, const PhoneOwner& owner)
       (earlier->operation.kind != kind || earlier->operation.content != operation.content)) {
     return fail(Errc::request_conflict, "this request id was used for another operation");
   }
-  if (!earlier) TRY(check_owner_may_send(call.services, owner, operation));
+  if (!earlier) {
+    TRY(check_owner_may_send(call.services, owner, operation));
+    TRY(call.node.attestation.attest_signature(operation, owner.number));
+  }
   TRY(OperationOutcome outcome, earlier ? Result<OperationOutcome>(earlier->outcome)
                                         : api::send(call.services, std::move(operation)));
   outcome.request_id = asked;
@@ -298,7 +311,7 @@ std::vector<ApiRoute> phone_routes(Phones& phones) {
 ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) {
   return [&phones, serve = std::move(handler),
           at_least](const ApiCall& call) -> Result<std::string> {
-    const auto owner = phones.owner_of(call.key);
+    auto owner = phones.owner_of(call.key);
     if (!owner || (owner->admission && at_least == PhoneStage::registered)) {
       return fail(Errc::not_authorized, "this key is not registered for a person at this node");
     }
@@ -311,6 +324,9 @@ ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) 
       return fail(Errc::busy, health.message);
     }
     TRY(call.node.index.wait_for_records());
+    // Stored, because a phone asks again and again.
+    TRY(owner->person, call.services.pseudonyms.find(owner->number, {.is_own = true}));
+    TRY(owner->records, records_of_visits(call.services, owner->person));
     return serve(call, *owner);
   };
 }

@@ -1,16 +1,9 @@
 #include "node/persons/phones.h"
 
 #include "node/attestation/attestor.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
-
-std::optional<contracts::PersonKeyState> key_of_subject(const Services& services,
-                                                        const contracts::SubjectId& subject) {
-  const auto row = services.state().read(contracts::keys::person_key(subject));
-  if (!row) return std::nullopt;
-  const auto key = decode<contracts::PersonKeyState>(*row);
-  return key ? std::optional(*key) : std::nullopt;
-}
 
 bool is_key_taken(const Services& services, const PublicKey& key) {
   return services.state().read(contracts::keys::person_key_used(key)) ||
@@ -47,8 +40,9 @@ std::optional<PhoneOwner> Phones::owner_of(const PublicKey& key) const {
   }
   const auto number = attestor_.person_of(key);
   if (!number) return std::nullopt;
-  const auto care = services_.subjects.subject(InstitutionId{}, *number);
-  const auto present = care ? key_of_subject(services_, *care) : std::nullopt;
+  const auto noted = services_.store.find(kSubjectsOfKeys, key);
+  const auto care = noted ? Result(*noted) : services_.subjects.subject(kCare, *number);
+  const auto present = care && care->is_care() ? key_of_subject(services_, *care) : std::nullopt;
   if (!present || present->key != key) return std::nullopt;
   return PhoneOwner{*number, *care, key, std::nullopt};
 }

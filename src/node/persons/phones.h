@@ -3,6 +3,8 @@
 /// A phone has a key for each audience, because one key for all would connect the person's
 /// pseudonyms on the chain. It signs requests with the key of the care audience. A clerk who has
 /// seen the identity card admits that key; the phone then registers its keys, the care key last.
+/// With evaluators it adds no keys for insurers: their registrations would follow each other on the
+/// chain, and show an insurer its customer's pseudonyms at competitors.
 ///
 /// Persistence: none. After a restart, the clerk scans a phone again that had not finished.
 #pragma once
@@ -13,7 +15,9 @@
 #include <optional>
 #include <string>
 
+#include "node/attestation/shown_persons.h"
 #include "node/base/services.h"
+#include "node/records/record_index.h"
 
 namespace baolian::node {
 
@@ -27,14 +31,13 @@ struct PhoneOwner {
     TimeMs until;
   };
   std::string number;
-  contracts::SubjectId care;
+  contracts::SubjectId care;  ///< under which the key is registered
   PublicKey key;
   std::optional<Admission> admission;  ///< until the key is registered
+  Person person{};                     ///< for_owner() sets this and `records`
+  RecordsOfVisits records{};
 };
 
-/// The key with which a subject signs now.
-std::optional<contracts::PersonKeyState> key_of_subject(const Services& services,
-                                                        const contracts::SubjectId& subject);
 /// Whether a person or a member has or had this key.
 bool is_key_taken(const Services& services, const PublicKey& key);
 

@@ -14,8 +14,10 @@
 #include "node/correspondence/letter_figures.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/discharges/tag_scope.h"
 #include "node/monitoring/monitor.h"
 #include "node/persons/person_routes.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/records/record_index.h"
 #include "node/store/tables.h"
@@ -119,17 +121,25 @@ Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
   std::vector<EncounterId> found;
   if (call.body.contains("person")) {
     TRY(const std::string person, api::person_number(services, call.body));
-    TRY(const auto care, services.subjects.subject(InstitutionId{}, person));
+    if (!services.pseudonyms.can_derive(kCare)) {
+      return fail(Errc::not_authorized, "this node has no key for the pseudonyms of patients");
+    }
+    TRY(const Person patient,
+        services.pseudonyms.find(person, {kCare, 0, services.pseudonyms.today()}));
     TRY(services.access.record_question(call.member, "stay list", person));
     TRY(call.node.index.wait_for_records());
-    TRY(const auto records, records_of_person(services, care));
-    for (const RecordId& record : records) {
+    TRY(const auto visits, records_of_visits(services, patient));
+    for (const RecordId& record : visits.records) {
       const auto stay = stay_of_bill(services, record);
       if (stay && !ClaimantIndex(services.store).is_of_other_person(*stay, record))
         found.push_back(*stay);
     }
-  } else if (services.subjects.can_tag()) {
-    const auto tag = reported_stay(services, api::text_or(call.body, "number", ""));
+  } else if (services.pseudonyms.can_tag()) {
+    const std::string number = api::text_or(call.body, "number", "");
+    TagScope tags(services);
+    tags.add_stay(services.self, number);
+    TRY(tags.ask());
+    const auto tag = reported_stay(services, number);
     if (tag) found.push_back(contracts::encounter_id(services.self, *tag));
   }
   json stays = json::array();
@@ -229,9 +239,11 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
 
 Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
-      call.node.discharges.check(call.http.body, adds_item == 1 ? fhir::BaseCostItem::add
-                                                                : fhir::BaseCostItem::leave_out));
+      call.node.discharges.check(
+          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
+          tags));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
   for (const fhir::Discharge& one : file.discharges) {

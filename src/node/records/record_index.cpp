@@ -5,6 +5,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -166,7 +167,7 @@ std::optional<contracts::SubjectId> person_of_record(const Services& services, c
     person = claimants.find(*stay);
   }
   if (!person) return std::nullopt;
-  const auto care = services.subjects.subject(InstitutionId{}, *person);
+  const auto care = services.pseudonyms.local(kCare, *person);
   return care ? std::optional(*care) : std::nullopt;
 }
 
@@ -175,6 +176,27 @@ Result<std::vector<RecordId>> records_of_person(const Services& services,
   TRY(const auto rows, services.store.scan_of(kRecordsOfPersons, key_of_person(services, care)));
   std::vector<RecordId> out;
   for (const auto& row : rows) out.push_back(row.key.second);
+  return out;
+}
+
+bool RecordsOfVisits::has(const std::optional<contracts::SubjectId>& subject) const {
+  return subject && std::ranges::count(visits, *subject) + std::ranges::count(local, *subject) > 0;
+}
+
+Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person) {
+  RecordsOfVisits out;
+  out.local = services.pseudonyms.all_local(kCare, person.number);
+  std::set<RecordId> all;
+  for (const contracts::SubjectId& visit : person.possible_visits()) {
+    TRY(const auto records, records_of_person(services, visit));
+    if (!records.empty() || std::ranges::count(out.local, visit) > 0) out.visits.push_back(visit);
+    all.insert(records.begin(), records.end());
+  }
+  for (const contracts::SubjectId& local : out.local) {
+    TRY(const auto records, records_of_person(services, local));
+    all.insert(records.begin(), records.end());
+  }
+  out.records = {all.begin(), all.end()};
   return out;
 }
 

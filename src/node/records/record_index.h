@@ -11,6 +11,8 @@
 
 namespace baolian::node {
 
+struct Person;
+
 /// Reads all records, stays and claims of the chain. Only for the dispatcher's thread, as is
 /// index_records().
 void build_record_index(const Services& services);
@@ -23,12 +25,22 @@ std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& 
 /// The stay of this institution whose present report has this bill.
 std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill);
 /// The care pseudonym of a record's person. The chain has none for a bill without a claim; then
-/// only its hospital knows it.
+/// its hospital gives Pseudonyms::local().
 std::optional<contracts::SubjectId> person_of_record(const Services& services, const RecordId& id,
                                                      const contracts::RecordState& record);
 /// The records for which person_of_record() gives or gave this person.
 Result<std::vector<RecordId>> records_of_person(const Services& services,
                                                 const contracts::SubjectId& care);
+/// The same under all pseudonyms of a person.
+struct RecordsOfVisits {
+  /// Pseudonyms of the chain that have records, the oldest first. Always the old key's.
+  std::vector<contracts::SubjectId> visits;
+  std::vector<contracts::SubjectId> local;  ///< Pseudonyms::all_local()
+  std::vector<RecordId> records;
+
+  bool has(const std::optional<contracts::SubjectId>& subject) const;
+};
+Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person);
 /// Refused accesses do not count.
 bool was_accessed(const ledger::Chain& chain, const RecordId& record);
 

@@ -6,6 +6,7 @@
 
 #include "contracts/operations.h"
 #include "node/mesh/institution_messages.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/record_index.h"
 #include "node/submit/idempotent_submission.h"
@@ -15,14 +16,16 @@ namespace baolian::node {
 namespace {
 
 constexpr std::uint64_t kSweepEveryMs = 60'000;
+constexpr std::uint64_t kCompareMs = 20;
 
 }  // namespace
 
 RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
-                           const ClaimantIndex& claimants)
+                           const ClaimantIndex& claimants, ConsentMatcher& matcher)
     : services_(services),
       gate_(gate),
       claimants_(claimants),
+      matcher_(matcher),
       deliveries_({services.send, [&services](const InstitutionId& to) {
                      return services.readiness.since(to).has_value();
                    }}) {}
@@ -47,8 +50,7 @@ bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
     return may_be_of_other_person(services_, grant.record.record, record->subject, InstitutionId{});
   }
   return std::any_of(persons->begin(), persons->end(), [&](const std::string& person) {
-    const auto care = services_.subjects.subject(InstitutionId{}, person);
-    return !care || record->subject != *care;
+    return !record->subject || !services_.pseudonyms.is_noted_for(person, *record->subject);
   });
 }
 
@@ -63,6 +65,18 @@ void RecordSender::release(const GrantId& grant) {
     spdlog::warn("record {} is not sent: it is a claim's paper, or of a corrected report",
                  view->grant.record.record.hex());
     return;  // the chain ends the grant at its deadline
+  }
+  const std::optional<bool> is_same = matcher_.is_same_person(view->grant);
+  if (!is_same) {
+    const TimeMs now = services_.clock();
+    if (now < view->grant.expires_at) releases_.add(grant, now + kCompareMs);
+    return;
+  }
+  if (!*is_same) {
+    spdlog::warn("record {} is not sent to {}: the consent is of another person",
+                 view->grant.record.record.hex(),
+                 institution_name(services_.state(), view->grant.reader));
+    return;
   }
   const auto prepared = gate_.prepare(view->facts);
   if (!prepared) return;  // not in this vault: the chain ends the grant at its deadline

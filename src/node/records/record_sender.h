@@ -10,6 +10,7 @@
 #include "core/clock.h"
 #include "node/base/services.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/records/consent_matcher.h"
 #include "node/records/delivery_parts.h"
 #include "node/submit/schedule.h"
 #include "vault/release_gate.h"
@@ -19,7 +20,8 @@ namespace baolian::node {
 class RecordSender {
  public:
   /// All must outlive this object.
-  RecordSender(const Services& services, vault::ReleaseGate& gate, const ClaimantIndex& claimants);
+  RecordSender(const Services& services, vault::ReleaseGate& gate, const ClaimantIndex& claimants,
+               ConsentMatcher& matcher);
 
   // Events of certified blocks; called by the dispatcher's thread.
   void on_granted(const contracts::Granted& event);
@@ -48,6 +50,7 @@ class RecordSender {
   const Services& services_;
   vault::ReleaseGate& gate_;
   const ClaimantIndex& claimants_;
+  ConsentMatcher& matcher_;
   std::uint64_t swept_at_ms_ = 0;
   Schedule<GrantId> releases_;         // submitted
   std::map<GrantId, Place> released_;  // certified, not confirmed yet

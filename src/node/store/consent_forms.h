@@ -99,11 +99,14 @@ FormReference read_reference(const ConsentForm& form);
 /// Whether the form names a paper by a number. Words such as "none" are no evidence.
 bool has_paper_number(const ConsentForm& form);
 
+struct Person;
+
 /// A form as sent to an attestor, with the one-time code if the person has one.
 struct ShownForm {
   ConsentId consent;  ///< on the chain; zeros: the consent in the operation itself
   KeptForm kept;
   std::string code;
+  std::shared_ptr<const Person> person{};  ///< what another institution proved with it; not sent
 
   FIELDS(ShownForm){
       FIELD(consent, "consent on the chain, or zeros"),

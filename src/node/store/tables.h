@@ -11,6 +11,7 @@
 namespace baolian::contracts {
 struct BalanceOpening;
 struct RecordsReport;
+struct SubjectId;
 enum class ClaimPhase : std::uint8_t;
 }  // namespace baolian::contracts
 
@@ -19,6 +20,7 @@ namespace baolian::node {
 struct AccumulatorOpening;
 struct Authorization;
 struct BillHashes;
+struct ConsentSubjects;
 struct CountersignedDecision;
 struct IndexKeys;
 struct KeptDecision;
@@ -26,21 +28,27 @@ struct KeptForms;
 struct KeptOrder;
 struct KeptQuestion;
 struct KeptReader;
+struct KeptSecrets;
 struct KeptStay;
 struct KeptSystem;
 struct KeptToken;
+struct KeyPart;
 struct Letter;
 struct LetterNumber;
 struct LogOpening;
 struct LogPart;
+struct ListHeads;
 struct Notice;
 struct NoticeReceipt;
 struct OtherVersion;
 struct PaymentOrder;
+struct QuestionCounts;
+struct SignedByPerson;
 struct SignedProposal;
 struct StaffNote;
 struct StayTimes;
 struct UnfiledEncounter;
+struct WrongAnswer;
 struct WrongCodes;
 
 /// Value of a table that only says which keys are in it.
@@ -151,6 +159,29 @@ inline constexpr std::uint64_t kLapseDayMs = 86'400'000;
 constexpr TimeMs day_of_lapse(TimeMs lapses_at) {
   return TimeMs{lapses_at.value / kLapseDayMs * kLapseDayMs};
 }
+
+/// By hashes under a key of this node: the secrets of a number, the number behind a pseudonym, and
+/// where the person of another hospital's visit has consented.
+inline constexpr Table<Salt, KeptSecrets> kSecrets{110, "secrets"};
+inline constexpr Table<Salt, std::string> kPersonsOfPseudonyms{111, "persons_of_pseudonyms"};
+inline constexpr Table<Salt, ConsentSubjects> kConsentsOfVisits{112, "consents_of_visits"};
+/// An evaluator's key parts by their check values; and these by the hash of a KeyPartRequest.
+inline constexpr Table<GroupElement, KeyPart> kKeyParts{113, "key_parts"};
+inline constexpr Table<Hash, GroupElement> kDraftParts{114, "draft_parts"};
+using CivilDay = Number<struct CivilDayTag>;
+/// By the institution that asked, and by the evaluator that answered.
+inline constexpr Table<std::pair<CivilDay, InstitutionId>, QuestionCounts> kQuestionCounts{
+    115, "question_counts"};
+inline constexpr Table<std::pair<CivilDay, InstitutionId>, WrongAnswer> kWrongAnswers{
+    116, "wrong_answers"};
+/// What an attestor cannot derive again without the evaluators: the lists that had the person of a
+/// pseudonym, and the pseudonym of a person's key.
+inline constexpr Table<Pseudonym, ListHeads> kListsOfPseudonyms{117, "lists_of_pseudonyms"};
+inline constexpr Table<PublicKey, contracts::SubjectId> kSubjectsOfKeys{118, "subjects_of_keys"};
+/// A person's signature on which the attestor signed, by the commitment to the form.
+inline constexpr Table<Commitment, SignedByPerson> kPersonSignatures{119, "person_signatures"};
+/// Stays that a consent names. They keep their tag if the keys change before their report.
+inline constexpr Table<EncounterId, Mark> kStaysOfConsents{120, "stays_of_consents"};
 
 /// When the store was missing and was made anew. `baolian restore --missing` removes the rows.
 inline constexpr Table<TimeMs, Mark> kLosses{22, "losses"};
@@ -298,6 +329,15 @@ inline constexpr std::array kTables = {
     info_of(kLogMarks, "", false),
     info_of(kLogParts, "", false),
     info_of(kLogOpenings, "", false),
+    info_of(kSecrets, "", false),
+    info_of(kPersonsOfPseudonyms, "", true),
+    info_of(kKeyParts, "", true),
+    info_of(kQuestionCounts, "", true),
+    info_of(kWrongAnswers, "", true),
+    info_of(kListsOfPseudonyms, "", true),
+    info_of(kSubjectsOfKeys, "", true),
+    info_of(kPersonSignatures, "", true),
+    info_of(kStaysOfConsents, "", true),
     info_of(kMemberNames, "", false),
     info_of(kMembersSince, "", false),
     info_of(kUnanswered, "", false),

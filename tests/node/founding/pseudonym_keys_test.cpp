@@ -175,7 +175,9 @@ TEST_CASE("a stay that was kept without an insurer's key is found after the key 
   const ledger::test::TemporaryDirectory directory;
   const auto store = node::test::open_store(directory.path());
   const auto open = [&](const vault::SubjectKeys& subjects) {
-    return UnfiledEncounters(*store, crypto::Secret::copy_of(Bytes(32, 9)), subjects);
+    return UnfiledEncounters(
+        *store, crypto::Secret::copy_of(Bytes(32, 9)),
+        [&subjects](const auto& stay) { return subjects.subjects_of(stay.person); });
   };
   UnfiledEncounter stay;
   stay.person = "999999198001010018";

@@ -10,7 +10,7 @@ export type Files = Record<string, Uint8Array>;
 /** A list, or an operation in the place of a list. */
 type Proved = { kind: string; id: string } | { kind: string; height: number; leaf: number };
 export type Provable = Partial<
-  Pick<PersonAnswer, 'from_ms' | 'to_ms' | 'statement' | 'accesses' | 'not_in_evidence' | 'lists_elsewhere'>
+  Pick<PersonAnswer, 'from_ms' | 'to_ms' | 'statement' | 'statements' | 'accesses' | 'not_in_evidence' | 'lists_elsewhere'>
 > & { lists: Proved[] };
 
 const INSTRUCTIONS = `\uFEFF如何验证
@@ -33,12 +33,13 @@ export const loadVerifier = (): Promise<typeof import('../../verify/library')> =
 
 export const fetchGenesis = async () => utf8(await api.send({ method: 'GET', target: '/v1/audit/genesis' }));
 
-function fetchOne(list: Proved, { from_ms, to_ms, statement }: Provable, namesPerson: boolean) {
+function fetchOne(list: Proved, { from_ms, to_ms, statements }: Provable, namesPerson: boolean) {
   const target = '/v1/audit/evidence';
   if ('height' in list)
     return api.send({ method: 'GET', target: withQuery(target, { height: list.height, leaf: list.leaf, version: VERSION }) });
   const asked = { kind: list.kind, id: list.id, from_ms, to_ms: to_ms ?? undefined, version: VERSION };
-  if (namesPerson && statement?.id === list.id)
+  const statement = statements?.find((one) => one.id === list.id);
+  if (namesPerson && statement)
     return api.send({ method: 'POST', target, body: { ...asked, statement: statement.canonical } });
   return api.send({ method: 'GET', target: withQuery(target, asked) });
 }

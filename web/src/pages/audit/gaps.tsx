@@ -20,6 +20,8 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'letters_and_decisions':
         return gapWords[what](listed(all.filter((one) => one.what === what).map(name)));
       case 'denials_elsewhere':
+      case 'visits_under_old_keys':
+      case 'visits_under_destroyed_keys':
       case 'own_denials_of_version_1':
       case 'reads_of_copies':
         return gapWords[what];

@@ -11,6 +11,8 @@ import { Orders } from './orders';
 import { countOwed, Overdue } from './overdue';
 import { AUDIT_ROLES } from './parts';
 import { Payouts } from './payouts';
+import { pseudonymWords } from './pseudonym_words';
+import { Pseudonyms } from './pseudonyms';
 import { StaffLog } from './staff';
 import { words } from './words';
 
@@ -28,6 +30,7 @@ export const auditPages: Page[] = [
     count: countOwed,
   },
   { path: 'payouts', title: () => payoutWords.title, component: Payouts, group, roles: [...roles, 'claims_adjuster'] },
+  { path: 'pseudonyms', title: () => pseudonymWords.title, component: Pseudonyms, group, roles },
   { path: 'membership', title: () => memberWords.title, component: Membership, group, roles },
   { path: 'staff-log', title: () => staffWords.title, component: StaffLog, group, roles },
   {

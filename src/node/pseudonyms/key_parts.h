@@ -1,0 +1,78 @@
+/// An evaluator's key parts: makes them, exchanges them with their other holders, publishes their
+/// check values, and destroys them at the end.
+///
+/// The evaluator in place i makes part i. A holder that lacks a part asks the other holder, so one
+/// mechanism serves new keys, a lost disk and a new evaluator.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "core/mutex.h"
+#include "crypto/pedersen.h"
+#include "node/base/services.h"
+#include "node/pseudonyms/key_calendar.h"
+#include "replica/message_kind.h"
+
+namespace baolian::node {
+
+struct KeyPart {
+  Version<1> version;
+  crypto::Scalar scalar;
+
+  FIELDS(KeyPart){FIELD(scalar, "secret")};
+};
+
+struct KeyPartRequest {
+  Version<kKeyPartRequest> version;
+  std::uint32_t round = 0;
+  std::uint32_t first_day = 0;
+  std::uint8_t part = 0;
+
+  FIELDS(KeyPartRequest){
+      FIELD(round, "of the evaluators"),
+      FIELD(first_day, "of the keys"),
+      FIELD(part, "0 to 2"),
+  };
+};
+
+struct KeyPartReply {
+  Version<kKeyPartReply> version;
+  KeyPartRequest name;
+  Bytes sealed;
+
+  FIELDS(KeyPartReply){
+      FIELD(name, "the request"),
+      FIELD(sealed, at_most(256), "KeyPart, sealed to the vault key of the receiver"),
+  };
+};
+
+/// The keys that the evaluators have to make now, by first day. Those of the next year are among
+/// them from this month on, 0 for January.
+std::vector<std::uint32_t> owed_keys(const KeyCalendar& calendar, std::uint32_t today,
+                                     std::uint32_t from_month = 5);
+
+/// Threads: safe for concurrent use.
+class KeyParts {
+ public:
+  explicit KeyParts(const Services& services) : services_(services) {}
+
+  /// Does what is owed. Returns how many parts of complete keys this node lacks.
+  std::size_t work();
+  void on_request(const InstitutionId& from, BytesView message);
+  void on_reply(const InstitutionId& from, BytesView message);
+
+ private:
+  bool may_share(const KeyCalendar& calendar, const InstitutionId& other,
+                 const KeyPartRequest& name) const;
+  std::optional<GroupElement> held(const KeyCalendar& calendar, const KeyPartRequest& name);
+  std::optional<GroupElement> obtain(const KeyCalendar& calendar, std::uint32_t first_day,
+                                     std::uint32_t part);
+  void keep(const KeyPartRequest& name, const GroupElement& check, const KeyPart& part) const;
+  bool is_over(const KeyCalendar& calendar, const contracts::PseudonymKeysState& row) const;
+
+  const Services& services_;
+  Mutex mutex_;  // from the look for a part until it is stored
+};
+
+}  // namespace baolian::node

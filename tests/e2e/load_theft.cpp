@@ -1,0 +1,174 @@
+/// What somebody can do with keystores and disks, and with a program that breaks the rules.
+#include <fstream>
+#include <set>
+
+#include "cli/signed_operation.h"
+#include "contracts/calendar.h"
+#include "core/clock.h"
+#include "ledger/storage/audit_store.h"
+#include "load.h"
+#include "node/base/genesis_file.h"
+#include "node/pseudonyms/key_parts.h"
+#include "node/pseudonyms/secret_cache.h"
+#include "node/store/tables.h"
+
+namespace baolian::e2e {
+namespace {
+
+namespace oprf = crypto::oprf;
+using nlohmann::json;
+
+struct StolenNode {
+  node::Config config;
+  ledger::Genesis genesis;
+  node::NodeKeys keys;
+  vault::SubjectKeys old_keys;
+  std::unique_ptr<node::LocalStore> store;
+};
+
+Result<StolenNode> open_stolen(const std::string& file) {
+  TRY(node::Config config, node::load_config(file));
+  TRY(ledger::Genesis genesis, node::load_genesis(config.genesis_file));
+  TRY(const crypto::Secret passphrase, cli::read_passphrase_file(config.passphrase_file));
+  TRY(const auto keystore, crypto::Keystore::load(config.keystore_file, passphrase));
+  TRY(auto keys, node::NodeKeys::load(keystore));
+  TRY(auto old_keys, vault::SubjectKeys::load(keystore, genesis));
+  TRY(auto store, node::LocalStore::open(config.data_directory + "/local", keys.storage()));
+  return StolenNode{config, genesis, std::move(keys), std::move(old_keys), std::move(store)};
+}
+
+struct StolenChain {
+  node::KeyCalendar calendar;
+  std::set<Pseudonym> values;  ///< any 32 bytes in a row
+  std::string bytes;
+};
+
+Result<StolenChain> read_stolen_chain(const StolenNode& from) {
+  StolenChain out;
+  out.calendar.founding_day =
+      contracts::civil_day(from.genesis.created, from.genesis.utc_offset_minutes);
+  TRY(const auto opened, ledger::open_rocksdb_for_audit(from.config.data_directory + "/store"));
+  for (const auto family : {ledger::Family::state, ledger::Family::blocks}) {
+    for (const auto rows = opened.store->rows(family, {}); rows->next().value();) {
+      for (BytesView bytes : {rows->key(), rows->value()}) {
+        out.bytes += as_text(bytes);
+        for (; bytes.size() >= Pseudonym::kSize; bytes = bytes.subspan(1)) {
+          out.values.insert(Pseudonym::from(bytes.first(Pseudonym::kSize)));
+        }
+      }
+      if (!as_text(rows->key()).starts_with("pseudonym_keys/")) continue;
+      TRY(out.calendar.rows.emplace_back(), decode<contracts::PseudonymKeysState>(rows->value()));
+    }
+  }
+  return out;
+}
+
+/// With the parts that the thief has. It is the right secret only with all three.
+std::optional<node::NumberSecret> computed_secret(const std::vector<StolenNode>& nodes,
+                                                  const contracts::PseudonymKeysState& row,
+                                                  const node::KeyName& key,
+                                                  const std::string& number) {
+  const crypto::Scalar one{{1}};
+  const std::array point{oprf::blind(as_bytes(number), one).value()};
+  GroupElement sum;
+  for (const GroupElement& check : row.checks) {
+    std::optional<node::KeyPart> part;
+    for (const StolenNode& stolen : nodes) {
+      if (!part) part = stolen.store->find(node::kKeyParts, check);
+    }
+    if (part) sum = *crypto::add(sum, oprf::evaluate(part->scalar, encode(key), point)->front());
+  }
+  const auto output = oprf::finalize(as_bytes(number), encode(key), one, sum);
+  if (!output) return std::nullopt;
+  return node::NumberSecret::from(output->view().first(node::NumberSecret::kSize));
+}
+
+/// How many pseudonyms of this number the chain has, by audience.
+json found_pseudonyms(const std::vector<StolenNode>& nodes, const StolenChain& chain,
+                      const std::string& number) {
+  const ledger::Genesis& genesis = nodes.front().genesis;
+  node::Person person{number,
+                      {},
+                      true,
+                      std::make_shared<node::KeyCalendar>(chain.calendar),
+                      &nodes.front().old_keys,
+                      contracts::civil_day(wall_clock(), genesis.utc_offset_minutes)};
+  std::vector<InstitutionId> audiences = {node::kCare};
+  for (const auto& institution : genesis.institutions) audiences.push_back(institution.id);
+  for (const auto& row : chain.calendar.rows) {
+    for (const InstitutionId& audience : audiences) {
+      const node::KeyName key{node::KeyUse::person, audience, row.first_day};
+      if (const auto secret = computed_secret(nodes, row, key, number))
+        person.secrets[key] = *secret;
+    }
+  }
+  for (const StolenNode& stolen : nodes) {
+    const auto kept =
+        stolen.store->find(node::kSecrets, stolen.keys.keyed_hash("secrets", as_bytes(number)));
+    for (const auto& one : kept.value_or(node::KeptSecrets()).secrets)
+      person.secrets[one.key] = one.secret;
+  }
+  std::set<contracts::SubjectId> all;
+  for (const auto& some : {person.lasting(), person.possible_visits()})
+    all.insert(some.begin(), some.end());
+  json out = json::object();
+  if (chain.bytes.find(number) != std::string::npos) out["as_text"] = true;
+  for (const contracts::SubjectId& subject : all) {
+    const std::string audience = subject.is_care() ? "care" : subject.audience.hex();
+    if (chain.values.contains(subject.value)) out[audience] = out.value(audience, 0) + 1;
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<json> force_request(const std::string& profile_file, const std::string& record,
+                           const std::string& consent) {
+  cli::Context context;
+  context.profile_path = profile_file;
+  TRY(const cli::Profile profile, context.profile());
+  TRY(const auto signer, context.signer());
+  TRY(const ledger::Genesis genesis, node::load_genesis(profile.genesis_file));
+  contracts::RecordsRequest content;
+  TRY(content.record.record, RecordId::from_hex_text(record));
+  content.record.version = 1;
+  content.purpose = contracts::Purpose::treat;
+  content.mode = contracts::ReadMode::human;
+  content.basis.kind = contracts::BasisKind::consent;
+  TRY(content.basis.id, Hash::from_hex_text(consent));
+  for (const ledger::Institution& one : genesis.institutions) {
+    const auto member =
+        std::ranges::find(one.members, signer->public_key(), &ledger::Member::signing_key);
+    if (member == one.members.end()) continue;
+    content.originator = {one.id, member->id, contracts::SignedBy::member};
+    content.recipient = node::program_of_node(one, {ledger::Role::vault})->id;
+  }
+  return cli::send_signed(context, content);
+}
+
+Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::string>& configs) {
+  std::vector<StolenNode> nodes;
+  for (const std::string& config : configs) {
+    TRY(StolenNode one, open_stolen(config));
+    nodes.push_back(std::move(one));
+  }
+  TRY(const StolenChain chain, read_stolen_chain(nodes.front()));
+  const node::LocalStore& store = *nodes.front().store;
+  json out = json::object();
+  for (const auto& row : chain.calendar.rows) {
+    for (const GroupElement& check : row.checks) {
+      if (task == "lose") store.erase(node::kKeyParts, check);
+      if (task != "spoil" || !store.has(node::kKeyParts, check)) continue;
+      store.put(node::kKeyParts, check, {{}, crypto::new_blinding()});
+      break;
+    }
+  }
+  std::ifstream numbers(task);
+  for (std::string number; std::getline(numbers, number);) {
+    const json found = found_pseudonyms(nodes, chain, number);
+    if (!found.empty()) out[number] = found;
+  }
+  return out;
+}
+
+}  // namespace baolian::e2e
