@@ -118,8 +118,8 @@ void print_form(const json& answer) {
         agreed == 0 ? "an unknown day" : table_time(agreed), short_id(list["taken_by"]),
         table_time(number_at(list, "taken_ms")));
   }
-  if (answer.contains("person_signature")) {
-    print_filled(answer, "signed with the person's own key: {person_signature}\n");
+  for (const json& one : answer.value("person_signatures", json::array())) {
+    fmt::print("signed with the person's own key: {}\n", one.get<std::string>());
   }
   if (!answer.contains("salt")) return;
   print_filled(answer,

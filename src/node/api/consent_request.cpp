@@ -13,6 +13,7 @@
 #include "fhir/text_encoding.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/attestation/chosen_pseudonyms.h"
+#include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/discharges/reported_stays.h"
 #include "node/discharges/tag_scope.h"
@@ -190,11 +191,12 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
   TRY(std::string reference, form_reference(call.body));
   TRY(out.person_signs, flag_or(call.body, "person_signs", false));
   TRY(const bool employee_signs, flag_or(call.body, "employee_signs", false));
-  // Also if the person signs: an attestor's signature may replace that one.
-  if (call.services.rules().employees_sign) {
+  if (out.person_signs) {
+    out.employee = program_for_person(call.services);
+  } else if (call.services.rules().employees_sign) {
     using contracts::SignedBy;
     out.employee = {call.services.self, call.member.member.id,
-                    employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
+                    employee_signs ? SignedBy::member : SignedBy::institution};
   }
   TRY(std::string code, read_one_time_code(call.body));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),

@@ -147,10 +147,13 @@ Result<std::string> consent_form(const ApiCall& call) {
   const Commitment evidence =
       consent ? consent->terms.evidence : contracts::id_cast<Commitment>(id);
   const auto operation = call.services.forms.find_operation(evidence);
-  const auto signed_by = call.services.store.find(kPersonSignatures, evidence);
-  const std::string signature = signed_by ? to_hex(encode(signed_by->cosignature)) : "";
-  if (!operation && signed_by)
-    return json{{"consent", id.hex()}, {"person_signature", signature}}.dump();
+  TRY(const auto signed_by,
+      call.services.store.scan_of(kPersonSignatures, evidence, api::kPageMax));
+  json signatures = json::array();
+  for (const auto& row : signed_by) signatures.push_back(to_hex(encode(row.value.cosignature)));
+  if (!operation && !signatures.empty()) {
+    return json{{"consent", id.hex()}, {"person_signatures", signatures}}.dump();
+  }
   if (!operation && !consent) {
     return fail(Errc::not_found, "the chain knows no such consent, and no such form is kept here");
   }
@@ -160,7 +163,7 @@ Result<std::string> consent_form(const ApiCall& call) {
   }
   if (!operation) return operation.error();
   json out = form_json(call.services, *operation, evidence);
-  if (signed_by) out["person_signature"] = signature;
+  if (!signatures.empty()) out["person_signatures"] = signatures;
   // Some forms are about a consent or claim that exists, and have no number.
   const std::string person = out["person"];
   if (!person.empty()) {
@@ -263,7 +266,8 @@ std::vector<ApiRoute> consent_routes() {
        .records_access = true,
        .answer =
            "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
-           "person_signature? access_height?:int agreed_lists?:[{agreed_ms:int taken_ms:int "
+           "person_signatures?:[text] access_height?:int agreed_lists?:[{agreed_ms:int "
+           "taken_ms:int "
            "taken_by}]",
        .handler = consent_form},
   };

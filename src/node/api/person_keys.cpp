@@ -40,6 +40,7 @@ template <typename Content>
 Result<bool> is_by_employee(const ApiCall& call, const ledger::Operation& operation) {
   const auto content = contracts::content_of<Content>(operation);
   if (!content || !content->employee) return false;
+  if (content->employee == program_for_person(call.services)) return false;
   const contracts::Originator caller{call.services.self, call.member.member.id,
                                      contracts::SignedBy::member};
   const auto form = call.services.forms.find(content->evidence);

@@ -54,7 +54,7 @@ class Attestor {
   /// Checks that the person's own key signed a consent or request which `from` will send, and keeps
   /// that signature. Returns: Errc::not_authorized; the errors of Pseudonyms::find().
   Result<void> check_signed(const InstitutionId& from, const ledger::Operation& operation,
-                            const SignedByPerson& shown) const;
+                            const SignedByPerson& shown);
   /// Issues a one-time code and sets the times of `authorization`. Requires: can_attest(). Returns:
   /// Errc::not_authorized if this institution itself would benefit; Errc::io_failed.
   Result<std::string> give_code(Authorization authorization);
@@ -100,6 +100,7 @@ class Attestor {
   Judgement judge_person(const InstitutionId& from, const Line& line, const ShownForm& shown) const;
   std::vector<AgreedListHead> lists_of(const Line& line, const ShownForm& shown) const;
   void remember_consent(const contracts::SubjectId& subject, const std::string& number) const;
+  Result<void> count_signature(const InstitutionId& from);
   bool has_counter(const InstitutionId& institution) const;
   std::vector<PersonEvidence> evidence_without_code(const InstitutionId& from, const Line& line,
                                                     const ShownForm& shown) const;
@@ -118,6 +119,7 @@ class Attestor {
   std::mutex mutex_;  // guards the members below
   std::condition_variable wake_;
   bool stopping_ = false;
+  std::map<InstitutionId, std::pair<std::uint32_t, std::uint32_t>> signatures_;  ///< day, count
   std::thread thread_;
 };
 

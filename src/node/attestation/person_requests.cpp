@@ -31,8 +31,19 @@ Result<std::string> person_of_consent(const Services& services,
   return fail(Errc::not_found, "the form of the consent is not here");
 }
 
+/// Each signature stays on the disk, whether or not its operation is sent.
+Result<void> Attestor::count_signature(const InstitutionId& from) {
+  constexpr std::uint32_t kSignaturesADay = 20'000;
+  const std::uint32_t today = services_.pseudonyms.today();
+  const std::lock_guard lock(mutex_);
+  auto& counted = signatures_[from];
+  if (counted.first != today) counted = {today, 0};
+  if (++counted.second <= kSignaturesADay) return ok();
+  return fail(Errc::busy, "this institution has brought too many signatures of persons today");
+}
+
 Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Operation& operation,
-                                    const SignedByPerson& shown) const {
+                                    const SignedByPerson& shown) {
   TRY(require_key());
   TRY(const PersonRequest act, act_in(services_, operation));
   // One text for all causes: the sender must not learn whose a pseudonym is.
@@ -52,18 +63,23 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   if (!is_valid || !number) return unknown;
   TRY(const Person person, services_.pseudonyms.find_for(from, *number, {}));
   const bool is_consent = act.act == AttestedAct::consent;
-  const auto signs_for = [&](const InstitutionId& audience) {
+  const auto key_for = [&](const InstitutionId& audience) {
     const auto subject = subject_of_key(services_, person, audience);
     const auto key = subject ? key_of_subject(services_, *subject) : std::nullopt;
-    // The grantee could have made a key that it vouched for.
-    return key && key->key == signature.key && !(is_consent && key->attested_by == act.affected);
+    return key && key->key == signature.key ? key : std::nullopt;
   };
-  const bool is_own_key = signs_for(act.subject.audience) || (!is_consent && signs_for(kCare));
-  if (!is_own_key || !person.has(act.subject)) return unknown;
-  if (is_consent) remember_consent(act.subject, *number);
-  if (!services_.store.has(kPersonSignatures, act.evidence)) {
-    services_.store.put(kPersonSignatures, act.evidence, {{}, *number, signature});
+  auto key = key_for(act.subject.audience);
+  if (!key && !is_consent) key = key_for(kCare);
+  if (!key || !person.has(act.subject)) return unknown;
+  if (is_consent && key->attested_by == act.affected) {
+    return fail(Errc::not_authorized,
+                "attestor_is_grantee: the institution that would read has registered this key; "
+                "sign at another counter");
   }
+  TRY(count_signature(from));
+  if (is_consent) remember_consent(act.subject, *number);
+  services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
+                      {{}, *number, signature});
   return ok();
 }
 

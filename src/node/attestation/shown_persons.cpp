@@ -77,6 +77,12 @@ Result<contracts::SubjectId> subject_of_key(const Services& services, const Pers
   return person.lasting(audience, person.today);
 }
 
+std::optional<contracts::Originator> program_for_person(const Services& services) {
+  const auto agent = member_of_key(services.state(), services.agent_key().public_key());
+  if (!agent || !services.rules().employees_sign) return std::nullopt;
+  return contracts::Originator{services.self, agent->member.id, contracts::SignedBy::institution};
+}
+
 Result<PersonRequest> act_in(const Services& services, const ledger::Operation& operation) {
   const auto give = contracts::content_of<contracts::ConsentGive>(operation);
   if (!give) return request_in(operation, services.state());

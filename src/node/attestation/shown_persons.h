@@ -51,6 +51,9 @@ std::optional<contracts::PersonKeyState> key_of_subject(const Services& services
 /// one of an earlier year.
 Result<contracts::SubjectId> subject_of_key(const Services& services, const Person& person,
                                             const InstitutionId& audience);
+/// Whom the chain names for a request that the person signed, if an attestor signs in that place.
+/// nullopt before protocol version 3.
+std::optional<contracts::Originator> program_for_person(const Services& services);
 /// The consent or request in an operation. Returns: as request_in().
 Result<PersonRequest> act_in(const Services& services, const ledger::Operation& operation);
 

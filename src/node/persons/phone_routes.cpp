@@ -142,15 +142,18 @@ Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
 /// The subject of a revocation, withdrawal or request for a review, if it is the owner's.
 Result<contracts::SubjectId> subject_of_request(const Services& services, const PhoneOwner& owner,
                                                 const ledger::Operation& operation) {
+  const auto is_employee = [&](const auto& named) {
+    return named && named != program_for_person(services);
+  };
   if (const auto revoke = contracts::content_of<contracts::ConsentRevoke>(operation)) {
-    if (revoke->employee) return api::bad_body("'content' names an employee");
+    if (is_employee(revoke->employee)) return api::bad_body("'content' names an employee");
     TRY(const auto consent, consent_of_owner(services, owner, revoke->consent));
     return consent.terms.subject;
   }
   const auto withdraw = contracts::content_of<contracts::ClaimsWithdraw>(operation);
   const auto review = contracts::content_of<contracts::ClaimsRequestReview>(operation);
   if (!withdraw && !review) return api::bad_body("'kind' and 'content' are no request of a person");
-  if (review ? review->employee : withdraw->employee) {
+  if (is_employee(review ? review->employee : withdraw->employee)) {
     return api::bad_body("'content' names an employee");
   }
   TRY(const OwnClaim claim,
@@ -172,10 +175,8 @@ Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner
   TRY(auto subject,
       subject_of_request(call.services, owner, contracts::make_operation(content, RequestId{})));
   const bool has_key = key_of_subject(call.services, subject).has_value();
-  const auto agent = member_of_key(call.services.state(), call.services.agent_key().public_key());
-  if (!has_key && call.services.rules().has_evaluators && agent) {
-    // An attestor will sign in the person's place, so the chain names who acts: this program.
-    content.employee = {call.services.self, agent->member.id, contracts::SignedBy::institution};
+  if (!has_key && call.services.rules().has_evaluators) {
+    content.employee = program_for_person(call.services);
     subject = owner.care;
   } else if (!has_key) {
     return fail(

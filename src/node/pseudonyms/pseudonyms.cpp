@@ -135,6 +135,7 @@ Result<Person> Pseudonyms::find(std::string_view number, const PersonScope& scop
   if (found) return person_of(numbers.front(), std::move(found->front()));
   // An insurer has the secrets of all policies of a customer, because it enrolled them.
   Person customer = known(number);
+  customer.is_complete = false;
   const auto is_own = [&](const KeyName& key) { return key.audience == services_.self; };
   if (scope.is_own || customer.secrets.empty() || !std::ranges::all_of(wanted, is_own)) {
     return found.error();
@@ -192,6 +193,7 @@ Result<bool> Pseudonyms::is_of(std::string_view number, const SubjectId& subject
   if (known(number).has(subject)) return true;
   TRY(const Person person, find(number, {.audience = subject.audience}));
   if (person.has(subject)) return true;
+  if (!person.is_complete) return fail(Errc::timed_out, "the evaluators do not answer");
   TRY(person.lasting(subject.audience, today()));  // without a key, "no" would be a guess
   return false;
 }

@@ -178,8 +178,9 @@ inline constexpr Table<std::pair<CivilDay, InstitutionId>, WrongAnswer> kWrongAn
 /// pseudonym, and the pseudonym of a person's key.
 inline constexpr Table<Pseudonym, ListHeads> kListsOfPseudonyms{117, "lists_of_pseudonyms"};
 inline constexpr Table<PublicKey, contracts::SubjectId> kSubjectsOfKeys{118, "subjects_of_keys"};
-/// A person's signature on which the attestor signed, by the commitment to the form.
-inline constexpr Table<Commitment, SignedByPerson> kPersonSignatures{119, "person_signatures"};
+/// A person's signature on which the attestor signed, by the commitment to the form and its hash.
+inline constexpr Table<std::pair<Commitment, Hash>, SignedByPerson> kPersonSignatures{
+    119, "person_signatures"};
 /// Stays that a consent names. They keep their tag if the keys change before their report.
 inline constexpr Table<EncounterId, Mark> kStaysOfConsents{120, "stays_of_consents"};
 
