@@ -253,7 +253,9 @@ void EventDispatcher::take_message(const InstitutionId& from, Bytes message) {
     case kDepositAnswer:
       return parts_.deposits.on_answer(from, message);
     case kReadinessQuestion:
+      services_.send(from, encode(KnownRules{{}, crypto::kProtocolVersionMax}));
       return services_.readiness.on_question(from);
+    case kKnownRules:
     case kReadinessAnswer:
       return services_.readiness.on_answer(from, message, services_.clock());
     default:

@@ -54,6 +54,7 @@ enum NodeMessageKind : std::uint8_t {
   kSamePersonReply = 0xF6,
   kReportedAccessesRequest = 0xF7,
   kReportedAccessesReply = 0xF8,
+  kKnownRules = 0xF9,
 };
 
 }  // namespace baolian::node

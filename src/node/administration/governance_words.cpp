@@ -319,6 +319,14 @@ std::vector<Words> words_of(const contracts::PseudonymChange& change, const Gove
 std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
                                 const GovernanceView& view) {
   std::vector<Words> out = names_and_addresses_in_use(changes, view);
+  for (const json& row : view.answer.value("nodes", json::array())) {
+    if (row.value("protocol_version_max", 0) >= changes.protocol_version) continue;
+    out.push_back(
+        words("the node of {} is not connected, or its program lacks this version and would stop; "
+              "update it before the vote",
+              "{}的节点未连接，或其程序不支持该版本，届时将停止运行；请在表决前升级",
+              text_at(row, "institution_name")));
+  }
   if (changes.protocol_version > crypto::kProtocolVersionReleased) {
     out.push_back(
         words("protocol version {} is for trials: a later program may refuse this chain, and no "

@@ -75,7 +75,7 @@ json nodes_json(const Services& services, const std::set<InstitutionId>& connect
          {"duty", std::string(enum_name(one.duty))},
          {"replaces", one.replaces ? one.replaces->hex() : ""},
          {"connected", is_own || connected.contains(one.institution)},
-         {"protocol_version_max", services.readiness.has_answered(one.institution) ? 2 : 1}});
+         {"protocol_version_max", services.readiness.protocol_version_max(one.institution)}});
   }
   return out;
 }

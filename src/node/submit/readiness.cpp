@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "crypto/validator_set.h"
+
 namespace baolian::node {
 namespace {
 
@@ -27,11 +29,13 @@ std::optional<TimeMs> Readiness::since(const InstitutionId& institution) const {
   return found == peers_.end() ? std::nullopt : found->second.ready_at;
 }
 
-bool Readiness::has_answered(const InstitutionId& institution) const {
-  if (institution == self_) return true;
+std::uint16_t Readiness::protocol_version_max(const InstitutionId& institution) const {
+  if (institution == self_) return crypto::kProtocolVersionMax;
   const std::lock_guard lock(mutex_);
   const auto found = peers_.find(institution);
-  return found != peers_.end() && found->second.has_answered;
+  if (found == peers_.end()) return 1;
+  return std::max<std::uint16_t>(found->second.protocol_version,
+                                 found->second.has_answered ? 2 : 1);
 }
 
 /// Requires: the lock is held.
@@ -87,6 +91,10 @@ void Readiness::on_question(const InstitutionId& from) const {
 }
 
 void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs now) {
+  if (const auto rules = decode<KnownRules>(message)) {
+    const std::lock_guard lock(mutex_);
+    if (peers_.contains(from)) peers_[from].protocol_version = rules->protocol_version;
+  }
   const auto answer = decode<ReadinessAnswer>(message);
   if (!answer) return;
   const Height here = ports_.height();

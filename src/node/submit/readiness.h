@@ -38,6 +38,14 @@ struct ReadinessAnswer {
   FIELDS(ReadinessAnswer){FIELD(height, "certified height")};
 };
 
+/// Sent with each answer.
+struct KnownRules {
+  Version<kKnownRules> version;
+  std::uint16_t protocol_version = 0;
+
+  FIELDS(KnownRules){FIELD(protocol_version, "the newest that the sender's program executes")};
+};
+
 /// Threads: since() on any thread; the rest on the dispatcher's thread.
 class Readiness {
  public:
@@ -52,9 +60,9 @@ class Readiness {
   /// The time since which a node of the institution can answer; nullopt: none can now. For the own
   /// institution always zero.
   std::optional<TimeMs> since(const InstitutionId& institution) const;
-  /// Whether a connected node of the institution answers questions. Programs of protocol version 1
-  /// do not know them.
-  bool has_answered(const InstitutionId& institution) const;
+  /// The newest protocol version of a connected node of the institution; 1 if there is none.
+  /// Programs of version 1 do not answer, and those of version 2 send no KnownRules.
+  std::uint16_t protocol_version_max(const InstitutionId& institution) const;
 
   /// Reports that a block of this time has an operation of the institution.
   void on_written(const InstitutionId& institution, TimeMs at);
@@ -71,6 +79,7 @@ class Readiness {
     std::optional<TimeMs> ready_at{};
     std::optional<TimeMs> asked_at{};
     bool has_answered = false;  ///< since it connected
+    std::uint16_t protocol_version = 1;
   };
   std::vector<InstitutionId> look_at_peers(TimeMs now);
   void look_at_away(Peer& peer, TimeMs now);
