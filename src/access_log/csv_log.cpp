@@ -72,12 +72,12 @@ bool names_failure(std::string_view cell) {
          is_one_of(text, {"FAILED", "FAILURE", "FAIL", "DENIED", "无权限", "拒绝访问"});
 }
 
-/// Spreadsheets write 880,101 or 880101.0. Of 8.8E+17 the digits are lost.
+/// Spreadsheets write 880,101 or 880.101 or 880101.0.
 std::string log_number_of(std::string_view cell) {
   std::string out = normalized(cell);
-  if (out.find("E+") != std::string::npos) return {};
   if (out.ends_with(".0") || out.ends_with(".00")) out.resize(out.rfind('.'));
   std::erase(out, ',');
+  std::erase(out, '.');
   return out;
 }
 
@@ -118,6 +118,9 @@ Line line_of_row(const CsvTable& table, const CsvTable::Row& row, std::string_vi
   const bool is_short = row.cells.size() < table.heading().cells.size();
   if (is_short && out.time && table.has("action") && table.cell(row, "action").empty()) {
     out.defect = "it ends before its action";
+  }
+  if (out.number.find("E+") != std::string::npos) {
+    out.defect = "a spreadsheet rounded its log number; export the log again";
   }
   if (!row.defect.empty()) out.defect = row.defect;
   return out;

@@ -74,6 +74,7 @@ CsvTable::Row CsvTable::take_row() {
   out.line = line_;
   out.text = rest_.substr(0, end);
   out.cells = std::move(found.cells);
+  for (std::string& one : out.cells) std::erase(one, '\0');  // pads columns of fixed width
   line_ += lines;
   rest_.remove_prefix(after_line_end(rest_, end));
   return out;

@@ -72,6 +72,8 @@ TEST_CASE("a line is recognized in another export, and a reused number is not") 
   Receiver node;
   CHECK(node.counts(kHeading + "007,2026-12-15 08:01:30,a,0012,R").accesses == 1);
   CHECK(node.counts("patient;ID;time;reader\r\n12;7;2026/12/15 8:01;A").repeated == 1);
+  CHECK(node.counts(kHeading + "0.007,2026-12-15 08:01,a,0012" + '\0' + ",R").repeated == 1);
+  CHECK_FALSE(read_log(kHeading + "7.0E+15,2026-12-15 08:01,a,0012,R", {kZone}));
   CHECK(node.counts(kHeading + "007,2026-12-15 09:30:00,a,0012,R").accesses == 1);
   CHECK(node.counts("time,reader,patient,what\n2026-12-15 08:01,a,P,x\n2026-12-15 08:01,a,P,y")
             .accesses == 2);

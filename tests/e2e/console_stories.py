@@ -82,9 +82,14 @@ def test(make, options):
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
     # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
     parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
+    areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
+    networks = [(n, parts, 2) for n in range(parts) if not all(area.startswith("v3") for area in areas)]
+    if parts > 1 or any(area.startswith("v3") for area in areas):
+        networks.append((0, 1, 3))
     setting = {"chromium": chromium, "build": str(build)}
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        played = [pool.submit(play, make(options=["--console-demo"]), setting, f"{n}/{parts}") for n in range(parts)]
+        played = [pool.submit(play, make(options=["--console-demo"], protocol_version=version), setting, f"{n}/{of}/{version}")
+                  for n, of, version in networks]
     return int(any(one.result() for one in played))
 
 

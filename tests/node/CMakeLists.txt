@@ -19,7 +19,7 @@ baolian_test(baolian_node_discharges_test LABEL unit
   SOURCES claim_index_test.cpp claim_order_test.cpp decision_countersigner_test.cpp discharges_test.cpp recompute_test.cpp standing_decisions_test.cpp public_contents_test.cpp services_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_attestation_test LABEL unit
-  SOURCES attestation_test.cpp ../ledger/fixture.cpp
+  SOURCES attestation_test.cpp reported_lists_test.cpp ../ledger/fixture.cpp
   ALONE evaluation_test.cpp
   LINK baolian::node)
 baolian_test(baolian_person_file_test LABEL unit

@@ -25,6 +25,20 @@ void require_refused(const std::string& text, const std::string& part) {
   CHECK_THAT(config.error().context, Catch::Contains(part));
 }
 
+TEST_CASE("access logs come by syslog and from programs", "[config]") {
+  const auto config = parse(kLeast +
+                            "access_syslog = ['127.0.0.1:6514', 'senders.pem']\n"
+                            "access_programs = ['his=/bin/sh']\naccess_report_every = '5m'");
+  REQUIRE(config.has_value());
+  CHECK(config->access_syslog_senders == "/srv/node/senders.pem");
+  CHECK(config->access_programs.at("his") == "/bin/sh");
+  CHECK(config->access_report_every_ms == 300'000);
+  require_refused(kLeast + "access_syslog = ['127.0.0.1:6514']", "an address and a file");
+  require_refused(kLeast + "access_programs = ['staff=/bin/sh']", "each system once");
+  require_refused(kLeast + "access_programs = ['his=sh']", "absolute path");
+  require_refused(kLeast + "access_keep_days = 7", "40 to");
+}
+
 TEST_CASE("the least configuration has the documented defaults", "[config]") {
   const auto config = parse(kLeast);
   REQUIRE(config.has_value());

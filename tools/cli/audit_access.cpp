@@ -10,6 +10,7 @@
 #include "cli/audit_query.h"
 #include "cli/institutions.h"
 #include "cli/output.h"
+#include "cli/reported_rows.h"
 #include "input/table.h"
 
 namespace baolian::cli {
@@ -151,12 +152,24 @@ void print_accesses(const json& answer, const char* none) {
   const json& accesses = answer["accesses"];
   input::Table table = access_table();
   std::size_t denied = 0;
+  const json reported = answer.value("reported", json::array());
+  auto next = reported.begin();
+  const auto add_reported_before = [&](std::uint64_t ms) {
+    for (; next != reported.end() && number_at(*next, "time_ms") < ms; ++next) {
+      table.add_row(reported_cells(*next));
+    }
+  };
   for (const json& access : accesses) {
+    add_reported_before(number_at(access, "time_ms"));
     add_access_row(table, access);
     denied += is_denied(access) ? 1U : 0U;
   }
+  add_reported_before(UINT64_MAX);
   const std::size_t opened = accesses.size() - denied;
-  if (accesses.empty()) {
+  if (!reported.empty()) {
+    fmt::print("{}{} enforced and {} refused {}\n", table.text(),
+               counted(opened, "access", "accesses"), denied, period_text(answer));
+  } else if (accesses.empty()) {
     fmt::print("{} {}\n", none, period_text(answer));
   } else if (answer.contains("record") && denied == 0) {
     fmt::print("{}{} {}\n", table.text(), counted(opened, "access", "accesses"),
@@ -185,6 +198,7 @@ struct PersonOptions {
   NumberOptions person;
   std::string reason;
   bool shows_number = false;
+  bool shows_listed = false;
 
   void add_to(CLI::App& command) {
     person.add_to(command, "number of the person");
@@ -204,12 +218,15 @@ Result<json> ask_about_person(Context& context, const PersonOptions& options, co
   TRY(const std::string number, options.person.read_one());
   TRY(const Period period, read_period(options.query));
   TRY(ApiClient client, context.connect());
-  TRY(json answer, client.request_json("POST", target,
-                                       {{"person", {{"value", number}}},
-                                        {"statement", options.shows_number},
-                                        {"reason", options.reason},
-                                        {"from_ms", period.from_ms},
-                                        {"to_ms", period.to_ms}}));
+  json body = {{"person", {{"value", number}}},
+               {"statement", options.shows_number},
+               {"reason", options.reason},
+               {"from_ms", period.from_ms},
+               {"to_ms", period.to_ms}};
+  if (options.shows_listed) body["all"] = true;
+  TRY(json answer, client.request_json("POST", target, body));
+  if (only != nullptr) answer.erase("reported");
+  add_reports_to_prove(answer);
   if (only != nullptr) {
     json& lists = answer["lists"];
     lists.erase(std::remove_if(lists.begin(), lists.end(),
@@ -234,9 +251,12 @@ void add_person(CLI::App& group, Context& context) {
       "  baolian audit person --number-file number.txt --prove proof.json --show-number");
   auto options = std::make_shared<PersonOptions>();
   options->add_to(*command);
+  command->add_flag("--all", options->shows_listed,
+                    "also the results of searches in hospitals' own systems");
   command->callback([options, &context] {
     show(context, ask_about_person(context, *options, "/v1/audit/person"), [&](const json& answer) {
       print_accesses(answer, "no access to data about this person");
+      print_reported(answer);
       print_left_out(answer);
       print_recorded(answer);
       print_evidence(context, answer);

@@ -4,6 +4,7 @@
 Only the standard library; everything goes through the product's own programs.
 """
 import argparse
+import datetime
 import json
 import os
 import pathlib
@@ -59,7 +60,7 @@ class Network:
             shutil.rmtree(self.directory)
         ports = ["--console-port", str(CONSOLE_PORTS[0])] if has_fixed_ports and all(map(is_free, CONSOLE_PORTS)) else []
         made = self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus,
-                         "--console-demo", *ports])
+                         "--protocol-version", "3", "--console-demo", *ports])
         return json.loads(made.stdout)["nodes"][-1]["console"]
 
     def has_pages(self) -> bool:
@@ -333,6 +334,24 @@ class Story:
         self.tell(None, "one byte changed: refused")
         self.conclude("An auditor or a court can check this list on any computer, without trusting the hospital or the insurer.")
 
+    def own_system(self) -> None:
+        self.chapter("13. 院内调阅 A doctor opens a chart in hospital B's own system; the patient of scene 5 asks at hospital A's counter")
+        person = person_of("second_hospital")
+        now = f"{datetime.datetime.now(bundles.ZONE):%Y-%m-%d %H:%M:%S}"
+        patients, log = self.network.directory / "patients.csv", self.network.directory / "his-log.csv"
+        patients.write_text(f"patient,number\nZY3107,{person}\n", encoding="utf-8")
+        log.write_text(f"流水号,操作时间,工号,病历号,操作类型,文书\n1,{now},0417,ZY3107,查看,病程记录\n2,{now},0417,ZY3107,查看,心电图\n", encoding="utf-8")
+        self.network.ask("hospital-b-registrar", "access", "patients", str(patients))
+        sent = self.network.ask("hospital-b-registrar", "access", "send", str(log), "--system", "his", "--now")
+        self.tell(None, f"the system's log has {sent['accesses']} accesses; the chain gets one row, without patient, login or document")
+        answer = self.network.ask("hospital-a-registrar", "audit", "person", "--number", person)
+        expect(answer["accesses"] and [row["count"] for row in answer["reported"]] == [2], "the list lacks one kind of access")
+        for access in answer["accesses"]:
+            self.tell(None, f"{access['reader_name']}, vault, enforced: {access['outcome']}")
+        for row in answer["reported"]:
+            self.tell(None, f"{row['reader_name']}, {row['system']}, only reported: {row['kind']}, {row['count']} times")
+        self.conclude("The patient gets one list. It says which accesses the chain checked, and which a hospital only reported.")
+
     def trust(self, evidence):
         """The evidence itself says what its certificate is worth: text 68 under PBFT, 69 under Raft."""
         number = {"pbft": 68, "raft": 69}[self.network.consensus]
@@ -358,6 +377,7 @@ class Story:
         self.payments.ambiguous(self.product)
         self.payments.refused(self.product)
         self.payments.notices()
+        self.own_system()
 
 
 def keep_discharging(network: Network) -> int:

@@ -7,16 +7,17 @@ import { build } from 'esbuild';
 
 const tests = dirname(fileURLToPath(import.meta.url));
 const kind = process.argv[2];
-const [part, parts] = (process.argv[3] ?? '0/1').split('/').map(Number);
+const [part, parts, version] = (process.argv[3] ?? '0/1').split('/').map(Number);
 const areas = (process.env.BAOLIAN_STORIES ?? '').split(',');
 const files = readdirSync(join(tests, kind))
   .filter((name) => /\.tsx?$/.test(name) && (kind === 'unit' || areas.some((area) => name.startsWith(area))))
+  .filter((name) => name.startsWith('v3_') === (version === 3))
   .sort()
   .filter((_, index) => index % parts === part);
 if (files.length === 0) throw new Error(`no file of tests/${kind} begins with ${areas.join(' or ')}`);
 
 const imports = [...files.map((name) => `./${kind}/${name}`), ...(kind === 'stories' ? ['./harness/play'] : [])];
-const outfile = join(tests, `../generated/${kind}-${part}.mjs`);
+const outfile = join(tests, `../generated/${kind}-${part}-${version ?? 2}.mjs`);
 await build({
   stdin: { contents: imports.map((path) => `import '${path}';`).join('\n'), resolveDir: tests },
   outfile,

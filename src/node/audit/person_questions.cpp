@@ -21,6 +21,7 @@
 #include "node/discharges/tag_scope.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
+#include "node/reports/reported_lists.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -95,6 +96,7 @@ struct PersonQuestion {
   RecordsOfVisits records;
   Window window;
   json answer;
+  ReportedLists::List reported;
 };
 
 /// Finds the person's pseudonyms, and returns whether this node knows anything about them. Without
@@ -152,7 +154,11 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   TRY(const bool knows, find_person(services, number, out));
-  if (!knows) {
+  if (std::string_view(question) == "person") {
+    const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
+    TRY(out.reported, call.node.reported->find(number, out.window.from, to, &recorded.outcome));
+  }
+  if (!knows && !out.reported.may_have_rows()) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "
                 "it. Bills that led to no claim are known only to the hospital that reported them: "
@@ -200,6 +206,7 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   add_coverage(call.services, rights, found, asked);
+  call.node.reported->add_to(asked.answer, asked.reported, call.body.value("all", false));
   return asked.answer.dump();
 }
 
@@ -314,10 +321,11 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .path = "/v1/audit/person",
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
-       .members = about_person,
+       .members = about_person + Fields{{"all", Field::flag}},
        .answer = "...PersonQuestion accesses:[Access] consents_left_out?:int "
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
-                 "from_ms:int to_ms:int|null ended_ms?:int attested_by_name?}]",
+                 "from_ms:int to_ms:int|null ended_ms?:int attested_by_name?}]" +
+                 std::string(kReportedMembers),
        .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",

@@ -15,6 +15,7 @@
 #include "node/persons/own_data.h"
 #include "node/persons/person_routes.h"
 #include "node/records/record_index.h"
+#include "node/reports/reported_lists.h"
 
 namespace baolian::node {
 namespace {
@@ -49,6 +50,9 @@ Result<std::string> my_status(const ApiCall& call, const PhoneOwner& owner) {
   }
   TRY(const auto claims, claims_of_owner(services, owner));
   for (const OwnClaim& claim : claims) add(audit::log_of(LogKind::claim, claim.id));
+  for (const auto& source : contracts::stored_access_sources(services.state())) {
+    entries += source.last_number;
+  }
   return json{{"person", masked_recipient(owner.number)},
               {"registered", !owner.admission},
               {"insurers", insurers},
@@ -130,6 +134,13 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
     }
   }
   out["accesses"] = std::move(folded);
+  TRY(const auto reported, call.node.reported->find(owner.number, window.from, window.to, nullptr));
+  call.node.reported->add_to(out, reported, /*with_listed=*/false);
+  if (!out.contains("reported")) return out.dump();
+  for (json& row : out["reported"]) {
+    row["member"] = row["code"] = nullptr;
+    row.erase("member_name");
+  }
   return out.dump();
 }
 
@@ -268,7 +279,8 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
            "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
            "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
            "left_out:[{what "
-           "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null",
+           "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null" +
+           std::string(kReportedMembers),
        .handler = for_owner(phones, my_accesses)},
       {.method = "GET",
        .path = "/v1/my/consents",

@@ -16,6 +16,7 @@ namespace baolian::node {
 namespace {
 
 constexpr std::uint64_t kLogProgramLimitMs = 5 * access_log::kMinuteMs;
+constexpr const char* kBadSyslogMessage = "access_syslog, a message of the last 24 hours";
 
 /// An AuditSourceID can be any text. The hash keeps different ones apart.
 std::string system_of_source(std::string source) {
@@ -98,6 +99,7 @@ void AccessReports::maintain() {
     const std::string text = fmt::format("{}", fmt::join(warnings(system), "; "));
     note("access log of " + system.name, text.empty() ? ok() : fail(Errc::busy, text));
   }
+  if (steady_ms() > bad_message_ms_ + access_log::kDayMs) note(kBadSyslogMessage, ok());
   if (steady_ms() < next_sweep_ms_) return;
   next_sweep_ms_ = steady_ms() + access_log::kHourMs;
   note("old access logs", logs_.sweep());
@@ -131,8 +133,9 @@ void AccessReports::take_syslog(const std::vector<std::string>& messages) {
   for (const std::string& message : messages) {
     auto line = access_log::read_syslog_message(message, services_.genesis.utc_offset_minutes);
     if (line.source.empty() && line.patients.empty()) {
-      if (!line.defect.empty())
-        note("access_syslog, a message", fail(Errc::bad_argument, line.defect));
+      if (line.defect.empty()) continue;
+      bad_message_ms_ = steady_ms();
+      note(kBadSyslogMessage, fail(Errc::bad_argument, line.defect));
       continue;
     }
     access_log::Log& log = by_system[system_of_source(line.source)];

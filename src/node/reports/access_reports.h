@@ -52,6 +52,7 @@ class AccessReports {
   ReportIndex index_{services_};
   ReportedLists lists_{services_, index_};
   std::uint64_t next_sweep_ms_ = 0;
+  std::atomic<std::uint64_t> bad_message_ms_{0};
   Mutex mutex_;
   ConditionVariable stopped_;
   std::vector<std::thread> threads_;

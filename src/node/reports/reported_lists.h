@@ -30,6 +30,11 @@ class ReportedLists {
   struct List {
     FoundRows found;
     bool has_all_reporters = true;
+
+    /// If so, the person must not be called unknown.
+    bool may_have_rows() const {
+      return !found.rows.empty() || found.lacks_blocks || !has_all_reporters;
+    }
   };
 
   ReportedLists(const Services& services, ReportIndex& index);

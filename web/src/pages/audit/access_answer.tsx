@@ -10,11 +10,13 @@ import { TakeEvidence } from './evidence';
 import type { Provable } from './evidence_files';
 import { type Gapped, Gaps } from './gaps';
 import { Beside, Card, Filtered, periodText, Recorded } from './parts';
+import { kindWords, reportWords } from './report_words';
+import { reportsOf, useReported, type WithReported } from './reported';
 import { words } from './words';
 
 const ROWS_AT_A_GLANCE = 10;
 
-type Answer = Provable & Gapped & { accesses: Access[]; bases?: Basis[]; recorded?: { height: number } };
+type Answer = Provable & Gapped & WithReported & { accesses: Access[]; bases?: Basis[]; recorded?: { height: number } };
 
 const searchedTexts = (row: Access) => [
   row.reader_name,
@@ -35,12 +37,32 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
     () => (typed ? accesses.filter((row) => fits(typed, ...searchedTexts(row))) : accesses),
     [accesses, typed],
   );
+  const { rows, note } = useReported(answer);
+  const reported = useMemo(
+    () =>
+      rows.filter(
+        (row) =>
+          !typed ||
+          fits(
+            typed,
+            row.reader_name,
+            row.code ?? '',
+            row.member_name,
+            row.system,
+            kindWords[row.kind],
+            reportWords.onlyReported,
+          ),
+      ),
+    [rows, typed],
+  );
+  const provable = useMemo(() => ({ ...answer, lists: [...answer.lists, ...reportsOf(rows)] }), [answer, rows]);
   const side = (
     <>
-      <TakeEvidence answer={answer} />
+      <TakeEvidence answer={provable} />
       <Recorded height={answer.recorded?.height} />
       <Card title={words.notProved}>
         <p class="soft">{words.outside}</p>
+        {rows.length > 0 && <p class="soft">{reportWords.notProved}</p>}
         <p class="soft">{words.refusedElsewhere}</p>
       </Card>
     </>
@@ -51,15 +73,16 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
       <Beside side={side}>
         <Gaps answer={answer} />
         {bases && <Chart accesses={accesses} bases={bases} />}
-        {accesses.length > ROWS_AT_A_GLANCE && <SearchField label={words.filterAccesses} onSearch={setTyped} />}
+        {accesses.length + rows.length > ROWS_AT_A_GLANCE && <SearchField label={words.filterAccesses} onSearch={setTyped} />}
         <Filtered by={typed} />
         <Panel>
-          {typed && found.length === 0 ? (
+          {typed && found.length + reported.length === 0 ? (
             <Empty>{words.noMatch}</Empty>
           ) : (
-            <AccessTable accesses={found} bases={bases} forAuditor />
+            <AccessTable accesses={found} reported={reported} bases={bases} forAuditor />
           )}
         </Panel>
+        {note}
       </Beside>
     </>
   );

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import { link, shortDay, timeOfDay } from '../../core';
-import { type Column, Id, Table } from '../../ui';
+import { type Column, Id, rolesText, Table } from '../../ui';
 import {
   type Access,
   accessWords,
@@ -16,12 +16,13 @@ import {
 import { ConsentDialog } from './consent_dialog';
 import { isAfterConsent, isRefused } from './findings';
 import { RecordLink, timeColumn } from './parts';
+import { kindWords, type Reported, reportWords } from './report_words';
 
 export { accessSummary } from './findings';
 export { Gaps } from './gaps';
 
 /** `forAuditor`: with members, and with links to the questions about records and claims. */
-type Props = { accesses: Access[]; bases?: Basis[]; forAuditor?: boolean };
+type Props = { accesses: Access[]; reported?: Reported[]; bases?: Basis[]; forAuditor?: boolean };
 
 function Reader({ access, withMember }: { access: Access; withMember?: boolean }) {
   // Only a person answers for an access, so the id of a program is left out.
@@ -46,8 +47,31 @@ function Reader({ access, withMember }: { access: Access; withMember?: boolean }
 const basisOrRefusal = (row: Access) =>
   (isRefused(row) && (row.basis_id || row.code !== 'consent_unknown') && refusalText(row)) || basisText(row);
 
-export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
-  const rows = useMemo(() => accesses.map((access, place) => ({ ...access, place })).reverse(), [accesses]);
+function ReportedReader({ row, withMember }: { row: Reported; withMember?: boolean }) {
+  const person = row.code ? rolesText(row.roles) || reportWords.staff : reportWords.unnamed;
+  return (
+    <>
+      {row.reader_name}{' '}
+      <span class="soft audit-reader">
+        {row.read_by === 'program' ? accessWords.program : person}{' '}
+        {withMember && <span class="small">{row.member_name ?? row.code?.slice(0, 8)}</span>}
+      </span>
+    </>
+  );
+}
+
+const either = (enforced: Column<Access>['cell'], reported: Column<Reported>['cell']) => (row: Access | Reported) =>
+  'system' in row ? reported(row) : enforced(row);
+
+export function AccessTable({ accesses, reported, bases = [], forAuditor }: Props) {
+  const rows = useMemo(
+    () =>
+      [...accesses, ...(reported ?? [])]
+        .sort((a, b) => a.time_ms - b.time_ms)
+        .map((access, place) => ({ ...access, place }))
+        .reverse(),
+    [accesses, reported],
+  );
   const [opened, setOpened] = useState<Basis>();
   const linked = (row: Access) => {
     const consent = bases.find((one) => one.kind === 'consent' && one.basis_id === row.basis_id);
@@ -73,13 +97,31 @@ export function AccessTable({ accesses, bases = [], forAuditor }: Props) {
     </>
   );
   const tone = (row: Access) => (isRefused(row) ? 'bad' : ['read', 'received'].includes(row.outcome) ? 'ok' : 'warn');
-  const columns: Column<Access>[] = [
+  const columns: Column<Access | Reported>[] = [
     timeColumn(),
-    { title: accessWords.who, cell: (row) => <Reader access={row} withMember={forAuditor} /> },
-    { title: accessWords.purpose, cell: purposeText },
-    { title: accessWords.basis, cell: basis },
-    { title: accessWords.record, cell: (row) => (forAuditor ? <RecordLink id={row.record} /> : <Id of={row.record} />) },
-    { title: accessWords.outcome, cell: (row) => <b class={tone(row)}>{outcomeText(row)}</b> },
+    {
+      title: accessWords.who,
+      cell: either(
+        (row) => <Reader access={row} withMember={forAuditor} />,
+        (row) => <ReportedReader row={row} withMember={forAuditor} />,
+      ),
+    },
+    { title: accessWords.purpose, cell: either(purposeText, () => '–') },
+    { title: accessWords.basis, cell: either(basis, () => <span class="chip">{reportWords.onlyReported}</span>) },
+    {
+      title: accessWords.record,
+      cell: either(
+        (row) => (forAuditor ? <RecordLink id={row.record} /> : <Id of={row.record} />),
+        (row) => row.system,
+      ),
+    },
+    {
+      title: accessWords.outcome,
+      cell: either(
+        (row) => <b class={tone(row)}>{outcomeText(row)}</b>,
+        (row) => reportWords.times(kindWords[row.kind], row.count),
+      ),
+    },
   ];
   return (
     <div class="audit-accesses">

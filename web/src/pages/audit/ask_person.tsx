@@ -12,7 +12,9 @@ import { words } from './words';
 /** The bureau's statement comes with the answer, so that naming the person in evidence needs no second question. */
 function askNode(client: Client, body: PostBody<'/v1/audit/person'>) {
   const post = (statement: boolean) =>
-    client.post('/v1/audit/person', { body: { ...body, statement } }).catch(explained('not_found', words.unknownPerson));
+    client
+      .post('/v1/audit/person', { body: { ...body, statement, all: true } })
+      .catch(explained('not_found', words.unknownPerson));
   if (!isKind('medical_insurance')) return post(false);
   // A node of the bureau that has no attestor key cannot make the statement.
   return post(true).catch((error: Problem) => (error.code === 'not_authorized' ? post(false) : Promise.reject(error)));

@@ -3,6 +3,8 @@
 import { inLanguage, now } from '../../core';
 import { type Access, accessWords, type Basis } from './access_words';
 import { type Gapped, gapTexts } from './gaps';
+import { reportWords } from './report_words';
+import { countOf, isListed, type WithReported } from './reported';
 
 export const isRefused = (access: Access) => access.outcome === 'denied';
 export const endOf = (basis: Basis) => basis.ended_ms ?? basis.to_ms ?? Infinity;
@@ -14,19 +16,25 @@ export const isAfterConsent = (access: Access, bases: Basis[]) =>
     (one) => one.kind === 'consent' && one.institution === access.reader && endOf(one) <= (access.delivered_ms ?? access.time_ms),
   );
 
-export function accessSummary({ accesses }: { accesses: Access[] }): string {
+export function accessSummary({ accesses, reported = [] }: WithReported & { accesses: Access[] }): string {
   const refused = accesses.filter(isRefused).length;
+  const stated = countOf(reported.filter((row) => !isListed(row)));
+  if (stated > 0) return reportWords.summary(accesses.length - refused, refused, stated);
   if (accesses.length === 0) return accessWords.none;
   return refused === accesses.length ? accessWords.onlyRefused(refused) : accessWords.summary(accesses.length - refused, refused);
 }
 
 /** Only a list from the beginning and without gaps can say that no institution read. */
 export function personSummary(
-  answer: Gapped & { accesses: Access[]; bases: Basis[]; from_ms?: number; to_ms?: number | null },
+  answer: Gapped & WithReported & { accesses: Access[]; bases: Basis[]; from_ms?: number; to_ms?: number | null },
 ): string {
   const after = answer.accesses.filter((one) => isAfterConsent(one, answer.bases)).length;
   const hasEnded = answer.bases.some((one) => one.kind === 'consent' && endOf(one) < (answer.to_ms ?? now()));
   if (!hasEnded && after === 0) return accessSummary(answer);
-  const none = answer.from_ms || gapTexts(answer).length > 0 ? accessWords.noneListedAfter : accessWords.nobodyAfter;
+  // A reported access names no basis.
+  const none =
+    answer.from_ms || answer.reported?.length || gapTexts(answer).length > 0
+      ? accessWords.noneListedAfter
+      : accessWords.nobodyAfter;
   return accessSummary(answer) + inLanguage(['', ' ']) + (after > 0 ? accessWords.someAfter(after) : none);
 }

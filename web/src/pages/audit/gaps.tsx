@@ -4,11 +4,13 @@ import { useMemo } from 'preact/hooks';
 import { answeredUpTo, dayTime, listed } from '../../core';
 import { Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
+import { reportWords } from './report_words';
 
 type LeftOut = Partial<Omit<PersonAnswer['left_out'][number], 'what'>> & { what: string };
 export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unreadable' | 'more_from_ms' | 'consents_left_out'>> & {
   left_out?: LeftOut[];
   first_index_here?: number;
+  reported_more_from_ms?: number;
 };
 
 function leftOutTexts(all: LeftOut[]): string[] {
@@ -25,6 +27,9 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'own_denials_of_version_1':
       case 'reads_of_copies':
         return gapWords[what];
+      case 'reported_elsewhere':
+      case 'reported_in_older_blocks':
+        return reportWords[what];
       case 'staff_entries_lost':
         return gapWords.lost(from ? dayTime(from) : '', dayTime(to ?? 0));
       default:
@@ -43,6 +48,7 @@ export function gapTexts(answer: Gapped): string[] {
     answer.unreadable && gapWords.unreadable(answer.unreadable),
     answer.consents_left_out && gapWords.consents(answer.consents_left_out),
     answer.more_from_ms && gapWords.goesOn(dayTime(answer.more_from_ms)),
+    answer.reported_more_from_ms && gapWords.goesOn(dayTime(answer.reported_more_from_ms)),
   ].filter((text) => typeof text === 'string');
 }
 

@@ -1,6 +1,7 @@
 import '../../verify/verify.css';
 import './audit.css';
 import type { Page } from '../../core';
+import { AccessLogs } from './access_logs';
 import { Ask } from './ask';
 import { ORDER_ROLES } from './ask_claim';
 import { Checkpoints } from './checkpoints';
@@ -13,6 +14,7 @@ import { AUDIT_ROLES } from './parts';
 import { Payouts } from './payouts';
 import { pseudonymWords } from './pseudonym_words';
 import { Pseudonyms } from './pseudonyms';
+import { reportWords } from './report_words';
 import { StaffLog } from './staff';
 import { words } from './words';
 
@@ -28,6 +30,14 @@ export const auditPages: Page[] = [
     group,
     roles: [...roles, 'claims_adjuster'],
     count: countOwed,
+  },
+  {
+    path: 'access-logs',
+    title: () => reportWords.title,
+    component: AccessLogs,
+    group,
+    roles,
+    kinds: ['hospital', 'pharmacy', 'medical_insurance', 'regulator'],
   },
   { path: 'payouts', title: () => payoutWords.title, component: Payouts, group, roles: [...roles, 'claims_adjuster'] },
   { path: 'pseudonyms', title: () => pseudonymWords.title, component: Pseudonyms, group, roles },

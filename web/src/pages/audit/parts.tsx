@@ -81,13 +81,14 @@ export function DayFields({ value, onChange }: { value: Days; onChange: (days: D
   );
 }
 
-export const timeColumn = (): Column<{ time_ms: number }> => ({
+/** The row of a system's report has no seconds. */
+export const timeColumn = (): Column<{ time_ms: number; report?: number }> => ({
   title: accessWords.time(config.time_zone),
   class: 'nowrap',
-  cell: ({ time_ms: time }) => (
+  cell: ({ time_ms: time, report }) => (
     <span title={day(time)}>
       <span class="only-print">{day(time).slice(0, -shortDay(time).length)}</span>
-      {`${shortDay(time)} ${timeOfDay(time)}`}
+      {`${shortDay(time)} ${timeOfDay(time).slice(0, report ? 5 : undefined)}`}
     </span>
   ),
 });

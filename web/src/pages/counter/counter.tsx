@@ -2,7 +2,9 @@ import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
 import { causeOf, Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
+import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
+import { useReported } from '../audit/reported';
 import { Consents } from './consents';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
@@ -19,19 +21,22 @@ const tasksHere = () =>
     (task) => (task !== 'stays' || isKind('hospital')) && (task !== 'accesses' || hasRole('data_officer')),
   );
 
-function Accesses({ person }: ForPerson) {
+function AccessList({ answer }: { answer: PersonAnswer }) {
+  const { rows, note } = useReported(answer);
   return (
-    <Loaded of={useLoad(() => api.post('/v1/audit/person', { body: { person } }), [])}>
-      {(answer) => (
-        <>
-          <Panel title={accessSummary(answer)} aside={<PrintButton />}>
-            <AccessTable accesses={answer.accesses} />
-          </Panel>
-          <Gaps answer={answer} />
-        </>
-      )}
-    </Loaded>
+    <>
+      <Panel title={accessSummary(answer)} aside={<PrintButton />}>
+        <AccessTable accesses={answer.accesses} reported={rows} />
+      </Panel>
+      {note}
+      <Gaps answer={answer} />
+    </>
   );
+}
+
+function Accesses({ person }: ForPerson) {
+  const asked = useLoad(() => api.post('/v1/audit/person', { body: { person, all: true } }), []);
+  return <Loaded of={asked}>{(answer) => <AccessList answer={answer} />}</Loaded>;
 }
 
 function Tasks({ person }: ForPerson) {

@@ -17,17 +17,34 @@ import {
 import { common, Dialog, Loaded, Notice, printOnly, Select } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { basisWords, classWords, purposeWords, readerWords, words } from './words';
+import { basisWords, classWords, didWords, purposeWords, readerWords, words } from './words';
 
 type Answer = GetAnswer<'/v1/my/accesses'>;
-type Access = Answer['accesses'][number] & { revoked_ms?: number };
+type Access = Answer['accesses'][number] & { revoked_ms?: number; kind?: string };
 
 const RECENT_DAYS = 30;
 const isRefused = ({ outcome }: Access) => outcome === 'denied';
 
+/** Both kinds by time. Only a reported access has a `kind`. */
+const withReported = ({ accesses, reported = [] }: Answer): Access[] =>
+  accesses
+    .concat(
+      reported.map((row) => ({
+        ...row,
+        code: undefined,
+        outcome: 'read',
+        purpose: '',
+        basis: '',
+        class: '',
+        repeated: row.count,
+      })),
+    )
+    .sort((a, b) => a.time_ms - b.time_ms);
+
 function sentence(access: Access): string {
   if (access.letter_for_name && !isRefused(access)) return words.openedLetter(access.letter_for_name);
   const role = access.read_by === 'program' ? 'program' : (access.roles.find((one) => one in readerWords) ?? 'staff');
+  if (access.kind) return words.inOwnSystem(wordFor(readerWords, role), wordFor(didWords, access.kind));
   const say = isRefused(access) || access.outcome === 'granted' ? words.askedFor : words.didRead;
   return say(wordFor(readerWords, role), wordFor(classWords, access.class), wordFor(purposeWords, access.purpose));
 }
@@ -36,18 +53,21 @@ const revokedLately = (ms: number) => (day(ms) === today() ? words.youRevokedTod
 
 /** Paper needs the whole date. */
 function reason(access: Access, revoked = (ms: number) => words.youRevokedOn(day(ms))): string {
+  if (access.kind) return words.onlyReported;
   if (!isRefused(access)) return wordFor(basisWords, access.basis);
   if (access.revoked_ms) return revoked(access.revoked_ms);
   return access.code === 'consent_revoked' ? words.youRevoked : words.noBasis;
 }
 
 function Entry({ access }: { access: Access }) {
-  const allowed = access.outcome === 'granted' ? words.allowed : words.read;
+  const allowed = access.kind ? words.reported : access.outcome === 'granted' ? words.allowed : words.read;
   return (
     <li>
       <div class="my-line">
         <b>{access.reader_name}</b>
-        <span class={`strong ${isRefused(access) ? 'bad' : 'ok'}`}>{isRefused(access) ? words.refused : allowed}</span>
+        <span class={`strong ${isRefused(access) ? 'bad' : access.kind ? 'soft' : 'ok'}`}>
+          {isRefused(access) ? words.refused : allowed}
+        </span>
       </div>
       <p>{sentence(access)}</p>
       <p class="my-line soft small">
@@ -112,14 +132,16 @@ function useRevocationDates(accesses: Access[]): Access[] {
 function List({ answer, person }: { answer: Answer; person: string }) {
   const [limit, setLimit] = useState(PAGE_ROWS);
   const [disagrees, setDisagrees] = useState(false);
-  const shown = useRevocationDates(answer.accesses.slice(-limit).reverse());
-  const recent = answer.accesses.filter(({ time_ms }) => time_ms > now() - RECENT_DAYS * DAY_MS);
+  const all = withReported(answer);
+  const shown = useRevocationDates(all.slice(-limit).reverse());
+  const recent = all.filter(({ time_ms }) => time_ms > now() - RECENT_DAYS * DAY_MS);
   const institutions = (refused: boolean) =>
     new Set(recent.filter((one) => isRefused(one) === refused).map((one) => one.reader_name)).size;
   const elsewhere = [...new Set(answer.left_out.map((one) => one.institution_name ?? ''))].filter(Boolean);
   const withheld = answer.left_out.filter(({ what }) => what === 'corrected_stays').map((one) => one.institution_name ?? '');
   const hasGaps =
-    Boolean(answer.missing || answer.unreadable || answer.more_from_ms) || answer.left_out.some((one) => !one.institution_name);
+    Boolean(answer.missing || answer.unreadable || answer.more_from_ms || answer.reported_more_from_ms) ||
+    answer.left_out.some((one) => !one.institution_name);
   return (
     <>
       <div>
@@ -128,7 +150,7 @@ function List({ answer, person }: { answer: Answer; person: string }) {
             ? words.noneListed(RECENT_DAYS)
             : words.summary(RECENT_DAYS, institutions(false), institutions(true))}
         </h1>
-        <p class="soft">{hasGaps || elsewhere.length ? words.unchangeable : words.complete}</p>
+        <p class="soft">{hasGaps || elsewhere.length || answer.systems?.length ? words.unchangeable : words.complete}</p>
       </div>
       {withheld.length > 0 && <Notice tone="warn">{words.withheld(listed(withheld))}</Notice>}
       {hasGaps && <Notice tone="warn">{words.incomplete}</Notice>}
@@ -144,11 +166,12 @@ function List({ answer, person }: { answer: Answer; person: string }) {
           </ul>
         </section>
       ))}
-      {answer.accesses.length > limit && (
+      {all.length > limit && (
         <button type="button" class="button" onClick={() => setLimit(limit + PAGE_ROWS)}>
           {common.more}
         </button>
       )}
+      {answer.reported_listed ? <p class="soft small">{words.inSearches(answer.reported_listed)}</p> : null}
       {elsewhere.length > 0 && <p class="soft small">{words.askElsewhere(listed(elsewhere))}</p>}
       {shown.length > 0 && (
         <button type="button" class="button" onClick={() => setDisagrees(true)}>

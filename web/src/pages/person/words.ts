@@ -69,6 +69,13 @@ export const words = defineWords({
   read: ['已读取', 'read'],
   allowed: ['已获准', 'allowed'],
   refused: ['已拒绝', 'refused'],
+  inOwnSystem: (who: string, did: string) => [
+    `${who}在该机构的系统中${did}了您的资料`,
+    `${who} ${did} your data in the institution's own system`,
+  ],
+  reported: ['机构上报', 'Reported'],
+  onlyReported: ['来自该机构自己的日志', "From the institution's own log"],
+  inSearches: (n: number) => [`另有 ${n} 次，您出现在检索结果中。`, `Searches that had you among their results: ${n}.`],
   didRead: (who: string, what: string, why: string) => [
     `${who}读取了您的${what}，用于${why}`,
     `${who} read your ${what} for ${why}`,
@@ -190,6 +197,12 @@ export const signWords = defineWords({
   revoke: ['确认撤回', 'Yes, revoke'],
   review: ['确认申请', 'Yes, ask for it'],
   withdraw: ['确认撤回', 'Yes, withdraw'],
+});
+
+export const didWords = defineWords({
+  opened: ['查看', 'opened'],
+  copied: ['打印或导出', 'printed or exported'],
+  changed: ['修改', 'changed'],
 });
 
 export const classWords = defineWords({

@@ -1,0 +1,171 @@
+"""From a hospital's systems to a person's list: the three ways to connect, gaps, originals, the check of an export, evidence."""
+
+import contextlib
+import hashlib
+import json
+import shutil
+import socket
+import sqlite3
+import ssl
+
+import join
+import network
+import operator_view
+from log_senders import EXAMPLES, HEADING, OFFICER, new_token, person, post, report, send, systems, write, yesterday
+from network import check, wait_for
+
+AUDITOR = "bureau-compliance"
+NUMBERS = dict(line.split(",") for line in (EXAMPLES / "patients.csv").read_text().splitlines())
+PERSON = NUMBERS["ZY2041"]
+
+
+def example(name):
+    return (EXAMPLES / name).read_text(encoding="utf-8").replace("2026-12-14", yesterday(0)[:10])
+
+
+def ask(net, profile=AUDITOR, number=PERSON, *more):
+    return net.cli(profile, "audit", "person", "--number", number, *more)
+
+
+def brief(answer):
+    return [(row["system"], row["kind"], row["count"]) for row in answer["reported"]]
+
+
+def for_people(net, profile, *arguments):
+    return net.run(net.programs.cli, "--profile", net.profile(profile), *arguments).stdout
+
+
+def configure(net):
+    for node in network.NODES:
+        net.configure(node, snapshot_heights=16, snapshot_gap_s=0)
+    for name in ("sender", "stranger"):
+        net.run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", f"/CN={name}",
+                "-keyout", net.root / f"{name}.key", "-out", net.root / f"{name}.pem")
+    net.configure("hospital-a", access_syslog=json.dumps([f"127.0.0.1:{operator_view.port_of(net, 9)}", str(net.root / "sender.pem")]))
+    net.configure("hospital-b", access_programs=json.dumps([f"lis={shutil.copy(EXAMPLES / 'read_log.py', net.root)}"]),
+                  access_report_every='"2s"')
+
+
+def check_requests(net):
+    token = new_token(net)
+    doctor = json.loads(net.profile("hospital-a-doctor").read_text())["member"]
+    net.cli(OFFICER, "access", "staff", write(net, "staff.csv", example("staff.csv").replace(",林", f"{doctor[:8]},林")))
+    status, answer = post(net, token, "his", example("his.csv"))
+    check((status, answer["unassigned"], answer["missing"]) == (200, 4, 1), answer)
+    check(net.cli(OFFICER, "access", "patients", EXAMPLES / "patients.csv")["assigned"] == 3, "accesses waited for their persons")
+    check([report(net)[name] for name in ("missing", "unassigned")] == [1, 1], "the chain has the gap")
+    waiting = net.cli(OFFICER, "access", "lines", "--system", "his", "--unassigned")["lines"]
+    check([line["patient"] for line in waiting] == ["ZY2063"], waiting)
+    answer = send(net, example("his.csv") + f"7004,{yesterday(9)},linsl,ZY2041,查询,,XN-03\n", "--now")
+    check((answer["accesses"], answer["repeated"], answer["reported"]["missing"]) == (1, 4, 0), answer)
+    check(post(net, token, "emr/AuditEvent", example("audit_event.json"), "application/fhir+json")[0] == 200, "a FHIR client")
+    report(net, "emr")
+    for path, text, wanted in (("his", "a,b\n1,2", 400), ("a%20b", "", 400), ("patients", "", 401), ("his/lines", "{}", 401)):
+        check(post(net, token, path, text)[0] == wanted, f"{path} is refused")
+    answer = ask(net)
+    check(brief(answer) == [("his", "opened", 2), ("emr", "changed", 1)] and answer["reported_listed"] == 1, answer)
+    check({row["member"] for row in answer["reported"]} == {doctor}, "two logins of one member")
+    check(len(ask(net, AUDITOR, PERSON, "--all")["reported"]) == 3, "--all shows the search")
+    check(brief(ask(net, AUDITOR, PERSON, "--from", yesterday(10))) == [("emr", "changed", 1)], "a period")
+
+
+def check_syslog(net):
+    for name in ("stranger", "sender"):
+        message = b'<85>1 - host pacs - - [meta sequenceId="1"] ' + example("audit_message.xml").replace("pacs", name).encode()
+        stream = b"%d %s" % (len(message), message) * 2
+        tls = ssl.create_default_context(cafile=net.root / "node.pem")
+        tls.load_cert_chain(net.root / f"{name}.pem", net.root / f"{name}.key")
+        with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", operator_view.port_of(net, 9))) as plain, \
+                tls.wrap_socket(plain, server_hostname="127.0.0.1") as connection:
+            for at in range(0, len(stream), 100):
+                connection.sendall(stream[at:at + 100])
+        if name == "stranger":
+            wait_for("the warning", 10, lambda: "127.0.0.1 was refused" in str(net.status("hospital-a")["warnings"]))
+    wait_for("the message", 10, lambda: "sender" in systems(net))
+    report(net, "sender")
+    check(brief(ask(net, number=NUMBERS["ZY2057"])) == [("sender", "copied", 1), ("his", "copied", 1)], "once, and only of the sender")
+
+
+def check_program(net):
+    wait_for("the warning", 10, lambda: "access_programs, lis: exit code" in str(net.status("hospital-b")["warnings"]))
+    net.cli("hospital-b-registrar", "access", "patients", EXAMPLES / "patients.csv")
+    with contextlib.closing(sqlite3.connect(net.root / "his.db", isolation_level=None)) as database:
+        database.execute("CREATE TABLE access_log (id INTEGER, time, reader, patient, action)")
+        for count in (1, 2):
+            database.execute("INSERT INTO access_log VALUES (?, ?, 'L1', 'ZY2041', 'R')", (count, yesterday(20 + count)))
+            wait_for("the program's line", 30, lambda n=count: brief(ask(net))[2:] == [("lis", "opened", 1)] * n, every=1)
+
+
+def check_evidence(net):
+    answer = ask(net, AUDITOR, PERSON, "--prove", net.root / "proof.json")
+    verdicts = [json.loads(net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--json").stdout) for file in answer["evidence"]]
+    facts = [fact for verdict in verdicts for group in verdict["facts"] for fact in group]
+    of_rows = [fact for fact in facts if fact["name"] in ("reported_person", "reported_reader", "first_access", "access_kind", "accesses")]
+    check({fact["label"] for fact in of_rows} == {"stated"}, of_rows)
+    values = {fact["value"] for fact in facts}
+    check(all({row["pseudonym"], row["code"]} <= values for row in answer["reported"]), "the evidence has each row")
+    check(len({row["pseudonym"] for row in answer["reported"]}) == 2, "each hospital has its own pseudonym")
+    asked = net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"]
+    lines = net.cli(OFFICER, "access", "lines", "--system", "his", "--number", PERSON)["lines"]
+    check(len(lines) == 3 and lines[1]["text"].endswith("心电图,XN-03") and lines[1]["name"] == "林示例", lines)
+    opened = net.cli(OFFICER, "access", "original", "--system", "his", "--report", answer["reported"][0]["report"])
+    hashes = b"".join(hashlib.sha256(line.encode()).digest() for line in opened["lines"])
+    check(hashlib.sha256(b"salted" + bytes.fromhex(opened["salt"]) + hashes).hexdigest() in values, "the original opens the hash")
+    wait_for("both looks on the chain", 10, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"] == asked + 2)
+    text = for_people(net, AUDITOR, "audit", "person", "--number", PERSON)
+    check("REPORTED: opened, 2 times" in text and "3 only reported by" in text, text)
+    check(for_people(net, OFFICER, "audit", "reports").count("reporting") == 4, "the systems of both hospitals")
+
+
+def check_export(net, count):
+    lines = [f"{n},{yesterday(n * 24 / count)},D{n % 7},{person(n // 100)},R\n" for n in range(count)]
+    gone = count // 3
+    check(send(net, HEADING + "".join(lines[:gone] + lines[gone + 1:]), system="large")["accesses"] == count - 1, "all parts arrive")
+    for heading in (HEADING.replace("id", "other"), HEADING):
+        command = ["access", "check", write(net, "export.csv", heading + "".join(lines)), "--system", "large"]
+        answer = net.cli("hospital-a-compliance", *command, fine=(1,))
+        check([line["line"] for line in answer["lines"]] == [gone + 2] and answer["only_at_node"] == 0, answer)
+    check(net.cli("hospital-a-compliance", *command, "--send", fine=None)["code"] == "not_authorized", "an inspector sends nothing")
+    check(net.cli(OFFICER, *command, "--send")["sent"] == 1, "the line is sent")
+    report(net, "large")
+    ended = net.cli(OFFICER, "access", "end", "--system", "large")
+    check((ended["state"], ended["missing"], ended["due_ms"]) == ("ended", 0, None), ended)
+    check(sum(row["count"] for row in ask(net, number=person(gone // 100))["reported"]) == 100, "the person's list is whole")
+
+
+def check_counter(net):
+    whole = brief(ask(net))
+    check(brief(ask(net, "hospital-b-registrar")) == whole, "a counter gets the rows of other hospitals")
+    net.kill("bureau")
+    alone = ask(net, "hospital-b-registrar")
+    check(brief(alone) == whole[2:] and "reported_elsewhere" in str(alone["left_out"]), alone)
+    shutil.rmtree(net.data("bureau") / "report-index")
+    net.start("bureau")
+    wait_for("the bureau is ready", 30, lambda: net.status("bureau")["ready"])
+    check(brief(ask(net)) == whole, "the index is made again")
+    join.lose(net, "bureau", "store", "log", "snapshots", "archive", "report-index")
+    net.start("bureau", options=["--join"])
+    join.wait_joined(net, "bureau", 60)
+    wait_for("the bureau is ready", 30, lambda: net.status("bureau")["ready"])
+    joined = ask(net)
+    print("after joining, left out:", [one["what"] for one in joined["left_out"]])
+    check(brief(joined) == whole or "reported_in_older_blocks" in str(joined["left_out"]), f"a short list says so: {joined}")
+
+
+def test(make, options):
+    net = make(protocol_version=3)
+    configure(net)
+    net.start()
+    check_requests(net)
+    check_syslog(net)
+    check_program(net)
+    check_evidence(net)
+    check_export(net, options.lines)
+    check_counter(net)
+    check(set(net.stop().values()) == {0}, "all nodes stop")
+    for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
+        content = file.read_bytes() if file.is_file() else b""
+        check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
+
+
+network.main(test, lines=50_000)

@@ -1,0 +1,88 @@
+import { count, defineWords, type GetAnswer, plural } from '../../core';
+import type { PersonAnswer } from './access_words';
+
+export type Reported = NonNullable<PersonAnswer['reported']>[number];
+export type System = GetAnswer<'/v1/audit/reports'>['systems'][number];
+
+export const kindWords = defineWords({
+  opened: ['查看', 'opened'],
+  listed: ['检索', 'listed'],
+  copied: ['打印或导出', 'copied'],
+  changed: ['修改', 'changed'],
+});
+
+export const systemStateWords = defineWords({
+  reporting: ['正常上报', 'reporting'],
+  overdue: ['逾期未报', 'overdue'],
+  ended: ['已停用', 'ended'],
+});
+
+export const reportWords = defineWords({
+  title: ['院内系统日志', 'Access logs'],
+  note: ['各机构自有系统上报的访问记录', 'What the own systems of each institution report'],
+  none: ['尚无系统接入。', 'No system is connected yet.'],
+  onlyReported: ['机构自行上报', 'only reported'],
+  staff: ['工作人员', 'staff'],
+  unnamed: ['未记录操作人', 'reader not named'],
+  times: (kind: string, n: number) => [`${kind} ${n} 次`, n === 1 ? kind : `${kind}, ${n} times`],
+  summary: (enforced: number, refused: number, reported: number) => [
+    `经链上核验的访问 ${enforced} 次，被拒绝 ${refused} 次；机构自行上报 ${reported} 次。`,
+    `${plural(enforced, 'access', 'accesses')} enforced, ${refused || 'none'} refused; ${reported} only reported.`,
+  ],
+  stated: [
+    '“机构自行上报”的访问发生在该机构自己的系统中，是否真实、完整由该机构负责。',
+    "Reported accesses took place in an institution's own system. Only the institution states that they are true and complete.",
+  ],
+  notProved: [
+    '机构上报的访问是否真实、完整，以及是否属于此人。',
+    "That reported accesses are true, complete, and this person's.",
+  ],
+  showListed: (n: number) => [`同时显示出现在检索结果中的 ${n} 次`, `Also show ${plural(n, 'result')} of searches`],
+  standing: (name: string, until: string, missing: number) => [
+    `${name}：已上报至 ${until}，缺失 ${missing} 条。`,
+    `${name}: complete until ${until}, ${plural(missing, 'line')} missing.`,
+  ],
+  reported_elsewhere: [
+    '其他机构上报的访问。医保局节点未响应，请稍后再查。',
+    "What other institutions reported. No bureau's node answered; ask again.",
+  ],
+  reported_in_older_blocks: [
+    '早期区块中上报的访问，该节点没有这些区块。',
+    'Reported accesses in older blocks, which the node does not have.',
+  ],
+  institution: ['机构', 'Institution'],
+  system: ['系统', 'System'],
+  systemHint: ['用字母或数字命名，如 his', 'Letters or digits, such as his'],
+  state: ['状态', 'State'],
+  completeUntil: ['已上报至', 'Complete until'],
+  missing: ['缺失', 'Missing'],
+  unassigned: ['未匹配患者', 'Unassigned'],
+  queued: ['待上报', 'Queued'],
+  stays: (from: string, claimed: number, without: number) => [
+    `${from} 以来已报案的住院 ${claimed} 次，其中 ${without} 次在入院当日没有访问记录。`,
+    `${plural(claimed, 'claimed stay')} since ${from}; ${without} without an access on the first day.`,
+  ],
+  connect: ['接入系统', 'Connect a system'],
+  patients: ['上传患者对照表', 'Send list of patients'],
+  logins: ['上传员工账号表', 'Send list of staff'],
+  stored: (n: number) => [`已保存 ${count(n)} 条。`, `${plural(n, 'entry', 'entries')} stored.`],
+  send: ['上传日志', 'Send a log'],
+  taken: (accesses: number, repeated: number, unassigned: number, old: number, waiting: number) => [
+    `新增访问 ${accesses} 次，重复 ${repeated} 次，未匹配患者 ${unassigned} 次，超期 ${old} 次，时间超前 ${waiting} 次。`,
+    `${plural(accesses, 'new access', 'new accesses')}, ${repeated} repeated, ${unassigned} unassigned, ${old} too old, ${waiting} from the future.`,
+  ],
+  unreadable: (n: number) => [`有 ${n} 行无法识别，未予接收。`, `Unreadable and not taken: ${plural(n, 'line')}.`],
+  reportNow: ['立即上报', 'Report now'],
+  reported: ['已上报到链上。', 'The report is on the chain.'],
+  check: ['核对导出文件', 'Check an export'],
+  checked: (compared: number, lacking: number, sent: number) => [
+    `共核对 ${count(compared)} 次访问，漏报 ${lacking} 次，已补传 ${sent} 次。`,
+    `${plural(compared, 'access', 'accesses')} compared: ${lacking} not reported, ${sent} sent now.`,
+  ],
+  line: ['行号', 'Line'],
+  login: ['账号', 'Login'],
+  sendLacking: ['补传这些记录', 'Send these lines'],
+  end: ['停用系统', 'End the system'],
+  endNote: ['停用后不再要求该系统上报，所有机构均可看到。', 'All institutions will see that this system owes no further report.'],
+  confirmEnd: ['确认停用', 'Yes, end it'],
+});

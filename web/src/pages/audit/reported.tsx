@@ -1,0 +1,39 @@
+// Reported accesses in a person's list.
+
+import { useMemo, useState } from 'preact/hooks';
+import { dayTime } from '../../core';
+import { Checkbox } from '../../ui';
+import { type Reported, reportWords, type System } from './report_words';
+
+export type WithReported = { reported?: Reported[]; systems?: System[] };
+
+export const isListed = (row: Reported) => row.kind === 'listed';
+export const countOf = (rows: Reported[]) => rows.reduce((sum, row) => sum + row.count, 0);
+export const completeUntil = ({ complete_until_ms: ms }: System) => (ms ? dayTime(ms) : '–');
+
+/** The operations with these rows, for evidence files. */
+export const reportsOf = (rows: Reported[]) => [
+  ...new Map(rows.map(({ height, leaf }) => [`${height}/${leaf}`, { kind: 'report', height, leaf }])).values(),
+];
+
+/** The rows to show, and a note on what they are worth. Results of searches appear on request. */
+export function useReported({ reported, systems = [] }: WithReported) {
+  const [withListed, setWithListed] = useState(false);
+  const all = reported ?? [];
+  const rows = useMemo(() => all.filter((row) => withListed || !isListed(row)), [reported, withListed]);
+  const listed = countOf(all.filter(isListed));
+  const note = all.length > 0 && (
+    <div class="soft small">
+      {listed > 0 && <Checkbox label={reportWords.showListed(listed)} value={withListed} onChange={setWithListed} />}
+      <p>{reportWords.stated}</p>
+      {systems
+        .filter((one) => all.some((row) => row.reader === one.institution))
+        .map((one) => (
+          <p key={one.institution + one.system}>
+            {reportWords.standing(`${one.institution_name} ${one.system}`, completeUntil(one), one.missing)}
+          </p>
+        ))}
+    </div>
+  );
+  return { rows, note };
+}

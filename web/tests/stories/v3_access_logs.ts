@@ -1,0 +1,57 @@
+import { writeFileSync } from 'node:fs';
+import { check, expectError, net, newPage, PHONE, press, see, signIn, story } from '../harness';
+
+const OFFICER = 'hospital-a-registrar';
+
+story('a data officer connects a system and finds a lost line; auditor, counter and phone see the accesses', async () => {
+  const person = net.newPerson();
+  const time = new Date(Date.now() - 60_000).toISOString();
+  const log = (...actions: string[]) => {
+    writeFileSync(
+      `${net.root}/log.csv`,
+      ['time,reader,person,action', ...actions.map((one) => `${time},D${one},${person},${one}`)].join('\n'),
+    );
+    return `${net.root}/log.csv`;
+  };
+  const page = await signIn(OFFICER, '#/access-logs');
+  await press(page, 'Connect a system');
+  await page.getByRole('textbox', { name: 'System' }).fill('his');
+  await page.getByLabel('Send a log').setInputFiles(log('R', 'E'));
+  await see(page, '2 new accesses');
+  await page.keyboard.press('Escape');
+  await press(page, /^his$/);
+  await page.getByLabel('Check an export').setInputFiles(log('R', 'U', 'E'));
+  await see(page, '1 not reported');
+  await check(page, 'access-logs');
+  await press(page, 'Send these lines');
+  await see(page, '1 sent now');
+  await press(page, 'End the system');
+  await press(page, 'Yes, end it');
+  await see(page, 'The report is on the chain');
+
+  for (const [profile, address] of [
+    ['bureau-auditor', '#/audit'],
+    ['hospital-b-registrar', '#/counter'],
+  ] as const) {
+    const asker = await signIn(profile, address);
+    await asker.getByLabel("Person's number").fill(person);
+    await asker.keyboard.press('Enter');
+    if (address === '#/counter') await press(asker, /^Accesses$/);
+    await see(asker, '2 only reported');
+    await asker.getByLabel('Also show 1 result of searches').check();
+    await asker.getByRole('cell', { name: 'listed' }).waitFor();
+    if (address !== '#/audit') continue;
+    await check(asker, 'audit-reported');
+  }
+
+  const phone = await newPage({ viewport: PHONE });
+  expectError(phone, /401/);
+  await phone.goto(`${net.url(OFFICER)}/#/my`);
+  for (const label of ['Passphrase', 'Type it again']) await phone.getByLabel(label).fill('八个字以上的口令啊');
+  await phone.keyboard.press('Enter');
+  const key = (await phone.locator('code').innerText()).replace(/\s/g, '');
+  await net.post(OFFICER, '/v1/phones', { person: { value: person }, key, form: '2026-0120' });
+  await press(phone, 'Yes, register');
+  await see(phone, "changed your data in the institution's own system");
+  await check(phone, 'phone-reported');
+});
