@@ -257,7 +257,7 @@ Result<void> run(const Options& options) {
   node::set_up_log(config);
   TRY(raise_file_limit());
   constexpr std::size_t kOpenedRecordsBytes = std::size_t{64} << 20;
-  if (tools::secrets_can_reach_swap(kOpenedRecordsBytes)) spdlog::warn(tools::kSwapWarning);
+  if (tools::secrets_can_reach_swap(kOpenedRecordsBytes)) node::log_warning(tools::kSwapWarning);
   if (!options.check_only) TRY(node::check_machine(config));
   TRY(const crypto::Secret passphrase, read_passphrase(config, options.passphrase_fd));
   if (options.check_only) {

@@ -65,7 +65,10 @@ export const gapWords = defineWords({
     '其他机构访问非本机构持有的病历而被拒绝的记录。',
     'What was refused to others about records that your institution does not hold.',
   ],
-  visits_under_old_keys: ['启用假名计算方之前的就诊。本节点没有当时的密钥，请向医保局查询。', 'Visits from before the evaluators. This node lacks their key; ask the bureau.'],
+  visits_under_old_keys: [
+    '启用假名计算方之前的就诊。本节点没有当时的密钥，请向医保局查询。',
+    'Visits from before the evaluators. This node lacks their key; ask the bureau.',
+  ],
   visits_under_destroyed_keys: ['假名密钥已销毁年度的就诊。', 'Visits of years whose pseudonym keys were destroyed.'],
   own_denials_of_version_1: [
     '链升级到协议版本 2 之前，机构对本机构人员的拒绝。当时链上不作登记。',

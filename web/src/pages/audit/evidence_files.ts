@@ -39,8 +39,7 @@ function fetchOne(list: Proved, { from_ms, to_ms, statements }: Provable, namesP
     return api.send({ method: 'GET', target: withQuery(target, { height: list.height, leaf: list.leaf, version: VERSION }) });
   const asked = { kind: list.kind, id: list.id, from_ms, to_ms: to_ms ?? undefined, version: VERSION };
   const statement = statements?.find((one) => one.id === list.id);
-  if (namesPerson && statement)
-    return api.send({ method: 'POST', target, body: { ...asked, statement: statement.canonical } });
+  if (namesPerson && statement) return api.send({ method: 'POST', target, body: { ...asked, statement: statement.canonical } });
   return api.send({ method: 'GET', target: withQuery(target, asked) });
 }
 

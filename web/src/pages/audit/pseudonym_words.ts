@@ -5,8 +5,14 @@ export const pseudonymWords = defineWords({
   question: ['各机构查询了多少假名？', 'How many pseudonyms did each institution ask for?'],
   note: ['计算方只能看到数量，看不到证件号码和假名。', 'An evaluator sees counts, never a number or a pseudonym.'],
   month: ['月份', 'Month'],
-  noEvaluators: ['本网络尚未设立假名计算方，需先升级到第 3 版协议。', 'This network has no evaluators. They need protocol version 3.'],
-  elsewhere: ['本机构不是假名计算方。查询数量由各计算方的审计员查看。', 'This institution is no evaluator. An auditor of an evaluator sees the counts.'],
+  noEvaluators: [
+    '本网络尚未设立假名计算方，需先升级到第 3 版协议。',
+    'This network has no evaluators. They need protocol version 3.',
+  ],
+  elsewhere: [
+    '本机构不是假名计算方。查询数量由各计算方的审计员查看。',
+    'This institution is no evaluator. An auditor of an evaluator sees the counts.',
+  ],
   none: ['本月没有查询。', 'No questions in this month.'],
   byInstitution: ['按机构', 'By institution'],
   byDay: ['按日', 'By day'],
@@ -27,7 +33,10 @@ export const pseudonymWords = defineWords({
     `每家机构患者、访问上报各 ${persons} 人，住院号及票据 ${tags} 个。保险公司最多可比当日参保人数多查 ${ahead} 人。`,
     `${persons} persons, as many for reported accesses, and ${tags} tags of stays and invoices. An insurer: ${ahead} customers more than it enrols.`,
   ],
-  wrong: (name: string, time: string) => [`${name}于 ${time} 返回了错误结果，本节点未予采用。`, `${name} gave a wrong answer at ${time}. This node did not use it.`],
+  wrong: (name: string, time: string) => [
+    `${name}于 ${time} 返回了错误结果，本节点未予采用。`,
+    `${name} gave a wrong answer at ${time}. This node did not use it.`,
+  ],
   save: ['保存签名应答', 'Save the signed answers'],
 });
 

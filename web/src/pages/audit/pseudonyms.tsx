@@ -20,7 +20,11 @@ function byInstitution({ questions, limits }: Answer) {
   const sums = new Map<string, Row & { peak: number }>();
   for (const row of questions) {
     const before = sums.get(row.institution);
-    const shares = [Math.max(row.persons, row.accesses) / limits.persons, row.tags / limits.tags, row.customers / (limits.ahead + row.enrolled)];
+    const shares = [
+      Math.max(row.persons, row.accesses) / limits.persons,
+      row.tags / limits.tags,
+      row.customers / (limits.ahead + row.enrolled),
+    ];
     const sum = { ...row, peak: Math.max(before?.peak ?? 0, ...shares.filter(Number.isFinite)) };
     for (const name of COUNTS) sum[name] += before?.[name] ?? 0;
     sums.set(row.institution, sum);
@@ -50,8 +54,12 @@ function Counts({ answer }: { answer: Answer }) {
       </Panel>
       {sums.length > 0 && (
         <Panel title={words.byDay}>
-          <Table<Row> rows={[...answer.questions].reverse()} rowKey={(row) => row.day + row.institution} empty={words.none}
-            columns={[{ title: words.day, cell: (row) => row.day }, ...columns]} />
+          <Table<Row>
+            rows={[...answer.questions].reverse()}
+            rowKey={(row) => row.day + row.institution}
+            empty={words.none}
+            columns={[{ title: words.day, cell: (row) => row.day }, ...columns]}
+          />
         </Panel>
       )}
     </>
@@ -64,11 +72,17 @@ function Month({ answer }: { answer: Answer }) {
   const side = (
     <>
       <Card title={words.evaluators}>
-        {answer.evaluators.map((one, place) => <p key={place}>{one.institution_name}</p>)}
+        {answer.evaluators.map((one, place) => (
+          <p key={place}>{one.institution_name}</p>
+        ))}
         <p class="soft">{words.anyTwo}</p>
       </Card>
       <Card title={words.keys}>
-        {answer.keys.map((one) => <p key={one.from}>{one.from} <span class="chip">{keyStateWords[one.state]}</span></p>)}
+        {answer.keys.map((one) => (
+          <p key={one.from}>
+            {one.from} <span class="chip">{keyStateWords[one.state]}</span>
+          </p>
+        ))}
       </Card>
       <Card title={words.limits}>
         <p class="soft">{words.limitsAre(count(persons), count(ahead), count(tags))}</p>
@@ -80,7 +94,9 @@ function Month({ answer }: { answer: Answer }) {
       {answer.wrong_answers.map((one) => (
         <Notice tone="bad" key={one.institution + one.time_ms}>
           {words.wrong(one.institution_name, dayTime(one.time_ms))}{' '}
-          <button type="button" class="button" onClick={() => download('wrong-answer.json', JSON.stringify(one))}>{words.save}</button>
+          <button type="button" class="button" onClick={() => download('wrong-answer.json', JSON.stringify(one))}>
+            {words.save}
+          </button>
         </Notice>
       ))}
       <Counts answer={answer} />
