@@ -114,6 +114,9 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   const auto care = [&](const char* number) {
     return services.subjects.subject({}, number).value();
   };
+  const auto visits = [&](const std::string& number) {
+    return records_of_visits(services, services.pseudonyms.known(number)).value();
+  };
   const RecordId letter = numbered<RecordId>(1);
   const RecordId bill = numbered<RecordId>(2);
   const EncounterId stay = numbered<EncounterId>(3);
@@ -128,7 +131,7 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   node.write(contracts::keys::encounter(stay), report);
   ClaimantIndex(services.store).keep(stay, "999999197003030038");
   if (is_by_events) {
-    CHECK_FALSE(has_record(services, care("999999198504040046")).value());  // reads no other rows
+    CHECK_FALSE(has_record(services, visits("999999198504040046")).value());  // reads no other rows
     contracts::RecordRegistered registered;
     registered.record = {letter, 1};
     index_records(services, {static_cast<std::uint16_t>(registered.kKind), encode(registered)});
@@ -139,8 +142,8 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   }
   CHECK(records_of_person(services, care("999999198504040046")).value() == std::vector{letter});
   CHECK(records_of_person(services, care("999999197003030038")).value() == std::vector{bill});
-  CHECK(has_record(services, care("999999197003030038")).value());
-  CHECK_FALSE(has_record(services, care("999999198806150011")).value());
+  CHECK(has_record(services, visits("999999197003030038")).value());
+  CHECK_FALSE(has_record(services, visits("999999198806150011")).value());
 }
 
 TEST_CASE("the index has the claims whose report may have been corrected", "[node][index]") {
