@@ -152,6 +152,16 @@ def check_counter(net):
     check(brief(joined) == whole or "reported_in_older_blocks" in str(joined["left_out"]), f"a short list says so: {joined}")
 
 
+def check_share_of_limit(net):
+    """With a limit of 40, one hospital's counter gets 10 of the bureau's questions to the evaluators."""
+    net.start()
+    send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
+    net.equal_roots()
+    served = ["reported_elsewhere" not in str(ask(net, "hospital-b-registrar", person(n))["left_out"]) for n in [*range(11), 0]]
+    check(served == [True] * 10 + [False, True], f"the share ends, but not for a repeated question: {served}")
+    check(len(ask(net, AUDITOR, person(10))["reported"]) == 1, "the bureau's own auditor is still served")
+
+
 def test(make, options):
     net = make(protocol_version=3)
     configure(net)
@@ -166,6 +176,7 @@ def test(make, options):
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
         content = file.read_bytes() if file.is_file() else b""
         check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
+    check_share_of_limit(make(protocol_version=3, parameters=["pseudonyms_a_day=40"]))
 
 
 network.main(test, lines=50_000)

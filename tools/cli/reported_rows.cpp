@@ -67,7 +67,8 @@ void print_reported(const json& answer) {
   for (const json& one : answer.value("left_out", json::array())) {
     if (one["what"] == "reported_elsewhere") {
       fmt::print(
-          "NOT INCLUDED: what other institutions reported. No bureau's node answered; ask again\n");
+          "NOT INCLUDED: what other institutions reported. No bureau's node answered; ask again "
+          "later, or at the bureau\n");
     } else if (one["what"] == "reported_in_older_blocks") {
       fmt::print(
           "INCOMPLETE: the node lacks older blocks with reported accesses; ask a node that has all "

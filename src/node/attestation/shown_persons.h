@@ -1,6 +1,6 @@
-/// An attestor asks the evaluators nothing about the forms of others. Whoever shows forms adds the
-/// evaluators' signed answers. So nobody can try numbers at an attestor without being counted, and
-/// the bureau stores no secrets of the persons that it confirms.
+/// An attestor asks the evaluators nothing about the forms of others. The institution that shows
+/// forms adds the evaluators' signed answers. So the evaluators count each number that it tries at
+/// an attestor, and the bureau stores no secrets of the persons that it confirms.
 #pragma once
 
 #include "attestation/attestation_decision.h"

@@ -45,7 +45,8 @@ Result<std::vector<Pseudonym>> access_pseudonyms(const Services& services,
 }
 
 Result<std::vector<std::vector<Pseudonym>>> access_pseudonyms_of(
-    const Services& services, std::string_view person, std::span<const ReportedDays> wanted) {
+    const Services& services, const InstitutionId& cause, std::string_view person,
+    std::span<const ReportedDays> wanted) {
   TRY(const auto calendar, services.pseudonyms.ready_calendar());
   std::set<KeyName> keys;
   for (const ReportedDays& days : wanted) {
@@ -53,15 +54,16 @@ Result<std::vector<std::vector<Pseudonym>>> access_pseudonyms_of(
       if (const auto key = access_key(*calendar, days.reporter, day)) keys.insert(*key);
     }
   }
-  const std::array number{vault::normalize_person_id(person)};
-  TRY(const auto secrets, services.pseudonyms.secrets(number, {keys.begin(), keys.end()}));
+  const std::string number = vault::normalize_person_id(person);
+  TRY(const auto secrets,
+      services.pseudonyms.secrets_for(cause, number, {keys.begin(), keys.end()}));
   std::vector<std::vector<Pseudonym>> out;
   for (const ReportedDays& days : wanted) {
     auto& list = out.emplace_back();
     for (std::uint32_t day = days.first_day; day <= days.last_day; ++day) {
       const auto key = access_key(*calendar, days.reporter, day);
       // Without keys no row is the person's, and a random value matches none.
-      list.push_back(key ? access_pseudonym(secrets.front().at(*key), day)
+      list.push_back(key ? access_pseudonym(secrets.at(*key), day)
                          : crypto::random_id<Pseudonym>());
     }
   }

@@ -22,6 +22,10 @@ bool is_number(const std::string& number) {
 
 Error no_number() { return fail(Errc::bad_argument, "the person id is empty or too long"); }
 
+bool has_all_keys(const SecretsByKey& secrets, const std::vector<KeyName>& keys) {
+  return std::ranges::all_of(keys, [&](const KeyName& key) { return secrets.contains(key); });
+}
+
 TimeMs block_time(const Services& services) {
   return services.chain.header(services.chain.height())->timestamp;
 }
@@ -116,7 +120,7 @@ Person Pseudonyms::person_of(std::string number, SecretsByKey secrets) const {
   return {std::move(number), std::move(secrets), true, calendar(), &services_.subjects, today()};
 }
 
-/// Until the last stay can no longer be filed.
+/// The node keeps a secret as long as a claim for a stay of this person can be filed.
 std::uint64_t Pseudonyms::keep_ms(const PersonScope& scope) const {
   if (!scope.is_own) return 0;
   const std::uint64_t cover_days =
@@ -126,13 +130,18 @@ std::uint64_t Pseudonyms::keep_ms(const PersonScope& scope) const {
 }
 
 Result<Person> Pseudonyms::find(std::string_view number, const PersonScope& scope) {
-  const std::array numbers{vault::normalize_person_id(number)};
-  if (!is_number(numbers.front())) return no_number();
+  return find_for(services_.self, number, scope);
+}
+
+Result<Person> Pseudonyms::find_for(const InstitutionId& cause, std::string_view number,
+                                    const PersonScope& scope) {
+  const std::string normalized = vault::normalize_person_id(number);
+  if (!is_number(normalized)) return no_number();
   TRY(const auto keys, ready_calendar());
-  if (!keys->has_evaluators()) return person_of(numbers.front(), {});
+  if (!keys->has_evaluators()) return person_of(normalized, {});
   const std::vector<KeyName> wanted = keys_of(*keys, scope);
-  auto found = secrets(numbers, wanted, keep_ms(scope));
-  if (found) return person_of(numbers.front(), std::move(found->front()));
+  auto found = secrets_for(cause, normalized, wanted, keep_ms(scope));
+  if (found) return person_of(normalized, *std::move(found));
   // An insurer has the secrets of all policies of a customer, because it enrolled them.
   Person customer = known(number);
   customer.is_complete = false;
@@ -143,24 +152,26 @@ Result<Person> Pseudonyms::find(std::string_view number, const PersonScope& scop
   return customer;
 }
 
-Result<Person> Pseudonyms::find_for(const InstitutionId& cause, std::string_view number,
-                                    const PersonScope& scope) {
-  if (cause == services_.self || known(number, scope).is_complete) return find(number, scope);
-  const std::uint64_t most =
-      contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 4;
-  {
+Result<SecretsByKey> Pseudonyms::secrets_for(const InstitutionId& cause, const std::string& number,
+                                             const std::vector<KeyName>& keys,
+                                             std::uint64_t keep_ms) {
+  const bool is_counted = cause != services_.self && !has_all_keys(cache_.find(number), keys);
+  if (is_counted) {
+    const std::uint64_t most =
+        contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 4;
     const MutexLock lock(mutex_);
     auto& caused = caused_[cause];
     if (caused.first != today()) caused = {today(), 0};
     if (caused.second >= most) {
-      return fail(Errc::timed_out,
-                  "this institution caused too many questions for pseudonyms today");
+      return fail(
+          Errc::timed_out,
+          "this institution caused too many questions for pseudonyms today; try again tomorrow");
     }
   }
-  TRY(Person out, find(number, scope));
+  TRY(auto found, secrets({&number, 1}, keys, keep_ms));
   const MutexLock lock(mutex_);
-  ++caused_[cause].second;
-  return out;
+  if (is_counted) ++caused_[cause].second;
+  return std::move(found.front());
 }
 
 Result<void> Pseudonyms::prefetch(std::vector<std::string> numbers, const PersonScope& scope) {
@@ -181,8 +192,7 @@ Person Pseudonyms::known(std::string_view number) const {
 Person Pseudonyms::known(std::string_view number, const PersonScope& scope) {
   constexpr std::size_t kLackingMax = 100;
   Person out = known(number);
-  out.is_complete = std::ranges::all_of(keys_of(*out.calendar, scope),
-                                        [&](const auto& key) { return out.secrets.contains(key); });
+  out.is_complete = has_all_keys(out.secrets, keys_of(*out.calendar, scope));
   if (out.is_complete || !scope.is_own) return out;
   const MutexLock lock(mutex_);
   if (lacking_.size() < kLackingMax) lacking_.emplace(out.number, scope);
@@ -193,7 +203,9 @@ Result<bool> Pseudonyms::is_of(std::string_view number, const SubjectId& subject
   if (known(number).has(subject)) return true;
   TRY(const Person person, find(number, {.audience = subject.audience}));
   if (person.has(subject)) return true;
-  if (!person.is_complete) return fail(Errc::timed_out, "the evaluators do not answer");
+  if (!person.is_complete) {
+    return fail(Errc::timed_out, "the evaluators do not answer; try again later");
+  }
   TRY(person.lasting(subject.audience, today()));  // without a key, "no" would be a guess
   return false;
 }

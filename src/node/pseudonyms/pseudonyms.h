@@ -51,8 +51,7 @@ class Pseudonyms {
 
   /// Returns also Errc::bad_argument for a number that is empty or too long.
   Result<Person> find(std::string_view number, const PersonScope& scope = {});
-  /// The same where no member of this institution waits: for another institution, or for zeros in
-  /// the background. Each gets a quarter of the day's limit, so that new patients are served.
+  /// The same within the share of `cause`; see secrets_for().
   Result<Person> find_for(const InstitutionId& cause, std::string_view number,
                           const PersonScope& scope);
   /// Asks for many persons at once. find() then needs no question for some minutes.
@@ -82,6 +81,10 @@ class Pseudonyms {
   Result<std::vector<SecretsByKey>> secrets(std::span<const std::string> numbers,
                                             const std::vector<KeyName>& keys,
                                             std::uint64_t keep_ms = 0);
+  /// The same for one number that the institution `cause` wants; zeros stand for background work.
+  /// Each other cause gets a quarter of the day's limit, so that own members are still served.
+  Result<SecretsByKey> secrets_for(const InstitutionId& cause, const std::string& number,
+                                   const std::vector<KeyName>& keys, std::uint64_t keep_ms = 0);
   /// Answers that show an attestor the pseudonyms of these persons. Uses recent ones again.
   Result<std::vector<Evaluation>> evaluations(const std::set<std::string>& numbers,
                                               const std::set<KeyName>& keys);
@@ -107,7 +110,7 @@ class Pseudonyms {
   mutable Mutex mutex_;
   mutable std::shared_ptr<const KeyCalendar> calendar_ GUARDED_BY(mutex_);
   mutable Height calendar_height_ GUARDED_BY(mutex_);
-  /// A day and the questions of find_for() on it.
+  /// A day and the questions of secrets_for() on it.
   std::map<InstitutionId, std::pair<std::uint32_t, std::uint64_t>> caused_ GUARDED_BY(mutex_);
   std::map<std::string, PersonScope> lacking_ GUARDED_BY(mutex_);
   std::deque<std::pair<Hash, std::vector<Evaluation>>> recent_ GUARDED_BY(mutex_);

@@ -62,9 +62,11 @@ class ReportIndex {
   bool has_all_reporters() const;
   /// Reads certified blocks for up to a second. Returns whether it has them all.
   Result<bool> follow();
-  /// Rows that may have an access with from <= time < to. May ask the evaluators. Returns:
-  /// Errc::busy while the index is built; errors of the evaluators and of the disk.
-  Result<FoundRows> find(const std::string& person, TimeMs from, TimeMs to);
+  /// Rows that may have an access with from <= time < to. May ask the evaluators, within the
+  /// share of the asking institution `cause`.
+  /// Returns: Errc::busy while the index is built; errors of the evaluators and of the disk.
+  Result<FoundRows> find(const InstitutionId& cause, const std::string& person, TimeMs from,
+                         TimeMs to);
 
  private:
   struct Position {

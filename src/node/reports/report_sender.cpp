@@ -52,7 +52,10 @@ Result<ReportSender::Round> ReportSender::read_round(std::span<const LogPartKey>
       if (day != out.day || out.accesses.size() >= enough) break;
     }
     TRY(const auto part, services_.store.get(kLogParts, key));
-    if (!part) return fail(Errc::store_corrupt, "queued lines are missing in the local store");
+    if (!part) {
+      return fail(Errc::store_corrupt,
+                  "queued lines are missing in the local store; run `baolian audit verify-node`");
+    }
     out.day = day;
     out.parts.push_back(key);
     for (const std::string& line : part->lines)

@@ -102,7 +102,7 @@ std::optional<Height> ReportedLists::answer(const InstitutionId& from, BytesView
       is_question_at_counter((*leaves)[request->leaf], from, request->question)) {
     // An old question does not show what happened after it.
     const TimeMs to = std::min(request->to, services_.chain.header(request->height)->timestamp);
-    auto found = index_.find(request->question.question.about, request->from, to);
+    auto found = index_.find(from, request->question.question.about, request->from, to);
     if (found) reply.found = *std::move(found);
   }
   services_.send(from, encode(reply));
@@ -139,7 +139,7 @@ Result<ReportedLists::List> ReportedLists::find(const std::string& person, TimeM
   if (!has_all && question != nullptr) {
     if (auto found = ask_bureaus(*question, from, to)) return List{*std::move(found), true};
   }
-  TRY(FoundRows found, index_.find(person, from, to));
+  TRY(FoundRows found, index_.find(services_.self, person, from, to));
   return List{std::move(found), has_all};
 }
 

@@ -43,8 +43,8 @@ export const reportWords = defineWords({
     `${name}: complete until ${until}, ${plural(missing, 'line')} missing.`,
   ],
   reported_elsewhere: [
-    '其他机构上报的访问。医保局节点未响应，请稍后再查。',
-    "What other institutions reported. No bureau's node answered; ask again.",
+    '其他机构上报的访问。医保局节点未响应，请稍后再查，或向医保局查询。',
+    "What other institutions reported. No bureau's node answered; ask again later, or at the bureau.",
   ],
   reported_in_older_blocks: [
     '早期区块中上报的访问，该节点没有这些区块。',
