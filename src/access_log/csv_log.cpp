@@ -1,6 +1,7 @@
 // Exports of a system, and the output of programs that read its table.
 #include "access_log/csv_table.h"
 #include "access_log/formats.h"
+#include "access_log/lists.h"
 #include "access_log/log_time.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
@@ -8,6 +9,11 @@
 
 namespace baolian::access_log {
 namespace {
+
+struct Action {
+  std::string_view meaning = "opened";
+  bool is_guess = true;
+};
 
 struct Vocabulary {
   Headings headings = {
@@ -19,7 +25,7 @@ struct Vocabulary {
        {"工号", "操作员工号", "操作人工号", "登录名", "用户名", "READER", "LOGIN", "USER", "USERID",
         "操作人", "调阅人", "操作员"}},
       {"person", {"患者身份证号", "身份证号", "身份证号码", "证件号码", "PERSON"}},
-      {"patient", {"患者ID", "病人ID", "患者编号", "病历号", "病案号", "PATIENT", "PATIENTID"}},
+      {"patient", kPatientHeadings},
       {"action",
        {"操作类型", "访问类型", "调阅类型", "操作", "动作", "ACTION", "OPERATION", "KIND", "类型",
         "操作内容"}},
@@ -30,15 +36,16 @@ struct Vocabulary {
       {"listed", {"查询", "检索", "搜索", "E", "SEARCH", "QUERY", "LIST"}},
       {"copied", {"打印", "导出", "下载", "复制", "PRINT", "EXPORT", "DOWNLOAD", "COPY", "COPIED"}},
       {"changed",
-       {"新增", "修改", "删除", "新建", "编辑", "保存", "C", "U", "D", "CREATE", "UPDATE", "DELETE",
-        "CHANGE"}},
+       {"新增", "修改", "删除", "新建", "编辑", "保存", "作废", "撤销", "C", "U", "D", "CREATE",
+        "UPDATE", "DELETE", "CHANGE"}},
       {"ignored", {"登录", "登陆", "登出", "退出", "注销", "LOGIN", "LOGOUT"}},
   };
 
   Result<void> add(std::string_view column) {
     const std::size_t sign = std::min(column.rfind('='), column.size());
-    const std::string word = heading_form(column.substr(0, sign));
     for (Headings* group : {&headings, &actions}) {
+      const std::string_view text = column.substr(0, sign);
+      const std::string word = group == &headings ? heading_form(text) : normalized(text);
       const auto found = group->find(without_leading(column.substr(sign), "="));
       if (found == group->end() || word.empty()) continue;
       for (auto& other : *group) std::erase(other.second, word);
@@ -50,26 +57,33 @@ struct Vocabulary {
                 "or WORD=opened, listed, copied, changed or ignored");
   }
 
-  /// The first word in the cell decides: "打印查询结果" is a copy. Empty: unknown.
-  std::string_view action_of(const std::string& cell) const {
-    std::string_view out;
-    std::size_t first = std::string::npos;
+  /// Of several words the gravest decides: "查询结果导出" is a copy. Only a whole cell makes a line
+  /// ignored: "注销医嘱" is no logout.
+  Action action_of(std::string_view text) const {
+    const std::string cell = normalized(text);
+    if (cell.ends_with("失败") || cell.ends_with("失败)") || cell.ends_with("被拒绝")) {
+      return {"ignored", false};
+    }
     for (const auto& [meaning, words] : actions) {
-      for (const std::string& word : words) {
-        if (word == cell) return meaning;
-        const std::size_t at = word.size() > 1 ? cell.find(word) : std::string::npos;
-        if (at < first) out = meaning;
-        first = std::min(first, at);
-      }
+      if (std::ranges::count(words, cell) > 0) return {meaning, false};
+    }
+    const auto is_in_cell = [&](const std::string& word) {
+      return word.size() > 1 && cell.find(word) != std::string::npos;
+    };
+    Action out;
+    int found = 0;
+    for (const char* meaning : {"listed", "opened", "changed", "copied"}) {
+      if (std::ranges::any_of(actions.at(meaning), is_in_cell)) out = {meaning, ++found > 1};
     }
     return out;
   }
 };
 
-bool names_failure(std::string_view cell) {
-  const std::string text = normalized(cell);
-  return text.ends_with("失败") || text.ends_with("失败)") || text.ends_with("拒绝") ||
-         is_one_of(text, {"FAILED", "FAILURE", "FAIL", "DENIED", "无权限", "拒绝访问"});
+bool names_failure(std::string_view outcome) {
+  const std::string text = heading_form(outcome);
+  return (text.ends_with("失败") && !is_one_of(text, {"未失败", "无失败"})) ||
+         is_one_of(text, {"拒绝", "已拒绝", "被拒绝", "拒绝访问", "访问被拒绝", "无权限", "未成功",
+                          "不成功", "FAILED", "FAILURE", "FAIL", "DENIED"});
 }
 
 /// Spreadsheets write 880,101 or 880.101 or 880101.0.
@@ -111,8 +125,7 @@ Line line_of_row(const CsvTable& table, const CsvTable::Row& row, std::string_vi
   out.login = normalized(table.cell(row, "reader"));
   out.kind = enum_from_name<Kind>(action).value_or(Kind::opened);
   Patient patient{normalized(table.cell(row, "patient")), normalized(table.cell(row, "person"))};
-  const bool is_access = action != "ignored" && !names_failure(table.cell(row, "action")) &&
-                         !names_failure(table.cell(row, "outcome"));
+  const bool is_access = action != "ignored" && !names_failure(table.cell(row, "outcome"));
   if (is_access && patient != Patient{}) out.patients.push_back(std::move(patient));
   finish_line(out, time, zone);
   const bool is_short = row.cells.size() < table.heading().cells.size();
@@ -150,15 +163,21 @@ Result<Log> read_csv_log(std::string_view text, const ReadOptions& options) {
     if (!table.has(meaning)) continue;
     out.columns.push_back(std::string(table.cell(table.heading(), meaning)) + "=" + meaning);
   }
+  if (!table.has("action")) {
+    out.notes.emplace_back(
+        "no heading names the action, so all count as opened: --column HEADING=action");
+  }
+  std::map<std::string, Action> actions;
   while (const auto row = table.next()) {
-    const std::string_view action = words.action_of(heading_form(table.cell(*row, "action")));
-    out.lines.push_back(line_of_row(table, *row, action, options.utc_offset_minutes));
-    if (!action.empty() || out.lines.back().patients.empty() || !out.notes.empty()) continue;
-    out.notes.push_back(
-        table.has("action")
-            ? "line " + std::to_string(row->line) +
-                  ": unknown actions count as opened; to change that: --column WORD=changed"
-            : "no heading names the action, so all count as opened: --column HEADING=action");
+    const auto [known, is_new] = actions.try_emplace(std::string(table.cell(*row, "action")));
+    Action& action = known->second;
+    if (is_new) action = words.action_of(known->first);
+    out.lines.push_back(line_of_row(table, *row, action.meaning, options.utc_offset_minutes));
+    if (out.lines.back().patients.empty() || !table.has("action")) continue;
+    if (!std::exchange(action.is_guess, false)) continue;
+    add_note(out.notes, row->line,
+             "its action counts as " + std::string(action.meaning) +
+                 "; to change that: --column WORD=opened, listed, copied, changed or ignored");
   }
   return out;
 }

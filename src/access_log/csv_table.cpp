@@ -41,10 +41,11 @@ CsvTable::CsvTable(std::string_view text, const Headings& headings) {
       std::vector<std::string> forms;
       for (const std::string& one : trial.heading_.cells) forms.push_back(heading_form(one));
       for (const auto& [meaning, words] : headings) {
-        const auto word = std::ranges::find_first_of(words, forms);
-        if (word == words.end()) continue;
-        trial.columns_[meaning] =
-            static_cast<std::size_t>(std::ranges::find(forms, *word) - forms.begin());
+        for (const std::string& word : words) {
+          for (std::size_t i = 0; i < forms.size(); ++i) {
+            if (forms[i] == word) trial.columns_[meaning].push_back(i);
+          }
+        }
       }
       if (trial.columns_.size() > columns_.size()) *this = trial;
     }
@@ -65,8 +66,15 @@ CsvTable::Row CsvTable::take_row() {
     found = split(end);
   }
   Row out;
-  // One stray mark must not swallow the rows below it.
-  if (found.is_open || (lines > 1 && found.has_loose_text)) {
+  const auto is_whole_row = [this](std::size_t from) {
+    const std::string_view line = rest_.substr(from, end_of_line(rest_, from) - from);
+    return columns_.size() > 2 &&
+           std::ranges::count(line, separator_) + 1 == std::ssize(heading_.cells);
+  };
+  const bool joins_rows =
+      lines > 1 && is_whole_row(0) && is_whole_row(after_line_end(rest_, first_end));
+  // A stray mark must not swallow the rows below it.
+  if (found.is_open || joins_rows || (lines > 1 && found.has_loose_text)) {
     out.defect = "a quotation mark has no partner";
     end = first_end;
     lines = 1;
@@ -97,9 +105,13 @@ std::optional<CsvTable::Row> CsvTable::next() {
 
 std::string_view CsvTable::cell(const Row& row, std::string_view meaning) const {
   const auto column = columns_.find(meaning);
-  if (column == columns_.end() || column->second >= row.cells.size()) return {};
-  const std::string_view text = row.cells[column->second];
-  return is_one_of(text, {"NULL", "null", "(null)", "\\N", "N/A", "#N/A", "-"}) ? "" : text;
+  if (column == columns_.end()) return {};
+  for (const std::size_t i : column->second) {
+    if (i >= row.cells.size()) continue;
+    const std::string_view text = row.cells[i];
+    if (!is_one_of(text, {"", "NULL", "null", "(null)", "\\N", "N/A", "#N/A", "-"})) return text;
+  }
+  return {};
 }
 
 }  // namespace baolian::access_log

@@ -16,6 +16,9 @@ using Headings = std::map<std::string, std::vector<std::string>, std::less<>>;
 /// Normalized, without "_", "-" and a remark in brackets.
 std::string heading_form(std::string_view cell);
 
+inline const std::vector<std::string> kPatientHeadings = {
+    "患者ID", "病人ID", "患者编号", "病历号", "病案号", "PATIENT", "PATIENTID", "住院号", "门诊号"};
+
 class CsvTable {
  public:
   struct Row {
@@ -30,7 +33,7 @@ class CsvTable {
 
   bool has(std::string_view meaning) const { return columns_.contains(meaning); }
   const Row& heading() const { return heading_; }
-  /// Empty if table or row lack the column, or for a database's NULL.
+  /// The first filled cell of this meaning. A database's NULL counts as empty.
   std::string_view cell(const Row& row, std::string_view meaning) const;
   /// Leaves out empty rows, rules and repeated headings.
   std::optional<Row> next();
@@ -42,7 +45,7 @@ class CsvTable {
   std::size_t line_ = 1;
   char separator_ = ',';
   Row heading_;
-  std::map<std::string, std::size_t, std::less<>> columns_;
+  std::map<std::string, std::vector<std::size_t>, std::less<>> columns_;
 };
 
 }  // namespace baolian::access_log

@@ -13,14 +13,15 @@
 namespace baolian::access_log {
 namespace {
 
-/// A number alone is not enough, because a sender of syslog counts from 1 after each start.
-/// Spreadsheets drop seconds and leading zeros.
+/// A number alone is not enough, because a sender of syslog counts from 1 after each start,
+/// and some tables number visits. Spreadsheets drop seconds and leading zeros.
 Hash identity_of(const Line& line, const std::string& patient) {
   if (line.number.empty()) {
     return crypto::sha256({encode(*line.time), line.content.view(), as_bytes(patient)});
   }
   const std::string_view id = without_leading(patient, "0");
-  return crypto::sha256({encode(line.time->value / kMinuteMs),
+  return crypto::sha256({encode(line.time->value / kMinuteMs), encode(line.kind),
+                         as_bytes(without_leading(line.login, "0")), as_bytes("\n"),
                          as_bytes(without_leading(line.number, "0")), as_bytes("\n"),
                          as_bytes(id)});
 }
@@ -62,7 +63,7 @@ Intake take_in(const Log& log, const Surroundings& around) {
     }
     // In a table, a row without a time is a remark such as the number of rows.
     const auto counter = counter_of(line.number, day);
-    if (counter && (line.time || log.format == Format::atna)) {
+    if (counter && log.has_own_numbers && (line.time || log.format == Format::atna)) {
       out.numbers.push_back({day, *counter, *counter});
     }
     if (line.patients.empty()) {

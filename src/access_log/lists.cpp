@@ -4,6 +4,7 @@
 
 #include "access_log/csv_table.h"
 #include "access_log/formats.h"
+#include "access_log/log_time.h"
 #include "core/normalized_text.h"
 #include "fhir/person_number.h"
 
@@ -15,10 +16,8 @@ void add_note(std::vector<std::string>& notes, std::size_t line, const std::stri
 
 Result<PatientList> read_patients(std::string_view bytes, const std::vector<std::string>& systems) {
   TRY(const std::string text, text_of_file(bytes));
-  CsvTable table(
-      text,
-      {{"patient", {"PATIENT", "PATIENTID", "患者ID", "病人ID", "患者编号", "病历号", "病案号"}},
-       {"number", {"NUMBER", "PERSON", "身份证号", "身份证号码", "证件号码"}}});
+  CsvTable table(text, {{"patient", kPatientHeadings},
+                        {"number", {"NUMBER", "PERSON", "身份证号", "身份证号码", "证件号码"}}});
   if (!table.has("patient") || !table.has("number")) {
     return fail(Errc::bad_argument, "a list of patients needs the headings patient and number");
   }
@@ -48,11 +47,13 @@ Result<PatientList> read_patients(std::string_view bytes, const std::vector<std:
   return out;
 }
 
-Result<std::vector<StaffLogin>> read_staff(std::string_view bytes) {
+Result<std::vector<StaffLogin>> read_staff(std::string_view bytes,
+                                           std::int16_t utc_offset_minutes) {
   TRY(const std::string text, text_of_file(bytes));
   CsvTable table(text, {{"member", {"MEMBER", "成员"}},
                         {"name", {"NAME", "姓名"}},
                         {"department", {"DEPARTMENT", "科室"}},
+                        {"since", {"SINCE", "接手日期"}},
                         {"login", {"LOGIN", "LOGINS", "登录名", "工号"}}});
   if (!table.has("login") || !(table.has("member") || table.has("name"))) {
     return fail(Errc::bad_argument, "a list of staff needs the headings login, and member or name");
@@ -65,10 +66,13 @@ Result<std::vector<StaffLogin>> read_staff(std::string_view bytes) {
       if (value.size() > kNameBytesMax) row->defect = "a cell is longer than 256 bytes";
       return std::string(value);
     };
+    auto since = read_time(cell("since"), utc_offset_minutes);
+    if (!since) since = read_time(cell("since") + " 00:00", utc_offset_minutes);
+    if (!since && !cell("since").empty()) row->defect = "'since' is not like 2026-12-21";
     std::istringstream logins(cell("login"));
     for (std::string login; logins >> login;) {
-      out.push_back(
-          {row->line, normalized(login), cell("member"), cell("name"), cell("department")});
+      out.push_back({row->line, normalized(login), cell("member"), cell("name"), cell("department"),
+                     since ? std::optional(since->at) : std::nullopt});
       const std::string owner = out.back().member + "\n" + out.back().name;
       if (owners.try_emplace(out.back().login, owner).first->second != owner) {
         row->defect = "an earlier line gives this login to another person";

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/result.h"
+#include "access_log/log.h"
 
 namespace baolian::access_log {
 
@@ -23,9 +23,10 @@ struct StaffLogin {
   std::string member;  ///< may be empty
   std::string name;
   std::string department;
+  std::optional<TimeMs> since;  ///< when this person took the login over
 };
 /// Returns: Errc::bad_argument, also if two persons have one login.
-Result<std::vector<StaffLogin>> read_staff(std::string_view bytes);
+Result<std::vector<StaffLogin>> read_staff(std::string_view bytes, std::int16_t utc_offset_minutes);
 
 /// Adds "line 5: what", up to ten times.
 void add_note(std::vector<std::string>& notes, std::size_t line, const std::string& what);

@@ -47,6 +47,7 @@ struct Log {
   std::vector<std::string> columns{};  ///< "操作时间=time"
   std::vector<Line> lines{};           ///< those with patients and without a defect have a time
   std::vector<std::string> notes{};    ///< what was assumed
+  bool has_own_numbers = true;  ///< they are known to continue those of the system's earlier lines
 };
 
 struct ReadOptions {

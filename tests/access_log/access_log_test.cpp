@@ -80,6 +80,45 @@ TEST_CASE("a line is recognized in another export, and a reused number is not") 
   CHECK(node.counts("what\ttime\treader\tpatient\ny\t2026-12-15T00:01Z\ta\tP").repeated == 1);
 }
 
+TEST_CASE("lines that share a number count if reader or action differ") {
+  CHECK(Receiver().counts(kHeading + "5,2026-12-15 08:01,04,P,R\n5,2026-12-15 08:01,04,P,打印\n"
+                                     "5,2026-12-15 08:01,09,P,打印\n5,2026-12-15 08:01,4,P,R") ==
+        Counts{3, 1});
+}
+
+TEST_CASE("the first filled one of several columns counts") {
+  const Log log = log_of(
+      "time,操作人,工号,门诊号,住院号\n2026-12-15 08:01,a,b,P,Q\n2026-12-15 08:01,a,NULL,P,");
+  CHECK(log.lines.at(0).login + log.lines.at(0).patients.at(0).id == "BQ");
+  CHECK(log.lines.at(1).login + log.lines.at(1).patients.at(0).id == "AP");
+}
+
+TEST_CASE("a part of a word hides no access") {
+  const auto fate = [](const std::string& cells) {
+    const Log log = log_of("time,reader,patient,action,outcome\n2026-12-15 08:01,a,P," + cells);
+    const Line& line = log.lines.at(0);
+    return std::string(line.patients.empty() ? "ignored" : enum_name(line.kind)) +
+           (log.notes.empty() ? "" : ", noted");
+  };
+  CHECK(fate("注销,") == "ignored");
+  CHECK(fate("注销医嘱,") == "opened, noted");
+  CHECK(fate("会诊拒绝,") == "opened, noted");
+  CHECK(fate("单点登录调阅,未拒绝") == "opened");
+  CHECK(fate("查询结果导出,") == "copied, noted");
+  CHECK(fate("查询（导出）,") == "copied, noted");
+  CHECK(fate("查看,未成功") == "ignored");
+}
+
+TEST_CASE("two stray quotation marks do not join rows") {
+  const auto counts = [](const char* rows) {
+    return Receiver().counts(std::string("time,reader,patient,text\n2026-12-15 08:01,a,P,\"x\n") +
+                             rows);
+  };
+  CHECK(counts("2026-12-15 08:02,a,P,y\n2026-12-15 08:03,a,P,5\"") ==
+        Counts{.accesses = 2, .unreadable = 1});
+  CHECK(counts("y, z\"") == Counts{.accesses = 1});
+}
+
 TEST_CASE("other headings and actions can be named") {
   const std::string text = "time,账号,patient,action\n2026-12-15 08:01,a,P,审核";
   CHECK_THAT(read_log(text, {kZone}).error().context, Catch::Contains("HEADING=reader"));
@@ -189,8 +228,8 @@ TEST_CASE("lists of patients and staff name their wrong lines") {
       read_patients(example("patients.csv") + "A,\nB,9.99999E+17\nZY2041,999999198001010018",
                     {"urn:oid:2.16.156.10011.1.3"});
   CHECK((list->numbers.size() == 2 && list->without_number == 1 && list->unreadable == 2));
-  CHECK(read_staff(example("staff.csv"))->size() == 3);
-  CHECK_THAT(read_staff(example("staff.csv") + ",other,,LINSL").error().context,
+  CHECK(read_staff(example("staff.csv"), kZone)->size() == 3);
+  CHECK_THAT(read_staff(example("staff.csv") + ",other,,LINSL", kZone).error().context,
              Catch::Contains("line 4"));
 }
 

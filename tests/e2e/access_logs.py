@@ -94,6 +94,11 @@ def check_program(net):
         for count in (1, 2):
             database.execute("INSERT INTO access_log VALUES (?, ?, 'L1', 'ZY2041', 'R')", (count, yesterday(20 + count)))
             wait_for("the program's line", 30, lambda n=count: brief(ask(net))[2:] == [("lis", "opened", 1)] * n, every=1)
+        database.execute("INSERT INTO access_log VALUES (500, ?, 'L1', '', 'LOGIN')", (yesterday(23),))
+        wait_for("the jump", 30, lambda: systems(net)["lis"]["missing"] == 497, every=0.5)
+        database.execute("DELETE FROM access_log")
+        database.execute("INSERT INTO access_log VALUES (1, ?, 'L1', 'ZY2057', 'U')", (yesterday(23.5),))
+        wait_for("a table that begins again", 30, lambda: ("lis", "changed", 1) in brief(ask(net, number=NUMBERS["ZY2057"])), every=1)
 
 
 def check_evidence(net):
@@ -131,6 +136,44 @@ def check_export(net, count):
     ended = net.cli(OFFICER, "access", "end", "--system", "large")
     check((ended["state"], ended["missing"], ended["due_ms"]) == ("ended", 0, None), ended)
     check(sum(row["count"] for row in ask(net, number=person(gone // 100))["reported"]) == 100, "the person's list is whole")
+
+
+def check_corrected_number(net):
+    wrong, right = person(9001), person(9002)
+
+    def assign(number):
+        answer = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nQ1,{number}\nQ2,{person(9003)}"))
+        return answer["corrected"], answer["moved"], answer["misreported"]
+
+    def counts():
+        report(net, "ris")
+        return [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (wrong, right, person(9003))]
+
+    def log(*lines, shift=0):
+        return "id,time,reader,patient,action\n" + "".join(f"{n + shift},{yesterday(n / 10)},D1,Q{1 + n % 2},R\n" for n in lines)
+
+    check(assign(wrong) == (0, 0, 0), "new patients")
+    send(net, log(2, 3), "--now", system="ris")
+    send(net, log(4, 5), system="ris")
+    check(assign(right) == (1, 2, 1) and counts() == [1, 2, 2], "the reported access is repeated, and the queued one moves")
+    answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log(2, 3, 4, 5, 7, shift=900)), "--system", "ris", "--send")
+    check(answer["sent"] == 1 and report(net, "ris")["missing"] == 0, f"other numbers of an export open no gap: {answer}")
+    check(assign(wrong) == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
+
+
+def check_passed_login(net):
+    def name(holder, since=""):
+        return net.cli(OFFICER, "access", "staff", write(net, "staff.csv", f"login,name,since\n0600,{holder},{since}"))["notes"]
+
+    def readers(hour):
+        send(net, f"{HEADING}{hour},{yesterday(hour)},0600,{person(9004)},R", system="ris")
+        lines = net.cli(OFFICER, "access", "lines", "--system", "ris", "--number", person(9004))["lines"]
+        return [line["name"] for line in lines], len({line["code"] for line in lines})
+
+    check(not name("示例甲") and name("示例乙") and not name("示例乙"), "one note when the login changes hands")
+    check(readers(8) == (["示例甲"], 1), "an earlier access is the first holder's")
+    name("示例乙", yesterday(9))
+    check(readers(9) == (["示例甲", "示例乙"], 2), "each holder has a code")
 
 
 def check_counter(net):
@@ -171,6 +214,8 @@ def test(make, options):
     check_program(net)
     check_evidence(net)
     check_export(net, options.lines)
+    check_corrected_number(net)
+    check_passed_login(net)
     check_counter(net)
     check(set(net.stop().values()) == {0}, "all nodes stop")
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:

@@ -172,6 +172,12 @@ void print_sent_patients(const json& answer) {
   print_filled(answer,
                "patients stored: {patients:d}; without a number: {without_number:d}; accesses that "
                "got their person: {assigned:d}\n");
+  if (number_at(answer, "corrected") > 0) {
+    print_filled(
+        answer,
+        "numbers corrected: {corrected:d}; accesses of the last 31 days that go to the right "
+        "person: {moved:d}; that stay in the wrong person's list: {misreported:d}\n");
+  }
   print_log_notes(answer);
 }
 

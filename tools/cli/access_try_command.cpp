@@ -90,7 +90,8 @@ class LogTrial {
     }
     if (const std::string file = list_file(options_.staff, "staff.csv"); !file.empty()) {
       TRY(const std::string bytes, read_text_file(file, kLogFileBytesMax));
-      TRY(const auto list, fhir::with_place(file, access_log::read_staff(bytes)));
+      TRY(const auto list,
+          fhir::with_place(file, access_log::read_staff(bytes, around_.utc_offset_minutes)));
       for (const auto& one : list) members_[one.login] = one.member;
     }
     return ok();

@@ -44,9 +44,11 @@ void print_reported(const json& answer) {
   }
   std::map<std::string, std::vector<std::string>> systems;
   for (const json& system : answer.value("systems", json::array())) {
+    const std::uint64_t unassigned = number_at(system, "unassigned");
     systems[text_at(system, "institution_name")].push_back(fmt::format(
-        "{}: complete until {}, {} missing{}", text_at(system, "system"),
+        "{}: complete until {}, {} missing{}{}", text_at(system, "system"),
         complete_until_text(system), counted(number_at(system, "missing"), "line", "lines"),
+        unassigned > 0 ? fmt::format(", {} without a person", unassigned) : "",
         system["state"] == "overdue" ? ", OVERDUE" : ""));
   }
   for (const auto& [name, count] : counts) {

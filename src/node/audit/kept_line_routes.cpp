@@ -52,7 +52,12 @@ Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& ca
   // In this order, a part that is released meanwhile is not missed.
   for (const auto* table : {&kHeldLogParts, &kLogParts}) {
     TRY(each_log_part(call, *table, hour, hour + 1, [&](const LogPart& part) {
-      for (const KeptAccess& one : part.accesses) stored[one.identity] = one;
+      for (const KeptAccess& one : part.accesses) {
+        if (stored.try_emplace(one.identity, one).second) continue;
+        // It was reported again after a correction of the patient's number.
+        if (const auto person = logs.person_of(one.patient); person && *person == one.person)
+          stored[one.identity] = one;
+      }
       return true;
     }));
   }
@@ -61,16 +66,18 @@ Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& ca
   std::map<std::string, std::string> codes;
   const auto who = [&](const KeptAccess& one) {
     std::string& code = codes[one.login];
-    if (code.empty()) code = logs.reader_of(one.login).code.hex();
+    if (code.empty()) code = logs.reader_of(one.login).at(hour).code.hex();
     return code + (one.person.empty() ? one.patient : one.person);
   };
-  remove_pairs(exported, kept,
-               [](const KeptAccess& one) { return one.identity.hex() + one.login; });
-  for (const std::uint64_t unit_ms :
-       {std::uint64_t{1000}, access_log::kMinuteMs, access_log::kHourMs}) {
-    remove_pairs(exported, kept, [&](const KeptAccess& one) {
-      return std::to_string((one.time.value - hour.value) / unit_ms) + " " + who(one);
-    });
+  remove_pairs(exported, kept, [](const KeptAccess& one) { return one.identity.hex(); });
+  for (const bool by_kind : {true, false}) {
+    for (const std::uint64_t unit_ms :
+         {std::uint64_t{1000}, access_log::kMinuteMs, access_log::kHourMs}) {
+      remove_pairs(exported, kept, [&](const KeptAccess& one) {
+        return std::to_string((one.time.value - hour.value) / unit_ms) +
+               std::string(by_kind ? enum_name(one.kind) : " ") + who(one);
+      });
+    }
   }
   std::vector<TimeMs> out;
   for (const KeptAccess* one : kept) out.push_back(one->time);
@@ -80,7 +87,7 @@ Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& ca
 /// The lines of these accesses, each with only the patients that the node lacks.
 access_log::Log log_with(const access_log::Log& log,
                          const std::set<const access_log::Access*>& accesses) {
-  access_log::Log out{.format = log.format, .heading = log.heading};
+  access_log::Log out{.format = log.format, .heading = log.heading, .has_own_numbers = false};
   for (const access_log::Access* access : accesses) {
     if (out.lines.empty() || out.lines.back().place != access->line->place) {
       out.lines.emplace_back(*access->line).patients.clear();
@@ -137,6 +144,7 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
     TRY(const TakenLog taken, logs.take(system.name, rest, sender_of_request(call)));
     out["sent"] = taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
   }
+  if (sends != 0) logs.fill_gaps(system.name, intake.numbers);
   return out.dump();
 }
 
@@ -148,7 +156,7 @@ Result<audit::RecordedQuestion> record_look(const ApiCall& call, const char* que
 }
 
 json kept_line_json(const KeptLogs& logs, const LogPart& part, const KeptAccess& access) {
-  const KeptReader reader = logs.reader_of(access.login);
+  const LoginHolder reader = logs.reader_of(access.login).at(access.time);
   return {{"time_ms", access.time.value},
           {"patient", access.patient},
           {"login", access.login},

@@ -9,6 +9,7 @@
 #include "crypto/hash.h"
 #include "net/pem_identity.h"
 #include "net/stream_server.h"
+#include "node/api/api_json.h"
 #include "node/correspondence/program_run.h"
 #include "node/monitoring/monitor.h"
 
@@ -105,22 +106,45 @@ void AccessReports::maintain() {
   note("old access logs", logs_.sweep());
 }
 
+/// Asks from 0 again if the table no longer has the last line: it was emptied or restored, and its
+/// new lines may have lower numbers.
+Result<access_log::Log> AccessReports::next_lines(const std::string& path,
+                                                  const SystemView& system) {
+  const auto lines_after = [&](const std::string& number) -> Result<access_log::Log> {
+    TRY(const std::string output, ask_program({path, number}, {}, kLogProgramLimitMs, stopping_,
+                                              services_.config.api_body_mib * 1024 * 1024));
+    return access_log::read_log(output, {services_.genesis.utc_offset_minutes});
+  };
+  const auto is_last = [&](const access_log::Line& line) {
+    return line.number == system.last_number && line.time == system.last_time;
+  };
+  const std::string& last = system.last_number;
+  TRY(access_log::Log next, lines_after(last.empty() ? "0" : last));
+  const std::uint64_t number = api::parse_number(last).value_or(0);
+  if (number == 0 || std::ranges::any_of(next.lines, is_last)) return next;
+  TRY(const access_log::Log with_last,
+      lines_after(fmt::format("{:0{}}", number - 1, last.starts_with('0') ? last.size() : 1)));
+  if (std::ranges::any_of(with_last.lines, is_last)) return next;
+  TRY(access_log::Log first, lines_after("0"));
+  if (first.lines.empty()) return next;
+  first.lines.insert(first.lines.begin(), next.lines.begin(), next.lines.end());
+  return first;
+}
+
 /// Runs it again for as long as it has new lines, so it may print a few at a time.
 Result<void> AccessReports::read_program(const std::string& system, const std::string& path) {
-  const auto last_number = [&]() -> std::string {
+  const auto view = [&] {
     for (const SystemView& one : logs_.systems()) {
-      if (one.name == system && !one.last_number.empty()) return one.last_number;
+      if (one.name == system) return one;
     }
-    return "0";
+    return SystemView{};
   };
   do {
-    const std::string last = last_number();
+    const SystemView before = view();
     TRY(monitor_.accept_work());
-    TRY(const std::string output, ask_program({path, last}, {}, kLogProgramLimitMs, stopping_,
-                                              services_.config.api_body_mib * 1024 * 1024));
-    TRY(const auto log, access_log::read_log(output, {services_.genesis.utc_offset_minutes}));
+    TRY(const access_log::Log log, next_lines(path, before));
     TRY(logs_.take(system, log, KeptLogs::kProgram));
-    if (last_number() != last) continue;
+    if (view().last_number != before.last_number) continue;
     // It has printed all that its table has.
     TRY(logs_.take(system, {}, KeptLogs::kProgram));
     break;

@@ -41,6 +41,7 @@ class AccessReports {
   bool pause(std::uint64_t ms);
   void note(const std::string& subject, const Result<void>& result);
   void maintain();
+  Result<access_log::Log> next_lines(const std::string& path, const SystemView& system);
   Result<void> read_program(const std::string& system, const std::string& path);
   void take_syslog(const std::vector<std::string>& messages);
 

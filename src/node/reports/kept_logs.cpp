@@ -26,10 +26,6 @@ Result<void> erase_old_rows(const LocalStore& store, const Table<Key, Value>& ta
   return ok();
 }
 
-contracts::AccessReader reader_code(BytesView id) {
-  return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
-}
-
 }  // namespace
 
 SystemId system_id(std::string_view name) {
@@ -83,17 +79,6 @@ Result<void> KeptLogs::check_reporter() const {
     return ok();
   }
   return fail(Errc::not_authorized, "only hospitals and pharmacies report accesses");
-}
-
-Result<std::string> KeptLogs::person_of(const std::string& patient) const {
-  TRY(const auto number, store_.get(kPatientNumbers, mark_of("#patient", as_bytes(patient))));
-  return number.value_or("");
-}
-
-KeptReader KeptLogs::reader_of(const std::string& login) const {
-  if (login.empty()) return {};
-  const LogMark mark = mark_of("#login", as_bytes(login));
-  return store_.find(kLogReaders, mark).value_or(KeptReader{{}, reader_code(mark.view()), {}, {}});
 }
 
 bool KeptLogs::has_access(const std::string& person, TimeMs day) const {
@@ -201,7 +186,10 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
   for (const access_log::Line& line : log.lines) {
     const bool has_number =
         line.time && !line.number.empty() && is_text_within(line.number, access_log::kNameBytesMax);
-    if (sender == kProgram && has_number) kept.last_number = line.number;
+    if (sender == kProgram && has_number) {
+      kept.last_number = line.number;
+      kept.last_time = *line.time;
+    }
     if (line.defect.empty()) continue;
     system.unreadable = line.defect;
     system.unreadable_at = now;
@@ -209,11 +197,11 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
   Changes changes;
   const LogPart empty{{}, now, sender, log.heading, {}, {}};
   std::map<TimeMs, LogPart> hours;
-  std::map<std::string, contracts::AccessReader> readers;
+  std::map<std::string, KeptReader> readers;
   for (const access_log::Access& access : intake.accesses) {
     KeptAccess one = kept_form(name, access);
-    if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login).code;
-    one.reader = readers[one.login];
+    if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login);
+    one.reader = readers[one.login].at(one.time).code;
     changes.put(kLogMarks, {day_start(one.time), one.identity}, {});
     const TimeMs hour = access_log::start_of(access_log::kHourMs, one.time, zone_);
     LogPart& part = hours.try_emplace(hour, empty).first->second;
@@ -283,54 +271,15 @@ Result<void> KeptLogs::release_due() {
   return ok();
 }
 
-Result<std::uint64_t> KeptLogs::add_patients(const access_log::PatientList& list) {
-  TRY(check_reporter());
-  Changes changes;
-  std::set<std::string_view> patients;
-  for (const auto& [patient, number] : list.numbers) {
-    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
-    patients.insert(patient);
-    if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
-  }
-  store_.commit(std::move(changes));
+void KeptLogs::fill_gaps(const std::string& name,
+                         const std::vector<access_log::NumberRun>& numbers) {
   const MutexLock lock(mutex_);
-  return release_if([&](const Held& held) {
-    return std::ranges::any_of(held.patients,
-                               [&](const auto& id) { return patients.contains(id); });
-  });
-}
-
-Result<std::vector<std::string>> KeptLogs::add_staff(
-    const std::vector<access_log::StaffLogin>& list) {
-  TRY(check_reporter());
-  std::multimap<std::string, MemberId> known;  // by name, and by the first digits of the id
-  const ledger::Members members = services_.members();
-  if (const auto own = members.institution(services_.self)) {
-    for (const ledger::Member& member : own->members) {
-      for (const std::size_t digits : {8U, 12U, 16U, 64U})
-        known.emplace(member.id.hex().substr(0, digits), member.id);
-      if (const auto name = store_.find(kMemberNames, member.id)) known.emplace(*name, member.id);
-    }
-  }
-  Changes changes;
-  std::vector<std::string> notes;
-  std::size_t noted = 0;
-  for (const access_log::StaffLogin& one : list) {
-    const LogMark login = mark_of("#login", as_bytes(one.login));
-    KeptReader reader{{}, reader_code(login.view()), one.name, one.department};
-    if (!one.member.empty() && known.count(one.member) == 1) {
-      reader.code = reader_code(known.find(one.member)->second.view());
-    } else if (!one.member.empty()) {
-      reader.code = reader_code(mark_of("#member", as_bytes(one.member)).view());
-      if (std::exchange(noted, one.line) != one.line) {
-        access_log::add_note(notes, one.line,
-                             "its member is not in `baolian member list`; the reader gets a code");
-      }
-    }
-    changes.put(kLogReaders, login, reader);
-  }
-  store_.commit(std::move(changes));
-  return notes;
+  KeptSystem& kept = systems_.at(name).kept;
+  access_log::LogNumbers both = kept.numbers;
+  both.add(numbers);
+  if (both.missing() > kept.numbers.missing()) return;
+  kept.numbers = std::move(both);
+  store_.put(kLogSystems, system_id(name), kept);
 }
 
 Result<void> KeptLogs::end(const std::string& name) {
@@ -375,6 +324,7 @@ SystemView KeptLogs::view_of(const System& system) const {
   SystemView out;
   out.name = kept.name;
   out.last_number = kept.last_number;
+  out.last_time = kept.last_time;
   out.standing = {kept.complete_until, gaps.value_or(0) + kept.never_reported, kept.never_assigned,
                   kept.is_ended};
   out.reported = kept.reported;
@@ -419,9 +369,15 @@ std::pair<SystemView, std::vector<LogPartKey>> KeptLogs::queue_of(const std::str
   return {view_of(system), std::move(keys)};
 }
 
-void KeptLogs::replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
-                                  const std::vector<contracts::RecordsReport>& reports) {
+Result<void> KeptLogs::check_queued(const LogPartKey& part) const {
+  if (store_.has(kQueuedLogParts, part)) return ok();
+  return fail(Errc::busy, "the number of a patient was corrected meanwhile");
+}
+
+Result<void> KeptLogs::replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
+                                          const std::vector<contracts::RecordsReport>& reports) {
   const MutexLock lock(mutex_);
+  for (const LogPartKey& key : parts) TRY(check_queued(key));
   const contracts::RecordsReport& last = reports.back();
   const SystemId id = system_id(last.system);
   System& system = systems_.at(last.system);
@@ -438,6 +394,7 @@ void KeptLogs::replace_by_reports(const std::vector<LogPartKey>& parts, const Sa
   system.kept.reported = {last.complete_until, last.missing, last.unassigned, last.is_ended};
   changes.put(kLogSystems, id, system.kept);
   store_.commit(std::move(changes));
+  return ok();
 }
 
 void KeptLogs::give_up_rows(contracts::RecordsReport& report) {

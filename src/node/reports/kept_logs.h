@@ -29,10 +29,25 @@ struct TakenLog {
   std::vector<std::string> notes;
 };
 
+struct TakenPatients {
+  std::uint64_t assigned = 0;
+  std::uint64_t corrected = 0;
+  std::uint64_t moved = 0;
+  std::uint64_t misreported = 0;
+
+  FIELDS(TakenPatients){
+      FIELD(assigned, "accesses that got their person"),
+      FIELD(corrected, "patient ids that had another number"),
+      FIELD(moved, "their accesses that go to the right person"),
+      FIELD(misreported, "their accesses that the chain has for the wrong person"),
+  };
+};
+
 /// A system as only its own node knows it.
 struct SystemView {
   std::string name;
   std::string last_number;
+  TimeMs last_time;
   LogStanding standing;
   LogStanding reported;
   std::uint64_t reports = 0;
@@ -55,9 +70,9 @@ class KeptLogs {
   /// Errc::bad_argument; errors of the local store.
   Result<TakenLog> take(const std::string& system, const access_log::Log& log,
                         const std::string& sender);
-  /// Returns how many accesses got their person.
-  Result<std::uint64_t> add_patients(const access_log::PatientList& list);
-  /// Returns notes about members that the institution does not have.
+  /// Another number for a known id corrects the accesses that the chain still takes.
+  Result<TakenPatients> add_patients(const access_log::PatientList& list);
+  /// Returns notes about members that the institution does not have, and logins that change hands.
   Result<std::vector<std::string>> add_staff(const std::vector<access_log::StaffLogin>& list);
   /// Returns: Errc::not_found.
   Result<void> end(const std::string& system);
@@ -71,15 +86,20 @@ class KeptLogs {
   /// The system and its queue at one moment, oldest hour first. Requires: a name of systems(), here
   /// and below.
   std::pair<SystemView, std::vector<LogPartKey>> queue_of(const std::string& system);
-  /// `reports` follow each other and have the rows of `parts`.
-  void replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
-                          const std::vector<contracts::RecordsReport>& reports);
+  /// Returns: Errc::busy if a correction has replaced this part of the queue.
+  Result<void> check_queued(const LogPartKey& part) const;
+  /// `reports` follow each other and have the rows of `parts`. Returns: as check_queued().
+  Result<void> replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
+                                  const std::vector<contracts::RecordsReport>& reports);
   /// For a report that the chain no longer takes. Its accesses count as missing from now on.
   void give_up_rows(contracts::RecordsReport& report);
+  /// Takes the numbers of an export, unless they open new gaps: it may count in its own way.
+  void fill_gaps(const std::string& system, const std::vector<access_log::NumberRun>& numbers);
 
   /// Reads a log as take() does, but as if all its lines were new.
   Result<access_log::Intake> read_anew(const access_log::Log& log) const;
   KeptAccess kept_form(const std::string& system, const access_log::Access& access) const;
+  Result<std::string> person_of(const std::string& patient) const;
   KeptReader reader_of(const std::string& login) const;
   /// In any system. Known for 31 days.
   bool has_access(const std::string& person, TimeMs day_start) const;
@@ -102,11 +122,23 @@ class KeptLogs {
     TimeMs unreadable_at;
   };
 
+  /// By patient id: the wrong number and the right one.
+  using Corrections = std::map<std::string, std::pair<std::string, std::string>>;
+  struct FoundPart {
+    System* system = nullptr;
+    LogPartKey key;
+    bool is_held = false;
+    LogPart part;
+  };
+
+  Result<std::vector<FoundPart>> parts_with(const Corrections& corrections) REQUIRES(mutex_);
+  Result<TakenPatients> correct(const Corrections& corrections) REQUIRES(mutex_);
+  bool add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                  contracts::AccessReader of_member) const;
   LogMark mark_of(std::string_view kind, BytesView of) const;
   TimeMs day_start(TimeMs time) const;
   TimeMs safe_now() const;
   Result<void> check_reporter() const;
-  Result<std::string> person_of(const std::string& patient) const;
   Result<access_log::Intake> read(const access_log::Log& log, const std::string* system,
                                   TimeMs now) const;
   SystemView view_of(const System& system) const;

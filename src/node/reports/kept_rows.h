@@ -28,6 +28,7 @@ struct KeptSystem {
   std::string name;
   access_log::LogNumbers numbers;
   std::string last_number;
+  TimeMs last_time;
   TimeMs complete_until;
   std::uint64_t never_assigned = 0;
   std::uint64_t never_reported = 0;
@@ -39,6 +40,7 @@ struct KeptSystem {
       FIELD(name, at_most(contracts::kSystemNameMax), "as on the chain"),
       FIELD(numbers, "of its lines"),
       FIELD(last_number, at_most(access_log::kNameBytesMax), "that its program printed"),
+      FIELD(last_time, "of that line, ms"),
       FIELD(complete_until, "newest line, ms"),
       FIELD(never_assigned, "accesses whose person did not come in time"),
       FIELD(never_reported, "accesses that did not reach the chain in time"),
@@ -48,17 +50,34 @@ struct KeptSystem {
   };
 };
 
-struct KeptReader {
-  Version<1> version;
+struct LoginHolder {
+  TimeMs since;
   contracts::AccessReader code;
   std::string name;
   std::string department;
 
-  FIELDS(KeptReader){
+  FIELDS(LoginHolder){
+      FIELD(since, "ms"),
       FIELD(code, "as on the chain"),
       FIELD(name, at_most(access_log::kNameBytesMax), "from the list of staff"),
       FIELD(department, at_most(access_log::kNameBytesMax), "from the same"),
   };
+};
+
+/// Who had a login. Hospitals pass the logins of interns and of those who left on to others.
+struct KeptReader {
+  static constexpr std::uint32_t kHoldersMax = 1000;
+
+  Version<1> version;
+  std::vector<LoginHolder> holders;
+
+  /// The first holder also stands for all earlier times. Requires: a holder.
+  const LoginHolder& at(TimeMs time) const {
+    return *std::prev(std::ranges::upper_bound(holders.begin() + 1, holders.end(), time, {},
+                                               &LoginHolder::since));
+  }
+
+  FIELDS(KeptReader){FIELD(holders, at_most(kHoldersMax), "in the order of time")};
 };
 
 struct KeptAccess {

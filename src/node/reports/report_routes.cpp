@@ -37,17 +37,22 @@ Result<std::string> take_audit_event(KeptLogs& logs, const ApiCall& call) {
 Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
   TRY(const auto list,
       access_log::read_patients(call.http.body, call.services.genesis.person_id_systems));
-  TRY(const std::uint64_t assigned, logs.add_patients(list));
-  return json{{"patients", list.numbers.size()},
+  TRY(const TakenPatients taken, logs.add_patients(list));
+  if (taken.corrected > 0) {
+    TRY(api::log_action(call.services, call.member, "access patients",
+                        std::to_string(taken.corrected) + " numbers corrected", ""));
+  }
+  json out = api::answer_json(taken);
+  out.update({{"patients", list.numbers.size()},
               {"without_number", list.without_number},
               {"unreadable", list.unreadable},
-              {"assigned", assigned},
-              {"notes", list.notes}}
-      .dump();
+              {"notes", list.notes}});
+  return out.dump();
 }
 
 Result<std::string> take_staff(KeptLogs& logs, const ApiCall& call) {
-  TRY(const auto list, access_log::read_staff(call.http.body));
+  TRY(const auto list,
+      access_log::read_staff(call.http.body, call.services.genesis.utc_offset_minutes));
   TRY(const auto notes, logs.add_staff(list));
   TRY(api::log_action(call.services, call.member, "access staff",
                       std::to_string(list.size()) + " logins", ""));
@@ -155,7 +160,8 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
   // The first route that matches counts.
   return {
       route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
-            "patients:int without_number:int unreadable:int assigned:int notes:[text]",
+            api::members_of<TakenPatients>() +
+                "patients:int without_number:int unreadable:int notes:[text]",
             take_patients),
       route("/v1/accesses/staff", "Takes the logins of the staff.", "logins:int notes:[text]",
             take_staff),

@@ -53,6 +53,7 @@ Result<ReportSender::Round> ReportSender::read_round(std::span<const LogPartKey>
     }
     TRY(const auto part, services_.store.get(kLogParts, key));
     if (!part) {
+      TRY(logs_.check_queued(key));
       return fail(Errc::store_corrupt,
                   "queued lines are missing in the local store; run `baolian audit verify-node`");
     }
@@ -175,7 +176,7 @@ Result<void> ReportSender::send_all(const std::string& system) {
     reports.back().complete_until =
         queue.empty() ? standing.complete_until : hour_of(queue.front());
     reports.back().is_ended = queue.empty() && standing.is_ended;
-    logs_.replace_by_reports(round.parts, salt, reports);
+    TRY(logs_.replace_by_reports(round.parts, salt, reports));
     TRY(send_open(system));
   } while (!queue.empty());
   return ok();

@@ -135,7 +135,9 @@ export function AccessLogs() {
   const sendList = (path: string) => (file: File) =>
     run(async (client) => {
       const answer = await postFile<PostAnswer<'/v1/accesses/patients' | '/v1/accesses/staff'>>(client, path, file);
-      return { ...answer, text: () => words.stored('logins' in answer ? answer.logins : answer.patients) };
+      if ('logins' in answer) return { ...answer, text: () => words.stored(answer.logins) };
+      const { patients, corrected, moved, misreported } = answer;
+      return { ...answer, text: () => words.stored(patients) + (corrected ? words.corrected(corrected, moved, misreported) : '') };
     });
   const name = ({ system, at_node }: System) =>
     at_node && hasRole('data_officer', 'compliance') ? (

@@ -66,6 +66,10 @@ export const reportWords = defineWords({
   patients: ['上传患者对照表', 'Send list of patients'],
   logins: ['上传员工账号表', 'Send list of staff'],
   stored: (n: number) => [`已保存 ${count(n)} 条。`, `${plural(n, 'entry', 'entries')} stored.`],
+  corrected: (ids: number, moved: number, wrong: number) => [
+    `已更正 ${ids} 个证件号码：近 31 天的 ${moved} 次访问将补报至正确人员名下，已上链的 ${wrong} 次仍保留在原人员名下。`,
+    ` Numbers corrected: ${ids}. Of the last 31 days' accesses, ${moved} go to the right person, and ${wrong} stay in the wrong person's list.`,
+  ],
   send: ['上传日志', 'Send a log'],
   taken: (accesses: number, repeated: number, unassigned: number, old: number, waiting: number) => [
     `新增访问 ${accesses} 次，重复 ${repeated} 次，未匹配患者 ${unassigned} 次，超期 ${old} 次，时间超前 ${waiting} 次。`,

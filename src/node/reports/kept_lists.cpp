@@ -1,0 +1,173 @@
+// The part of KeptLogs that knows the hospital's patients and staff.
+#include "access_log/log_time.h"
+#include "node/reports/kept_logs.h"
+
+namespace baolian::node {
+namespace {
+
+contracts::AccessReader reader_code(BytesView id) {
+  return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
+}
+
+}  // namespace
+
+Result<std::string> KeptLogs::person_of(const std::string& patient) const {
+  TRY(const auto number, store_.get(kPatientNumbers, mark_of("#patient", as_bytes(patient))));
+  return number.value_or("");
+}
+
+Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Corrections& corrections) {
+  const TimeMs oldest{day_start(services_.clock()).value -
+                      access_log::kDaysBack * access_log::kDayMs};
+  const auto is_corrected = [&](const KeptAccess& one) {
+    return corrections.contains(one.patient);
+  };
+  std::vector<FoundPart> out;
+  for (auto& [name, system] : systems_) {
+    const SystemId id = system_id(name);
+    for (const auto* table : {&kHeldLogParts, &kLogParts}) {
+      std::vector<LogPartKey> keys;
+      TRY(store_.find_key(*table, part_key(id, oldest), [&](const LogPartKey& key) {
+        if (key.first == id) keys.push_back(key);
+        return key.first != id;
+      }));
+      for (const LogPartKey& key : keys) {
+        TRY(auto part, store_.get(*table, key));
+        if (!part || std::ranges::none_of(part->accesses, is_corrected)) continue;
+        out.push_back({&system, key, table == &kHeldLogParts, *std::move(part)});
+      }
+    }
+  }
+  return out;
+}
+
+/// A reported part stays, because it opens the hash of its report. Its accesses are queued again.
+Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
+  TakenPatients out{.corrected = corrections.size()};
+  if (corrections.empty()) return out;
+  TRY(const std::vector<FoundPart> parts, parts_with(corrections));
+  std::set<std::pair<LogMark, std::string>> kept;  // a correction can undo an earlier one
+  for (const FoundPart& found : parts) {
+    for (const KeptAccess& one : found.part.accesses) kept.emplace(one.identity, one.person);
+  }
+  Changes changes;
+  for (const auto& [system, key, is_held, part] : parts) {
+    const bool is_reported = (is_held ? system->held.erase(key) : system->queue.erase(key)) == 0;
+    if (!is_reported) changes.erase(is_held ? kHeldLogParts : kLogParts, key);
+    if (!is_held) changes.erase(kQueuedLogParts, key);
+    LogPart again = part.emptied();
+    for (KeptAccess one : part.accesses) {
+      const auto numbers = corrections.find(one.patient);
+      if (numbers != corrections.end() && one.person == numbers->second.first) {
+        if (is_reported) ++out.misreported;
+        one.person = numbers->second.second;
+        if (!kept.emplace(one.identity, one.person).second) continue;
+        ++out.moved;
+      } else if (is_reported) {
+        continue;
+      }
+      again.add(one, part.lines.at(one.line));
+    }
+    if (!again.accesses.empty()) place(*system, again, services_.clock(), changes);
+  }
+  for (const auto& [patient, numbers] : corrections) {
+    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), numbers.second);
+  }
+  store_.commit(std::move(changes));
+  return out;
+}
+
+Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list) {
+  TRY(check_reporter());
+  const MutexLock lock(mutex_);
+  Changes changes;
+  Corrections corrections;
+  std::set<std::string_view> patients;
+  for (const auto& [patient, number] : list.numbers) {
+    TRY(const std::string before, person_of(patient));
+    if (before.empty()) {
+      changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
+    } else if (before != number) {
+      corrections[patient] = {before, number};
+    }
+    patients.insert(patient);
+    if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
+  }
+  store_.commit(std::move(changes));
+  TRY(TakenPatients out, correct(corrections));
+  const auto is_named = [&](const std::string& id) { return patients.contains(id); };
+  TRY(out.assigned,
+      release_if([&](const Held& held) { return std::ranges::any_of(held.patients, is_named); }));
+  return out;
+}
+
+KeptReader KeptLogs::reader_of(const std::string& login) const {
+  if (login.empty()) return {{}, {LoginHolder{}}};
+  const LogMark mark = mark_of("#login", as_bytes(login));
+  const LoginHolder unnamed{{}, reader_code(mark.view()), {}, {}};
+  return store_.find(kLogReaders, mark).value_or(KeptReader{{}, {unnamed}});
+}
+
+/// `of_member`: zeros if the list names no member. Returns whether the login changes hands.
+bool KeptLogs::add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                          contracts::AccessReader of_member) const {
+  std::vector<LoginHolder>& holders = reader.holders;
+  while (login.since && holders.size() > 1 && holders.back().since >= *login.since)
+    holders.pop_back();
+  const LoginHolder last = holders.back();
+  const auto of_login = reader_code(mark_of("#login", as_bytes(login.login)).view());
+  const bool has_same_name = last.name == login.name && (!last.name.empty() || of_member.is_zero());
+  const bool was_unnamed = last.name.empty() && last.code == of_login && !login.since;
+  const bool is_another = !has_same_name && !was_unnamed && last.code != of_member;
+  if (is_another) {
+    if (holders.size() == KeptReader::kHoldersMax) holders.erase(holders.begin());
+    const LogMark own = mark_of("#holder", as_bytes(login.login + "\n" + login.name));
+    const TimeMs since = std::max(last.since, login.since.value_or(services_.clock()));
+    holders.push_back({since, reader_code(own.view()), {}, {}});
+  }
+  if (!of_member.is_zero()) holders.back().code = of_member;
+  holders.back().name = login.name;
+  holders.back().department = login.department;
+  return is_another;
+}
+
+Result<std::vector<std::string>> KeptLogs::add_staff(
+    const std::vector<access_log::StaffLogin>& list) {
+  TRY(check_reporter());
+  std::multimap<std::string, MemberId> known;  // by name, and by the first digits of the id
+  const ledger::Members members = services_.members();
+  if (const auto own = members.institution(services_.self)) {
+    for (const ledger::Member& member : own->members) {
+      for (const std::size_t digits : {8U, 12U, 16U, 64U})
+        known.emplace(member.id.hex().substr(0, digits), member.id);
+      if (const auto name = store_.find(kMemberNames, member.id)) known.emplace(*name, member.id);
+    }
+  }
+  const MutexLock lock(mutex_);
+  Changes changes;
+  std::vector<std::string> notes;
+  std::size_t noted = 0;
+  for (const access_log::StaffLogin& one : list) {
+    contracts::AccessReader of_member;
+    if (!one.member.empty() && known.count(one.member) == 1) {
+      of_member = reader_code(known.find(one.member)->second.view());
+    } else if (!one.member.empty()) {
+      of_member = reader_code(mark_of("#member", as_bytes(one.member)).view());
+      if (std::exchange(noted, one.line) != one.line) {
+        access_log::add_note(notes, one.line,
+                             "its member is not in `baolian member list`; the reader gets a code");
+      }
+    }
+    KeptReader reader = reader_of(one.login);
+    if (add_holder(reader, one, of_member) && !one.since) {
+      access_log::add_note(notes, one.line,
+                           "another person had this login, and keeps its accesses until now; the "
+                           "column 'since' names an earlier day");
+    }
+    changes.put(kLogReaders, mark_of("#login", as_bytes(one.login)), reader);
+  }
+  store_.commit(std::move(changes));
+  return notes;
+}
+
+}  // namespace baolian::node
