@@ -17,10 +17,15 @@
 #include "ledger/header.h"
 #include "ledger/transaction.h"
 #include "net/hello.h"
+#include "node/attestation/shown_persons.h"
 #include "node/audit/escrow_messages.h"
 #include "node/claims/claim_messages.h"
 #include "node/correspondence/letter_messages.h"
 #include "node/mesh/institution_messages.h"
+#include "node/pseudonyms/evaluation.h"
+#include "node/pseudonyms/key_parts.h"
+#include "node/records/consent_matcher.h"
+#include "node/reports/report_messages.h"
 #include "node/submit/transaction_messages.h"
 #include "replica/log/wal.h"
 #include "replica/pool_messages.h"
@@ -52,7 +57,10 @@ using NodeMessages =
               node::SnapshotQuery, node::FetchChunk, node::ChunkPart, node::SignedTransactions,
               node::TransactionOutcomes, node::LetterRequest, node::LetterReply,
               node::LetterQuestion, node::LetterAnswer, node::EscrowRequest, node::EscrowReply,
-              node::OpeningsRequest, node::OpeningsReply>;
+              node::OpeningsRequest, node::OpeningsReply, node::EvaluateRequest,
+              node::EvaluateReply, node::KeyPartRequest, node::KeyPartReply,
+              node::SamePersonRequest, node::SamePersonReply, node::ReportedAccessesRequest,
+              node::ReportedAccessesReply, node::EvaluatedForms, node::SignedByPerson>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,
