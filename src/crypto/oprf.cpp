@@ -53,12 +53,6 @@ Scalar hash_to_scalar(BytesView message) {
   return out;
 }
 
-Scalar tweak_of(BytesView info) {
-  Bytes message = to_bytes("Info");
-  append(message, framed({info}));
-  return hash_to_scalar(message);
-}
-
 Scalar times(const Scalar& a, const Scalar& b) {
   Scalar out;
   crypto_core_ristretto255_scalar_mul(out.bytes.data(), a.bytes.data(), b.bytes.data());
@@ -100,6 +94,12 @@ Scalar challenge(std::initializer_list<BytesView> elements) {
 }
 
 }  // namespace
+
+Scalar tweak_of(BytesView info) {
+  Bytes message = to_bytes("Info");
+  append(message, framed({info}));
+  return hash_to_scalar(message);
+}
 
 Result<GroupElement> public_key(const Scalar& key) {
   GroupElement out;

@@ -70,15 +70,16 @@ std::optional<node::NumberSecret> computed_secret(const std::vector<StolenNode>&
                                                   const std::string& number) {
   const crypto::Scalar one{{1}};
   const std::array point{oprf::blind(as_bytes(number), one).value()};
+  const Bytes info = node::public_input(key, row);
   GroupElement sum;
   for (const GroupElement& check : row.checks) {
     std::optional<node::KeyPart> part;
     for (const StolenNode& stolen : nodes) {
       if (!part) part = stolen.store->find(node::kKeyParts, check);
     }
-    if (part) sum = *crypto::add(sum, oprf::evaluate(part->scalar, encode(key), point)->front());
+    if (part) sum = *crypto::add(sum, oprf::evaluate(part->scalar, info, point)->front());
   }
-  const auto output = oprf::finalize(as_bytes(number), encode(key), one, sum);
+  const auto output = oprf::finalize(as_bytes(number), info, one, sum);
   if (!output) return std::nullopt;
   return node::NumberSecret::from(output->view().first(node::NumberSecret::kSize));
 }

@@ -49,8 +49,8 @@ struct ThreeEvaluators {
     SignedAnswer out;
     out.evaluator = calendar.evaluators.places[place];
     for (const unsigned part : {place, (place + 1) % 3}) {
-      out.parts.push_back(*evaluate_part(question, static_cast<std::uint8_t>(part), with_proofs,
-                                         [&](std::uint32_t) { return parts[part]; }));
+      out.parts.push_back(*evaluate_part(calendar, question, static_cast<std::uint8_t>(part),
+                                         with_proofs, [&](std::uint32_t) { return parts[part]; }));
     }
     return out;
   }
@@ -99,6 +99,16 @@ TEST_CASE("one wrong point of any evaluator is noticed, and only that evaluator 
       CHECK(checked.is_wrong(one) == (one.evaluator == all.calendar.evaluators.places[liar]));
     }
   }
+}
+
+TEST_CASE("an evaluator cannot choose a part that makes the keys unusable", "[pseudonyms]") {
+  namespace oprf = crypto::oprf;
+  ThreeEvaluators all;
+  const Bytes info = public_input(all.asked.keys[0], all.calendar.rows[0]);
+  all.parts[1] = crypto::subtract(crypto::Scalar{}, oprf::tweak_of(info));
+  REQUIRE_FALSE(oprf::evaluate(all.parts[1], info, all.question.points));
+  all.calendar.rows[0].checks[1] = *oprf::public_key(all.parts[1]);
+  CHECK(all.right().size() == 4);
 }
 
 TEST_CASE("answers of strangers and of other sizes settle nothing", "[pseudonyms]") {

@@ -5,8 +5,17 @@
 #include "crypto/hash.h"
 
 namespace baolian::node {
+namespace {
 
 namespace oprf = crypto::oprf;
+
+Result<Bytes> public_input_of(const KeyCalendar& calendar, const KeyName& key) {
+  const auto* row = calendar.row(key.first_day);
+  if (row != nullptr && row->is_complete()) return public_input(key, *row);
+  return fail(Errc::bad_argument, "the chain has no such pseudonym keys");
+}
+
+}  // namespace
 
 Bytes SignedAnswer::message(const ChainId& chain, const BlindQuestion& question) const {
   crypto::Sha256 hash;
@@ -30,13 +39,13 @@ Result<BlindQuestion> Evaluation::question() const {
   return out;
 }
 
-Result<EvaluatedPart> evaluate_part(const BlindQuestion& question, std::uint8_t part,
-                                    bool with_proofs,
+Result<EvaluatedPart> evaluate_part(const KeyCalendar& calendar, const BlindQuestion& question,
+                                    std::uint8_t part, bool with_proofs,
                                     const std::function<crypto::Scalar(std::uint32_t)>& part_of) {
   EvaluatedPart out{part, {}, {}};
   for (const KeyName& key : question.keys) {
     const crypto::Scalar scalar = part_of(key.first_day);
-    const Bytes info = encode(key);
+    TRY(const Bytes info, public_input_of(calendar, key));
     TRY(const auto points, oprf::evaluate(scalar, info, question.points));
     out.points.insert(out.points.end(), points.begin(), points.end());
     if (!with_proofs) continue;
@@ -73,7 +82,7 @@ bool CheckedAnswers::is_proved(const EvaluatedPart& part) const {
     const KeyName& key = question_.keys[i];
     const auto* row = calendar_.row(key.first_day);
     if (row == nullptr || !row->is_complete() ||
-        !oprf::verify(row->checks[part.part], encode(key), question_.points,
+        !oprf::verify(row->checks[part.part], public_input(key, *row), question_.points,
                       std::span(part.points).subspan(i * count, count), part.proofs[i])) {
       return false;
     }
@@ -102,7 +111,7 @@ Result<std::vector<NumberSecret>> CheckedAnswers::secrets(const Evaluation& aske
   TRY(const auto inverses, oprf::invert(asked.blindings));
   std::vector<NumberSecret> out;
   for (const KeyName& key : asked.keys) {
-    const Bytes info = encode(key);
+    TRY(const Bytes info, public_input_of(calendar_, key));
     for (std::size_t i = 0; i < asked.numbers.size(); ++i) {
       TRY(GroupElement sum, crypto::add(certain_[0][out.size()], certain_[1][out.size()]));
       TRY(sum, crypto::add(sum, certain_[2][out.size()]));

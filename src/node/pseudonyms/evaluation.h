@@ -110,8 +110,8 @@ struct Evaluation {
 };
 
 /// `part_of` gives this part of the keys with a first day.
-Result<EvaluatedPart> evaluate_part(const BlindQuestion& question, std::uint8_t part,
-                                    bool with_proofs,
+Result<EvaluatedPart> evaluate_part(const KeyCalendar& calendar, const BlindQuestion& question,
+                                    std::uint8_t part, bool with_proofs,
                                     const std::function<crypto::Scalar(std::uint32_t)>& part_of);
 
 /// Collects answers until each part is certain: both holders agree on it, or one has proved it.

@@ -94,9 +94,9 @@ EvaluateReply Evaluator::answer(const InstitutionId& from, const EvaluateRequest
   EvaluateReply out = refused(count(from, request.question));
   if (out.refusal != EvaluatorRefusal::none) return out;
   for (const auto& held : parts) {
-    auto evaluated =
-        evaluate_part(request.question, held.first, (request.proved >> held.first & 1) != 0,
-                      [&](std::uint32_t first_day) { return held.second.at(first_day); });
+    auto evaluated = evaluate_part(
+        *calendar, request.question, held.first, (request.proved >> held.first & 1) != 0,
+        [&](std::uint32_t first_day) { return held.second.at(first_day); });
     if (!evaluated) return refused(EvaluatorRefusal::not_allowed);
     out.answer.parts.push_back(*std::move(evaluated));
   }

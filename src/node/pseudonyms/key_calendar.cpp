@@ -11,6 +11,12 @@ bool is_of_days(const contracts::PseudonymKeysState& row) {
 
 }  // namespace
 
+Bytes public_input(const KeyName& key, const contracts::PseudonymKeysState& row) {
+  Bytes out = encode(key);
+  for (const GroupElement& check : row.checks) append(out, check.view());
+  return out;
+}
+
 bool may_ask(const ledger::Institution& asker, const KeyName& key) {
   using Kind = ledger::InstitutionKind;
   const auto is = [&](Kind kind) { return std::ranges::count(asker.kinds, kind) > 0; };

@@ -20,7 +20,6 @@ constexpr auto enum_names(KeyUse) {
   return std::array<std::string_view, 4>{"", "person", "access", "tags"};
 }
 
-/// Its encoding is the public input `info` of RFC 9497.
 struct KeyName {
   KeyUse use{KeyUse::person};
   InstitutionId audience;
@@ -35,6 +34,9 @@ struct KeyName {
 };
 inline constexpr KeyName kTagKey{KeyUse::tags, {}, contracts::kTagKeys};
 
+/// The public input `info` of RFC 9497. It depends on the check values: an evaluator that knew it
+/// beforehand could choose a part with which nobody can answer.
+Bytes public_input(const KeyName& key, const contracts::PseudonymKeysState& row);
 bool may_ask(const ledger::Institution& asker, const KeyName& key);
 
 /// The chain's rows at one height. Keys are named by their first day.

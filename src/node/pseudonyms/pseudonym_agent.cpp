@@ -152,7 +152,8 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
   name("pseudonym keys",
        is_stuck ? late_evaluators(*calendar, pseudonyms_.today()) : Institutions(),
        "new pseudonym keys are overdue. All three evaluators must run, or a vote must replace "
-       "one. Check values are missing from");
+       "one. An evaluator also waits while the next one withholds its part. Check values are "
+       "missing from");
   name("wrong answers", wrong_evaluators(services_, evaluators),
        "an evaluator gave wrong answers, which this node did not use. `baolian audit pseudonyms` "
        "has the evidence for a vote against");
