@@ -274,6 +274,7 @@ TEST_CASE("records.report: numbers, times, rows and names", "[protocol3]") {
   CHECK(world.run("A", world.accesses(1))
             .count(LogKind::reads_by_institution, world.institution("A")) == 1);
   CHECK(world.run("B", world.accesses(1)).applied());
+  CHECK(world.run("X", world.accesses(1)).code() == Code::institution_kind_not_allowed);
   const auto changed = [&](auto change) {
     RecordsReport report = world.accesses(2);
     change(report);

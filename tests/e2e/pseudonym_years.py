@@ -77,6 +77,15 @@ def check_new_year(net, product, consent):
         net.verify(file)
 
 
+def check_denial_links_nothing(net):
+    """The record is of a later day than the revoked consent and the record that it opened."""
+    record = steps.put_record(net, LI)["record"]
+    check(steps.request(net, record) == "denied", "the consent was revoked")
+    denials = [row for row in net.cli("bureau-auditor", "audit", "person", "--number", LI)["accesses"] if row["outcome"] == "denied"]
+    named = [(row["code"], row["basis_id"] is not None) for row in denials[-2:]]
+    check(named == [("consent_revoked", True), ("consent_unknown", False)], f"only the visit that was read shows the consent: {named}")
+
+
 def replace_evaluator(net, clock):
     steps.vote(net, "--evaluators", ",".join(net.institution(name) for name in ("insurer-b", "hospital-a", "hospital-b")))
     steps.wait_for_keys(net, 3)
@@ -132,6 +141,7 @@ def test(make, _options):
     steps.go_to(clock, datetime.date(year + 1, 1, 2))
     check_new_year(net, product, consent)
     replace_evaluator(net, clock)
+    check_denial_links_nothing(net)
     end_keys(net, clock)
     net.equal_roots()
 

@@ -4,6 +4,7 @@ their own persons (docs/privacy.md)."""
 import base64
 import itertools
 import json
+import re
 
 import evaluators as steps
 import insured_stays
@@ -48,6 +49,21 @@ def steal(net):
     texts.write_text("\n".join([*PLANTED, "甬江第一医院"]), encoding="utf-8")
     found = steps.stolen(net, texts, "bureau")
     check(found == {"甬江第一医院": {"as_text": True}}, f"blocks and state have only the hospital's name: {found}")
+
+
+def check_order_of_list(net):
+    """Only the third person has agreed."""
+    persons = list(itertools.islice(NUMBERS, 12))
+    net.enrol(persons[2:3])
+    product = net.cli("insurer-a-adjuster", "product", "register", *bundles.cover())["product"]
+    command = ["policy", "enrol", "--product", product, *bundles.cover(), "--request-id", "5e" * 16, *(f"--person={one}" for one in persons)]
+    first, again = (net.cli("insurer-a-registrar", *command, fine=None) for _ in range(2))
+    check([line["state"] == "confirmed" for line in first["lines"]] == [one == persons[2] for one in persons], f"the list's order: {first}")
+    check((again["lines"], again["policies"]) == (first["lines"], first["policies"]), f"also in a repeated answer: {again}")
+    file = net.root / "enrolment.json"
+    net.cli("insurer-a-compliance", "audit", "operation", "--height", first["height"], "--leaf", first["leaf"], "--prove", file)
+    pseudonyms = re.findall(net.institution("insurer-a") + "([0-9a-f]{64})", json.loads(file.read_text())["proofs"]["leaf"]["operation"])
+    check(len(pseudonyms) == 12 and pseudonyms == sorted(pseudonyms), f"but not on the chain: {pseudonyms}")
 
 
 def read_new_record(net):
@@ -111,6 +127,7 @@ def test(make, _options):
     texts = [operator_view.metrics(net, name)[0] for name in network.NODES]
     steal(net)
     net.start()
+    check_order_of_list(net)
     fail_in_turn(net)
     texts += [lose_two(net), exceed_limit(net), *(net.tail(name, 100_000) for name in network.NODES)]
     notices = [file.read_text(encoding="utf-8") for file in net.directory.glob("nodes/*/data/notices/*.txt")]

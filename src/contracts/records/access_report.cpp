@@ -85,6 +85,8 @@ std::vector<AccessSourceState> stored_access_sources(const ledger::StateReader& 
 
 Code report_accesses(OperationContext& context, const RecordsReport& content) {
   TRY_CODE(require_role(context, {ledger::Role::gateway, ledger::Role::agent}));
+  TRY_CODE(require_kind(context,
+                        {ledger::InstitutionKind::hospital, ledger::InstitutionKind::pharmacy}));
   const InstitutionId& own = context.sender.institution;
   auto source =
       find_access_source(context.state, own, content.system).value_or(AccessSourceState{});

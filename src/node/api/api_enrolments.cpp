@@ -11,6 +11,7 @@
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/attestation/chosen_pseudonyms.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "vault/subject_keys.h"
 
@@ -185,7 +186,8 @@ Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
               {"institution", services_.self.hex()},
               {"institution_name", institution_name(services_.state(), services_.self)},
               {"persons", enrolment.content.lines.size()},
-              {"content_base64", crypto::base64_encode(encode(enrolment.content))},
+              {"content_base64",
+               crypto::base64_encode(encode(in_order_of_pseudonyms(services_, enrolment.content)))},
               {"forms_base64", crypto::base64_encode(sealed)}}
       .dump();
 }
@@ -220,9 +222,13 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
   TRY(Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
   TRY(auto written, api::written_before<PoliciesEnrol>(services_, id));
+  const auto kept = services_.forms.find_operation(enrolment.lines.front().evidence);
+  const KeptForms forms = kept ? *kept : KeptForms();
+  const auto as_listed = [&](const PoliciesEnrol& content) {
+    return kept ? in_order_of_forms(shown(forms), content) : content;
+  };
   if (!written) {
-    const auto forms = services_.forms.find_operation(enrolment.lines.front().evidence);
-    const api::EnrolmentRequest request{enrolment, forms ? *forms : KeptForms()};
+    const api::EnrolmentRequest request{as_listed(enrolment), forms};
     TRY(const auto turn, client_.turns().begin(api::subjects_of(services_, request)));
     if (api::has_enrolled(services_, request)) {
       return fail(
@@ -237,6 +243,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
     written = {std::move(outcome), enrolment, /*repeated=*/false};
   }
   json out = api::write_fields(*written, watch.ms());
+  written->content = as_listed(written->content);
   const auto states = client_.confirm_sealed(std::move(forms_bytes), written->outcome.height);
   const std::size_t count = written->content.lines.size();
   api::add_states(services_, out, written->content,

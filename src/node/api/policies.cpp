@@ -8,6 +8,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/chosen_pseudonyms.h"
 #include "node/claims/claim_index.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -76,7 +77,8 @@ Result<std::string> enrol_persons(const ApiCall& call) {
     }
     enrolment.forms.taken_by = call.member.member.signing_key;
     call.services.forms.keep(enrolment.forms);
-    ledger::Operation operation = contracts::make_operation(enrolment.content, id);
+    ledger::Operation operation =
+        contracts::make_operation(in_order_of_pseudonyms(call.services, enrolment.content), id);
     if (attest && needs_bureau(enrolment.content)) {
       TRY(const ledger::Cosignature cosignature,
           call.node.attestation.ask(
@@ -89,9 +91,10 @@ Result<std::string> enrol_persons(const ApiCall& call) {
   json out = api::write_fields(*written, watch.ms());
   out["skipped_enrolled"] = skipped;
   out["attested"] = false;
+  PoliciesEnrol& content = written->content;
+  const auto forms = call.services.forms.find_operation(content.lines.front().evidence);
+  if (forms && written->repeated) content = in_order_of_forms(shown(*forms), content);
   if (attest) {
-    const PoliciesEnrol& content = written->content;
-    const auto forms = call.services.forms.find_operation(content.lines.front().evidence);
     if (!forms || forms->forms.size() != content.lines.size()) {
       return fail(Errc::io_failed, "enrolled, but the forms kept here cannot be read");
     }

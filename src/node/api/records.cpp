@@ -121,7 +121,8 @@ std::optional<ConsentId> unattested_consent(const Services& services,
 }
 
 /// A consent to this institution from the record's person. Prefers one in effect; otherwise the
-/// last one for this use, then the last of all, so that a denial names it.
+/// last one for this use, then the last of all, so that a denial names it. A consent of another visit links
+/// the two for all members, so a denial names it only if an earlier request did.
 Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRef& record,
                                              contracts::Purpose purpose) {
   const Services& services = call.services;
@@ -148,20 +149,23 @@ Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRe
     if (for_this) fitting = terms.id;
     any = terms.id;
   };
-  const auto weigh_all = [&] {
-    for (const auto& subject : call.node.matcher.known(*facts->record.subject)) {
-      services.consents.for_each(subject, weigh);
-    }
-  };
-  weigh_all();
-  if (!effective) {
-    const Result<void> asked = call.node.matcher.ask(record.record, facts->record);
-    weigh_all();
-    // A denial is recorded for good, so it must not rest on a node that is away.
-    if (!asked && !any) return asked.error();
+  ConsentMatcher& matcher = call.node.matcher;
+  for (const auto& subject : matcher.linked(facts->record))
+    services.consents.for_each(subject, weigh);
+  if (effective) return effective;
+  const std::optional<ConsentId> for_denial = fitting ? fitting : any;
+  Subjects others;
+  const Result<void> asked = matcher.ask(record.record, facts->record, others);
+  for (const auto& subject : others) {
+    services.consents.for_each(subject, weigh);
+    if (!effective) continue;
+    matcher.link(facts->record, subject);
+    return effective;
   }
-  if (fitting) return effective ? effective : fitting;
-  return any ? any : unattested_consent(services, *facts->record.subject);
+  if (for_denial) return for_denial;
+  // A denial is recorded for good, so it must not rest on a node that is away.
+  if (!asked) return asked.error();
+  return unattested_consent(services, *facts->record.subject);
 }
 
 /// The legal basis on which an insurer accesses another institution's record: its claim for

@@ -14,6 +14,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/chosen_pseudonyms.h"
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/service_counters.h"
@@ -193,7 +194,7 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
                                        const ShownForms& forms) const {
   std::vector<Line> lines;
   if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
-    for (const auto& line : enrol->lines) {
+    for (const auto& line : in_order_of_forms(forms, *enrol).lines) {
       lines.push_back({AttestedAct::consent,
                        line.subject,
                        Giver::self,
@@ -260,6 +261,7 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
   PastCover out;
   TRY(out.content, decode<contracts::PoliciesEnrol>(content));
   TRY(out.forms, open_forms(sealed_forms));
+  out.content = in_order_of_forms(out.forms, std::move(out.content));
   const auto& lines = out.content.lines;
   if (lines.size() != out.forms.forms.size()) {
     return fail(Errc::bad_argument, "there is another number of forms than of persons");

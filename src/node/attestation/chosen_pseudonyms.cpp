@@ -30,6 +30,25 @@ std::optional<std::uint32_t> days_to_cover(const Services& services,
 
 }  // namespace
 
+contracts::PoliciesEnrol in_order_of_pseudonyms(const Services& services,
+                                                contracts::PoliciesEnrol content) {
+  if (services.rules().has_evaluators)
+    std::ranges::sort(content.lines, {}, &contracts::EnrolLine::subject);
+  return content;
+}
+
+contracts::PoliciesEnrol in_order_of_forms(const ShownForms& forms,
+                                           contracts::PoliciesEnrol content) {
+  std::multimap<Commitment, contracts::EnrolLine> open;
+  for (const auto& line : std::exchange(content.lines, {})) open.emplace(line.evidence, line);
+  for (const ShownForm& form : forms.forms) {
+    if (const auto line = open.extract(commitment_of(form.kept)))
+      content.lines.push_back(line.mapped());
+  }
+  for (const auto& [evidence, line] : open) content.lines.push_back(line);
+  return content;
+}
+
 Result<void> set_subjects(const Services& services, const KeptForms& forms,
                           contracts::PoliciesEnrol& content) {
   Pseudonyms& pseudonyms = services.pseudonyms;

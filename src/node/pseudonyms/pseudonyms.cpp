@@ -146,31 +146,48 @@ Result<Person> Pseudonyms::find_for(const InstitutionId& cause, std::string_view
   Person customer = known(number);
   customer.is_complete = false;
   const auto is_own = [&](const KeyName& key) { return key.audience == services_.self; };
-  if (scope.is_own || customer.secrets.empty() || !std::ranges::all_of(wanted, is_own)) {
+  if (cause != services_.self || scope.is_own || customer.secrets.empty() ||
+      !std::ranges::all_of(wanted, is_own)) {
     return found.error();
   }
   return customer;
 }
 
+Result<bool> Pseudonyms::count_question(const InstitutionId& cause, const Hash& question) {
+  const std::uint64_t share =
+      contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 4;
+  const MutexLock lock(mutex_);
+  if (const std::uint32_t day = today(); std::exchange(caused_day_, day) != day) caused_.clear();
+  if (caused_[cause].answered.contains(question)) return false;
+  std::uint64_t of_all = 0;
+  for (const auto& [institution, one] : caused_) of_all += one.count;
+  if (caused_[cause].count >= share || of_all >= 3 * share) {
+    return fail(Errc::timed_out,
+                "other institutions caused too many questions for pseudonyms at this node today; "
+                "try again tomorrow");
+  }
+  ++caused_[cause].count;
+  return true;
+}
+
 Result<SecretsByKey> Pseudonyms::secrets_for(const InstitutionId& cause, const std::string& number,
                                              const std::vector<KeyName>& keys,
                                              std::uint64_t keep_ms) {
-  const bool is_counted = cause != services_.self && !has_all_keys(cache_.find(number), keys);
-  if (is_counted) {
-    const std::uint64_t most =
-        contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 4;
+  if (cause != services_.self) {
+    crypto::Sha256 hash;
+    for (const KeyName& key : keys) hash.update(encode(key));
+    const Hash question = hash.update(as_bytes(number)).finish();
+    TRY(const bool is_new, count_question(cause, question));
+    const Result<void> asked = is_new ? ask({number}, keys, [](const auto&, const auto&) {}) : ok();
     const MutexLock lock(mutex_);
-    auto& caused = caused_[cause];
-    if (caused.first != today()) caused = {today(), 0};
-    if (caused.second >= most) {
-      return fail(
-          Errc::timed_out,
-          "this institution caused too many questions for pseudonyms today; try again tomorrow");
+    Caused& caused = caused_[cause];
+    if (!asked) {
+      caused.count -= std::min<std::uint64_t>(caused.count, 1);
+      return asked.error();
     }
+    if (is_new) caused.answered.insert(question);
   }
   TRY(auto found, secrets({&number, 1}, keys, keep_ms));
-  const MutexLock lock(mutex_);
-  if (is_counted) ++caused_[cause].second;
   return std::move(found.front());
 }
 
@@ -355,7 +372,10 @@ void Pseudonyms::work() {
   {
     const MutexLock lock(mutex_);
     lacking.swap(lacking_);
-    if (is_old) recent_.clear();
+    if (is_old) {
+      recent_.clear();
+      for (auto& [institution, one] : caused_) one.answered.clear();
+    }
   }
   if (is_old) {
     cache_.age();
@@ -363,6 +383,7 @@ void Pseudonyms::work() {
   }
   cache_.sweep(block_time(services_));  // this machine's clock may be years ahead
   for (const auto& [number, scope] : lacking) {
+    if (has_all_keys(cache_.find(number), keys_of(*calendar(), scope))) continue;
     if (!find_for({}, number, scope)) return;
   }
 }

@@ -17,8 +17,11 @@ bool serves_patients(const Services& services, const InstitutionId& id) {
   return one && may_ask(*one, {KeyUse::person, kCare, contracts::kFoundingKeys});
 }
 
-Salt name_of_visit(const Services& services, const contracts::SubjectId& visit) {
-  return services.keys.keyed_hash("consents of visit", encode(visit));
+/// One custodian's word must not count for the records of another.
+Salt name_of_visit(const Services& services, const contracts::RecordState& record) {
+  Bytes both = encode(*record.subject);
+  append(both, record.custodian.view());
+  return services.keys.keyed_hash("consents of visit", both);
 }
 
 PersonScope care_until_today(const Services& services) {
@@ -35,12 +38,19 @@ void ConsentMatcher::stop() {
   comparing_.close();
 }
 
-Subjects ConsentMatcher::known(const contracts::SubjectId& visit) const {
-  if (!services_.rules().has_evaluators) return {visit};
-  const auto row = services_.store.find(kConsentsOfVisits, name_of_visit(services_, visit));
-  Subjects out = row ? row->subjects : Subjects();
-  if (std::ranges::count(out, visit) == 0) out.insert(out.begin(), visit);
-  return out;
+Subjects ConsentMatcher::linked(const contracts::RecordState& record) const {
+  if (!services_.rules().has_evaluators) return {*record.subject};
+  const auto row = services_.store.find(kConsentsOfVisits, name_of_visit(services_, record));
+  return row ? row->subjects : Subjects{*record.subject};
+}
+
+void ConsentMatcher::link(const contracts::RecordState& record,
+                          const contracts::SubjectId& subject) const {
+  Subjects all = linked(record);
+  if (std::ranges::count(all, subject) > 0) return;
+  if (all.size() == ConsentSubjects::kMax) all.erase(all.begin() + 1);
+  all.push_back(subject);
+  services_.store.put(kConsentsOfVisits, name_of_visit(services_, record), {{}, std::move(all)});
 }
 
 std::vector<SamePersonReply> ConsentMatcher::ask_each(const std::set<InstitutionId>& some,
@@ -68,8 +78,9 @@ std::vector<SamePersonReply> ConsentMatcher::ask_each(const std::set<Institution
   return out;
 }
 
-Result<void> ConsentMatcher::ask(const RecordId& id, const contracts::RecordState& record) {
-  if (!record.subject || !services_.pseudonyms.are_evaluated()) return ok();
+Result<void> ConsentMatcher::ask(const RecordId& id, const contracts::RecordState& record,
+                                 Subjects& found) {
+  if (!services_.pseudonyms.are_evaluated()) return ok();
   if (!serves_patients(services_, services_.self)) return ok();
   std::set<InstitutionId> asked = {record.custodian};
   std::vector<SamePersonReply> replies = ask_each(asked, id, services_.self);
@@ -81,14 +92,8 @@ Result<void> ConsentMatcher::ask(const RecordId& id, const contracts::RecordStat
     }
     replies = ask_each(asked, id, services_.self);
   }
-  ConsentSubjects all;
   for (const SamePersonReply& reply : replies) {
-    const Subjects& found = reply.found.subjects;
-    const std::size_t share = std::min(found.size(), ConsentSubjects::kMax / replies.size());
-    std::ranges::copy(std::span(found).last(share), std::back_inserter(all.subjects));
-  }
-  if (!all.subjects.empty()) {
-    services_.store.put(kConsentsOfVisits, name_of_visit(services_, *record.subject), all);
+    std::ranges::copy(reply.found.subjects, std::back_inserter(found));
   }
   if (replies.size() == asked.size() &&
       std::ranges::all_of(replies, &SamePersonReply::is_complete)) {
@@ -110,15 +115,21 @@ SamePersonReply ConsentMatcher::answer(const InstitutionId& from,
   // Anybody can register a record under a visit's pseudonym, and would learn the other visits.
   const auto old = services_.subjects.subject(kCare, *number);
   if (record->custodian != services_.self && !(old && *old == *record->subject)) return out;
-  const auto person = services_.pseudonyms.find_for(from, *number, care_until_today(services_));
+  Person person = services_.pseudonyms.known(*number, care_until_today(services_));
+  if (!person.is_complete) {
+    auto whole = services_.pseudonyms.find_for(from, *number, care_until_today(services_));
+    if (whole) person = *std::move(whole);
+  }
   out.knows_person = true;
-  out.is_complete = person.has_value();
+  out.is_complete = person.is_complete;
   Subjects& found = out.found.subjects;
-  for (const contracts::SubjectId& subject :
-       services_.pseudonyms.with_consents(person ? *person : services_.pseudonyms.known(*number))) {
+  const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
+  for (const contracts::SubjectId& subject : services_.pseudonyms.with_consents(person)) {
     bool has_consent = false;
+    // An ended consent gives no right to learn which records are the person's.
     services_.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
-      has_consent = has_consent || consent.terms.grantee == request.grantee;
+      has_consent |= consent.terms.grantee == request.grantee && is_effective(consent, now) &&
+                     std::ranges::count(consent.terms.classes, record->record_class) > 0;
     });
     if (has_consent && subject.is_care()) found.push_back(subject);
     if (found.size() > ConsentSubjects::kMax) found.erase(found.begin());
