@@ -1,6 +1,7 @@
 """From a hospital's systems to a person's list: the three ways to connect, gaps, originals, the check of an export, evidence."""
 
 import contextlib
+import datetime
 import hashlib
 import json
 import shutil
@@ -8,6 +9,7 @@ import socket
 import sqlite3
 import ssl
 
+import evaluators
 import join
 import network
 import operator_view
@@ -176,6 +178,32 @@ def check_passed_login(net):
     check(readers(9) == (["示例甲", "示例乙"], 2), "each holder has a code")
 
 
+def check_other_lists(net):
+    """Each list of a person has the reported accesses, and evidence of one visit says that it is no more."""
+    number = person(9005)
+    consent = evaluators.consent_to_hospital(net, number, "hospital-a")
+    net.cli("hospital-b-doctor", "record", "read", evaluators.put_record(net, number, "hospital-b")["record"])
+    net.cli("bureau-officer", "consent", "revoke", consent, "--form", "form-2")
+    now = datetime.datetime.now(datetime.timezone.utc).isoformat()
+    send(net, f"{HEADING}10,{yesterday(9)},D1,{number},R\n11,{now},,{number},导出", "--now", system="ris")
+    for profile in (AUDITOR, "hospital-b-registrar"):
+        answer = net.cli(profile, "audit", "after-revocation", "--number", number)
+        check(brief(answer) == brief(answer["revocations"][0]) == [("ris", "copied", 1)], answer)
+    check("also 1 reported" in for_people(net, AUDITOR, "audit", "after-revocation", "--number", number), "the text has it too")
+    check([one["basis_id"] for one in ask(net, number=number)["bases"]] == [consent], "the console gets the consent of a reporter")
+    events = [one["resource"] for one in net.cli(AUDITOR, "fhir", "audit-event", "--person", number)["entry"]]
+    reported = [(one["type"]["code"], len(one["agent"])) for one in events if one.get("outcomeDesc") == "reported"]
+    check(reported == [("110110", 2), ("110106", 1)], events)
+    key = ["--person-key", net.root / "own.key", "--key-passphrase-file", write(net, "passphrase.txt", "a passphrase of the person")]
+    net.cli("bureau-officer", "consent", "new-key", *key[1:])
+    net.cli("bureau-officer", "consent", "register-key", "--person", number, "--form", "form-3", *key)
+    check("REPORTED: copied" in for_people(net, "bureau-officer", "my", "accesses", *key), "the person's own command")
+    for file in net.cli(AUDITOR, "audit", "after-revocation", "--number", number, "--prove", net.root / "after.json")["evidence"]:
+        text = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis).stdout
+        check(("Complete: only for one pseudonym" in text) != ("after-report" in file), text)
+        net.run("node", EXAMPLES.parents[1] / "tests/verifier/verify.mjs", file, net.genesis)
+
+
 def check_counter(net):
     whole = brief(ask(net))
     check(brief(ask(net, "hospital-b-registrar")) == whole, "a counter gets the rows of other hospitals")
@@ -217,6 +245,7 @@ def test(make, options):
     check_export(net, options.lines)
     check_corrected_number(net)
     check_passed_login(net)
+    check_other_lists(net)
     check_counter(net)
     check(set(net.stop().values()) == {0}, "all nodes stop")
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:

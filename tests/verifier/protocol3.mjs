@@ -14,6 +14,14 @@ export const PROTOCOL_3 = {
       en: 'Reported accesses are what the institution stated and signed. The chain proves neither that they took place nor that none is missing.',
       zh: '上报的访问记录系该机构所作并签名的陈述。访问是否确实发生、有无遗漏，链上均不予证明。',
     }],
+    [139, {
+      en: 'Complete: only for one pseudonym, NOT for the person. Each visit has lists of its own, and this file does not say how many there are: ask the medical-insurance bureau for all. Also left out are accesses in hospitals\' own systems, accesses to bills without a claim, and staff of an authority who opened letters or decisions.',
+      zh: '是否完整：仅就一个假名而言完整，并非此人的全部记录。每次就诊各有列表，本文件不说明共有几份，请向医保经办机构索取全部列表。医院自有系统中的访问、对未立案账单的访问，以及医保或监管人员查阅通知书、理赔决定的记录，也不在其中。',
+    }],
+    [140, {
+      en: 'Complete: only for one pseudonym, NOT for the person. Consents of other days, years or insurers are in other lists, and this file does not say how many there are: ask the medical-insurance bureau for all.',
+      zh: '是否完整：仅就一个假名而言完整，并非此人的全部授权。其他日期、年度或保险公司的授权另有列表，本文件不说明共有几份，请向医保经办机构索取全部列表。',
+    }],
   ]),
   names: new Map([
     ['operation=records.report', { en: 'accesses in an own system reported', zh: '上报自有系统的访问记录' }],

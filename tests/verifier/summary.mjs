@@ -49,6 +49,8 @@ function whoseList(s, say, time) {
 
 // A bill belongs to its person's lists only since its first claim.
 function completeness(s, mayBeMistyped) {
+  const { kind } = s.question.log;
+  if (kind.endsWith('_of_subject') && s.record.protocol_version >= 3) return kind === 'consents_of_subject' ? 140 : 139;
   const lacksBills = s.evidence.texts >= 3 && ['reads_of_subject', 'denials_of_subject'].includes(s.question.log.kind);
   if (lacksBills) return mayBeMistyped ? 136 : 135;
   if (s.evidence.texts >= 3 && s.question.log.kind === 'reads_of_record' && !mayBeMistyped) return 137;

@@ -282,13 +282,15 @@ void print_ended_consent(const json& consent, AccessPlaces& all) {
     if (!is_denied(access)) all.emplace(number_at(access, "height"), number_at(access, "leaf"));
     under_it += !is_denied(access) && access.value("same_consent", false) ? 1U : 0U;
   }
-  if (consent["accesses"].empty()) {
-    fmt::print("  nothing afterwards\n\n");
-  } else {
-    fmt::print("{}  {} afterwards, {} of them under this consent; {} refused\n\n", table.text(),
-               counted(opened, "access", "accesses"), under_it,
-               consent["accesses"].size() - opened);
+  std::uint64_t reported = 0;
+  for (const json& row : consent.value("reported", json::array())) {
+    table.add_row(reported_cells(row));
+    reported += number_at(row, "count");
   }
+  if (consent["accesses"].empty() && reported == 0) return fmt::print("  nothing afterwards\n\n");
+  fmt::print("{}  {} afterwards, {} of them under this consent; {} refused{}\n\n", table.text(),
+             counted(opened, "access", "accesses"), under_it, consent["accesses"].size() - opened,
+             reported > 0 ? fmt::format("; also {} reported", reported) : "");
 }
 
 void print_revocations(const json& answer) {
@@ -299,8 +301,9 @@ void print_revocations(const json& answer) {
   if (answer["revocations"].empty() && expired.empty()) {
     fmt::print("no consent of this person was revoked or expired ({})\n", period_text(answer));
   } else {
-    fmt::print("{} after the end of a consent, {}\n", counted(found.size(), "access", "accesses"),
-               period_text(answer));
+    fmt::print("{}{} after the end of a consent, {}\n", counted(found.size(), "access", "accesses"),
+               answer.contains("reported") ? " to vaults" : "", period_text(answer));
+    print_reported(answer);
   }
   print_left_out(answer);
   print_gaps(answer);

@@ -6,6 +6,7 @@
 
 #include "cli/person_file.h"
 #include "cli/person_key.h"
+#include "cli/reported_rows.h"
 #include "cli/short_ids.h"
 #include "input/table.h"
 
@@ -36,6 +37,12 @@ struct CounterOptions {
   }
 };
 
+std::string gap_words(std::string what) {
+  if (what == "reported_elsewhere") return "accesses in other hospitals' own systems";
+  std::ranges::replace(what, '_', ' ');
+  return what;
+}
+
 /// Prints these members of each row of a list.
 std::function<void(const json&)> counter_table(const char* list, std::vector<std::string> columns) {
   return [list, columns](const json& answer) {
@@ -55,15 +62,32 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       table.add_row(cells);
     }
     fmt::print("{}", answer[list].empty() ? fmt::format("no {}\n", list) : table.text());
-    for (const json& gap : answer.value("left_out", json::array()))
-      print_filled(gap, "NOT INCLUDED: {what} ({institution_name})\n");
+    for (const json& gap : answer.value("left_out", json::array())) {
+      const std::string name = exact_text_at(gap, "institution_name");
+      fmt::print("NOT INCLUDED: {}; ask at the counter of {}\n", gap_words(text_at(gap, "what")),
+                 name.empty() ? "the bureau" : text_at(gap, "institution_name"));
+    }
     if (number_at(answer, "missing") + number_at(answer, "unreadable") +
-            number_at(answer, "more_from_ms") >
+            number_at(answer, "more_from_ms") + number_at(answer, "reported_more_from_ms") >
         0) {
       fmt::print("INCOMPLETE: ask at the counter of the bureau\n");
     }
     if (!exact_text_at(answer, "next").empty()) print_filled(answer, "more: --after {next}\n");
   };
+}
+
+void print_my_accesses(json answer) {
+  auto& rows = answer["accesses"].get_ref<json::array_t&>();
+  for (json row : answer.value("reported", json::array())) {
+    row["class"] = row["system"];
+    row["outcome"] = reported_outcome(row);
+    rows.push_back(std::move(row));
+  }
+  std::ranges::stable_sort(rows, {}, [](const json& row) { return number_at(row, "time_ms"); });
+  counter_table("accesses", {"time_ms", "reader_name", "read_by", "class", "purpose", "outcome",
+                             "repeated"})(answer);
+  if (number_at(answer, "reported_listed") > 0)
+    print_filled(answer, "times in the results of a search: {reported_listed:d}\n");
 }
 
 Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
@@ -197,9 +221,7 @@ void add_counter_commands(CLI::App& app, Context& context) {
   add_stay_commands(*add_group(app, "stay", "Stays that this hospital reported"), context);
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");
-  add_my_command(my, context, "accesses", "Who saw my data",
-                 counter_table("accesses", {"time_ms", "reader_name", "read_by", "class", "purpose",
-                                            "outcome", "repeated"}));
+  add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
   add_my_command(my, context, "consents", "Who may see my data",
                  counter_table("consents", {"consent", "grantee_name", "to_ms", "state"}));
   add_my_command(my, context, "claims", "My claims",

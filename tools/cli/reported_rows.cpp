@@ -13,8 +13,12 @@ namespace baolian::cli {
 
 using nlohmann::json;
 
-std::vector<std::string> reported_cells(const json& row) {
+std::string reported_outcome(const json& row) {
   const std::uint64_t count = number_at(row, "count");
+  return "REPORTED: " + text_at(row, "kind") + (count > 1 ? fmt::format(", {} times", count) : "");
+}
+
+std::vector<std::string> reported_cells(const json& row) {
   return {table_time(number_at(row, "time_ms")).substr(0, 16),
           text_at(row, "reader_name"),
           row["member"].is_null() ? text_at(row, "code").substr(0, kShortIdDigits)
@@ -23,7 +27,7 @@ std::vector<std::string> reported_cells(const json& row) {
           text_at(row, "read_by"),
           "-",
           "-",
-          "REPORTED: " + text_at(row, "kind") + (count > 1 ? fmt::format(", {} times", count) : ""),
+          reported_outcome(row),
           text_at(row, "system")};
 }
 

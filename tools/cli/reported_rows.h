@@ -7,6 +7,7 @@
 
 namespace baolian::cli {
 
+std::string reported_outcome(const nlohmann::json& row);
 /// For the columns of `audit person`.
 std::vector<std::string> reported_cells(const nlohmann::json& row);
 /// Adds each report with a row to the answer's "lists", for write_evidence().

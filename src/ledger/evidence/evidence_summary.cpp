@@ -5,6 +5,7 @@
 #include "ledger/evidence/evidence_directory.h"
 #include "ledger/evidence/evidence_speaker.h"
 #include "ledger/evidence/evidence_texts.h"
+#include "ledger/members.h"
 
 namespace baolian::ledger {
 namespace {
@@ -65,6 +66,9 @@ class Summary {
   std::uint16_t completeness(LogKind kind, bool may_be_mistyped) const {
     const bool lacks_bills =
         kind == LogKind::reads_of_subject || kind == LogKind::denials_of_subject;
+    const crypto::EpochRecord& epoch =
+        evidence_.trail.empty() ? first_members(genesis_).epoch() : evidence_.trail.back().next;
+    if (is_of_subject(kind) && epoch.protocol_version >= 3) return lacks_bills ? 139 : 140;
     if (lacks_bills && evidence_.texts >= 3) return may_be_mistyped ? 136 : 135;
     if (may_be_mistyped) return 132;
     if (kind == LogKind::reads_of_record && evidence_.texts >= 3) return 137;

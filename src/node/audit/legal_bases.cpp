@@ -76,6 +76,9 @@ void add_bases(json& answer, const Services& services, const AccessList& accesse
       claims.emplace(contracts::id_cast<ClaimId>(row.basis.id), row.originator.institution);
     }
   }
+  for (const json& row : answer.value("reported", json::array())) {
+    readers.insert(*InstitutionId::from_hex_text(row.at("reader").get<std::string>()));
+  }
   ConsentsLeftOut left_out;
   for (const contracts::SubjectId& subject : subjects) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {

@@ -154,10 +154,8 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   TRY(const bool knows, find_person(services, number, out));
-  if (std::string_view(question) == "person") {
-    const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
-    TRY(out.reported, call.node.reported->find(number, out.window.from, to, &recorded.outcome));
-  }
+  const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
+  TRY(out.reported, call.node.reported->find(number, out.window.from, to, &recorded.outcome));
   if (!knows && !out.reported.may_have_rows()) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "
@@ -169,7 +167,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
       rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
     }
   }
-  out.window.to = std::min(out.window.to, recorded.outcome.block_time);
+  out.window.to = to;
   out.window.from = std::min(out.window.from, out.window.to);
   out.answer = {{"question", question}, {"recorded", audit::recorded_json(recorded)}};
   if (names_person) TRY(add_statements(services, number, out));
@@ -204,9 +202,9 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
   TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
   TRY(const auto found, find_accesses(call.services, asked.records, asked.window));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
-  add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   add_coverage(call.services, rights, found, asked);
   call.node.reported->add_to(asked.answer, asked.reported, call.body.value("all", false));
+  add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   return asked.answer.dump();
 }
 
@@ -217,6 +215,9 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
   json revocations = json::array();
   json expired = json::array();
   add_coverage(services, rights, found, asked);
+  call.node.reported->add_to(asked.answer, asked.reported, /*with_listed=*/true);
+  const json reported = asked.answer.value("reported", json::array());
+  std::set<std::size_t> reported_after;
   json& lists = asked.answer["lists"];
   ConsentsLeftOut left_out;
   std::map<ConsentSource, std::size_t> rows;  // each consent repeats the accesses
@@ -236,10 +237,19 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
       }
       json one = ended_json(services.state(), consent, end, found.accesses);
       listed += one["accesses"].size();
+      for (std::size_t i = 0; i < reported.size(); ++i) {
+        if (reported[i]["reader"] != one["grantee"] || reported[i]["before_ms"] <= end.value)
+          continue;
+        one["reported"].push_back(reported[i]);
+        reported_after.insert(i);
+        ++listed;
+      }
       one[is_revoked ? "revoked_ms" : "ended_ms"] = end.value;
       (is_revoked ? revocations : expired).push_back(std::move(one));
     }
   }
+  if (!reported.empty()) asked.answer["reported"].clear();
+  for (const std::size_t i : reported_after) asked.answer["reported"].push_back(reported[i]);
   asked.answer["revocations"] = std::move(revocations);
   asked.answer["expired"] = std::move(expired);
   if (const std::size_t count = left_out.attested + left_out.unattested; count > 0) {
@@ -335,7 +345,9 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .answer =
            "...PersonQuestion revocations:[EndedConsent={consent grantee grantee_name given_ms:int "
            "revoked_ms?:int ended_ms?:int accesses:[{...Access asked_before:bool "
-           "same_consent:bool}]}] expired:[EndedConsent] consents_left_out?:int",
+           "same_consent:bool}] reported?:[ReportedRow]}] expired:[EndedConsent] "
+           "consents_left_out?:int" +
+           std::string(kReportedMembers),
        .handler = std::bind_front(list_after_revocation, std::ref(rights))},
       {.method = "POST",
        .path = "/v1/audit/invoice",

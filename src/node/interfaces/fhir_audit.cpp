@@ -5,6 +5,7 @@
 #include <map>
 
 #include "contracts/membership/network.h"
+#include "contracts/records/access_report.h"
 #include "crypto/hash.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
@@ -19,6 +20,9 @@ namespace {
 
 constexpr const char* kPatientRead =
     "https://profiles.ihe.net/ITI/BALP/StructureDefinition/IHE.BasicAudit.PatientRead";
+constexpr const char* kDicom = "http://dicom.nema.org/resources/ontology/DCM";
+constexpr const char* kPatientRecordEvent = "110110";
+constexpr const char* kExportEvent = "110106";
 constexpr const char* kDestinationRole = "110152";
 constexpr const char* kSourceRole = "110153";
 
@@ -27,7 +31,7 @@ using Addresses = std::map<InstitutionId, std::string>;
 json node_agent(const Services& services, const Addresses& addresses, const char* role,
                 const InstitutionId& id) {
   const auto address = addresses.find(id);  // a removed institution has none
-  return {{"type", coded("http://dicom.nema.org/resources/ontology/DCM", role)},
+  return {{"type", coded(kDicom, role)},
           {"who", organization(services, id)},
           {"requestor", false},
           {"network", {{"address", address == addresses.end() ? "unknown" : address->second}}}};
@@ -96,6 +100,36 @@ Result<json> audit_event(const Services& services, const Addresses& addresses, c
   return out;
 }
 
+Result<json> reported_event(const Services& services, const json& row, const json& person) {
+  TRY(const auto reporter, api::id_member<InstitutionId>(row, "reader"));
+  const std::string kind = row.at("kind");
+  json reader = member_agent(row);
+  if (reader.is_null() && !row.at("code").is_null()) {
+    const char* type = row.at("read_by") == "person" ? "Practitioner" : "Device";
+    reader = {{"who", reference(type, "reader", row.at("code"))}, {"requestor", true}};
+  }
+  const json institution = {{"who", organization(services, reporter)}, {"requestor", false}};
+  json system = audit_entity({{"display", row.at("system")}}, "2", "4");
+  system["detail"].push_back({{"type", "kind"}, {"valueString", kind}});
+  system["detail"].push_back({{"type", "count"}, {"valueString", row.at("count").dump()}});
+  std::string name;
+  for (const char* part : {"pseudonym", "code", "time_ms", "kind", "read_by", "count"})
+    name += row.at(part).dump();
+  return json{
+      {"resourceType", "AuditEvent"},
+      {"id", audit_event_id(row) + "." + crypto::sha256(as_bytes(name)).hex().substr(0, 16)},
+      {"type", coding(kDicom, kind == "copied" ? kExportEvent : kPatientRecordEvent)},
+      {"action", kind == "changed"  ? "U"
+                 : kind == "listed" ? "E"
+                                    : "R"},
+      {"recorded", instant(services, TimeMs{row.at("time_ms").get<std::uint64_t>()})},
+      {"outcome", "0"},
+      {"outcomeDesc", "reported"},
+      {"agent", json::array({institution, reader})},
+      {"source", {{"observer", organization(services, reporter)}}},
+      {"entity", json::array({std::move(system), audit_entity(person, "1", "1")})}};
+}
+
 Result<json> accesses_by_institution(const ApiCall& call, const json& body) {
   const Services& services = call.services;
   TRY(const auto id, api::id_member<InstitutionId>(body, "institution"));
@@ -109,6 +143,10 @@ Result<json> accesses_by_institution(const ApiCall& call, const json& body) {
   const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
   json out = {{"accesses", accesses_json(services.state(), found)}, {"left_out", json::array()}};
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
+  const auto systems = contracts::stored_access_sources(services.state());
+  if (std::ranges::count(systems, id, &contracts::AccessSourceState::institution) > 0) {
+    out["left_out"].push_back(audit::left_out_row(services, "reported_accesses", id));
+  }
   add_gaps(out, found);
   return out;
 }
@@ -124,6 +162,7 @@ Result<json> ask_as_auditor(const std::vector<ApiRoute>& questions, const ApiCal
     body.erase("request_id");  // that of the first page
   }
   if (body.contains("institution")) return accesses_by_institution(call, body);
+  if (body.contains("person")) body["all"] = true;
   net::HttpRequest http = call.http;
   for (const char* name : {"from_ms", "to_ms"}) {
     if (body.contains(name)) http.query[name] = body[name].dump();
@@ -175,13 +214,23 @@ Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
   for (const auto& one : contracts::read_nodes(services.genesis, services.state())) {
     if (!one.node.address.empty()) addresses.emplace(one.institution, one.node.address);
   }
+  // The page ends where the first of the two lists is cut.
+  const json rows_end = answer.value("reported_more_from_ms", json());
+  json more = answer.at("more_from_ms");
+  if (more.is_null() || (!rows_end.is_null() && rows_end < more)) more = rows_end;
+  TRY(const std::uint64_t page_ms, api::query_number(call.http, "from_ms", 0));
   SearchSet out;
   for (const json& access : answer.at("accesses")) {
+    if (!rows_end.is_null() && access.at("time_ms") >= rows_end) continue;
     TRY(json event, audit_event(services, addresses, access, person));
     out.add(std::move(event));
   }
+  for (const json& row : answer.value("reported", json::array())) {
+    if (row.at("time_ms") < page_ms || (!more.is_null() && row.at("time_ms") >= more)) continue;
+    TRY(json event, reported_event(services, row, person));
+    out.add(std::move(event));
+  }
   warn_of_gaps(answer, out);
-  const json& more = answer.at("more_from_ms");
   return std::move(out).text(more.is_null() ? "" : call.http.path + "?from_ms=" + more.dump());
 }
 

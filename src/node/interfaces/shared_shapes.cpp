@@ -47,7 +47,8 @@ constexpr const char* kSharedObjects[] = {
     // log_json()
     "ChainList={kind id count:int}",
     // ReportedLists::add_to()
-    "ReportedRow={time_ms:int reader reader_name code:text|null member:text|null member_name? "
+    "ReportedRow={time_ms:int before_ms:int reader reader_name code:text|null member:text|null "
+    "member_name? "
     "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
     "height:int leaf:int}",
     // left_out_row()

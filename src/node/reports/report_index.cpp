@@ -74,6 +74,11 @@ Error damaged_index() {
 
 }  // namespace
 
+TimeMs FoundRow::end(std::int16_t utc_offset_minutes) const {
+  const std::uint64_t span_ms = row.count > 1 ? access_log::kHourMs : access_log::kMinuteMs;
+  return access_log::start_of(span_ms, time, utc_offset_minutes) + span_ms;
+}
+
 bool ReportIndex::has_all_reporters() const {
   return api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance) ||
          api::is_own_kind(services_, ledger::InstitutionKind::regulator);
@@ -207,10 +212,8 @@ Result<FoundRows> ReportIndex::find(const InstitutionId& cause, const std::strin
     for (const Pseudonym& one : pseudonyms.at(i))
       TRY(add_rows(wanted[i].reporter, day++, one, out.rows));
   }
-  std::erase_if(out.rows, [&](const FoundRow& one) {
-    const std::uint64_t span_ms = one.row.count > 1 ? access_log::kHourMs : access_log::kMinuteMs;
-    return one.time >= to || access_log::start_of(span_ms, one.time, zone) + span_ms <= from;
-  });
+  std::erase_if(out.rows,
+                [&](const FoundRow& one) { return one.time >= to || one.end(zone) <= from; });
   std::ranges::stable_sort(out.rows, {}, &FoundRow::time);
   if (out.rows.size() > FoundRows::kRowsMax) {
     out.more_from = out.rows[FoundRows::kRowsMax].time;

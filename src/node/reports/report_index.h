@@ -35,6 +35,8 @@ struct FoundRow {
   contracts::ReportedAccess row;
   ReportPlace place;
 
+  /// Its accesses were before this time.
+  TimeMs end(std::int16_t utc_offset_minutes) const;
   FIELDS(FoundRow){
       FIELD(time, "minute of the first access, ms"),
       FIELD(row, "as on the chain"),

@@ -73,7 +73,9 @@ bool is_question_at_counter(const ledger::OperationLeaf& leaf, const Institution
   return content && receipt && receipt->status == ledger::ReceiptStatus::applied &&
          content->originator.institution == from &&
          content->purpose == contracts::Purpose::patrqt &&
-         content->query == commitment_of(question) && question.question.question == "person";
+         content->query == commitment_of(question) &&
+         (question.question.question == "person" ||
+          question.question.question == "after-revocation");
 }
 
 ReportedLists::ReportedLists(const Services& services, ReportIndex& index)
@@ -157,6 +159,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
     if (reader.is_null()) reader = reader_json(services_, found);
     json& row = rows.emplace_back(reader);
     row["time_ms"] = found.time.value;
+    row["before_ms"] = found.end(services_.genesis.utc_offset_minutes).value;
     row["read_by"] = found.row.mode == contracts::ReadMode::human ? "person" : "program";
     row["kind"] = enum_name(found.row.kind);
     row["count"] = found.row.count;

@@ -9,12 +9,12 @@ import { countOf, isListed, type WithReported } from './reported';
 export const isRefused = (access: Access) => access.outcome === 'denied';
 export const endOf = (basis: Basis) => basis.ended_ms ?? basis.to_ms ?? Infinity;
 
+const hasEndedBy = (bases: Basis[], reader: string, ms: number) =>
+  bases.some((one) => one.kind === 'consent' && one.institution === reader && endOf(one) <= ms);
+
 /** As `baolian audit after-revocation`: also under another basis, and if only the delivery was late. */
 export const isAfterConsent = (access: Access, bases: Basis[]) =>
-  !isRefused(access) &&
-  bases.some(
-    (one) => one.kind === 'consent' && one.institution === access.reader && endOf(one) <= (access.delivered_ms ?? access.time_ms),
-  );
+  !isRefused(access) && hasEndedBy(bases, access.reader, access.delivered_ms ?? access.time_ms);
 
 export function accessSummary({ accesses, reported = [] }: WithReported & { accesses: Access[] }): string {
   const refused = accesses.filter(isRefused).length;
@@ -28,7 +28,8 @@ export function accessSummary({ accesses, reported = [] }: WithReported & { acce
 export function personSummary(
   answer: Gapped & WithReported & { accesses: Access[]; bases: Basis[]; from_ms?: number; to_ms?: number | null },
 ): string {
-  const after = answer.accesses.filter((one) => isAfterConsent(one, answer.bases)).length;
+  const reported = (answer.reported ?? []).filter((row) => !isListed(row) && hasEndedBy(answer.bases, row.reader, row.before_ms - 1));
+  const after = answer.accesses.filter((one) => isAfterConsent(one, answer.bases)).length + countOf(reported);
   const hasEnded = answer.bases.some((one) => one.kind === 'consent' && endOf(one) < (answer.to_ms ?? now()));
   if (!hasEnded && after === 0) return accessSummary(answer);
   // A reported access names no basis.
