@@ -92,14 +92,22 @@ def measure_list(net: network.Network, clock: shifted_clock.Clock, years: int) -
         for officer in ("hospital-a-registrar", "hospital-b-registrar"):
             log_senders.send(net, log, officer=officer)
             log_senders.report(net, officer=officer)
-    times = []
-    for number in range(50):
-        begin = time.monotonic()
-        answer = net.cli("bureau-compliance", "audit", "person", "--number", log_senders.person(number))
-        times.append(1000 * (time.monotonic() - begin))
-        network.check(len(answer["reported"]) == 20 * years, answer)
-    print(f"audit person over {years} years, {20 * years} rows of two hospitals, with the start of the command and the recording of the question: "
-          f"median {statistics.median(times):.0f} ms, slowest of 50 persons {max(times):.0f} ms")
+
+    def request(person: str) -> dict:
+        return net.questions.ask(net.profile("bureau-compliance"), "/v1/audit/person", {"person": {"value": person}})[0]
+
+    def command(person: str) -> dict:
+        return net.cli("bureau-compliance", "audit", "person", "--number", person)
+
+    print(f"audit person over {years} years, {20 * years} rows of two hospitals, with the recording of the question:")
+    for what, ask, first in (("request", request, 0), ("the same person again", request, 0), ("command, with its start", command, 50)):
+        times = []
+        for number in range(first, first + 50):
+            begin = time.monotonic()
+            answer = ask(log_senders.person(number))
+            times.append(1000 * (time.monotonic() - begin))
+            network.check(len(answer["reported"]) == 20 * years, answer)
+        print(f"  {what}: median {statistics.median(times):.0f} ms, slowest of 50 persons {max(times):.0f} ms")
 
 
 def measure(make: Callable[..., network.Network], options: argparse.Namespace) -> None:

@@ -6,6 +6,7 @@
 #include <openssl/sha.h>
 #include <sodium.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 
@@ -121,16 +122,23 @@ Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> pa
   return context.finish();
 }
 
+// A person's list needs an HMAC for each day. That of libsodium does not use the processor's SHA
+// instructions, and that of OpenSSL allocates a context for each key.
 Hash hmac_sha256(BytesView key, std::initializer_list<BytesView> parts) {
-  crypto_auth_hmacsha256_state state;
-  crypto_auth_hmacsha256_init(&state, key.data(), key.size());
-  for (const BytesView part : parts) {
-    crypto_auth_hmacsha256_update(&state, part.data(), part.size());
-  }
-  Hash out;
-  crypto_auth_hmacsha256_final(&state, out.bytes.data());
-  sodium_memzero(&state, sizeof state);
-  return out;
+  constexpr std::uint8_t kInner = 0x36;
+  constexpr std::uint8_t kOuter = 0x5c;
+  std::array<std::uint8_t, SHA256_CBLOCK> pad{};
+  std::ranges::copy(key.size() > pad.size() ? sha256(key).view() : key, pad.begin());
+  Context context;
+  for (std::uint8_t& byte : pad) byte ^= kInner;
+  context.update(pad);
+  for (const BytesView part : parts) context.update(part);
+  const Hash inner = context.finish();
+  for (std::uint8_t& byte : pad) byte ^= kInner ^ kOuter;
+  context.update(pad);
+  sodium_memzero(pad.data(), pad.size());
+  context.update(inner.view());
+  return context.finish();
 }
 
 std::uint32_t crc32c(BytesView bytes, std::uint32_t seed) {

@@ -118,13 +118,21 @@ Result<GroupElement> blind(BytesView input, const Scalar& blinding) {
 }
 
 Result<std::vector<GroupElement>> evaluate(const Scalar& key, BytesView info, Elements blinded) {
-  TRY(std::vector<Scalar> factor, invert(std::array{add(key, tweak_of(info))}));
+  return evaluate({add(key, tweak_of(info))}, blinded);
+}
+
+Result<std::vector<GroupElement>> evaluate(std::vector<Scalar> tweaked, Elements blinded) {
+  auto factors = invert(tweaked);
+  for (Scalar& key : tweaked) wipe(key.bytes);
+  if (!factors) return factors.error();
   std::vector<GroupElement> out;
-  for (const GroupElement& one : blinded) {
-    if (const auto product = times(factor.front(), one)) out.push_back(*product);
+  for (Scalar& factor : *factors) {
+    for (const GroupElement& one : blinded) {
+      if (const auto product = times(factor, one)) out.push_back(*product);
+    }
+    wipe(factor.bytes);
   }
-  wipe(factor.front().bytes);
-  if (out.size() != blinded.size()) return no_element();
+  if (out.size() != tweaked.size() * blinded.size()) return no_element();
   return out;
 }
 

@@ -23,6 +23,8 @@ Scalar tweak_of(BytesView info);
 Result<GroupElement> public_key(const Scalar& key);
 Result<GroupElement> blind(BytesView input, const Scalar& blinding);
 Result<std::vector<GroupElement>> evaluate(const Scalar& key, BytesView info, Elements blinded);
+/// For each of several keys, all elements; with one inversion. `tweaked`: key plus tweak_of(info).
+Result<std::vector<GroupElement>> evaluate(std::vector<Scalar> tweaked, Elements blinded);
 
 /// Proves that `evaluated` is the result of evaluate().
 Result<Proof> prove(const Scalar& key, BytesView info, Elements blinded, Elements evaluated,

@@ -58,17 +58,23 @@ class Caller {
 /// Connections to nodes, each used again by the next question with the same profile.
 class Questions {
  public:
-  Result<nlohmann::json> ask(const std::string& profile, const std::string& target) {
+  /// `question`: a target; for a POST, then a tab and the body.
+  Result<nlohmann::json> ask(const std::string& profile, const std::string& question) {
+    const auto send = [&, tab = question.find('\t')](cli::ApiClient& client) {
+      if (tab == std::string::npos) return client.request_json("GET", question);
+      return client.request_json("POST", question.substr(0, tab),
+                                 nlohmann::json::parse(question.substr(tab + 1)));
+    };
     const auto known = clients_.find(profile);
     if (known != clients_.end()) {
-      auto answer = known->second.request_json("GET", target);
+      auto answer = send(known->second);
       if (answer || answer.error().code == Errc::timed_out) return answer;
       clients_.erase(known);  // The node may have a new address or certificate.
     }
     constexpr std::uint32_t kTimeoutMs = 5000;
     TRY(const cli::Profile from, cli::load_profile(profile));
     TRY(cli::ApiClient client, cli::ApiClient::connect(from, kTimeoutMs));
-    return clients_.emplace(profile, std::move(client)).first->second.request_json("GET", target);
+    return send(clients_.emplace(profile, std::move(client)).first->second);
   }
 
  private:

@@ -13,7 +13,7 @@ class Questions:
         self.program = program
         self.idle = []  # processes; a thread takes one for itself
 
-    def ask(self, profile, target):
+    def ask(self, profile, target, body=None):
         """The answer's JSON and None, or None and the reason why there is none."""
         clock = os.environ.get("BAOLIAN_CLOCK_SHIFT")
         try:
@@ -24,7 +24,7 @@ class Questions:
             self.end(process)
             process = subprocess.Popen([self.program, "--questions"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                        text=True, encoding="utf-8")
-        process.stdin.write(f"{profile}\t{target}\n")
+        process.stdin.write(f"{profile}\t{target}" + ("" if body is None else f"\t{json.dumps(body)}") + "\n")
         process.stdin.flush()
         told = json.loads(process.stdout.readline())
         self.idle.append((clock, process))

@@ -140,8 +140,8 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   } else {
     node.index.open(Height{0});
   }
-  CHECK(records_of_person(services, care("999999198504040046")).value() == std::vector{letter});
-  CHECK(records_of_person(services, care("999999197003030038")).value() == std::vector{bill});
+  CHECK(visits("999999198504040046").records == std::vector{letter});
+  CHECK(visits("999999197003030038").records == std::vector{bill});
   CHECK(has_record(services, visits("999999197003030038")).value());
   CHECK_FALSE(has_record(services, visits("999999198806150011")).value());
 }

@@ -77,6 +77,11 @@ TEST_CASE("local store: rows are found after a restart, in the order of their ke
   CHECK_FALSE(store->has(kHeldClaims, id_of<ClaimId>(1)));
   CHECK(store->scan_of(kBillOrders, id_of<ClaimId>(2), 9)->back().value.reference == "70000");
   CHECK(store->scan_of(kBillOrders, id_of<ClaimId>(4), 9)->empty());
+  const auto found =
+      store->keys_of(kBillOrders, {id_of<ClaimId>(4), id_of<ClaimId>(3), id_of<ClaimId>(0),
+                                   id_of<ClaimId>(1), id_of<ClaimId>(1)});
+  CHECK((found->size() == 6 && found->count(id_of<ClaimId>(1)) == 3 &&
+         found->count(id_of<ClaimId>(3)) == 3));
   const auto page = store->scan(kBillOrders, std::nullopt, 4).value();
   REQUIRE(page.size() == 4);
   CHECK(page[3].key == std::pair(id_of<ClaimId>(2), TimeMs{256}));

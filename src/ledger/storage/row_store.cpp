@@ -35,6 +35,9 @@ rocksdb::Options row_options(RowStore::Access access) {
   // first damaged record.
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   options.write_buffer_size = kRowBufferBytes;
+  // Most keys that an enrolment or a person's list looks for are not there.
+  options.memtable_whole_key_filtering = true;
+  options.memtable_prefix_bloom_size_ratio = 0.02;
   options.max_open_files = kRowFilesOpenMax;
   options.level_compaction_dynamic_level_bytes = true;
   // Values are encrypted, so they do not become smaller.
@@ -179,6 +182,26 @@ Result<std::vector<KeyValue>> RowStore::scan(const KeyRange& range, std::size_t 
   for (row->Seek(slice(range.first())); row->Valid() && out.size() < limit; row->Next()) {
     if (!range.has(view(row->key()))) break;
     out.push_back({to_bytes(view(row->key())), to_bytes(view(row->value()))});
+  }
+  if (!row->status().ok()) return noted(row_error(row->status(), database_->GetName()));
+  return out;
+}
+
+Result<std::vector<Bytes>> RowStore::keys_below(std::vector<Bytes> prefixes) const {
+  std::vector<Bytes> out;
+  if (prefixes.empty()) return out;
+  std::ranges::sort(prefixes, {}, [](const Bytes& one) { return as_text(one); });
+  const Bytes end = end_of(prefixes.back());
+  const rocksdb::Slice bound = slice(end);
+  rocksdb::ReadOptions options;
+  if (!end.empty()) options.iterate_upper_bound = &bound;
+  const std::unique_ptr<rocksdb::Iterator> row(database_->NewIterator(options));
+  row->Seek(slice(prefixes.front()));
+  for (const Bytes& prefix : prefixes) {
+    if (row->Valid() && row->key().compare(slice(prefix)) < 0) row->Seek(slice(prefix));
+    for (; row->Valid() && row->key().starts_with(slice(prefix)); row->Next()) {
+      out.push_back(to_bytes(view(row->key())));
+    }
   }
   if (!row->status().ok()) return noted(row_error(row->status(), database_->GetName()));
   return out;

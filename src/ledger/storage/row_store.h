@@ -56,6 +56,9 @@ class RowStore {
   Result<std::optional<Bytes>> read(BytesView key) const;
   /// The rows of a range, ascending, at most `limit`. Returns: as read().
   Result<std::vector<KeyValue>> scan(const KeyRange& range, std::size_t limit) const;
+  /// The keys that begin with one of the prefixes, ascending. Requires: prefixes of one length.
+  /// Returns: as read().
+  Result<std::vector<Bytes>> keys_below(std::vector<Bytes> prefixes) const;
   /// Writes a copy that can be opened like this store. Unchanged files become hard links. The
   /// folder must not exist. Returns: Errc::io_failed.
   Result<void> copy_to(const std::string& directory) const;

@@ -2,6 +2,7 @@
 // member who asks, before it is answered. The person id or invoice number is sent in request
 // bodies only and appears neither on the chain nor in a log.
 #include <algorithm>
+#include <future>
 #include <map>
 #include <set>
 
@@ -153,9 +154,13 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
-  TRY(const bool knows, find_person(services, number, out));
   const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
-  TRY(out.reported, call.node.reported->find(number, out.window.from, to, &recorded.outcome));
+  // It waits for evaluators or a bureau, while this thread tries the days.
+  auto reported = std::async(std::launch::async, [&] {
+    return call.node.reported->find(number, out.window.from, to, &recorded.outcome);
+  });
+  TRY(const bool knows, find_person(services, number, out));
+  TRY(out.reported, reported.get());
   if (!knows && !out.reported.may_have_rows()) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number; check "

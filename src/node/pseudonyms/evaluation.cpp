@@ -42,14 +42,20 @@ Result<BlindQuestion> Evaluation::question() const {
 Result<EvaluatedPart> evaluate_part(const KeyCalendar& calendar, const BlindQuestion& question,
                                     std::uint8_t part, bool with_proofs,
                                     const std::function<crypto::Scalar(std::uint32_t)>& part_of) {
-  EvaluatedPart out{part, {}, {}};
+  std::vector<Bytes> infos;
+  std::vector<crypto::Scalar> tweaked;
+  tweaked.reserve(question.keys.size());  // leaves no copies in freed memory
   for (const KeyName& key : question.keys) {
-    const crypto::Scalar scalar = part_of(key.first_day);
-    TRY(const Bytes info, public_input_of(calendar, key));
-    TRY(const auto points, oprf::evaluate(scalar, info, question.points));
-    out.points.insert(out.points.end(), points.begin(), points.end());
-    if (!with_proofs) continue;
-    TRY(out.proofs.emplace_back(), oprf::prove(scalar, info, question.points, points));
+    TRY(infos.emplace_back(), public_input_of(calendar, key));
+    tweaked.push_back(crypto::add(part_of(key.first_day), oprf::tweak_of(infos.back())));
+  }
+  EvaluatedPart out{part, {}, {}};
+  TRY(out.points, oprf::evaluate(std::move(tweaked), question.points));
+  const std::size_t count = question.points.size();
+  for (std::size_t i = 0; with_proofs && i < infos.size(); ++i) {
+    TRY(out.proofs.emplace_back(),
+        oprf::prove(part_of(question.keys[i].first_day), infos[i], question.points,
+                    std::span(out.points).subspan(i * count, count)));
   }
   return out;
 }

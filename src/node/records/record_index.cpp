@@ -171,14 +171,6 @@ std::optional<contracts::SubjectId> person_of_record(const Services& services, c
   return care ? std::optional(*care) : std::nullopt;
 }
 
-Result<std::vector<RecordId>> records_of_person(const Services& services,
-                                                const contracts::SubjectId& care) {
-  TRY(const auto rows, services.store.scan_of(kRecordsOfPersons, key_of_person(services, care)));
-  std::vector<RecordId> out;
-  for (const auto& row : rows) out.push_back(row.key.second);
-  return out;
-}
-
 bool RecordsOfVisits::has(const std::optional<contracts::SubjectId>& subject) const {
   return subject && std::ranges::count(visits, *subject) + std::ranges::count(local, *subject) > 0;
 }
@@ -186,16 +178,17 @@ bool RecordsOfVisits::has(const std::optional<contracts::SubjectId>& subject) co
 Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person) {
   RecordsOfVisits out;
   out.local = services.pseudonyms.all_local(kCare, person.number);
+  const Subjects visits = person.possible_visits();
+  std::vector<Salt> names;
+  for (const auto& visit : visits) names.push_back(key_of_person(services, visit));
+  for (const auto& local : out.local) names.push_back(key_of_person(services, local));
+  TRY(const auto found, services.store.keys_of(kRecordsOfPersons, names));
+  for (std::size_t i = 0; i < visits.size(); ++i) {
+    if (found.contains(names[i]) || std::ranges::count(out.local, visits[i]) > 0)
+      out.visits.push_back(visits[i]);
+  }
   std::set<RecordId> all;
-  for (const contracts::SubjectId& visit : person.possible_visits()) {
-    TRY(const auto records, records_of_person(services, visit));
-    if (!records.empty() || std::ranges::count(out.local, visit) > 0) out.visits.push_back(visit);
-    all.insert(records.begin(), records.end());
-  }
-  for (const contracts::SubjectId& local : out.local) {
-    TRY(const auto records, records_of_person(services, local));
-    all.insert(records.begin(), records.end());
-  }
+  for (const auto& [name, record] : found) all.insert(record);
   out.records = {all.begin(), all.end()};
   return out;
 }

@@ -28,10 +28,7 @@ std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId
 /// its hospital gives Pseudonyms::local().
 std::optional<contracts::SubjectId> person_of_record(const Services& services, const RecordId& id,
                                                      const contracts::RecordState& record);
-/// The records for which person_of_record() gives or gave this person.
-Result<std::vector<RecordId>> records_of_person(const Services& services,
-                                                const contracts::SubjectId& care);
-/// The same under all pseudonyms of a person.
+/// The records for which person_of_record() gives or gave one of a person's pseudonyms.
 struct RecordsOfVisits {
   /// Pseudonyms of the chain that have records, the oldest first. Always the old key's.
   std::vector<contracts::SubjectId> visits;

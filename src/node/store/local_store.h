@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <concepts>
 #include <iterator>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -227,6 +228,20 @@ class LocalStore {
     Bytes prefix = {table.number};
     append_key(prefix, first);
     return typed<std::pair<First, Second>, Value>(prefix, {}, limit);
+  }
+  /// The keys that begin with one of many values. Returns: as keys().
+  template <typename First, typename Second, typename Value>
+  Result<std::multimap<First, Second>> keys_of(const Table<std::pair<First, Second>, Value>& table,
+                                               const std::vector<First>& firsts) const {
+    std::vector<Bytes> prefixes;
+    for (const First& first : firsts) append_key(prefixes.emplace_back(1, table.number), first);
+    TRY(const std::vector<Bytes> found, rows_->keys_below(std::move(prefixes)));
+    std::multimap<First, Second> out;
+    for (const Bytes& one : found) {
+      BytesView key = BytesView(one).subspan(1);
+      out.insert(take_key<std::pair<First, Second>>(key));
+    }
+    return out;
   }
 
   struct Reencrypted {
