@@ -109,6 +109,16 @@ def remove_old_backups(net):
     restore(net, made, "--check", "--passphrase-file", home(net) / "passphrase")
 
 
+def restore_on_new_disk(net, name="bureau"):
+    made = backup(net, name, "--with-passphrase")
+    shutil.rmtree(home(net, name))
+    restore(net, made, "--to", home(net, name))
+    net.start(*(one for one in network.NODES if one != name))
+    net.start(name, options=["--join"])
+    net.equal_roots()
+    network.wait_for("the restored node is whole", 30, lambda: Verifier(net, name).run(code=0)["whole"], every=0.5)
+
+
 def finish_all(net):
     net.start()
     for name in network.NODES:
@@ -130,6 +140,8 @@ def replace_before_upgrade(net, data):
         refused = net.run(net.root / "baoliand", "--config", home(net) / "node.toml", fine=None, timeout=20)
         check(refused.returncode and "kek/1" in refused.stdout + refused.stderr, f"the old program refuses: {refused}")
     finish_all(net)
+    restore_on_new_disk(net)
+    net.stop()
 
 
 def test(make, options):

@@ -23,6 +23,13 @@ function watch(page: Page) {
   const log = (text: string) => expected.get(page)?.some((pattern) => pattern.test(text)) || findings.add(`browser log: ${text}`);
   page.on('console', (message) => message.type() === 'error' && log(`${message.text()} ${message.location().url}`));
   page.on('pageerror', (error) => log(error.stack ?? error.message));
+  // Histories and proxies keep addresses. These are the numbers, names, diagnoses and items of the stories.
+  const inspect = (url: string) => {
+    const isPersonal = url.startsWith('http') && /999999\d{11}|\p{Script=Han}/u.test(decodeURIComponent(url));
+    if (isPersonal) findings.add(`personal data in an address: ${url}`);
+  };
+  page.on('request', (request) => inspect(request.url()));
+  page.on('framenavigated', (frame) => inspect(frame.url()));
 }
 
 type Options = BrowserContextOptions & { demo?: boolean; language?: 'zh' | 'en' };

@@ -137,7 +137,10 @@ export function AccessLogs() {
       const answer = await postFile<PostAnswer<'/v1/accesses/patients' | '/v1/accesses/staff'>>(client, path, file);
       if ('logins' in answer) return { ...answer, text: () => words.stored(answer.logins) };
       const { patients, corrected, moved, misreported } = answer;
-      return { ...answer, text: () => words.stored(patients) + (corrected ? words.corrected(corrected, moved, misreported) : '') };
+      return {
+        ...answer,
+        text: () => words.stored(patients) + (corrected ? words.corrected(corrected, moved, misreported) : ''),
+      };
     });
   const name = ({ system, at_node }: System) =>
     at_node && hasRole('data_officer', 'compliance') ? (

@@ -28,7 +28,9 @@ export function accessSummary({ accesses, reported = [] }: WithReported & { acce
 export function personSummary(
   answer: Gapped & WithReported & { accesses: Access[]; bases: Basis[]; from_ms?: number; to_ms?: number | null },
 ): string {
-  const reported = (answer.reported ?? []).filter((row) => !isListed(row) && hasEndedBy(answer.bases, row.reader, row.before_ms - 1));
+  const reported = (answer.reported ?? []).filter(
+    (row) => !isListed(row) && hasEndedBy(answer.bases, row.reader, row.before_ms - 1),
+  );
   const after = answer.accesses.filter((one) => isAfterConsent(one, answer.bases)).length + countOf(reported);
   const hasEnded = answer.bases.some((one) => one.kind === 'consent' && endOf(one) < (answer.to_ms ?? now()));
   if (!hasEnded && after === 0) return accessSummary(answer);
