@@ -18,8 +18,8 @@ using Elements = std::span<const GroupElement>;
 /// What the server adds to its key. The negative of it is a key that evaluates nothing.
 Scalar tweak_of(BytesView info);
 
-/// The following functions return Errc::bad_group_element for the identity, for bytes that are no element,
-/// and for a scalar that is zero. Inputs, `info` and lists are shorter than 65,536.
+/// The following functions return Errc::bad_group_element for the identity, for bytes that are no
+/// element, and for a scalar that is zero. Inputs, `info` and lists are shorter than 65,536.
 Result<GroupElement> public_key(const Scalar& key);
 Result<GroupElement> blind(BytesView input, const Scalar& blinding);
 Result<std::vector<GroupElement>> evaluate(const Scalar& key, BytesView info, Elements blinded);

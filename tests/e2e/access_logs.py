@@ -229,7 +229,7 @@ def check_share_of_limit(net):
     send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
     net.equal_roots()
     served = ["reported_elsewhere" not in str(ask(net, "hospital-b-registrar", person(n))["left_out"]) for n in [*range(11), 0]]
-    check(served == [True] * 10 + [False, True], f"the share ends, but not for a repeated question: {served}")
+    check(served == [True] * 10 + [False, False], f"the share ends, also for a repeated question: {served}")
     check(len(ask(net, AUDITOR, person(10))["reported"]) == 1, "the bureau's own auditor is still served")
     check("reported_elsewhere" in str(ask(net, "hospital-b-registrar", person(10))["left_out"]), "which does not show at the counter")
 

@@ -21,6 +21,24 @@ def read(net, record):
     return net.cli("hospital-b-doctor", "record", "read", record, "--request", fine=(0, 3))
 
 
+def check_wrong_key_stays_off_the_chain(net):
+    """Beside the pseudonym at another insurer, the key would link the two."""
+    first, second = new_key(net, "first"), new_key(net, "second")
+    register = ["consent", "register-key", "--person", PERSON, "--form", "counter-2", "--audience"]
+    net.cli("hospital-a-doctor", *register, net.institution("insurer-a"), *first)
+    net.cli("hospital-a-doctor", *register, net.institution("insurer-b"), *second)
+    give = ["consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--purpose", "HPAYMT"]
+    given = net.cli("hospital-a-doctor", *give, *second)
+    for command in (give, ["consent", "revoke", given["consent"]], [*register, net.institution("insurer-b")]):
+        refused = net.cli("hospital-a-doctor", *command, *first, fine=(3,))
+        network.check("person_key" in refused["message"] + refused["code"], refused)
+    last = net.cli("hospital-a-doctor", "consent", "revoke", given["consent"], *second)["height"]
+    for height in range(given["height"], last):
+        file = net.root / f"block-{height}.json"
+        net.cli("bureau-compliance", "audit", "operation", "--height", height, "--leaf", 0, "--prove", file, fine=None)
+        network.check(not file.exists() or '"code_name"' not in file.read_text(), f"block {height} has a rejected operation")
+
+
 def test(make, options):
     net = make()
     net.start()
@@ -53,6 +71,8 @@ def test(make, options):
     staff = net.cli("hospital-b-compliance", "audit", "staff")["entries"]
     refused = [one["action"] for one in staff if one["evidence"].startswith("REFUSED")]
     network.check(refused == ["consent give", "consent revoke"], f"the staff log says what was refused: {staff}")
+    if net.protocol_version >= 3:
+        check_wrong_key_stays_off_the_chain(net)
     net.equal_roots()
 
 

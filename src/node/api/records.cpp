@@ -121,8 +121,8 @@ std::optional<ConsentId> unattested_consent(const Services& services,
 }
 
 /// A consent to this institution from the record's person. Prefers one in effect; otherwise the
-/// last one for this use, then the last of all, so that a denial names it. A consent of another visit links
-/// the two for all members, so a denial names it only if an earlier request did.
+/// last one for this use, then the last of all, so that a denial names it. A consent of another
+/// visit links the two for all members, so a denial names it only if an earlier request did.
 Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRef& record,
                                              contracts::Purpose purpose) {
   const Services& services = call.services;
@@ -156,12 +156,8 @@ Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRe
   const std::optional<ConsentId> for_denial = fitting ? fitting : any;
   Subjects others;
   const Result<void> asked = matcher.ask(record.record, facts->record, others);
-  for (const auto& subject : others) {
-    services.consents.for_each(subject, weigh);
-    if (!effective) continue;
-    matcher.link(facts->record, subject);
-    return effective;
-  }
+  for (const auto& subject : others) services.consents.for_each(subject, weigh);
+  if (effective) return effective;
   if (for_denial) return for_denial;
   // A denial is recorded for good, so it must not rest on a node that is away.
   if (!asked) return asked.error();
@@ -201,6 +197,9 @@ Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& re
         "consented. Request the present one from the hospital";
   }
   if (!out.empty()) basis.id = {};
+  const auto named =
+      contracts::find_consent(services.state(), contracts::id_cast<ConsentId>(basis.id));
+  if (named && facts->record.subject) call.node.matcher.link(facts->record, named->terms.subject);
   return out;
 }
 

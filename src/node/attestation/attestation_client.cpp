@@ -111,21 +111,28 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   const auto signature = std::ranges::find(operation.cosignatures, ledger::Capacity::person,
                                            &ledger::Cosignature::capacity);
   if (!services_.rules().has_evaluators || signature == operation.cosignatures.end()) return ok();
-  const auto act = act_in(services_, operation);
-  if (!act) return ok();  // the chain judges it
-  const bool is_to_hospital = act->act == AttestedAct::consent && act->subject.is_care();
-  if (key_of_subject(services_, act->subject) && !is_to_hospital) return ok();
+  // Blocks also have rejected operations. In one of these, a key of another pseudonym would link
+  // the two.
+  if (contracts::content_of<contracts::ConsentRegisterKey>(operation)) {
+    if (!services_.state().read(contracts::keys::person_key_used(signature->key))) return ok();
+    return refuse(Errc::rejected, contracts::Code::person_key_taken,
+                  "this key was registered before; make a new one");
+  }
+  TRY(const PersonRequest act, act_in(services_, operation));
+  const bool is_to_hospital = act.act == AttestedAct::consent && act.subject.is_care();
+  const auto registered = key_of_subject(services_, act.subject);
+  if (registered && registered->key == signature->key && !is_to_hospital) return ok();
   if (number.empty())
-    number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, *act));
+    number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));
   const SignedByPerson shown{{}, number, *signature};
-  if (!number.empty() && attestor_.may_attest_for(act->affected)) {
+  if (!number.empty() && attestor_.may_attest_for(act.affected)) {
     TRY(attestor_.check_signed(services_.self, operation, shown));
     *signature = own(services_, operation);
     return ok();
   }
   auto attestor = find_bureau(services_);
   const auto consent =
-      contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act->about));
+      contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act.about));
   if (number.empty() && consent && consent->attested_by != services_.self) {
     const auto voucher = services_.members().institution(consent->attested_by);
     if (voucher) attestor = attestor_at(services_, *voucher);

@@ -476,8 +476,9 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
     return named.audience == line.subject.audience &&
            services_.pseudonyms.is_noted_for(shown.kept.form.person, named);
   };
-  const auto found = codes_->find(
-      {*code, line.subject, line.scope.grantee, from, line.used_for, is_person}, services_.clock());
+  AuthorizationCodes::Shown asked{*code, line.subject, line.scope.grantee, from, line.used_for};
+  if (services_.rules().has_evaluators) asked.is_person = is_person;
+  const auto found = codes_->find(asked, services_.clock());
   if (found.state != AttestationState::confirmed) return {found.state};
   const Authorization& given = found.authorization;
   // Who got the code could otherwise register a key of its own.

@@ -142,23 +142,25 @@ AuthorizationCodes::Found AuthorizationCodes::find(const Shown& shown, TimeMs no
     return {AttestationState::codes_blocked, {}};
   }
   auto found = read(shown.code);
-  // Treat a code for another person or institution like one that does not exist.
-  const bool fits =
-      found && found->scope.grantee == shown.grantee &&
-      (found->subject == shown.subject || (shown.is_person && shown.is_person(found->subject)));
-  if (!fits) {
-    count_wrong(of_person, kWrongOfPersonMax, now);
-    count_wrong(of_asking, kWrongOfInstitutionMax, now);
-    return {AttestationState::code_wrong, {}};
-  }
-  Found out{AttestationState::confirmed, *std::move(found)};
-  const Authorization& authorization = out.authorization;
-  const bool is_used = !authorization.used_for.is_zero();
-  if (is_used && authorization.used_for != shown.used_for) out.state = AttestationState::code_used;
+  AttestationState state = AttestationState::confirmed;
+  const bool is_used = found && !found->used_for.is_zero();
+  if (is_used && found->used_for != shown.used_for) state = AttestationState::code_used;
   // The same request may come again because its answer was lost.
-  const std::uint64_t more_ms = is_used ? kAgainMs : 0;
-  if (now > authorization.expires_at + more_ms) out.state = AttestationState::code_expired;
-  return out;
+  if (found && now > found->expires_at + (is_used ? kAgainMs : 0))
+    state = AttestationState::code_expired;
+  // A code that is of no use any more must not tell which pseudonyms are its person's.
+  const auto is_person = [&] {
+    return shown.is_person &&
+           (state != AttestationState::confirmed || shown.is_person(found->subject));
+  };
+  // Treat a code for another person or institution like one that does not exist.
+  if (found && found->scope.grantee == shown.grantee &&
+      (found->subject == shown.subject || is_person())) {
+    return {state, *std::move(found)};
+  }
+  count_wrong(of_person, kWrongOfPersonMax, now);
+  count_wrong(of_asking, kWrongOfInstitutionMax, now);
+  return {AttestationState::code_wrong, {}};
 }
 
 Result<void> AuthorizationCodes::use(const CodeText& code, const Hash& used_for) const {

@@ -11,7 +11,8 @@ namespace baolian::node {
 Result<void> set_subjects(const Services& services, const KeptForms& forms,
                           contracts::PoliciesEnrol& content);
 
-/// The order for the chain. In that of the insurer's list, a line's place would link its pseudonym with the one of next year, or at another insurer that has the same list.
+/// The order for the chain. In that of the insurer's list, a line's place would link its pseudonym
+/// with the one of next year, or at another insurer that has the same list.
 contracts::PoliciesEnrol in_order_of_pseudonyms(const Services& services,
                                                 contracts::PoliciesEnrol content);
 /// The way back. Lines without a form come last.

@@ -100,8 +100,9 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
       if (number) is_same = services_.pseudonyms.is_of(*number, request.subject);
       return !is_same || *is_same;  // a code is not wrong because evaluators are away
     };
-    const auto found = codes_->find({code, request.subject, request.affected, from, use, is_person},
-                                    services_.clock());
+    AuthorizationCodes::Shown asked{code, request.subject, request.affected, from, use};
+    if (services_.rules().has_evaluators) asked.is_person = is_person;
+    const auto found = codes_->find(asked, services_.clock());
     if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);

@@ -10,7 +10,8 @@
 namespace baolian::node {
 
 /// Adds "bases" to an answer: those under which an access was allowed, and all consents that
-/// `subjects` gave to the readers, also to those of "reported". Adds "consents_left_out" if there are too many of them.
+/// `subjects` gave to the readers, also to those of "reported". Adds "consents_left_out" if there
+/// are too many of them.
 void add_bases(nlohmann::json& answer, const Services& services, const AccessList& accesses,
                const std::vector<contracts::SubjectId>& subjects);
 

@@ -153,39 +153,32 @@ Result<Person> Pseudonyms::find_for(const InstitutionId& cause, std::string_view
   return customer;
 }
 
-Result<bool> Pseudonyms::count_question(const InstitutionId& cause, const Hash& question) {
+Result<void> Pseudonyms::count_question(const InstitutionId& cause) {
   const std::uint64_t share =
       contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 4;
   const MutexLock lock(mutex_);
   if (const std::uint32_t day = today(); std::exchange(caused_day_, day) != day) caused_.clear();
-  if (caused_[cause].answered.contains(question)) return false;
   std::uint64_t of_all = 0;
-  for (const auto& [institution, one] : caused_) of_all += one.count;
-  if (caused_[cause].count >= share || of_all >= 3 * share) {
+  for (const auto& [institution, count] : caused_) of_all += count;
+  if (caused_[cause] >= share || of_all >= 3 * share) {
     return fail(Errc::timed_out,
                 "other institutions caused too many questions for pseudonyms at this node today; "
                 "try again tomorrow");
   }
-  ++caused_[cause].count;
-  return true;
+  ++caused_[cause];
+  return ok();
 }
 
 Result<SecretsByKey> Pseudonyms::secrets_for(const InstitutionId& cause, const std::string& number,
                                              const std::vector<KeyName>& keys,
                                              std::uint64_t keep_ms) {
   if (cause != services_.self) {
-    crypto::Sha256 hash;
-    for (const KeyName& key : keys) hash.update(encode(key));
-    const Hash question = hash.update(as_bytes(number)).finish();
-    TRY(const bool is_new, count_question(cause, question));
-    const Result<void> asked = is_new ? ask({number}, keys, [](const auto&, const auto&) {}) : ok();
-    const MutexLock lock(mutex_);
-    Caused& caused = caused_[cause];
-    if (!asked) {
-      caused.count -= std::min<std::uint64_t>(caused.count, 1);
+    TRY(count_question(cause));
+    if (const auto asked = ask({number}, keys, [](const auto&, const auto&) {}); !asked) {
+      const MutexLock lock(mutex_);
+      if (caused_[cause] > 0) --caused_[cause];
       return asked.error();
     }
-    if (is_new) caused.answered.insert(question);
   }
   TRY(auto found, secrets({&number, 1}, keys, keep_ms));
   return std::move(found.front());
@@ -372,10 +365,7 @@ void Pseudonyms::work() {
   {
     const MutexLock lock(mutex_);
     lacking.swap(lacking_);
-    if (is_old) {
-      recent_.clear();
-      for (auto& [institution, one] : caused_) one.answered.clear();
-    }
+    if (is_old) recent_.clear();
   }
   if (is_old) {
     cache_.age();

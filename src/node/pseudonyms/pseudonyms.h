@@ -82,7 +82,9 @@ class Pseudonyms {
                                             const std::vector<KeyName>& keys,
                                             std::uint64_t keep_ms = 0);
   /// The same for one number that the institution `cause` wants; zeros stand for background work.
-  /// Each other cause gets a quarter of the day's limit, and all together three quarters, so that own members are still served. The node asks although it has the secrets: a refusal or a quicker answer would show its patients, and about whom its auditors ask.
+  /// Each other cause gets a quarter of the day's limit, and all together three quarters, so that
+  /// own members are still served. The node counts and asks although it has the secrets. Otherwise
+  /// it would show whom it knows, or that two requests are about one person.
   Result<SecretsByKey> secrets_for(const InstitutionId& cause, const std::string& number,
                                    const std::vector<KeyName>& keys, std::uint64_t keep_ms = 0);
   /// Answers that show an attestor the pseudonyms of these persons. Uses recent ones again.
@@ -97,13 +99,7 @@ class Pseudonyms {
   void work();
 
  private:
-  struct Caused {
-    std::uint64_t count = 0;
-    std::set<Hash> answered;  ///< since the cache last aged, so it still has their secrets
-  };
-
-  /// Returns false for a repeated question, which does not count.
-  Result<bool> count_question(const InstitutionId& cause, const Hash& question);
+  Result<void> count_question(const InstitutionId& cause);
   std::vector<KeyName> keys_of(const KeyCalendar& calendar, const PersonScope& scope) const;
   std::uint64_t keep_ms(const PersonScope& scope) const;
   using Take = std::function<void(Evaluation, const std::vector<NumberSecret>&)>;
@@ -118,7 +114,7 @@ class Pseudonyms {
   mutable std::shared_ptr<const KeyCalendar> calendar_ GUARDED_BY(mutex_);
   mutable Height calendar_height_ GUARDED_BY(mutex_);
   std::uint32_t caused_day_ GUARDED_BY(mutex_) = 0;
-  std::map<InstitutionId, Caused> caused_ GUARDED_BY(mutex_);
+  std::map<InstitutionId, std::uint64_t> caused_ GUARDED_BY(mutex_);
   std::map<std::string, PersonScope> lacking_ GUARDED_BY(mutex_);
   std::deque<std::pair<Hash, std::vector<Evaluation>>> recent_ GUARDED_BY(mutex_);
 };

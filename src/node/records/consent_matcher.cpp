@@ -116,8 +116,11 @@ SamePersonReply ConsentMatcher::answer(const InstitutionId& from,
   const auto old = services_.subjects.subject(kCare, *number);
   if (record->custodian != services_.self && !(old && *old == *record->subject)) return out;
   Person person = services_.pseudonyms.known(*number, care_until_today(services_));
-  if (!person.is_complete) {
+  // Another custodian can have registered its record under the old pseudonym of any number.
+  if (!person.is_complete || record->custodian != services_.self) {
     auto whole = services_.pseudonyms.find_for(from, *number, care_until_today(services_));
+    if (!whole && record->custodian != services_.self)
+      return {{}, request.request, true, false, {}};
     if (whole) person = *std::move(whole);
   }
   out.knows_person = true;

@@ -64,11 +64,13 @@ class ConsentMatcher {
       : services_(services), connected_(std::move(connected)) {}
   void stop();
 
-  /// For a reader: the record's pseudonym, and those that its earlier requests linked with it. All three require a record with a person.
+  /// For a reader: the record's pseudonym, and those that its earlier requests linked with it. All
+  /// three require a record with a person.
   Subjects linked(const contracts::RecordState& record) const;
   /// Notes that a request names a consent under this pseudonym.
   void link(const contracts::RecordState& record, const contracts::SubjectId& subject) const;
-  /// Adds the person's pseudonyms that have a consent in effect to `found`. Returns: Errc::timed_out if a node that may know more does not answer.
+  /// Adds the person's pseudonyms that have a consent in effect to `found`. Returns:
+  /// Errc::timed_out if a node that may know more does not answer.
   Result<void> ask(const RecordId& id, const contracts::RecordState& record, Subjects& found);
 
   /// For the custodian. Does not wait. nullopt: not known yet, so call it again.
