@@ -95,14 +95,17 @@ std::string log_number_of(std::string_view cell) {
   return out;
 }
 
-/// Order of the columns and spelling of the time may differ between exports.
+/// Order of the columns, spelling of the time and the patient's ids may differ between exports.
 Hash content_of_row(const CsvTable& table, const CsvTable::Row& row) {
   std::vector<std::string> cells;
   for (std::size_t i = 0; i < std::min(row.cells.size(), table.heading().cells.size()); ++i) {
     const std::string& cell = row.cells[i];
-    const bool is_time = cell == table.cell(row, "time") || cell == table.cell(row, "date");
+    const auto is_it = [&](const char* meaning) {
+      return cell.data() == table.cell(row, meaning).data();
+    };
+    if (std::ranges::any_of(std::array{"time", "date", "patient", "person"}, is_it)) continue;
     // Each export counts its rows anew.
-    if (!is_time && !cell.empty() && table.heading().cells[i] != "序号") cells.push_back(cell);
+    if (!cell.empty() && table.heading().cells[i] != "序号") cells.push_back(cell);
   }
   std::ranges::sort(cells);
   crypto::Sha256 hash;

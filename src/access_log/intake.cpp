@@ -15,27 +15,32 @@ namespace {
 
 /// A number alone is not enough, because a sender of syslog counts from 1 after each start,
 /// and some tables number visits. Spreadsheets drop seconds and leading zeros.
-Hash identity_of(const Line& line, const std::string& patient) {
-  if (line.number.empty()) {
-    return crypto::sha256({encode(*line.time), line.content.view(), as_bytes(patient)});
-  }
-  const std::string_view id = without_leading(patient, "0");
+Hash event_of(const Line& line) {
+  if (line.number.empty()) return crypto::sha256({encode(*line.time), line.content.view()});
   return crypto::sha256({encode(line.time->value / kMinuteMs), encode(line.kind),
                          as_bytes(without_leading(line.login, "0")), as_bytes("\n"),
-                         as_bytes(without_leading(line.number, "0")), as_bytes("\n"),
-                         as_bytes(id)});
+                         as_bytes(without_leading(line.number, "0"))});
 }
 
+/// An access is known by what its line names, and by its person: a system that merges two patients
+/// changes the id in old lines.
 void add_access(const Line& line, const Patient& patient, const Surroundings& around,
                 std::set<Hash>& in_file, Intake& out) {
-  Access access{&line, {}, patient.id.empty() ? patient.number : patient.id, {}};
-  access.identity = identity_of(line, access.patient);
-  if (!in_file.insert(access.identity).second || around.is_known(*line.time, access.identity)) {
+  Access access{&line, event_of(line), {}, patient.id.empty() ? patient.number : patient.id, {}};
+  const auto person = fhir::read_person_number(patient.number, around.person_id_systems);
+  access.person = person ? person->number : around.person_of(access.patient);
+  const std::string_view id =
+      line.number.empty() ? std::string_view(access.patient) : without_leading(access.patient, "0");
+  access.identity = identity_of(access.event, person ? access.person : "id " + std::string(id));
+  const auto is_known = [&](const Hash& identity) {
+    return !in_file.insert(identity).second || around.is_known(*line.time, identity);
+  };
+  const bool is_from_list = !person && !access.person.empty();
+  if (is_known(access.identity) ||
+      (is_from_list && is_known(identity_of(access.event, access.person)))) {
     ++out.counts.repeated;
     return;
   }
-  const auto person = fhir::read_person_number(patient.number, around.person_id_systems);
-  access.person = person ? person->number : around.person_of(access.patient);
   ++(*line.time > around.now ? out.counts.waiting
      : access.person.empty() ? out.counts.unassigned
                              : out.counts.accesses);
@@ -43,6 +48,10 @@ void add_access(const Line& line, const Patient& patient, const Surroundings& ar
 }
 
 }  // namespace
+
+Hash identity_of(const Hash& event, std::string_view person) {
+  return crypto::sha256({event.view(), as_bytes(person)});
+}
 
 Intake take_in(const Log& log, const Surroundings& around) {
   Intake out;

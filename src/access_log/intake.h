@@ -35,10 +35,14 @@ struct Counts {
 /// One patient of a line.
 struct Access {
   const Line* line = nullptr;
-  Hash identity;
+  Hash event;           ///< equal for a repeated line, whoever its patient is
+  Hash identity;        ///< with the patient as the line names it
   std::string patient;  ///< id, or else the text in place of the number
   std::string person;   ///< empty: unassigned
 };
+
+/// An access that has a person is known under this identity too.
+Hash identity_of(const Hash& event, std::string_view person);
 
 struct Surroundings {
   TimeMs now;

@@ -183,8 +183,8 @@ TEST_CASE("the parts of a log have its accesses, and damaged logs can be stored"
     std::uint64_t accesses = 0;
     for (const std::string& part : split_log(log_of(text), 1))
       accesses += node.counts(part).accesses;
-    CHECK(
-        (accesses > 0 && node.counts(text).repeated == accesses && node.known.size() == accesses));
+    CHECK((accesses > 0 && node.counts(text).repeated == accesses &&
+           node.known.size() == 2 * accesses));
     for (int round = 0; round < 500; ++round) {
       std::string damaged = text;
       damaged.replace(random() % text.size(), random() % 9,

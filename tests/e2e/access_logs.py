@@ -163,6 +163,26 @@ def check_corrected_number(net):
     check(assign(wrong) == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
 
 
+def check_changed_lines(net):
+    """The system merges patients or corrects a number, and exports its old lines again."""
+    merged, wrong, right = person(9011), person(9012), person(9013)
+
+    def log(*lines):
+        return "id,time,reader,patient,person\n" + "".join(f"{n},{yesterday(n / 10)},D1,{who}\n" for n, who in lines)
+
+    def assign(*patients):
+        net.cli(OFFICER, "access", "patients", write(net, "patients.csv", "patient,number\n" + "".join(f"{one},{merged}\n" for one in patients)))
+
+    assign("M1", "M2")
+    send(net, log((21, "M1,"), (22, "T1,"), (23, f"N1,{wrong}")), system="ecg")
+    send(net, log((21, "M2,"), (22, "M2,"), (23, f"N1,{right}")), system="ecg")
+    assign("T1")
+    answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log((24, "M2,"))), "--system", "ecg", "--send")
+    check(answer["sent"] == 1 and report(net, "ecg")["unassigned"] == 0, f"lines before the export stand for none of it: {answer}")
+    counts = [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (merged, right)]
+    check(counts == [3, 1], counts)
+
+
 def check_passed_login(net):
     def name(holder, since=""):
         return net.cli(OFFICER, "access", "staff", write(net, "staff.csv", f"login,name,since\n0600,{holder},{since}"))["notes"]
@@ -244,6 +264,7 @@ def test(make, options):
     check_evidence(net)
     check_export(net, options.lines)
     check_corrected_number(net)
+    check_changed_lines(net)
     check_passed_login(net)
     check_other_lists(net)
     check_counter(net)

@@ -47,6 +47,7 @@ void remove_pairs(std::vector<const KeptAccess*>& exported, std::vector<const Ke
 /// Leaves in `exported` what the node lacks of this hour. Returns the times of what only the node
 /// has. Closer matches go first, so that the right line remains.
 Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& call, TimeMs hour,
+                                         const audit::Window& covered,
                                          std::vector<const KeptAccess*>& exported) {
   std::map<LogMark, KeptAccess> stored;
   // In this order, a part that is released meanwhile is not missed.
@@ -70,6 +71,11 @@ Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& ca
     return code + (one.person.empty() ? one.patient : one.person);
   };
   remove_pairs(exported, kept, [](const KeptAccess& one) { return one.identity.hex(); });
+  // What happened before or after the export cannot stand for one of its lines.
+  std::erase_if(kept, [&](const KeptAccess* one) {
+    return one->time + access_log::kMinuteMs <= covered.from ||
+           covered.to + access_log::kMinuteMs <= one->time;
+  });
   for (const bool by_kind : {true, false}) {
     for (const std::uint64_t unit_ms :
          {std::uint64_t{1000}, access_log::kMinuteMs, access_log::kHourMs}) {
@@ -116,7 +122,7 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
   std::set<const access_log::Access*> lacking;
   std::int64_t only_at_node = 0;
   for (auto& [hour, exported] : hours) {
-    TRY(const auto others, compare_hour(logs, call, hour, exported));
+    TRY(const auto others, compare_hour(logs, call, hour, {first, last}, exported));
     only_at_node +=
         std::ranges::count_if(others, [&](TimeMs at) { return first <= at && at <= last; });
     for (const KeptAccess* one : exported)

@@ -46,9 +46,16 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
   TakenPatients out{.corrected = corrections.size()};
   if (corrections.empty()) return out;
   TRY(const std::vector<FoundPart> parts, parts_with(corrections));
-  std::set<std::pair<LogMark, std::string>> kept;  // a correction can undo an earlier one
-  for (const FoundPart& found : parts) {
-    for (const KeptAccess& one : found.part.accesses) kept.emplace(one.identity, one.person);
+  const auto is_wrong = [&](const KeptAccess& one) {
+    const auto numbers = corrections.find(one.patient);
+    return numbers != corrections.end() && one.person == numbers->second.first;
+  };
+  std::map<std::pair<TimeMs, LogMark>, bool> marks;  // as they are afterwards
+  for (const auto& [system, key, is_held, part] : parts) {
+    if (!is_held && !system->queue.contains(key)) continue;
+    for (const KeptAccess& one : part.accesses) {
+      if (is_wrong(one)) marks[person_mark(*system, one)] = false;
+    }
   }
   Changes changes;
   for (const auto& [system, key, is_held, part] : parts) {
@@ -57,11 +64,13 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
     if (!is_held) changes.erase(kQueuedLogParts, key);
     LogPart again = part.emptied();
     for (KeptAccess one : part.accesses) {
-      const auto numbers = corrections.find(one.patient);
-      if (numbers != corrections.end() && one.person == numbers->second.first) {
+      if (is_wrong(one)) {
         if (is_reported) ++out.misreported;
-        one.person = numbers->second.second;
-        if (!kept.emplace(one.identity, one.person).second) continue;
+        one.person = corrections.at(one.patient).second;
+        // The right person may have it already, as after a correction that undoes another.
+        const auto mark = person_mark(*system, one);
+        if (std::exchange(marks.try_emplace(mark, store_.has(kLogMarks, mark)).first->second, true))
+          continue;
         ++out.moved;
       } else if (is_reported) {
         continue;
@@ -69,6 +78,13 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
       again.add(one, part.lines.at(one.line));
     }
     if (!again.accesses.empty()) place(*system, again, services_.clock(), changes);
+  }
+  for (const auto& [mark, is_set] : marks) {
+    if (is_set) {
+      changes.put(kLogMarks, mark, {});
+    } else {
+      changes.erase(kLogMarks, mark);
+    }
   }
   for (const auto& [patient, numbers] : corrections) {
     changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), numbers.second);
@@ -108,24 +124,24 @@ KeptReader KeptLogs::reader_of(const std::string& login) const {
   return store_.find(kLogReaders, mark).value_or(KeptReader{{}, {unnamed}});
 }
 
-/// `of_member`: zeros if the list names no member. Returns whether the login changes hands.
+/// `code`: zeros if the holder has none yet. Returns whether the login changes hands.
 bool KeptLogs::add_holder(KeptReader& reader, const access_log::StaffLogin& login,
-                          contracts::AccessReader of_member) const {
+                          contracts::AccessReader code) const {
   std::vector<LoginHolder>& holders = reader.holders;
   while (login.since && holders.size() > 1 && holders.back().since >= *login.since)
     holders.pop_back();
   const LoginHolder last = holders.back();
   const auto of_login = reader_code(mark_of("#login", as_bytes(login.login)).view());
-  const bool has_same_name = last.name == login.name && (!last.name.empty() || of_member.is_zero());
+  const bool has_same_name = last.name == login.name && (!last.name.empty() || code.is_zero());
   const bool was_unnamed = last.name.empty() && last.code == of_login && !login.since;
-  const bool is_another = !has_same_name && !was_unnamed && last.code != of_member;
+  const bool is_another = !has_same_name && !was_unnamed && last.code != code;
   if (is_another) {
     if (holders.size() == KeptReader::kHoldersMax) holders.erase(holders.begin());
     const LogMark own = mark_of("#holder", as_bytes(login.login + "\n" + login.name));
     const TimeMs since = std::max(last.since, login.since.value_or(services_.clock()));
     holders.push_back({since, reader_code(own.view()), {}, {}});
   }
-  if (!of_member.is_zero()) holders.back().code = of_member;
+  if (!code.is_zero()) holders.back().code = code;
   holders.back().name = login.name;
   holders.back().department = login.department;
   return is_another;
@@ -146,24 +162,26 @@ Result<std::vector<std::string>> KeptLogs::add_staff(
   const MutexLock lock(mutex_);
   Changes changes;
   std::vector<std::string> notes;
-  std::size_t noted = 0;
+  std::size_t line = 0;
+  contracts::AccessReader code;  // all logins of a line get that of its member or first login
   for (const access_log::StaffLogin& one : list) {
-    contracts::AccessReader of_member;
-    if (!one.member.empty() && known.count(one.member) == 1) {
-      of_member = reader_code(known.find(one.member)->second.view());
-    } else if (!one.member.empty()) {
-      of_member = reader_code(mark_of("#member", as_bytes(one.member)).view());
-      if (std::exchange(noted, one.line) != one.line) {
+    if (std::exchange(line, one.line) != one.line) {
+      code = {};
+      if (!one.member.empty() && known.count(one.member) == 1) {
+        code = reader_code(known.find(one.member)->second.view());
+      } else if (!one.member.empty()) {
+        code = reader_code(mark_of("#member", as_bytes(one.member)).view());
         access_log::add_note(notes, one.line,
                              "its member is not in `baolian member list`; the reader gets a code");
       }
     }
     KeptReader reader = reader_of(one.login);
-    if (add_holder(reader, one, of_member) && !one.since) {
+    if (add_holder(reader, one, code) && !one.since) {
       access_log::add_note(notes, one.line,
                            "another person had this login, and keeps its accesses until now; the "
                            "column 'since' names an earlier day");
     }
+    code = reader.holders.back().code;
     changes.put(kLogReaders, mark_of("#login", as_bytes(one.login)), reader);
   }
   store_.commit(std::move(changes));

@@ -43,6 +43,12 @@ LogMark KeptLogs::mark_of(std::string_view kind, BytesView of) const {
   return LogMark::from(hash.view().first(LogMark::kSize));
 }
 
+std::pair<TimeMs, LogMark> KeptLogs::person_mark(const System& system,
+                                                 const KeptAccess& access) const {
+  return {day_start(access.time),
+          mark_of(system.kept.name, access_log::identity_of(access.event, access.person).view())};
+}
+
 TimeMs KeptLogs::day_start(TimeMs time) const {
   return access_log::start_of(access_log::kDayMs, time, zone_);
 }
@@ -113,10 +119,15 @@ Result<access_log::Intake> KeptLogs::read_anew(const access_log::Log& log) const
 
 KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Access& access) const {
   const access_log::Line& line = *access.line;
-  return {*line.time,     mark_of(system, access.identity.view()),
-          access.patient, access.person,
-          line.login,     {},
-          line.kind,      line.is_program};
+  return {*line.time,
+          access.event,
+          mark_of(system, access.identity.view()),
+          access.patient,
+          access.person,
+          line.login,
+          {},
+          line.kind,
+          line.is_program};
 }
 
 KeptLogs::Held KeptLogs::held_of(const LogPart& part, TimeMs now) const {
@@ -203,6 +214,9 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
     if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login);
     one.reader = readers[one.login].at(one.time).code;
     changes.put(kLogMarks, {day_start(one.time), one.identity}, {});
+    const auto of_person = person_mark(system, one);
+    if (!one.person.empty() && of_person.second != one.identity)
+      changes.put(kLogMarks, of_person, {});
     const TimeMs hour = access_log::start_of(access_log::kHourMs, one.time, zone_);
     LogPart& part = hours.try_emplace(hour, empty).first->second;
     if (part.accesses.size() == kAccessesOfPart)
@@ -223,18 +237,26 @@ Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) c
       day_start(std::min(hour_of(key), part->received)) + kTakenForMs <= safe_now();
   std::uint64_t assigned = 0;
   bool has_ready = false;
-  for (KeptAccess& access : part->accesses) {
+  Changes changes;
+  std::set<LogMark> marked;
+  for (KeptAccess& access : std::exchange(part->accesses, {})) {
     if (access.person.empty() && !is_over) {
       TRY(access.person, person_of(access.patient));
-      if (!access.person.empty()) ++assigned;
+      if (!access.person.empty()) {
+        ++assigned;
+        // It may have come again under another id of this person.
+        const auto mark = person_mark(system, access);
+        if (store_.has(kLogMarks, mark) || !marked.insert(mark.second).second) continue;
+        changes.put(kLogMarks, mark, {});
+      }
     }
     has_ready = has_ready || (access.time <= now && !access.person.empty());
+    part->accesses.push_back(std::move(access));
   }
   if (assigned == 0 && !has_ready && !is_over) {
     system.held[key] = held_of(*part, now);
     return assigned;
   }
-  Changes changes;
   changes.erase(kHeldLogParts, key);
   system.held.erase(key);
   if (is_over) {
@@ -242,7 +264,7 @@ Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) c
       ++(access.person.empty() ? system.kept.never_assigned : system.kept.never_reported);
     }
     changes.put(kLogParts, part_key(key.first, hour_of(key), crypto::random_id<LogMark>()), *part);
-  } else {
+  } else if (!part->accesses.empty()) {
     place(system, *part, now, changes);
   }
   changes.put(kLogSystems, key.first, system.kept);

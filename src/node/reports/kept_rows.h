@@ -82,6 +82,7 @@ struct KeptReader {
 
 struct KeptAccess {
   TimeMs time;
+  Hash event;
   LogMark identity;
   std::string patient;
   std::string person;
@@ -93,6 +94,7 @@ struct KeptAccess {
 
   FIELDS(KeptAccess){
       FIELD(time, "by the system's clock, ms"),
+      FIELD(event, "of its line"),
       FIELD(identity, "equal for a repeated line"),
       FIELD(patient, at_most(access_log::kNameBytesMax), "the hospital's id"),
       FIELD(person, at_most(access_log::kNameBytesMax), "empty: unassigned"),
