@@ -69,6 +69,10 @@ def double_invoices(net):
     flags = net.cli(AUDITOR, "audit", "overdue")["flags"]
     network.check([(one["raised_on"], one["other"]) for one in flags] == [(a, b)] * 3 + [(b, a)], f"alarms name both: {flags}")
     network.check("other_reporter" in json.dumps(proved(net, "overdue")), "the evidence names both")
+    code, number = (one["value"] for one in network.bundles.resources(again, "Claim")[0]["identifier"][:2])
+    found = net.cli(AUDITOR, "audit", "invoice", "--code", code, "--number", int(number) + 1, "--prove", net.root / "invoice.json")
+    network.check(found["invoices"][0]["submitted_twice"] and len(found["evidence"]) == 2, f"so does the auditor's question: {found}")
+    network.check("other_reporter" in (net.root / found["evidence"][1]).read_text(), "with evidence")
     return claims
 
 

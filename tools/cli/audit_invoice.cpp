@@ -35,24 +35,26 @@ Result<json> search(ApiClient& client, const std::string& code, const std::strin
     answer["next"] = std::move(more["next"]);
   }
   answer["number"] = number;
-  answer["submitted_twice"] = !answer["refused"].empty();
+  answer["submitted_twice"] = !answer["refused"].empty() || answer.contains("doubled");
   return answer;
 }
 
-/// A refused report proves that the invoice was there already.
-Result<void> prove_refusals(ApiClient& client, json& answer, const std::string& file) {
-  json refusals = json::array();
+/// A refused report proves that the invoice was there already, and so does one that doubles it.
+Result<void> prove_repetitions(ApiClient& client, json& answer, const std::string& file) {
+  json reports = json::array();
   for (const json& one : answer["invoices"]) {
-    for (const json& attempt : one["refused"]) {
-      refusals.push_back(
-          {{"kind", "refused"}, {"height", attempt["height"]}, {"leaf", attempt["leaf"]}});
+    for (const char* kind : {"refused", "doubled"}) {
+      for (const json& attempt : one.value(kind, json::array())) {
+        reports.push_back(
+            {{"kind", kind}, {"height", attempt["height"]}, {"leaf", attempt["leaf"]}});
+      }
     }
   }
-  if (refusals.empty()) {
+  if (reports.empty()) {
     answer["evidence"] = json::array();
     return ok();
   }
-  json proved = {{"lists", std::move(refusals)}};
+  json proved = {{"lists", std::move(reports)}};
   TRY(write_evidence(client, proved, file));
   answer["evidence"] = std::move(proved["evidence"]);
   return ok();
@@ -75,7 +77,7 @@ Result<json> ask_invoices(Context& context, const InvoiceOptions& options) {
   }
   json answer = {{"invoices", std::move(invoices)}, {"complete", false}};
   if (!options.prove.empty()) {
-    TRY(prove_refusals(client, answer, options.prove));
+    TRY(prove_repetitions(client, answer, options.prove));
   }
   return answer;
 }
@@ -85,9 +87,10 @@ void print_invoices(const json& answer) {
     const json& refused = one["refused"];
     const json others = one.value("others", json::array());
     fmt::print("invoice {}: {}\n", text_at(one, "number"),
-               !refused.empty() ? "SUBMITTED AGAIN, and refused"
-               : others.empty() ? "submitted once"
-                                : "accepted for several stays");
+               one.contains("doubled") ? "REPORTED BY SEVERAL INSTITUTIONS"
+               : !refused.empty()      ? "SUBMITTED AGAIN, and refused"
+               : others.empty()        ? "submitted once"
+                                       : "accepted for several stays");
     input::Table table({{"  time (" + zone_text() + ")"}, {"hospital"}, {"outcome"}});
     const auto add_accepted = [&table](const json& report) {
       table.add_row({"  " + table_time(number_at(report, "reported_ms")),
@@ -107,14 +110,17 @@ void print_invoices(const json& answer) {
           "  INCOMPLETE: the report is older than the snapshot with which this node began, so "
           "attempts may be missing; ask another node\n");
     }
-    if (!others.empty()) {
+    if (one.contains("doubled")) {
+      fmt::print(
+          "  After a payout on one of these reports, an adjuster must sign each on another.\n");
+    } else if (!others.empty()) {
       fmt::print(
           "  The number has no code, so the chain cannot tell whether this is one invoice. Compare "
           "the bills.\n");
     }
   }
   fmt::print(
-      "\nThe chain accepts an invoice with a code once; this is certain. Refused attempts are in "
+      "\nThe accepted reports are all that the chain has; this is certain. Refused attempts are in "
       "no\n"
       "complete list: they are what this node found, not proved to be all.\n");
   print_recorded(answer["invoices"].back());
@@ -170,8 +176,9 @@ void add_invoice_command(CLI::App& audit_group, Context& context) {
       ->excludes(code);
   options->number.add_to(*command, "number of the invoice");
   command->add_option("--reason", options->reason, "why you ask: kept by your institution, sealed");
-  command->add_option("--prove", options->prove,
-                      "write evidence of each refused attempt, which `baolian verify` takes");
+  command->add_option(
+      "--prove", options->prove,
+      "write evidence of each refused or doubled report, which `baolian verify` takes");
   command->callback([options, &context] {
     show(context, ask_invoices(context, *options), [&](const json& answer) {
       print_invoices(answer);

@@ -86,6 +86,7 @@ void print_my_accesses(json answer) {
   std::ranges::stable_sort(rows, {}, [](const json& row) { return number_at(row, "time_ms"); });
   counter_table("accesses", {"time_ms", "reader_name", "read_by", "class", "purpose", "outcome",
                              "repeated"})(answer);
+  print_reporters(answer);
   if (number_at(answer, "reported_listed") > 0)
     print_filled(answer, "times in the results of a search: {reported_listed:d}\n");
 }

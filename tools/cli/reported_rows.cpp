@@ -41,7 +41,7 @@ void add_reports_to_prove(json& answer) {
   }
 }
 
-void print_reported(const json& answer) {
+std::size_t print_reporters(const json& answer) {
   std::map<std::string, std::uint64_t> counts;
   for (const json& row : answer.value("reported", json::array())) {
     counts[text_at(row, "reader_name")] += number_at(row, "count");
@@ -59,13 +59,18 @@ void print_reported(const json& answer) {
     fmt::print("{} only reported by {} ({})\n", count, name, fmt::join(systems[name], "; "));
     systems.erase(name);
   }
+  return systems.size();
+}
+
+void print_reported(const json& answer) {
+  const std::size_t without_row = print_reporters(answer);
   if (const std::uint64_t count = number_at(answer, "reported_listed"); count > 0) {
     fmt::print("{} in the results of a search; --all shows them\n",
                counted(count, "time", "times"));
   }
-  if (!systems.empty()) {
+  if (without_row > 0) {
     fmt::print("no row from {}; 'baolian audit reports' shows how complete the logs are\n",
-               counted(systems.size(), "institution that reports", "institutions that report"));
+               counted(without_row, "institution that reports", "institutions that report"));
   }
   if (const std::uint64_t from = number_at(answer, "reported_more_from_ms"); from > 0) {
     fmt::print("INCOMPLETE: more reported accesses follow: --from '{}'\n", table_time(from));

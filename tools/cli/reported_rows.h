@@ -12,7 +12,10 @@ std::string reported_outcome(const nlohmann::json& row);
 std::vector<std::string> reported_cells(const nlohmann::json& row);
 /// Adds each report with a row to the answer's "lists", for write_evidence().
 void add_reports_to_prove(nlohmann::json& answer);
-/// Who reported how many accesses, and what the list lacks.
+/// Who reported how many accesses, and how complete their logs are. Returns how many institutions
+/// have no row.
+std::size_t print_reporters(const nlohmann::json& answer);
+/// The same, and what the list lacks.
 void print_reported(const nlohmann::json& answer);
 
 }  // namespace baolian::cli

@@ -12,6 +12,7 @@
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
 #include "node/attestation/shown_persons.h"
+#include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/founding/institution_card.h"
 #include "replica/chain_clock.h"

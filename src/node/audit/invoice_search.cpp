@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "contracts/codes.h"
 #include "contracts/operations.h"
@@ -33,7 +34,12 @@ bool is_refused_report(const ledger::OperationRow& row) {
          row.status != ledger::ReceiptStatus::applied;
 }
 
-/// The rejected report at this position, if it names one of the invoices.
+bool is_applied_report(const ledger::OperationRow& row) {
+  return row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) &&
+         row.status == ledger::ReceiptStatus::applied;
+}
+
+/// The report at this position, if it names one of the invoices.
 std::optional<json> attempt_at(const Services& services, const ledger::LogEntry& place,
                                const std::vector<InvoiceTag>& tags) {
   const auto leaves = services.chain.read_leaves(place.height);
@@ -56,13 +62,33 @@ std::optional<json> attempt_at(const Services& services, const ledger::LogEntry&
               {"code", std::string(contracts::code_name(receipt->code))}};
 }
 
+/// The operations that reported these stays with one of the invoices.
+json reports_of(const Services& services, const std::vector<contracts::EncounterState>& stays,
+                const std::vector<InvoiceTag>& tags) {
+  std::set<TimeMs> times;
+  for (const auto& stay : stays) times.insert(stay.reported_at);
+  json out = json::array();
+  for (const TimeMs time : times) {
+    const Height last{height_at(services.chain, time + 1).value - 1};
+    for (const auto& place : find_operations(services.chain, height_at(services.chain, time), last,
+                                             is_applied_report)) {
+      if (attempt_at(services, place, tags))
+        out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 Result<json> search_invoice(const Services& services, const std::vector<InvoiceTag>& tags,
                             Height after, Height last) {
   std::vector<contracts::EncounterState> stays;
+  bool is_doubled = false;
   for (const InvoiceTag& tag : tags) {
-    for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
+    const auto invoices = contracts::invoices_of_tag(services.state(), tag);
+    is_doubled |= invoices.size() > 1;
+    for (const auto& one : invoices) {
       auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
       if (stay) stays.push_back(*std::move(stay));
     }
@@ -90,6 +116,7 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
   }
   json out = facts(stays.front());
   out["others"] = std::move(others);
+  if (is_doubled) out["doubled"] = reports_of(services, stays, tags);
   out["refused"] = std::move(attempts);
   out["searched_from"] = begin.value;
   out["searched_to"] = end.value;

@@ -361,7 +361,8 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
        .answer = "...InvoiceReport others:[InvoiceReport={reported_ms:int reporter reporter_name "
                  "claims:int}] refused:[{time_ms:int height:int leaf:int reporter reporter_name "
-                 "code}] searched_from:int searched_to:int first_block:int "
+                 "code}] doubled?:[{height:int leaf:int}] searched_from:int searched_to:int "
+                 "first_block:int "
                  "older_than_snapshot:bool next:int|null recorded:Recorded",
        .handler = find_invoice_reports},
       {.method = "GET",

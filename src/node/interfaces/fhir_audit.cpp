@@ -143,6 +143,8 @@ Result<json> accesses_by_institution(const ApiCall& call, const json& body) {
   const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
   json out = {{"accesses", accesses_json(services.state(), found)}, {"left_out", json::array()}};
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
+  if (audit::is_authority(services, id))
+    out["left_out"].push_back(audit::left_out_row(services, "letters_and_decisions", id));
   const auto systems = contracts::stored_access_sources(services.state());
   if (std::ranges::count(systems, id, &contracts::AccessSourceState::institution) > 0) {
     out["left_out"].push_back(audit::left_out_row(services, "reported_accesses", id));
@@ -187,7 +189,19 @@ Result<json> ask_as_auditor(const std::vector<ApiRoute>& questions, const ApiCal
   return json::parse(*text);
 }
 
-void warn_of_gaps(const json& answer, SearchSet& out) {
+void warn_of_gaps(const Services& services, const json& answer, SearchSet& out) {
+  for (const json& one : answer.value("systems", json::array())) {
+    const json& until = one.at("complete_until_ms");
+    const bool is_behind = one.at("state") != "ended" && until < answer.at("to_ms");
+    if (!is_behind && one.at("missing") == 0 && one.at("unassigned") == 0) continue;
+    out.warn(
+        "incomplete",
+        fmt::format(
+            "the log of {} of {} is reported until {}; lines missing: {}; without a person: {}",
+            one.value("system", ""), one.value("institution_name", ""),
+            instant(services, TimeMs{until.get<std::uint64_t>()}), one.at("missing").dump(),
+            one.at("unassigned").dump()));
+  }
   for (const json& gap : answer.value("left_out", json::array())) {
     const json& name = gap.at("institution_name");
     out.warn("incomplete", fmt::format("not included: {}{}", gap.value("what", ""),
@@ -230,7 +244,7 @@ Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
     TRY(json event, reported_event(services, row, person));
     out.add(std::move(event));
   }
-  warn_of_gaps(answer, out);
+  warn_of_gaps(services, answer, out);
   return std::move(out).text(more.is_null() ? "" : call.http.path + "?from_ms=" + more.dump());
 }
 

@@ -24,7 +24,7 @@ async function askNode(client: Client, body: PostBody<'/v1/audit/invoice'>): Pro
 }
 
 function Reports({ number, answer }: { number: string; answer: Answer }) {
-  const { refused, others } = answer;
+  const { refused, others, doubled } = answer;
   const rows = [
     ...[answer, ...others].map((one) => ({
       time_ms: one.reported_ms,
@@ -39,13 +39,13 @@ function Reports({ number, answer }: { number: string; answer: Answer }) {
       ),
     })),
   ];
-  const lists = refused.map(({ height, leaf }) => ({ kind: 'refused', height, leaf }));
+  const lists = (['refused', 'doubled'] as const).flatMap((kind) =>
+    (answer[kind] ?? []).map(({ height, leaf }) => ({ kind, height, leaf })),
+  );
+  const title = refused.length ? invoiceWords.again(refused.length) : others.length ? invoiceWords.several : invoiceWords.once;
   return (
     <>
-      <Head
-        title={refused.length ? invoiceWords.again(refused.length) : others.length ? invoiceWords.several : invoiceWords.once}
-        note={number}
-      />
+      <Head title={doubled ? invoiceWords.doubled : title} note={number} />
       <Beside
         side={
           <>
@@ -55,7 +55,7 @@ function Reports({ number, answer }: { number: string; answer: Answer }) {
         }
       >
         <Gaps answer={{}} also={[answer.older_than_snapshot && invoiceWords.older]} />
-        {others.length > 0 && <p class="notice">{invoiceWords.withoutCode}</p>}
+        {others.length > 0 && !doubled && <p class="notice">{invoiceWords.withoutCode}</p>}
         <Panel>
           <Table<(typeof rows)[number]>
             rows={rows}

@@ -145,6 +145,7 @@ export const consentWords = defineWords({
 
 export const invoiceWords = defineWords({
   question: ['这张票据是否重复报销？', 'Was an invoice submitted twice?'],
+  doubled: ['多家机构上报了同一张票据。', 'Several institutions reported this invoice.'],
   kind: ['票据种类', 'Kind of invoice'],
   tax: ['财政或税务票据', 'Tax invoice'],
   own: (name: string) => [`${name}自编号`, `Own number of ${name}`],
@@ -160,8 +161,8 @@ export const invoiceWords = defineWords({
   accepted: (n: number) => [`已受理，${n} 笔理赔`, `accepted, ${plural(n, 'claim')}`],
   duplicate: ['已拒绝：票据此前已上报', 'refused: it was reported before'],
   proves: [
-    '证明查到的每一次被拒提交，但不证明此外没有其他提交。',
-    'It proves each refused attempt that was found, but not that there were no others.',
+    '证明查到的每一次被拒提交和重复上报，但不证明此外没有其他提交。',
+    'It proves each refused or doubled report that was found, but not that there were no others.',
   ],
   older: [
     '首次上报早于本节点的起始快照，可能缺少部分提交记录。请向其他节点查询。',
@@ -172,7 +173,7 @@ export const invoiceWords = defineWords({
     'The number has no code, so the chain cannot tell whether this is one invoice. Compare the bills.',
   ],
   searched: (from: number, to: number) => [
-    `已检索区块 ${from} 至 ${to}。有代码的票据只会被受理一次，这一点是确定的。被拒绝的提交没有完整清单，以上仅为本节点查到的。`,
-    `Blocks ${from} to ${to} were searched. The chain accepts an invoice with a code once; this is certain. Refused attempts are in no complete list: they are what this node found.`,
+    `已检索区块 ${from} 至 ${to}。已受理的上报均已列出，这一点是确定的。被拒绝的提交没有完整清单，以上仅为本节点查到的。`,
+    `Blocks ${from} to ${to} were searched. The accepted reports are all that the chain has; this is certain. Refused attempts are in no complete list: they are what this node found.`,
   ],
 });
