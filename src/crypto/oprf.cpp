@@ -118,21 +118,27 @@ Result<GroupElement> blind(BytesView input, const Scalar& blinding) {
 }
 
 Result<std::vector<GroupElement>> evaluate(const Scalar& key, BytesView info, Elements blinded) {
-  return evaluate({add(key, tweak_of(info))}, blinded);
+  return evaluate_sums({add(key, tweak_of(info))}, 1, blinded);
 }
 
-Result<std::vector<GroupElement>> evaluate(std::vector<Scalar> tweaked, Elements blinded) {
+Result<std::vector<GroupElement>> evaluate_sums(std::vector<Scalar> tweaked, std::size_t terms,
+                                                Elements blinded) {
   auto factors = invert(tweaked);
   for (Scalar& key : tweaked) wipe(key.bytes);
   if (!factors) return factors.error();
   std::vector<GroupElement> out;
-  for (Scalar& factor : *factors) {
+  for (std::span rest(*factors); rest.size() >= terms; rest = rest.subspan(terms)) {
+    Scalar factor;
+    for (Scalar& term : rest.first(terms)) {
+      factor = add(factor, term);
+      wipe(term.bytes);
+    }
     for (const GroupElement& one : blinded) {
       if (const auto product = times(factor, one)) out.push_back(*product);
     }
     wipe(factor.bytes);
   }
-  if (out.size() != tweaked.size() * blinded.size()) return no_element();
+  if (out.size() * terms != tweaked.size() * blinded.size()) return no_element();
   return out;
 }
 

@@ -23,8 +23,10 @@ Scalar tweak_of(BytesView info);
 Result<GroupElement> public_key(const Scalar& key);
 Result<GroupElement> blind(BytesView input, const Scalar& blinding);
 Result<std::vector<GroupElement>> evaluate(const Scalar& key, BytesView info, Elements blinded);
-/// For each of several keys, all elements; with one inversion. `tweaked`: key plus tweak_of(info).
-Result<std::vector<GroupElement>> evaluate(std::vector<Scalar> tweaked, Elements blinded);
+/// The same under many keys, with one inversion. `tweaked`: keys plus their tweak_of(). For each
+/// `terms` of them in a row, the result has the sums of their evaluations, at the price of one.
+Result<std::vector<GroupElement>> evaluate_sums(std::vector<Scalar> tweaked, std::size_t terms,
+                                                Elements blinded);
 
 /// Proves that `evaluated` is the result of evaluate().
 Result<Proof> prove(const Scalar& key, BytesView info, Elements blinded, Elements evaluated,

@@ -45,13 +45,14 @@ struct ThreeEvaluators {
     asked.blindings = {crypto::new_blinding(), crypto::new_blinding()};
     question = asked.question().value();
   }
+  /// Without proofs: the share.
   SignedAnswer answer(unsigned place, bool with_proofs) const {
+    HeldParts held;
+    for (const unsigned part : {place, (place + 1) % 3})
+      held[static_cast<std::uint8_t>(part)][kFoundingKeys] = parts[part];
     SignedAnswer out;
     out.evaluator = calendar.evaluators.places[place];
-    for (const unsigned part : {place, (place + 1) % 3}) {
-      out.parts.push_back(*evaluate_part(calendar, question, static_cast<std::uint8_t>(part),
-                                         with_proofs, [&](std::uint32_t) { return parts[part]; }));
-    }
+    out.parts = evaluate(calendar, out.evaluator, held, question, with_proofs ? 0b111 : 0).value();
     return out;
   }
   Result<std::vector<NumberSecret>> secrets(const std::vector<SignedAnswer>& answers) const {
@@ -89,7 +90,8 @@ TEST_CASE("one wrong point of any evaluator is noticed, and only that evaluator 
     for (const bool with_proofs : {false, true}) {
       for (unsigned place = 0; place < 3; ++place) {
         SignedAnswer answer = all.answer(place, with_proofs);
-        if (place == liar) answer.parts[lie % 2].points.back() = all.question.points[0];
+        if (place == liar)
+          answer.parts[lie % answer.parts.size()].points.back() = all.question.points[0];
         checked.add(answer);
       }
       CHECK((checked.open_parts() == 0) == with_proofs);
@@ -119,6 +121,12 @@ TEST_CASE("answers of strangers and of other sizes settle nothing", "[pseudonyms
   bad[2].parts[1].points.pop_back();
   bad[3].parts[1].proofs.pop_back();
   for (const SignedAnswer& one : bad) CHECK_FALSE(all.secrets({all.answer(0, true), one}));
+  bad.assign(3, all.answer(2, false));
+  bad[0].evaluator = all.calendar.evaluators.places[1];
+  bad[1].parts[0].part = 6;
+  bad[2].parts[0].points.pop_back();
+  for (const SignedAnswer& one : bad)
+    CHECK_FALSE(all.secrets({all.answer(0, false), all.answer(1, false), one}));
 }
 
 TEST_CASE("who may ask for which secrets", "[pseudonyms]") {

@@ -15,6 +15,26 @@ Result<Bytes> public_input_of(const KeyCalendar& calendar, const KeyName& key) {
   return fail(Errc::bad_argument, "the chain has no such pseudonym keys");
 }
 
+/// The divisors whose two inverses add up to the share of a place, from its own and its next part.
+std::array<crypto::Scalar, 2> terms_of_share(std::size_t place, const crypto::Scalar& own,
+                                             const crypto::Scalar& next) {
+  if (place == 0) return {own, crypto::add(next, next)};
+  if (place == 1) return {crypto::add(own, own), next};
+  return {crypto::subtract(crypto::Scalar{}, own), next};
+}
+
+/// Whether `share` follows from the evaluations a, b and c.
+Result<bool> is_share_of(std::size_t place, const GroupElement& share, const GroupElement& a,
+                         const GroupElement& b, const GroupElement& c) {
+  if (place == 2) {
+    TRY(const GroupElement difference, crypto::subtract(a, c));
+    return difference == share;
+  }
+  TRY(const GroupElement half, crypto::subtract(share, place == 0 ? a : c));
+  TRY(const GroupElement whole, crypto::add(half, half));
+  return whole == b;
+}
+
 }  // namespace
 
 Bytes SignedAnswer::message(const ChainId& chain, const BlindQuestion& question) const {
@@ -39,30 +59,78 @@ Result<BlindQuestion> Evaluation::question() const {
   return out;
 }
 
-Result<EvaluatedPart> evaluate_part(const KeyCalendar& calendar, const BlindQuestion& question,
-                                    std::uint8_t part, bool with_proofs,
-                                    const std::function<crypto::Scalar(std::uint32_t)>& part_of) {
+Result<std::vector<EvaluatedPart>> evaluate(const KeyCalendar& calendar,
+                                            const InstitutionId& evaluator, const HeldParts& held,
+                                            const BlindQuestion& question, std::uint8_t proved) {
   std::vector<Bytes> infos;
-  std::vector<crypto::Scalar> tweaked;
-  tweaked.reserve(question.keys.size());  // leaves no copies in freed memory
   for (const KeyName& key : question.keys) {
     TRY(infos.emplace_back(), public_input_of(calendar, key));
-    tweaked.push_back(crypto::add(part_of(key.first_day), oprf::tweak_of(infos.back())));
   }
-  EvaluatedPart out{part, {}, {}};
-  TRY(out.points, oprf::evaluate(std::move(tweaked), question.points));
+  const auto scalar = [&](unsigned part, std::size_t key) -> const crypto::Scalar& {
+    return held.at(static_cast<std::uint8_t>(part % contracts::kEvaluators))
+        .at(question.keys[key].first_day);
+  };
+  const bool is_share = proved == 0;
   const std::size_t count = question.points.size();
-  for (std::size_t i = 0; with_proofs && i < infos.size(); ++i) {
-    TRY(out.proofs.emplace_back(),
-        oprf::prove(part_of(question.keys[i].first_day), infos[i], question.points,
-                    std::span(out.points).subspan(i * count, count)));
+  std::vector<EvaluatedPart> out;
+  for (const auto& [part, scalars] : held) {
+    if (is_share && calendar.evaluators.places[part] != evaluator) continue;
+    std::vector<crypto::Scalar> tweaked;
+    tweaked.reserve(2 * infos.size());  // leaves no copies in freed memory
+    for (std::size_t key = 0; key < infos.size(); ++key) {
+      const crypto::Scalar tweak = oprf::tweak_of(infos[key]);
+      const crypto::Scalar own = crypto::add(scalar(part, key), tweak);
+      if (is_share) {
+        const crypto::Scalar next = crypto::add(scalar(part + 1U, key), tweak);
+        std::ranges::copy(terms_of_share(part, own, next), std::back_inserter(tweaked));
+      } else {
+        tweaked.push_back(own);
+      }
+    }
+    EvaluatedPart& one = out.emplace_back();
+    one.part = is_share ? static_cast<std::uint8_t>(EvaluatedPart::kShare + part) : part;
+    TRY(one.points, oprf::evaluate_sums(std::move(tweaked), is_share ? 2 : 1, question.points));
+    for (std::size_t key = 0; (proved >> part & 1) != 0 && key < infos.size(); ++key) {
+      TRY(one.proofs.emplace_back(),
+          oprf::prove(scalar(part, key), infos[key], question.points,
+                      std::span(one.points).subspan(key * count, count)));
+    }
   }
   return out;
+}
+
+void CheckedAnswers::add_share(const InstitutionId& evaluator, const EvaluatedPart& share) {
+  const auto place = static_cast<std::size_t>(share.part - EvaluatedPart::kShare);
+  const auto& places = calendar_.evaluators.places;
+  if (place >= places.size() || places[place] != evaluator || !shares_[place].empty() ||
+      share.points.size() != question_.products()) {
+    return;
+  }
+  shares_[place] = share.points;
+  if (std::ranges::any_of(shares_, std::ranges::empty)) return;
+  for (std::size_t i = 0; i < share.points.size(); ++i) {
+    const auto difference = crypto::subtract(shares_[0][i], shares_[1][i]);
+    if (!difference || *difference != shares_[2][i]) return;
+  }
+  shares_fit_ = true;
+}
+
+bool CheckedAnswers::is_wrong_share(const EvaluatedPart& share) const {
+  const auto place = static_cast<std::size_t>(share.part - EvaluatedPart::kShare);
+  if (place >= shares_.size() || share.points.size() != question_.products()) return true;
+  if (std::ranges::any_of(certain_, std::ranges::empty)) return false;
+  for (std::size_t i = 0; i < share.points.size(); ++i) {
+    const auto fits =
+        is_share_of(place, share.points[i], certain_[0][i], certain_[1][i], certain_[2][i]);
+    if (!fits || !*fits) return true;
+  }
+  return false;
 }
 
 void CheckedAnswers::add(SignedAnswer answer) {
   answers_.push_back(std::move(answer));
   for (const EvaluatedPart& one : answers_.back().parts) {
+    if (one.part >= EvaluatedPart::kShare) add_share(answers_.back().evaluator, one);
     const bool is_needed = calendar_.holds(answers_.back().evaluator, one.part) &&
                            certain_[one.part].empty() && one.points.size() == question_.products();
     if (is_needed && (is_agreed(one) || is_proved(one))) certain_[one.part] = one.points;
@@ -97,6 +165,7 @@ bool CheckedAnswers::is_proved(const EvaluatedPart& part) const {
 }
 
 std::uint8_t CheckedAnswers::open_parts() const {
+  if (shares_fit_) return 0;
   unsigned out = 0;
   for (unsigned part = 0; part < certain_.size(); ++part) {
     if (certain_[part].empty()) out |= 1U << part;
@@ -106,10 +175,16 @@ std::uint8_t CheckedAnswers::open_parts() const {
 
 bool CheckedAnswers::is_wrong(const SignedAnswer& answer) const {
   return std::ranges::any_of(answer.parts, [&](const EvaluatedPart& one) {
-    if (one.part >= certain_.size()) return true;
+    if (one.part >= EvaluatedPart::kShare) return is_wrong_share(one);
     if (certain_[one.part].empty()) return !one.proofs.empty() && !is_proved(one);
     return certain_[one.part] != one.points;
   });
+}
+
+Result<GroupElement> CheckedAnswers::sum(std::size_t i) const {
+  if (shares_fit_) return crypto::add(shares_[0][i], shares_[1][i]);
+  TRY(const GroupElement two, crypto::add(certain_[0][i], certain_[1][i]));
+  return crypto::add(two, certain_[2][i]);
 }
 
 Result<std::vector<NumberSecret>> CheckedAnswers::secrets(const Evaluation& asked) const {
@@ -119,9 +194,8 @@ Result<std::vector<NumberSecret>> CheckedAnswers::secrets(const Evaluation& aske
   for (const KeyName& key : asked.keys) {
     TRY(const Bytes info, public_input_of(calendar_, key));
     for (std::size_t i = 0; i < asked.numbers.size(); ++i) {
-      TRY(GroupElement sum, crypto::add(certain_[0][out.size()], certain_[1][out.size()]));
-      TRY(sum, crypto::add(sum, certain_[2][out.size()]));
-      TRY(const auto output, oprf::finalize(as_bytes(asked.numbers[i]), info, inverses[i], sum));
+      TRY(const GroupElement whole, sum(out.size()));
+      TRY(const auto output, oprf::finalize(as_bytes(asked.numbers[i]), info, inverses[i], whole));
       out.push_back(NumberSecret::from(output.view().first(NumberSecret::kSize)));
     }
   }

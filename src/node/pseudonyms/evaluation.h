@@ -1,9 +1,16 @@
 /// A question to the evaluators, their answers, and the secrets that follow (docs/privacy.md).
 /// Uses no network and no store.
+///
+/// The asker needs A + B + C, the evaluations of a point under the three parts. While nobody is in
+/// doubt, each evaluator sends one *share* instead of its two parts, which halves its work:
+///
+///   S0 = A + B/2     S1 = C + B/2     S2 = A - C
+///
+/// S0 + S1 is the sum. S0 - S1 must be S2, so any one wrong share shows.
 #pragma once
 
 #include <array>
-#include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -32,12 +39,14 @@ struct BlindQuestion {
 };
 
 struct EvaluatedPart {
+  static constexpr std::uint8_t kShare = contracts::kEvaluators;
+
   std::uint8_t part = 0;
   std::vector<GroupElement> points;
   std::vector<crypto::oprf::Proof> proofs;
 
   FIELDS(EvaluatedPart){
-      FIELD(part, "0 to 2"),
+      FIELD(part, "0 to 2; 3 to 5: the share of place 0 to 2"),
       FIELD(points, at_most(BlindQuestion::kProductsMax), "for each key all points"),
       FIELD(proofs, at_most(BlindQuestion::kProductsMax), "one for each key, or none"),
   };
@@ -70,7 +79,7 @@ struct EvaluateRequest {
       FIELD(request, "names the reply"),
       FIELD(height, "at which the chain has the keys"),
       FIELD(question, "keys and points"),
-      FIELD(proved, "bit i: part i needs proofs"),
+      FIELD(proved, "bit i: part i needs proofs; 0: shares suffice"),
   };
 };
 
@@ -109,12 +118,15 @@ struct Evaluation {
   };
 };
 
-/// `part_of` gives this part of the keys with a first day.
-Result<EvaluatedPart> evaluate_part(const KeyCalendar& calendar, const BlindQuestion& question,
-                                    std::uint8_t part, bool with_proofs,
-                                    const std::function<crypto::Scalar(std::uint32_t)>& part_of);
+/// An evaluator's parts, by their number and the first day of their keys.
+using HeldParts = std::map<std::uint8_t, std::map<std::uint32_t, crypto::Scalar>>;
+/// `proved`: as in EvaluateRequest. Requires: all parts of this evaluator that the question needs.
+Result<std::vector<EvaluatedPart>> evaluate(const KeyCalendar& calendar,
+                                            const InstitutionId& evaluator, const HeldParts& held,
+                                            const BlindQuestion& question, std::uint8_t proved);
 
-/// Collects answers until each part is certain: both holders agree on it, or one has proved it.
+/// Collects answers until the three shares fit, or until each part is certain: both holders agree
+/// on it, or one has proved it.
 class CheckedAnswers {
  public:
   /// Both arguments outlive this object.
@@ -132,6 +144,9 @@ class CheckedAnswers {
   Result<std::vector<NumberSecret>> secrets(const Evaluation& asked) const;
 
  private:
+  void add_share(const InstitutionId& evaluator, const EvaluatedPart& share);
+  bool is_wrong_share(const EvaluatedPart& share) const;
+  Result<GroupElement> sum(std::size_t i) const;
   bool is_agreed(const EvaluatedPart& part) const;
   bool is_proved(const EvaluatedPart& part) const;
 
@@ -139,6 +154,8 @@ class CheckedAnswers {
   const BlindQuestion& question_;
   std::vector<SignedAnswer> answers_;
   std::array<std::vector<GroupElement>, contracts::kEvaluators> certain_;
+  std::array<std::vector<GroupElement>, contracts::kEvaluators> shares_;
+  bool shares_fit_ = false;
 };
 
 }  // namespace baolian::node

@@ -78,7 +78,7 @@ EvaluateReply Evaluator::answer(const InstitutionId& from, const EvaluateRequest
     return EvaluateReply{{}, request.request, why, {}};
   };
   const auto calendar = services_.pseudonyms.calendar();
-  std::map<std::uint8_t, std::map<std::uint32_t, crypto::Scalar>> parts;
+  HeldParts parts;
   for (std::uint8_t part = 0; part < contracts::kEvaluators; ++part) {
     for (const KeyName& key : request.question.keys) {
       if (!calendar->holds(services_.self, part) || parts[part].contains(key.first_day)) continue;
@@ -93,13 +93,9 @@ EvaluateReply Evaluator::answer(const InstitutionId& from, const EvaluateRequest
   if (parts.empty()) return refused(EvaluatorRefusal::lacks_keys);
   EvaluateReply out = refused(count(from, request.question));
   if (out.refusal != EvaluatorRefusal::none) return out;
-  for (const auto& held : parts) {
-    auto evaluated = evaluate_part(
-        *calendar, request.question, held.first, (request.proved >> held.first & 1) != 0,
-        [&](std::uint32_t first_day) { return held.second.at(first_day); });
-    if (!evaluated) return refused(EvaluatorRefusal::not_allowed);
-    out.answer.parts.push_back(*std::move(evaluated));
-  }
+  auto evaluated = evaluate(*calendar, services_.self, parts, request.question, request.proved);
+  if (!evaluated) return refused(EvaluatorRefusal::not_allowed);
+  out.answer.parts = *std::move(evaluated);
   out.answer.evaluator = services_.self;
   out.answer.signer = services_.agent_key().public_key();
   out.answer.signature =
