@@ -4,6 +4,7 @@
 #include "contracts/membership/network.h"
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
+#include "crypto/oprf.h"
 #include "sim/operation_generator.h"
 
 namespace baolian::sim {
@@ -127,8 +128,13 @@ void OperationGenerator::confirm_keys() {
           : one_of(contracts::stored_pseudonym_keys(chain_.state())).first_day;
   content.round = evaluators->round;
   content.place = static_cast<std::uint8_t>(prng_.below(contracts::kEvaluators));
-  content.own = amounts_[content.place];
-  content.next = amounts_[(content.place + 1U) % contracts::kEvaluators];
+  const auto check_of = [&](unsigned part) {
+    return *crypto::oprf::public_key(
+        {{static_cast<std::uint8_t>(1 + part % contracts::kEvaluators),
+          static_cast<std::uint8_t>(content.first_day), static_cast<std::uint8_t>(content.round)}});
+  };
+  content.own = check_of(content.place);
+  content.next = check_of(content.place + 1U);
   content.is_destroyed = prng_.chance_percent(5);
   add(actor(evaluators->places[content.place], Role::agent), content);
 }

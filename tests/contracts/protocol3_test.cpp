@@ -59,14 +59,11 @@ struct Chain3 : World {
   }
   MembershipPseudonymKeys parts(std::uint32_t first_day, std::uint8_t place) const {
     crypto::Scalar one;
-    one.bytes[0] = 1;
-    return {{},
-            first_day,
-            find_evaluators(state()).value().round,
-            place,
-            committed({place, one}),
-            committed({(place + 1U) % 3, one}),
-            false};
+    const std::uint32_t round = find_evaluators(state()).value().round;
+    one.bytes = {1, static_cast<std::uint8_t>(first_day), static_cast<std::uint8_t>(round)};
+    return {
+        {},   first_day, round, place, committed({place, one}), committed({(place + 1U) % 3, one}),
+        false};
   }
   Code confirm(std::uint32_t first_day, std::uint8_t place) {
     const InstitutionId holder = find_evaluators(state()).value().places[place];
@@ -266,6 +263,18 @@ TEST_CASE("evaluators: keys are complete before their day, and outlive their use
   world.advance(800 * kDay);
   CHECK(destroy(kTagKeys) == Code::keys_not_due);
   CHECK(destroy(kNewYear) == Code::keys_not_due);  // no later keys were completed
+}
+
+TEST_CASE("new keys cannot name a part of other keys", "[protocol3]") {
+  Chain3 world;
+  REQUIRE(world.name_evaluators({"A", "B", "X"}) == Code::applied);
+  world.complete(kTagKeys);
+  for (const auto value : {&MembershipPseudonymKeys::own, &MembershipPseudonymKeys::next}) {
+    MembershipPseudonymKeys content = world.parts(kNextKeys, 0);
+    content.*value = world.row(kTagKeys).checks[2];
+    CHECK(world.run("A", content).code() == Code::key_check_wrong);
+  }
+  world.complete(kNextKeys);
 }
 
 TEST_CASE("records.report: numbers, times, rows and names", "[protocol3]") {

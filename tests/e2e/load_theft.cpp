@@ -160,7 +160,8 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
     for (const GroupElement& check : row.checks) {
       if (task == "lose") store.erase(node::kKeyParts, check);
       if (task != "spoil" || !store.has(node::kKeyParts, check)) continue;
-      store.put(node::kKeyParts, check, {{}, crypto::new_blinding()});
+      store.put(node::kKeyParts, check,
+                {{}, crypto::new_blinding(), store.find(node::kKeyParts, check)->part});
       break;
     }
   }

@@ -77,7 +77,14 @@ bool may_begin_keys(const std::vector<PseudonymKeysState>& all, std::uint32_t fi
          std::ranges::any_of(all, is_of_days) && all.back().first_day != kNextKeys;
 }
 
-Code add_check_value(PseudonymKeysState& row, std::size_t part, const GroupElement& check) {
+/// Holders pass a part on by its check value. With that of other keys, an evaluator could ask for
+/// the part that it lacks.
+Code add_check_value(const std::vector<PseudonymKeysState>& all, PseudonymKeysState& row,
+                     std::size_t part, const GroupElement& check) {
+  const auto has_it = [&](const PseudonymKeysState& other) {
+    return other.first_day != row.first_day && std::ranges::count(other.checks, check) > 0;
+  };
+  if (std::ranges::any_of(all, has_it)) return Code::key_check_wrong;
   if (check.is_zero() || !crypto::is_group_element(check)) return Code::key_check_wrong;
   if (!row.checks[part].is_zero() && row.checks[part] != check) return Code::key_check_wrong;
   row.checks[part] = check;
@@ -168,8 +175,8 @@ Code record_pseudonym_keys(OperationContext& context, const MembershipPseudonymK
   } else {
     // Pseudonyms of today were made with the earlier keys.
     if (row.first_day > kFoundingKeys && row.first_day <= today) return Code::keys_not_due;
-    TRY_CODE(add_check_value(row, content.place, content.own));
-    TRY_CODE(add_check_value(row, (content.place + 1U) % kEvaluators, content.next));
+    TRY_CODE(add_check_value(all, row, content.place, content.own));
+    TRY_CODE(add_check_value(all, row, (content.place + 1U) % kEvaluators, content.next));
   }
   if (row.first_day == kNextKeys && row.is_complete()) {
     if (!all.front().is_complete()) return Code::keys_not_due;  // the keys of tags

@@ -60,12 +60,14 @@ std::optional<GroupElement> KeyParts::held(const KeyCalendar& calendar,
                                            const KeyPartRequest& name) {
   const GroupElement published = published_check(calendar, name);
   if (!published.is_zero()) {
-    return services_.store.find(kKeyParts, published) ? std::optional(published) : std::nullopt;
+    // The other holder may have published the value of a part that it must not get.
+    const auto kept = services_.store.find(kKeyParts, published);
+    return kept && kept->part == name.part ? std::optional(published) : std::nullopt;
   }
   const MutexLock lock(mutex_);
   const auto draft = services_.store.find(kDraftParts, crypto::sha256(encode(name)));
   if (draft || calendar.evaluators.places[name.part] != services_.self) return draft;
-  const KeyPart part{{}, crypto::new_blinding()};
+  const KeyPart part{{}, crypto::new_blinding(), name.part};
   const GroupElement check = *crypto::oprf::public_key(part.scalar);
   keep(name, check, part);
   return check;
@@ -157,7 +159,7 @@ void KeyParts::on_reply(const InstitutionId& from, BytesView message) {
   if (!reply || !may_share(*calendar, from, reply->name) || held(*calendar, reply->name)) return;
   const auto opened = crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed);
   const auto part = decode<KeyPart>(opened ? opened->view() : BytesView());
-  if (!part) return;
+  if (!part || part->part != reply->name.part) return;
   const auto check = crypto::oprf::public_key(part->scalar);
   const GroupElement published = published_check(*calendar, reply->name);
   if (check && (published.is_zero() || published == *check)) keep(reply->name, *check, *part);

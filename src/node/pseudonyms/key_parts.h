@@ -19,8 +19,9 @@ namespace baolian::node {
 struct KeyPart {
   Version<1> version;
   crypto::Scalar scalar;
+  std::uint8_t part = 0;
 
-  FIELDS(KeyPart){FIELD(scalar, "secret")};
+  FIELDS(KeyPart){FIELD(scalar, "secret"), FIELD(part, "0 to 2; only its holders get it")};
 };
 
 struct KeyPartRequest {
