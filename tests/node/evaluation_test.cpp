@@ -121,12 +121,17 @@ TEST_CASE("answers of strangers and of other sizes settle nothing", "[pseudonyms
   bad[2].parts[1].points.pop_back();
   bad[3].parts[1].proofs.pop_back();
   for (const SignedAnswer& one : bad) CHECK_FALSE(all.secrets({all.answer(0, true), one}));
-  bad.assign(3, all.answer(2, false));
+  bad.assign(6, all.answer(2, false));
   bad[0].evaluator = all.calendar.evaluators.places[1];
   bad[1].parts[0].part = 6;
   bad[2].parts[0].points.pop_back();
-  for (const SignedAnswer& one : bad)
+  bad[3].parts[0].proofs.resize(3);
+  bad[4].parts.emplace_back();
+  bad[5].parts.clear();
+  for (const SignedAnswer& one : bad) {
     CHECK_FALSE(all.secrets({all.answer(0, false), all.answer(1, false), one}));
+    CHECK(CheckedAnswers(all.calendar, all.question).is_wrong(one));
+  }
 }
 
 TEST_CASE("who may ask for which secrets", "[pseudonyms]") {

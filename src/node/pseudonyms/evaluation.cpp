@@ -99,13 +99,28 @@ Result<std::vector<EvaluatedPart>> evaluate(const KeyCalendar& calendar,
   return out;
 }
 
-void CheckedAnswers::add_share(const InstitutionId& evaluator, const EvaluatedPart& share) {
-  const auto place = static_cast<std::size_t>(share.part - EvaluatedPart::kShare);
-  const auto& places = calendar_.evaluators.places;
-  if (place >= places.size() || places[place] != evaluator || !shares_[place].empty() ||
-      share.points.size() != question_.products()) {
-    return;
+bool CheckedAnswers::is_well_formed(const SignedAnswer& answer) const {
+  std::vector<unsigned> parts;
+  std::vector<unsigned> shares;
+  for (unsigned i = 0; i < calendar_.evaluators.places.size(); ++i) {
+    if (calendar_.holds(answer.evaluator, i)) parts.push_back(i);
+    if (calendar_.evaluators.places[i] == answer.evaluator)
+      shares.push_back(EvaluatedPart::kShare + i);
   }
+  std::vector<unsigned> given;
+  for (const EvaluatedPart& one : answer.parts) {
+    const std::size_t proofs = one.part < EvaluatedPart::kShare ? question_.keys.size() : 0;
+    if (one.points.size() != question_.products() ||
+        (!one.proofs.empty() && one.proofs.size() != proofs))
+      return false;
+    given.push_back(one.part);
+  }
+  return !given.empty() && (given == parts || given == shares);
+}
+
+void CheckedAnswers::add_share(const EvaluatedPart& share) {
+  const auto place = static_cast<std::size_t>(share.part - EvaluatedPart::kShare);
+  if (!shares_[place].empty()) return;
   shares_[place] = share.points;
   if (std::ranges::any_of(shares_, std::ranges::empty)) return;
   for (std::size_t i = 0; i < share.points.size(); ++i) {
@@ -117,7 +132,6 @@ void CheckedAnswers::add_share(const InstitutionId& evaluator, const EvaluatedPa
 
 bool CheckedAnswers::is_wrong_share(const EvaluatedPart& share) const {
   const auto place = static_cast<std::size_t>(share.part - EvaluatedPart::kShare);
-  if (place >= shares_.size() || share.points.size() != question_.products()) return true;
   if (std::ranges::any_of(certain_, std::ranges::empty)) return false;
   for (std::size_t i = 0; i < share.points.size(); ++i) {
     const auto fits =
@@ -129,11 +143,13 @@ bool CheckedAnswers::is_wrong_share(const EvaluatedPart& share) const {
 
 void CheckedAnswers::add(SignedAnswer answer) {
   answers_.push_back(std::move(answer));
+  if (!is_well_formed(answers_.back())) return;
   for (const EvaluatedPart& one : answers_.back().parts) {
-    if (one.part >= EvaluatedPart::kShare) add_share(answers_.back().evaluator, one);
-    const bool is_needed = calendar_.holds(answers_.back().evaluator, one.part) &&
-                           certain_[one.part].empty() && one.points.size() == question_.products();
-    if (is_needed && (is_agreed(one) || is_proved(one))) certain_[one.part] = one.points;
+    if (one.part >= EvaluatedPart::kShare) {
+      add_share(one);
+    } else if (certain_[one.part].empty() && (is_agreed(one) || is_proved(one))) {
+      certain_[one.part] = one.points;
+    }
   }
 }
 
@@ -144,7 +160,8 @@ bool CheckedAnswers::is_agreed(const EvaluatedPart& part) const {
   return std::ranges::all_of(calendar_.evaluators.places, [&](const InstitutionId& holder) {
     return !calendar_.holds(holder, part.part) ||
            std::ranges::any_of(answers_, [&](const SignedAnswer& answer) {
-             return answer.evaluator == holder && std::ranges::any_of(answer.parts, is_same);
+             return answer.evaluator == holder && is_well_formed(answer) &&
+                    std::ranges::any_of(answer.parts, is_same);
            });
   });
 }
@@ -174,6 +191,7 @@ std::uint8_t CheckedAnswers::open_parts() const {
 }
 
 bool CheckedAnswers::is_wrong(const SignedAnswer& answer) const {
+  if (!is_well_formed(answer)) return true;
   return std::ranges::any_of(answer.parts, [&](const EvaluatedPart& one) {
     if (one.part >= EvaluatedPart::kShare) return is_wrong_share(one);
     if (certain_[one.part].empty()) return !one.proofs.empty() && !is_proved(one);

@@ -138,13 +138,15 @@ class CheckedAnswers {
   /// Bit i: part i is not certain.
   std::uint8_t open_parts() const;
   const std::vector<SignedAnswer>& answers() const { return answers_; }
-  /// Whether the answer contradicts a certain part.
+  /// Whether it has the form that evaluate() gives. Other answers settle nothing.
+  bool is_well_formed(const SignedAnswer& answer) const;
+  /// Whether the answer is malformed or contradicts a certain part.
   bool is_wrong(const SignedAnswer& answer) const;
   /// For each key, the secrets of all numbers. Returns: Errc::bad_argument while a part is open.
   Result<std::vector<NumberSecret>> secrets(const Evaluation& asked) const;
 
  private:
-  void add_share(const InstitutionId& evaluator, const EvaluatedPart& share);
+  void add_share(const EvaluatedPart& share);
   bool is_wrong_share(const EvaluatedPart& share) const;
   Result<GroupElement> sum(std::size_t i) const;
   bool is_agreed(const EvaluatedPart& part) const;

@@ -66,11 +66,9 @@ Result<std::vector<NumberSecret>> EvaluatorClient::ask(Evaluation& asked) {
   note_wrong(attempt);
   if (attempt.checked.open_parts() != 0) return failure(*calendar, attempt);
   asked.answers = attempt.checked.answers();
-  std::erase_if(asked.answers, [&](const SignedAnswer& answer) {
-    return std::ranges::any_of(answer.parts, [&](const EvaluatedPart& one) {
-      return one.points.size() > question.products() || one.proofs.size() > question.keys.size();
-    });
-  });
+  // An attestor gets them in a message of limited size.
+  std::erase_if(asked.answers,
+                [&](const auto& one) { return !attempt.checked.is_well_formed(one); });
   return attempt.checked.secrets(asked);
 }
 
