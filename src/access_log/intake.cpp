@@ -1,5 +1,6 @@
 #include "access_log/intake.h"
 
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -22,10 +23,16 @@ Hash event_of(const Line& line) {
                          as_bytes(without_leading(line.number, "0"))});
 }
 
+struct InFile {
+  std::set<Hash> accesses;
+  std::map<Hash, bool> came_before;
+};
+
 /// An access is known by what its line names, and by its person: a system that merges two patients
-/// changes the id in old lines.
+/// changes the id in old lines. Two ids in one file both count: a newborn may have its mother's
+/// number until that is corrected.
 void add_access(const Line& line, const Patient& patient, const Surroundings& around,
-                std::set<Hash>& in_file, Intake& out) {
+                InFile& in_file, Intake& out) {
   Access access{&line, event_of(line), {}, patient.id.empty() ? patient.number : patient.id, {}};
   const auto person = fhir::read_person_number(patient.number, around.person_id_systems);
   access.person = person ? person->number : around.person_of(access.patient);
@@ -33,10 +40,12 @@ void add_access(const Line& line, const Patient& patient, const Surroundings& ar
       line.number.empty() ? std::string_view(access.patient) : without_leading(access.patient, "0");
   access.identity = identity_of(access.event, person ? access.person : "id " + std::string(id));
   const auto is_known = [&](const Hash& identity) {
-    return !in_file.insert(identity).second || around.is_known(*line.time, identity);
+    const auto [known, is_new] = in_file.came_before.try_emplace(identity);
+    if (is_new) known->second = around.is_known(*line.time, identity);
+    return known->second;
   };
   const bool is_from_list = !person && !access.person.empty();
-  if (is_known(access.identity) ||
+  if (!in_file.accesses.insert(access.identity).second || is_known(access.identity) ||
       (is_from_list && is_known(identity_of(access.event, access.person)))) {
     ++out.counts.repeated;
     return;
@@ -59,7 +68,7 @@ Intake take_in(const Log& log, const Surroundings& around) {
   if (log.lines.empty()) out.complete_until = around.now;
   const std::uint32_t today = contracts::civil_day(around.now, around.utc_offset_minutes);
   std::uint32_t day = today;
-  std::set<Hash> in_file;
+  InFile in_file;
   for (const Line& line : log.lines) {
     if (!line.defect.empty()) {
       ++out.counts.unreadable;

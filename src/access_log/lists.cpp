@@ -59,7 +59,7 @@ Result<std::vector<StaffLogin>> read_staff(std::string_view bytes,
     return fail(Errc::bad_argument, "a list of staff needs the headings login, and member or name");
   }
   std::vector<StaffLogin> out;
-  std::map<std::string, std::string> owners;
+  std::map<std::pair<std::string, std::optional<TimeMs>>, std::string> owners;
   while (auto row = table.next()) {
     const auto cell = [&](const char* meaning) {
       const std::string_view value = table.cell(*row, meaning);
@@ -74,14 +74,23 @@ Result<std::vector<StaffLogin>> read_staff(std::string_view bytes,
       out.push_back({row->line, normalized(login), cell("member"), cell("name"), cell("department"),
                      since ? std::optional(since->at) : std::nullopt});
       const std::string owner = out.back().member + "\n" + out.back().name;
-      if (owners.try_emplace(out.back().login, owner).first->second != owner) {
-        row->defect = "an earlier line gives this login to another person";
+      if (owners.try_emplace({out.back().login, out.back().since}, owner).first->second != owner) {
+        row->defect =
+            "an earlier line gives this login to another person; the column 'since' tells them "
+            "apart";
       }
     }
     if (!row->defect.empty()) {
       return fail(Errc::bad_argument, "line " + std::to_string(row->line) + ": " + row->defect);
     }
   }
+  for (StaffLogin& one : out) {
+    const auto later = owners.upper_bound({one.login, std::nullopt});
+    if (!one.since && later != owners.end() && later->first.first == one.login)
+      one.since = TimeMs{};
+  }
+  std::ranges::stable_sort(out, {},
+                           [](const StaffLogin& one) { return one.since.value_or(TimeMs{}); });
   return out;
 }
 

@@ -25,7 +25,8 @@ struct StaffLogin {
   std::string department;
   std::optional<TimeMs> since;  ///< when this person took the login over
 };
-/// Returns: Errc::bad_argument, also if two persons have one login.
+/// In the order of `since`. Returns: Errc::bad_argument, also if two persons have one login at
+/// once.
 Result<std::vector<StaffLogin>> read_staff(std::string_view bytes, std::int16_t utc_offset_minutes);
 
 /// Adds "line 5: what", up to ten times.

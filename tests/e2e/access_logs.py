@@ -182,6 +182,18 @@ def check_changed_lines(net):
     counts = [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (merged, right)]
     check(counts == [3, 1], counts)
 
+    assign("BABY")
+    send(net, log((30, "M1,"), (30, "BABY,"), (31, "T2,"), (60, "M1,"), (90, "M1,")), "--now", system="ecg")
+    moved = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nBABY,{person(9014)}"))["moved"]
+    check(moved == 1, "a newborn that had its mother's number gets its access")
+    until = next(one["complete_until_ms"] for one in ask(net, OFFICER, merged)["systems"] if one["system"] == "ecg")
+    check(until == datetime.datetime.fromisoformat(yesterday(3)).timestamp() * 1000, "the list is complete only until that queued access")
+    rows = ((3.1, "R"), (6.5, "导出"), (9 - 1 / 3600, "R"))
+    export = write(net, "export.csv", "time,reader,patient,action\n" + "".join(f"{yesterday(hour)},D1,M1,{kind}\n" for hour, kind in rows))
+    answer = net.cli(OFFICER, "access", "check", export, "--system", "ecg", "--send", fine=(1,))
+    check([line["line"] for line in answer["lines"]] == [2, 3] and answer["sent"] == 1 and "line 2" in answer["notes"][0],
+          f"T2 waits for its number, a view stands for no copy, and a second makes no other access: {answer}")
+
 
 def check_passed_login(net):
     def name(holder, since=""):
@@ -196,6 +208,8 @@ def check_passed_login(net):
     check(readers(8) == (["示例甲"], 1), "an earlier access is the first holder's")
     name("示例乙", yesterday(9))
     check(readers(9) == (["示例甲", "示例乙"], 2), "each holder has a code")
+    check(not name("示例丙", f"{yesterday(10)}\n0600,示例甲,\n0600,示例乙,{yesterday(9)}"), "a list with all holders")
+    check(readers(10) == (["示例甲", "示例乙", "示例丙"], 3), "in the order of their times")
 
 
 def check_other_lists(net):

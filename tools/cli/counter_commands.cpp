@@ -225,8 +225,12 @@ void add_counter_commands(CLI::App& app, Context& context) {
   add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
   add_my_command(my, context, "consents", "Who may see my data",
                  counter_table("consents", {"consent", "grantee_name", "to_ms", "state"}));
-  add_my_command(my, context, "claims", "My claims",
-                 counter_table("claims", {"claim", "insurer_name", "filed_ms", "state", "letter"}));
+  add_my_command(my, context, "claims", "My claims", [](json answer) {
+    for (json& claim : answer["claims"]) {
+      if (claim["state"] == "paid") claim["state"] = "settled";  // also a declined one
+    }
+    counter_table("claims", {"claim", "insurer_name", "filed_ms", "state", "letter"})(answer);
+  });
   add_my_command(my, context, "reminders", "What ends or waits",
                  counter_table("reminders", {"what", "institution_name", "due_ms"}));
   add_my_command(my, context, "letter", "The letter about one of my claims",

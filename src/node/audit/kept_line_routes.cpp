@@ -8,86 +8,16 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/reports/access_reports.h"
+#include "node/reports/export_check.h"
 
 namespace baolian::node {
 namespace {
 
 using api::json;
 
-/// The parts of the hours from `from` until before `to`, for as long as `visit` returns true.
-Result<void> each_log_part(const ApiCall& call, const Table<LogPartKey, LogPart>& table,
-                           TimeMs from, TimeMs to,
-                           const std::function<bool(const LogPart&)>& visit) {
-  const SystemId id = system_id(call.path[2]);
-  Result<void> out;
-  TRY(call.services.store.find_key(table, part_key(id, from), [&](const LogPartKey& key) {
-    if (key.first != id || hour_of(key) >= to) return true;
-    const auto part = call.services.store.get(table, key);
-    if (!part) out = part.error();
-    return !part || (*part && !visit(**part));
-  }));
-  return out;
-}
-
 TimeMs hour_at(const ApiCall& call, TimeMs time) {
   return access_log::start_of(access_log::kHourMs, std::max(time, TimeMs{access_log::kDayMs}),
                               call.services.genesis.utc_offset_minutes);
-}
-
-/// Removes the pairs that have the same key from both lists.
-void remove_pairs(std::vector<const KeptAccess*>& exported, std::vector<const KeptAccess*>& kept,
-                  const std::function<std::string(const KeptAccess&)>& key_of) {
-  std::multimap<std::string, const KeptAccess*> open;
-  for (const KeptAccess* one : std::exchange(kept, {})) open.emplace(key_of(*one), one);
-  std::erase_if(exported,
-                [&](const KeptAccess* one) { return !open.extract(key_of(*one)).empty(); });
-  for (const auto& [key, one] : open) kept.push_back(one);
-}
-
-/// Leaves in `exported` what the node lacks of this hour. Returns the times of what only the node
-/// has. Closer matches go first, so that the right line remains.
-Result<std::vector<TimeMs>> compare_hour(const KeptLogs& logs, const ApiCall& call, TimeMs hour,
-                                         const audit::Window& covered,
-                                         std::vector<const KeptAccess*>& exported) {
-  std::map<LogMark, KeptAccess> stored;
-  // In this order, a part that is released meanwhile is not missed.
-  for (const auto* table : {&kHeldLogParts, &kLogParts}) {
-    TRY(each_log_part(call, *table, hour, hour + 1, [&](const LogPart& part) {
-      for (const KeptAccess& one : part.accesses) {
-        if (stored.try_emplace(one.identity, one).second) continue;
-        // It was reported again after a correction of the patient's number.
-        if (const auto person = logs.person_of(one.patient); person && *person == one.person)
-          stored[one.identity] = one;
-      }
-      return true;
-    }));
-  }
-  std::vector<const KeptAccess*> kept;
-  for (const auto& [identity, one] : stored) kept.push_back(&one);
-  std::map<std::string, std::string> codes;
-  const auto who = [&](const KeptAccess& one) {
-    std::string& code = codes[one.login];
-    if (code.empty()) code = logs.reader_of(one.login).at(hour).code.hex();
-    return code + (one.person.empty() ? one.patient : one.person);
-  };
-  remove_pairs(exported, kept, [](const KeptAccess& one) { return one.identity.hex(); });
-  // What happened before or after the export cannot stand for one of its lines.
-  std::erase_if(kept, [&](const KeptAccess* one) {
-    return one->time + access_log::kMinuteMs <= covered.from ||
-           covered.to + access_log::kMinuteMs <= one->time;
-  });
-  for (const bool by_kind : {true, false}) {
-    for (const std::uint64_t unit_ms :
-         {std::uint64_t{1000}, access_log::kMinuteMs, access_log::kHourMs}) {
-      remove_pairs(exported, kept, [&](const KeptAccess& one) {
-        return std::to_string((one.time.value - hour.value) / unit_ms) +
-               std::string(by_kind ? enum_name(one.kind) : " ") + who(one);
-      });
-    }
-  }
-  std::vector<TimeMs> out;
-  for (const KeptAccess* one : kept) out.push_back(one->time);
-  return out;
 }
 
 /// The lines of these accesses, each with only the patients that the node lacks.
@@ -108,30 +38,18 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
   TRY(const std::uint64_t sends, api::query_number(call.http, "send", 0));
   if (sends != 0) TRY(Roles{Role::data_officer}.require(call.member));
   TRY(const access_log::Log log, log_of_request(call));
-  TRY(const access_log::Intake intake, logs.read_anew(log));
-  std::vector<KeptAccess> all;
-  for (const auto& access : intake.accesses) all.push_back(logs.kept_form(system.name, access));
-  std::map<TimeMs, std::vector<const KeptAccess*>> hours;
-  TimeMs first{UINT64_MAX};
-  TimeMs last;
-  for (const KeptAccess& one : all) {
-    hours[hour_at(call, one.time)].push_back(&one);
-    first = std::min(first, one.time);
-    last = std::max(last, one.time);
-  }
-  std::set<const access_log::Access*> lacking;
-  std::int64_t only_at_node = 0;
-  for (auto& [hour, exported] : hours) {
-    TRY(const auto others, compare_hour(logs, call, hour, {first, last}, exported));
-    only_at_node +=
-        std::ranges::count_if(others, [&](TimeMs at) { return first <= at && at <= last; });
-    for (const KeptAccess* one : exported)
-      lacking.insert(intake.accesses.data() + (one - all.data()));
+  TRY(access_log::Intake intake, logs.read_anew(log));
+  TRY(ExportCheck check, compare_export(call.services, logs, system.name, intake.accesses));
+  auto& lacking = check.lacking;
+  for (const access_log::Access* one : check.unassigned) {
+    access_log::add_note(intake.notes, one->line->place,
+                         "the node seems to have it under a patient id without a number, and does "
+                         "not take it again; see `baolian access lines --unassigned`");
   }
   const access_log::Log rest = log_with(log, lacking);
-  json out = {{"compared", all.size()},
+  json out = {{"compared", intake.accesses.size()},
               {"not_reported", lacking.size()},
-              {"only_at_node", only_at_node},
+              {"only_at_node", check.only_at_node},
               {"unreadable", intake.counts.unreadable},
               {"notes", intake.notes},
               {"lines", json::array()},
@@ -143,11 +61,13 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
                             {"login", line.login},
                             {"kind", enum_name(line.kind)}});
   }
-  TRY(api::log_action(
-      call.services, call.member, "access check", system.name,
-      std::to_string(lacking.size()) + " of " + std::to_string(all.size()) + " not reported"));
+  TRY(api::log_action(call.services, call.member, "access check", system.name,
+                      std::to_string(lacking.size()) + " of " +
+                          std::to_string(intake.accesses.size()) + " not reported"));
+  for (const access_log::Access* one : check.unassigned) lacking.erase(one);
   if (sends != 0 && !lacking.empty()) {
-    TRY(const TakenLog taken, logs.take(system.name, rest, sender_of_request(call)));
+    TRY(const TakenLog taken,
+        logs.take(system.name, log_with(log, lacking), sender_of_request(call)));
     out["sent"] = taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
   }
   if (sends != 0) logs.fill_gaps(system.name, intake.numbers);
@@ -193,15 +113,17 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
   TRY(record_look(call, "kept lines", wants_unassigned ? "unassigned" : person));
   std::multimap<TimeMs, json> found;
   const auto& table = wants_unassigned ? kHeldLogParts : kLogParts;
-  TRY(each_log_part(
-      call, table, hour_at(call, TimeMs{from_ms}), TimeMs{to_ms}, [&](const LogPart& part) {
-        for (const KeptAccess& one : part.accesses) {
-          if (one.person != person || one.time.value < from_ms || one.time.value >= to_ms) continue;
-          if (found.size() < api::kPageMax)
-            found.emplace(one.time, kept_line_json(logs, part, one));
-        }
-        return found.size() < api::kPageMax;
-      }));
+  TRY(each_log_part(call.services.store, table, system.name, hour_at(call, TimeMs{from_ms}),
+                    TimeMs{to_ms}, [&](const LogPart& part) {
+                      for (const KeptAccess& one : part.accesses) {
+                        if (one.person != person || one.time.value < from_ms ||
+                            one.time.value >= to_ms)
+                          continue;
+                        if (found.size() < api::kPageMax)
+                          found.emplace(one.time, kept_line_json(logs, part, one));
+                      }
+                      return found.size() < api::kPageMax;
+                    }));
   json out = {{"lines", json::array()}, {"more", found.size() == api::kPageMax}};
   for (auto& [time, line] : found) out["lines"].push_back(std::move(line));
   return out.dump();

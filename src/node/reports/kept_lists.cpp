@@ -162,6 +162,7 @@ Result<std::vector<std::string>> KeptLogs::add_staff(
   const MutexLock lock(mutex_);
   Changes changes;
   std::vector<std::string> notes;
+  std::map<std::string, KeptReader> readers;
   std::size_t line = 0;
   contracts::AccessReader code;  // all logins of a line get that of its member or first login
   for (const access_log::StaffLogin& one : list) {
@@ -175,7 +176,7 @@ Result<std::vector<std::string>> KeptLogs::add_staff(
                              "its member is not in `baolian member list`; the reader gets a code");
       }
     }
-    KeptReader reader = reader_of(one.login);
+    KeptReader& reader = readers.try_emplace(one.login, reader_of(one.login)).first->second;
     if (add_holder(reader, one, code) && !one.since) {
       access_log::add_note(notes, one.line,
                            "another person had this login, and keeps its accesses until now; the "

@@ -353,6 +353,9 @@ SystemView KeptLogs::view_of(const System& system) const {
   out.reports = kept.reports;
   out.has_numbers = gaps.has_value();
   out.fills_report = system.rows.size() >= contracts::kReportRowsMax;
+  out.has_late_lines =
+      !system.queue.empty() &&
+      hour_of(system.queue.begin()->first) + access_log::kHourMs <= kept.reported.complete_until;
   for (const auto& [key, accesses] : system.queue) out.queued += accesses;
   TimeMs newest;
   for (const auto& [key, held] : system.held) {

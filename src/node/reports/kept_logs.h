@@ -52,9 +52,10 @@ struct SystemView {
   LogStanding reported;
   std::uint64_t reports = 0;
   bool has_numbers = false;
-  bool fills_report = false;  ///< 1,000 rows wait
-  std::uint64_t queued = 0;   ///< accesses for the next report
-  std::uint64_t waiting = 0;  ///< accesses from the future
+  bool fills_report = false;    ///< 1,000 rows wait
+  bool has_late_lines = false;  ///< of an hour that the chain calls complete
+  std::uint64_t queued = 0;     ///< accesses for the next report
+  std::uint64_t waiting = 0;    ///< accesses from the future
   std::vector<std::string> warnings;
 };
 

@@ -189,13 +189,17 @@ void ReportSender::send_due() {
       const MutexLock lock(mutex_);
       before = turns_[system.name];
     }
+    const bool is_urgent =
+        system.fills_report ||
+        (system.has_late_lines && steady_ms() >= before.last_ms + access_log::kMinuteMs);
     const bool is_due = before.wanted > before.served || steady_ms() >= before.next_ms ||
-                        (system.fills_report && before.failures == 0);
+                        (is_urgent && before.failures == 0);
     if (!is_due) continue;
     const Result<void> sent = send_all(system.name);
     const MutexLock lock(mutex_);
     Turns& turns = turns_[system.name];
     turns.served = before.wanted;
+    turns.last_ms = steady_ms();
     turns.failures = sent ? 0 : turns.failures + 1;
     turns.problem = sent ? std::nullopt : std::optional(sent.error());
     turns.next_ms = steady_ms() + (sent ? services_.config.access_report_every_ms

@@ -31,6 +31,7 @@ class ReportSender {
     std::uint64_t wanted = 0;  ///< counts send_now()
     std::uint64_t served = 0;
     std::uint64_t next_ms = 0;  ///< by the steady clock
+    std::uint64_t last_ms = 0;
     std::uint32_t failures = 0;
     std::optional<Error> problem;
   };

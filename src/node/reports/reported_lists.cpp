@@ -6,6 +6,7 @@
 #include "contracts/operations.h"
 #include "crypto/random.h"
 #include "node/api/api_json.h"
+#include "node/reports/kept_logs.h"
 #include "node/store/tables.h"
 #include "node/submit/readiness.h"
 #include "node/submit/submitter.h"
@@ -173,7 +174,12 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
   answer["reported_listed"] = listed;
   if (list.found.more_from) answer["reported_more_from_ms"] = list.found.more_from->value;
   answer["systems"] = json::array();
-  for (const auto& source : contracts::stored_access_sources(services_.state())) {
+  for (auto source : contracts::stored_access_sources(services_.state())) {
+    if (source.institution == services_.self) {
+      const auto queued = services_.store.scan_of(kQueuedLogParts, system_id(source.system), 1);
+      if (queued && !queued->empty())
+        source.complete_until = std::min(source.complete_until, hour_of(queued->front().key));
+    }
     if (!list.has_all_reporters && source.institution != services_.self) continue;
     answer["systems"].push_back(system_json(services_, source));
   }
