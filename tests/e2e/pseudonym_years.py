@@ -11,6 +11,7 @@ import shifted_clock
 from network import bundles, check, wait_for
 
 LI, WANG, ZHAO = "999999198001010018", "999999198504040044", "999999197003030038"
+STRANGER, SUN = "999999197003030011", "999999197203090035"
 DAY = datetime.timedelta(days=1)
 
 
@@ -30,12 +31,25 @@ def change_under_load(net):
 def check_duplicates(net, stay, other):
     again = net.cli("hospital-a-registrar", "discharge", net.root / f"stay-{stay}.json")["discharges"][0]
     check(again.get("repeated"), f"the same bill is known: {again}")
+    check_invoice_is_taken(net, stay, other)
+
+
+def check_invoice_is_taken(net, stay, other):
     bundle = bundles.stay(other, WANG, [("bed", 300.0, "A")])
     bundles.resources(bundle, "Claim")[0]["identifier"][1]["value"] = f"00{90000000 + stay}"
     file = net.root / "copy.json"
     file.write_text(json.dumps(bundle))
     copy = net.cli("hospital-a-registrar", "discharge", file, fine=None)
     check("invoice_already_reported" in json.dumps(copy), f"its invoice under another person, stay and day: {copy}")
+
+
+def report_without_code(net, stay, person, hospital="hospital-a"):
+    bundle = bundles.stay(stay, person, [("bed", 300.0 + stay, "A")])
+    claim = bundles.resources(bundle, "Claim")[0]
+    claim["identifier"] = [claim["identifier"][1] | {"value": "77"}]
+    file = net.root / "local.json"
+    file.write_text(json.dumps(bundle))
+    return net.cli(f"{hospital}-registrar", "discharge", file, fine=None)["discharges"][0].get("code")
 
 
 def check_consents(net, old_record):
@@ -109,7 +123,8 @@ def end_keys(net, clock):
     check(forget_old(net, "hospital-b") == {"removed": 5}, "then they go")
     check("keeps the old keys" in forget_old(net, "bureau")["message"], "but not at the bureau")
     net.start("hospital-b")
-    check(insured_stays.report(net, 6, WANG, steps.BILL, hospital="hospital-b")["outcome"] == "unfiled", "the hospital works without them")
+    check(insured_stays.report(net, 1, WANG, steps.BILL, hospital="hospital-b")["outcome"] == "unfiled", "the hospital works without them")
+    check_invoice_is_taken(net, 1, 12)  # although hospital B has just reported it under the new key
     wait_for("keys are destroyed", 60, lambda: steps.key_states(net, "hospital-b")[:2] == ["destroyed"] * 2)
     left_out = {one["what"] for one in net.cli("hospital-b-registrar", "audit", "person", "--number", LI)["left_out"]}
     check({"visits_under_old_keys", "visits_under_destroyed_keys"} <= left_out, f"a list says what it lacks: {left_out}")
@@ -126,12 +141,15 @@ def test(make, _options):
     net.enrol([LI], product=product)
     steps.pay(net, 1, LI)
     old_record = steps.put_record(net, LI)["record"]
+    report_without_code(net, 20, STRANGER, "hospital-b")
     change_under_load(net)
     steps.wait_for_keys(net, 2)
     steps.vote(net, "--parameter", "pseudonym_key_years=4")
 
     steps.go_to(clock, bundles.today() + DAY)
     check_duplicates(net, 1, 10)
+    codes = [report_without_code(net, stay, STRANGER) for stay in (21, 22)]
+    check(codes == ["", "invoice_already_reported"], f"another hospital's equal number blocks nothing, and hides nothing: {codes}")
     steps.pay(net, 2, LI)
     revoked = net.enrol([WANG, ZHAO], product=product)[1]
     net.cli("bureau-officer", "consent", "revoke", revoked, "--form", "form-2")

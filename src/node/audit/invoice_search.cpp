@@ -82,13 +82,10 @@ json reports_of(const Services& services, const std::vector<contracts::Encounter
 }  // namespace
 
 Result<json> search_invoice(const Services& services, const std::vector<InvoiceTag>& tags,
-                            Height after, Height last) {
+                            bool has_code, Height after, Height last) {
   std::vector<contracts::EncounterState> stays;
-  bool is_doubled = false;
   for (const InvoiceTag& tag : tags) {
-    const auto invoices = contracts::invoices_of_tag(services.state(), tag);
-    is_doubled |= invoices.size() > 1;
-    for (const auto& one : invoices) {
+    for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
       auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
       if (stay) stays.push_back(*std::move(stay));
     }
@@ -116,7 +113,7 @@ Result<json> search_invoice(const Services& services, const std::vector<InvoiceT
   }
   json out = facts(stays.front());
   out["others"] = std::move(others);
-  if (is_doubled) out["doubled"] = reports_of(services, stays, tags);
+  if (has_code && stays.size() > 1) out["doubled"] = reports_of(services, stays, tags);
   out["refused"] = std::move(attempts);
   out["searched_from"] = begin.value;
   out["searched_to"] = end.value;

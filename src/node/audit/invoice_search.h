@@ -15,6 +15,6 @@ inline constexpr std::uint64_t kInvoiceHeightsMax = 200'000;
 /// after which to continue, or null. "others" has the reports of other stays: `tags` are several if
 /// the number has no code. Returns: Errc::not_found if no institution reported the invoice.
 Result<nlohmann::json> search_invoice(const Services& services, const std::vector<InvoiceTag>& tags,
-                                      Height after, Height last);
+                                      bool has_code, Height after, Height last);
 
 }  // namespace baolian::node

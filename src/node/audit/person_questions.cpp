@@ -282,14 +282,12 @@ Result<std::string> find_invoice_reports(const ApiCall& call) {
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, "invoice", code + "/" + number, {}},
                              purpose));
-  std::vector<InvoiceTag> tags;
-  if (!hospitals.empty()) {
-    tags = reported_local_invoices(services, hospitals, number);
-  } else if (const auto known = reported_invoice(services, code, number)) {
-    tags = {*known};
-  }
+  std::vector<InvoiceTag> tags = hospitals.empty()
+                                     ? reported_invoices(services, code, number)
+                                     : reported_local_invoices(services, hospitals, number);
   if (tags.empty()) tags = {invoice_tag(services, code, number)};
-  TRY(json answer, search_invoice(services, tags, Height{after}, recorded.outcome.height));
+  TRY(json answer, search_invoice(services, tags, /*has_code=*/hospitals.empty(), Height{after},
+                                  recorded.outcome.height));
   answer["recorded"] = audit::recorded_json(recorded);
   return answer.dump();
 }

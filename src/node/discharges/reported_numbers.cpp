@@ -112,18 +112,6 @@ std::vector<InvoiceTag> tags_of_invoice(const Services& services, const Institut
   return out;
 }
 
-std::vector<InvoiceTag> further_tags(const Services& services, const InstitutionId& hospital,
-                                     std::string_view number, const EncounterId& stay) {
-  std::vector<InvoiceTag> out;
-  const auto secret = TagScope::of_invoice("", number);
-  if (secret) out.push_back(evaluated_tag<InvoiceTag>(*secret, {hospital.view(), stay.view()}));
-  if (!secret || services.subjects.can_tag()) {
-    out.push_back(
-        services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex()));
-  }
-  return out;
-}
-
 }  // namespace
 
 EncounterTag stay_tag(const Services& services, std::string_view number) {
@@ -167,9 +155,17 @@ EncounterTag further_stay_tag(const Services& services, std::string_view number,
   return own_stay_tag(services, number, text);
 }
 
-InvoiceTag further_invoice_tag(const Services& services, const InstitutionId& hospital,
-                               std::string_view number, const EncounterId& stay) {
-  return further_tags(services, hospital, number, stay).front();
+std::vector<InvoiceTag> further_invoice_tags(const Services& services,
+                                             const InstitutionId& hospital, std::string_view number,
+                                             const EncounterId& stay) {
+  std::vector<InvoiceTag> out;
+  const auto secret = TagScope::of_invoice("", number);
+  if (secret) out.push_back(evaluated_tag<InvoiceTag>(*secret, {hospital.view(), stay.view()}));
+  if (!secret || services.subjects.can_tag()) {
+    out.push_back(
+        services.subjects.invoice_tag(hospital.hex(), normalized(number) + "\n" + stay.hex()));
+  }
+  return out;
 }
 
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,
@@ -184,7 +180,7 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
     for (const auto& tags :
          {tags_of_invoice(services, stay->reporter, "", number),
           tags_of_invoice(services, stay->reporter, stay->reporter.hex(), number),
-          further_tags(services, stay->reporter, number, id)}) {
+          further_invoice_tags(services, stay->reporter, number, id)}) {
       for (const InvoiceTag& tag : stay->invoices) {
         if (tag == first || std::ranges::count(tags, tag) > 0) out.insert(tag);
       }
@@ -210,23 +206,33 @@ std::optional<EncounterTag> reported_stay(const Services& services, std::string_
   return std::nullopt;
 }
 
-std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
-                                           std::string_view number) {
-  for (const InvoiceTag& tag : tags_of_invoice(services, services.self, code, number)) {
-    if (is_invoice_reported(services, tag)) return tag;
-  }
-  for (const InvoiceTag& tag : invoice_spellings(services, code, number)) {
-    if (is_invoice_reported(services, tag)) return tag;
-  }
-  if (!has_old_reports(services)) return std::nullopt;
-  const std::set<std::string> numbers = usual_spellings(number);
-  for (const std::string& code_spelling : usual_spellings(code)) {
-    for (const std::string& number_spelling : numbers) {
-      const InvoiceTag tag = services.subjects.invoice_tag(code_spelling, number_spelling);
-      if (is_invoice_reported(services, tag)) return tag;
+std::vector<InvoiceTag> reported_invoices(const Services& services, std::string_view code,
+                                          std::string_view number) {
+  std::vector<InvoiceTag> all = tags_of_invoice(services, services.self, code, number);
+  std::ranges::copy(invoice_spellings(services, code, number), std::back_inserter(all));
+  if (has_old_reports(services)) {
+    const std::set<std::string> numbers = usual_spellings(number);
+    for (const std::string& code_spelling : usual_spellings(code)) {
+      for (const std::string& one : numbers)
+        all.push_back(services.subjects.invoice_tag(code_spelling, one));
     }
   }
-  return std::nullopt;
+  std::vector<InvoiceTag> out;
+  for (const InvoiceTag& tag : all) {
+    if (is_invoice_reported(services, tag) && std::ranges::count(out, tag) == 0) out.push_back(tag);
+    if (!out.empty() && !services.rules().keeps_invoices_by_reporter) break;
+  }
+  return out;
+}
+
+std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
+                                           std::string_view number) {
+  const std::vector<InvoiceTag> tags = reported_invoices(services, code, number);
+  if (tags.empty()) return std::nullopt;
+  return std::ranges::max(tags, {}, [&](const InvoiceTag& tag) {
+    return std::pair(contracts::find_invoice(services.state(), tag, services.self).has_value(),
+                     contracts::find_paid_double(services.state(), tag, services.self).has_value());
+  });
 }
 
 }  // namespace baolian::node

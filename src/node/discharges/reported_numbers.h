@@ -39,12 +39,19 @@ EncounterTag further_stay_tag(const Services& services, std::string_view number,
                               const std::string& person, std::uint32_t admitted_day,
                               std::size_t attempt = 0);
 /// Tag of an invoice without code whose number an invoice of another stay has already.
-InvoiceTag further_invoice_tag(const Services& services, const InstitutionId& hospital,
-                               std::string_view number, const EncounterId& stay);
+/// That for a new report, then the one under the old key.
+std::vector<InvoiceTag> further_invoice_tags(const Services& services,
+                                             const InstitutionId& hospital, std::string_view number,
+                                             const EncounterId& stay);
 
 bool is_stay_reported(const Services& services, const EncounterTag& tag);
 /// The tag under which the chain has a stay of this institution; nullopt if it was not reported.
 std::optional<EncounterTag> reported_stay(const Services& services, std::string_view number);
+/// From protocol version 3 on, several reporters can have one invoice, each under another tag.
+std::vector<InvoiceTag> reported_invoices(const Services& services, std::string_view code,
+                                          std::string_view number);
+/// The one of these against which the chain must judge a new report: this institution's own, or
+/// else a paid one.
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
                                            std::string_view number);
 /// The tags of all reported invoices with this number and no code, of these hospitals.

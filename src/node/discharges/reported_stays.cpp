@@ -42,6 +42,12 @@ bool has_moved(const Services& services, const EncounterTag& tag, const StayFact
          });
 }
 
+Salt local_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
+                        const contracts::Invoice& invoice) {
+  return name_of(services, invoice.number,
+                 "local invoice\n" + vault::normalize_person_id(bill.person.value));
+}
+
 Salt identifier_name(const Services& services, const std::string& key) {
   return name_of(services, "", "identifier\n" + key);
 }
@@ -206,6 +212,8 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
     const contracts::Invoice& invoice = bill.invoices[i];
     const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);
     if (!spellings.empty()) changes.put(kSentInvoices, spellings.back(), invoices[i]);
+    if (spellings.empty())
+      changes.put(kStaysOfSigns, {local_invoice_name(services_, bill, invoice), stay}, Mark());
   }
   put_copy_name(bill, hashes.stripped, stay, changes);
   index_stay_number(services_, bill.encounter_number,
@@ -507,7 +515,20 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
     // A report with another spelling may be on its way: of this file, or from before a restart.
     return services_.store.find(kSentInvoices, spellings.back()).value_or(tag);
   }
-  const InvoiceTag further = further_invoice_tag(services_, services_.self, invoice.number, stay);
+  // The first report of this invoice may itself have got the tag of a further one.
+  for (const EncounterTag& named :
+       stays_named(services_, local_invoice_name(services_, bill, invoice))) {
+    const auto first = report_of(named);
+    if (!first || first->encounter == stay ||
+        !has_same_time(facts_of(services_, bill), facts_of_report(first->encounter, first->state)))
+      continue;
+    for (const InvoiceTag& used :
+         further_invoice_tags(services_, services_.self, invoice.number, first->encounter)) {
+      if (std::ranges::count(first->state.invoices, used) > 0) return used;
+    }
+  }
+  const InvoiceTag further =
+      further_invoice_tags(services_, services_.self, invoice.number, stay).front();
   if (!reported) return file.invoices.contains(tag) ? further : tag;
   const auto owner = contracts::find_invoice(services_.state(), tag, services_.self);
   const auto other =
