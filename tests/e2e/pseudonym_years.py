@@ -71,6 +71,16 @@ def enrol(net, product, person, fine=(0,)):
     return net.cli("insurer-a-registrar", "policy", "enrol", "--product", product, *bundles.cover(), "--person", person, fine=fine)
 
 
+def check_revocation_ahead(net, product, new_year):
+    numbers = net.root / "agreed.txt"
+    numbers.write_text(SUN)
+    net.cli("bureau-officer", "consent", "agreed", numbers, "--grantee", net.institution("insurer-a"), "--to", new_year + 1500 * DAY)
+    other = net.cli("insurer-a-adjuster", "product", "register", *bundles.cover())["product"]
+    ahead = net.cli("insurer-a-registrar", "policy", "enrol", "--product", other, "--person", SUN, "--from", new_year, "--to", new_year + 99 * DAY)
+    net.cli("bureau-officer", "consent", "revoke", ahead["consents"][0], "--form", "form-3")
+    check(enrol(net, product, SUN)["lines"][0]["state"] == "revoked_since", "a revocation under next year's keys counts today")
+
+
 def check_new_year(net, product, consent):
     steps.pay(net, 4, WANG, "hospital-b")
     check_duplicates(net, 2, 11)
@@ -154,6 +164,7 @@ def test(make, _options):
     revoked = net.enrol([WANG, ZHAO], product=product)[1]
     net.cli("bureau-officer", "consent", "revoke", revoked, "--form", "form-2")
     steps.pay(net, 3, WANG)
+    check_revocation_ahead(net, product, datetime.date(year + 1, 1, 1))
     consent = check_consents(net, old_record)
 
     steps.go_to(clock, datetime.date(year + 1, 1, 2))

@@ -439,7 +439,7 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
                                            const ShownForm& shown) const {
   const Person person = person_on(services_, shown);
   const InstitutionId& audience = line.subject.audience;
-  const auto keys = person.calendar->around(person.keys_of(line.subject), person.today);
+  const auto keys = person.calendar->around(person.keys_of(line.subject));
   for (const std::uint32_t first_day : keys) {
     // The sender could hide a revocation under these keys.
     if (!person.secrets.contains({KeyUse::person, audience, first_day}))

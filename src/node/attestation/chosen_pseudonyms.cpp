@@ -68,7 +68,7 @@ Result<void> set_subjects(const Services& services, const KeptForms& forms,
     const Person person = pseudonyms.known(forms.forms[i].form.person);
     if (person.lasting(services.self, day)) continue;
     numbers.insert(person.number);
-    for (const std::uint32_t first_day : calendar->around(calendar->of_day(day), today)) {
+    for (const std::uint32_t first_day : calendar->around(calendar->of_day(day))) {
       keys.insert({KeyUse::person, services.self, first_day});
     }
   }
@@ -88,8 +88,7 @@ Result<contracts::SubjectId> subject_of_consent(const Services& services, std::s
                                                 const std::optional<EncounterId>& stay) {
   const std::uint32_t today = services.pseudonyms.today();
   const bool is_care = audience == kCare;
-  TRY(const Person person,
-      services.pseudonyms.find(number, {audience, 0, is_care ? today : UINT32_MAX}));
+  TRY(const Person person, services.pseudonyms.find(number, {.audience = audience}));
   if (is_care) return person.visit(today);
   const auto reported = stay ? contracts::find_encounter(services.state(), *stay) : std::nullopt;
   const std::uint32_t first =

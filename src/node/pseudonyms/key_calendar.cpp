@@ -62,10 +62,9 @@ std::vector<std::uint32_t> KeyCalendar::between(std::uint32_t first, std::uint32
   return out;
 }
 
-std::vector<std::uint32_t> KeyCalendar::around(std::optional<std::uint32_t> keys,
-                                               std::uint32_t today) const {
+std::vector<std::uint32_t> KeyCalendar::around(std::optional<std::uint32_t> keys) const {
   const std::uint32_t first_day = keys.value_or(0);
-  return between(first_day - std::min(first_day, 365U), std::max(first_day, today));
+  return between(first_day - std::min(first_day, 365U), UINT32_MAX);
 }
 
 }  // namespace baolian::node

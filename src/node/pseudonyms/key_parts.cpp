@@ -98,6 +98,13 @@ bool KeyParts::is_over(const KeyCalendar& calendar,
 std::size_t KeyParts::work() {
   const auto calendar = services_.pseudonyms.calendar();
   const std::uint32_t round = calendar->evaluators.round;
+  // Also at a former evaluator.
+  for (const auto& row : calendar->rows) {
+    if (!is_over(*calendar, row)) continue;
+    for (const GroupElement& check : row.checks) {
+      if (services_.store.has(kKeyParts, check)) services_.store.erase(kKeyParts, check);
+    }
+  }
   std::size_t lacking = 0;
   for (std::uint8_t place = 0; place < calendar->evaluators.places.size(); ++place) {
     if (calendar->evaluators.places[place] != services_.self) continue;
@@ -117,9 +124,6 @@ std::size_t KeyParts::work() {
           if (row.destroyed == 0 && !obtain(*calendar, row.first_day, part)) ++lacking;
         }
         continue;
-      }
-      for (const GroupElement& check : row.checks) {
-        if (services_.store.has(kKeyParts, check)) services_.store.erase(kKeyParts, check);
       }
       if ((row.destroyed >> place & 1) != 0) continue;
       const GroupElement& next = row.checks[(place + 1U) % kEvaluators];
