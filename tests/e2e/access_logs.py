@@ -210,6 +210,8 @@ def check_passed_login(net):
     check(readers(9) == (["示例甲", "示例乙"], 2), "each holder has a code")
     check(not name("示例丙", f"{yesterday(10)}\n0600,示例甲,\n0600,示例乙,{yesterday(9)}"), "a list with all holders")
     check(readers(10) == (["示例甲", "示例乙", "示例丙"], 3), "in the order of their times")
+    check(name("示例乙", yesterday(9.5)) and name("示例丁", yesterday(8.5)), "a corrected time, and a holder in between")
+    check(readers(9.75)[0] == ["示例甲", "示例丁", "示例乙", "示例丙"], "the later holders stay")
 
 
 def check_other_lists(net):

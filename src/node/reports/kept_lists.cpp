@@ -9,6 +9,30 @@ contracts::AccessReader reader_code(BytesView id) {
   return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
 }
 
+/// Puts a holder between those before and after `holder.since`. A neighbour of the same name and
+/// department is the same holder, whose time is corrected. Returns a note, or null.
+const char* insert_holder(std::vector<LoginHolder>& holders, LoginHolder holder, bool has_code) {
+  const auto is_same = [&](const LoginHolder& other) {
+    return other.name == holder.name && other.department == holder.department &&
+           (!holder.name.empty() || other.code == holder.code);
+  };
+  const auto next = std::ranges::upper_bound(holders.begin() + 1, holders.end(), holder.since, {},
+                                             &LoginHolder::since);
+  const auto before = std::prev(next);
+  const auto same = is_same(*before)                          ? before
+                    : next != holders.end() && is_same(*next) ? next
+                                                              : holders.end();
+  if (same != holders.end()) {
+    if (has_code) same->code = holder.code;
+    const bool has_moved =
+        same != holders.begin() && std::exchange(same->since, holder.since) != holder.since;
+    return has_moved ? "this holder had another 'since', which is corrected" : nullptr;
+  }
+  const bool is_last = next == holders.end();
+  holders.insert(before->since == holder.since ? holders.erase(before) : next, std::move(holder));
+  return is_last ? nullptr : "a later holder keeps this login from that holder's time on";
+}
+
 }  // namespace
 
 Result<std::string> KeptLogs::person_of(const std::string& patient) const {
@@ -124,27 +148,28 @@ KeptReader KeptLogs::reader_of(const std::string& login) const {
   return store_.find(kLogReaders, mark).value_or(KeptReader{{}, {unnamed}});
 }
 
-/// `code`: zeros if the holder has none yet. Returns whether the login changes hands.
-bool KeptLogs::add_holder(KeptReader& reader, const access_log::StaffLogin& login,
-                          contracts::AccessReader code) const {
+/// `code`: zeros if the holder has none yet. Returns a note, or null.
+const char* KeptLogs::add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                                 contracts::AccessReader code) const {
   std::vector<LoginHolder>& holders = reader.holders;
-  while (login.since && holders.size() > 1 && holders.back().since >= *login.since)
-    holders.pop_back();
-  const LoginHolder last = holders.back();
+  if (holders.size() == KeptReader::kHoldersMax) holders.erase(holders.begin());
+  LoginHolder& last = holders.back();
+  const LogMark own =
+      mark_of("#holder", as_bytes(login.login + "\n" + login.name + "\n" + login.department));
+  const LoginHolder holder{login.since.value_or(std::max(last.since, services_.clock())),
+                           code.is_zero() ? reader_code(own.view()) : code, login.name,
+                           login.department};
+  if (login.since) return insert_holder(holders, holder, !code.is_zero());
   const auto of_login = reader_code(mark_of("#login", as_bytes(login.login)).view());
   const bool has_same_name = last.name == login.name && (!last.name.empty() || code.is_zero());
-  const bool was_unnamed = last.name.empty() && last.code == of_login && !login.since;
-  const bool is_another = !has_same_name && !was_unnamed && last.code != code;
-  if (is_another) {
-    if (holders.size() == KeptReader::kHoldersMax) holders.erase(holders.begin());
-    const LogMark own = mark_of("#holder", as_bytes(login.login + "\n" + login.name));
-    const TimeMs since = std::max(last.since, login.since.value_or(services_.clock()));
-    holders.push_back({since, reader_code(own.view()), {}, {}});
+  const bool was_unnamed = last.name.empty() && last.code == of_login;
+  if (has_same_name || was_unnamed || last.code == code) {
+    last = {last.since, code.is_zero() ? last.code : code, login.name, login.department};
+    return nullptr;
   }
-  if (!code.is_zero()) holders.back().code = code;
-  holders.back().name = login.name;
-  holders.back().department = login.department;
-  return is_another;
+  holders.push_back(holder);
+  return "another person had this login, and keeps its accesses until now; the column 'since' "
+         "names an earlier day";
 }
 
 Result<std::vector<std::string>> KeptLogs::add_staff(
@@ -177,12 +202,9 @@ Result<std::vector<std::string>> KeptLogs::add_staff(
       }
     }
     KeptReader& reader = readers.try_emplace(one.login, reader_of(one.login)).first->second;
-    if (add_holder(reader, one, code) && !one.since) {
-      access_log::add_note(notes, one.line,
-                           "another person had this login, and keeps its accesses until now; the "
-                           "column 'since' names an earlier day");
-    }
-    code = reader.holders.back().code;
+    if (const char* note = add_holder(reader, one, code))
+      access_log::add_note(notes, one.line, note);
+    code = reader.at(one.since.value_or(TimeMs{UINT64_MAX})).code;
     changes.put(kLogReaders, mark_of("#login", as_bytes(one.login)), reader);
   }
   store_.commit(std::move(changes));

@@ -134,8 +134,8 @@ class KeptLogs {
 
   Result<std::vector<FoundPart>> parts_with(const Corrections& corrections) REQUIRES(mutex_);
   Result<TakenPatients> correct(const Corrections& corrections) REQUIRES(mutex_);
-  bool add_holder(KeptReader& reader, const access_log::StaffLogin& login,
-                  contracts::AccessReader code) const;
+  const char* add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                         contracts::AccessReader code) const;
   /// The key of kLogMarks which says that the access is kept for its present person.
   std::pair<TimeMs, LogMark> person_mark(const System& system, const KeptAccess& access) const;
   LogMark mark_of(std::string_view kind, BytesView of) const;
