@@ -77,6 +77,7 @@ def check_revocation_ahead(net, product, new_year):
     net.cli("bureau-officer", "consent", "agreed", numbers, "--grantee", net.institution("insurer-a"), "--to", new_year + 1500 * DAY)
     other = net.cli("insurer-a-adjuster", "product", "register", *bundles.cover())["product"]
     ahead = net.cli("insurer-a-registrar", "policy", "enrol", "--product", other, "--person", SUN, "--from", new_year, "--to", new_year + 99 * DAY)
+    check(ahead["attested"], ahead)
     net.cli("bureau-officer", "consent", "revoke", ahead["consents"][0], "--form", "form-3")
     check(enrol(net, product, SUN)["lines"][0]["state"] == "revoked_since", "a revocation under next year's keys counts today")
 

@@ -167,8 +167,10 @@ TEST_CASE("keys that a vote retired are searched, and not used", "[pseudonyms]")
   CHECK(calendar.of_day(30'000) == 20'819U);
   CHECK(calendar.between(0, 20'099).empty());
   CHECK(calendar.between(20'500, 20'600) == Days{20'400, 20'454});
-  CHECK(calendar.around(20'819) == Days{20'400, 20'454, 20'819});
-  CHECK(calendar.around(20'100) == Days{20'100, 20'400, 20'454, 20'819});
+  CHECK(calendar.around(20'819, 20'800) == Days{20'400, 20'454, 20'819});
+  CHECK(calendar.around(20'100, 20'200) == Days{20'100});
+  calendar.rows[2].has_revocation = true;
+  CHECK(calendar.around(20'100, 20'200) == Days{20'100, 20'400, 20'454});
   CHECK(owed_keys(calendar, 20'819 + 150).empty());  // 31 May 2027
   CHECK(owed_keys(calendar, 20'819 + 151) == Days{21'184});
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/claims/claims.h"
+#include "contracts/membership/evaluators.h"
 #include "contracts/membership/membership.h"
 #include "contracts/records/records.h"
 #include "contracts/state.h"
@@ -224,6 +225,7 @@ Code revoke_consent(OperationContext& context, const ConsentRevoke& content) {
   TRY_CODE(check_revoker(context, *consent));
   TRY_CODE(check_employee(context, content.employee));
   consent->revoked_at = context.now();
+  if (context.rules().has_evaluators) note_revocation(context, consent->terms.subject);
   keep_changed(context, *consent);
   context.log(LogKind::consents_of_subject, consent->terms.subject);
   context.emit(ConsentRevoked{.version = {},

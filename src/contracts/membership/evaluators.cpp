@@ -5,6 +5,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
+#include "contracts/state.h"
 #include "crypto/pedersen.h"
 
 namespace baolian::contracts {
@@ -130,6 +131,27 @@ std::optional<std::uint32_t> destruction_day(const std::vector<PseudonymKeysStat
   const std::uint32_t month = civil_month(successor->first_day);
   return first_day_of_month(month + 12 * static_cast<std::uint32_t>(key_years)) +
          (successor->first_day - first_day_of_month(month));
+}
+
+std::uint32_t latest_cover_start(const ledger::StateReader& state, const SubjectId& subject) {
+  const Bytes prefix = keys::subject_policies(subject);
+  const auto rows = state.scan(prefix, prefix, kPoliciesScannedMax);
+  if (rows.size() == kPoliciesScannedMax) return UINT32_MAX;  // any day, for all that is known
+  std::uint32_t out = 0;
+  for (const ledger::KeyValue& row : rows) {
+    const auto policy = find_policy(state, keys::last_id<PolicyId>(row.key));
+    if (policy) out = std::max(out, policy->from_day);
+  }
+  return out;
+}
+
+void note_revocation(OperationContext& context, const SubjectId& subject) {
+  const std::uint32_t today = civil_day(context.now(), context.block.genesis.utc_offset_minutes);
+  for (PseudonymKeysState& row : stored_pseudonym_keys(context.state)) {
+    if (row.first_day <= today || !row.is_complete() || row.has_revocation) continue;
+    row.has_revocation = row.first_day <= latest_cover_start(context.state, subject);
+    if (row.has_revocation) write_keys(context.state, row);
+  }
 }
 
 void seat_first_evaluators(ledger::StateOverlay& state, const std::vector<InstitutionId>& places) {

@@ -40,6 +40,7 @@ struct PseudonymKeysState {
   std::uint8_t confirmed = 0;
   std::uint8_t destroyed = 0;
   bool is_retired = false;
+  bool has_revocation = false;
 
   bool is_complete() const { return confirmed == 0b111; }
 
@@ -50,6 +51,7 @@ struct PseudonymKeysState {
       FIELD(confirmed, "bit i: place i gave the check values of its parts"),
       FIELD(destroyed, "bit i: place i destroyed its parts"),
       FIELD(is_retired, "a vote replaced the keys before their first day"),
+      FIELD(has_revocation, "a consent under these keys was revoked before their first day"),
   };
 };
 

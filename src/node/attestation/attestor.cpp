@@ -8,6 +8,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
+#include "contracts/membership/evaluators.h"
 #include "contracts/membership/network.h"
 #include "core/thread_name.h"
 #include "crypto/hash.h"
@@ -439,7 +440,16 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
                                            const ShownForm& shown) const {
   const Person person = person_on(services_, shown);
   const InstitutionId& audience = line.subject.audience;
-  const auto keys = person.calendar->around(person.keys_of(line.subject));
+  const auto own_keys = person.keys_of(line.subject);
+  if (line.act == AttestedAct::consent && own_keys > person.today) {
+    // Without a future policy, the revocation of this consent would not mark its keys.
+    const std::uint32_t start = contracts::latest_cover_start(services_.state(), line.subject);
+    const bool is_being_enrolled =
+        start == 0 && line.form_consent.is_zero() && audience == from &&
+        !contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(line.used_for));
+    if (start < *own_keys && !is_being_enrolled) return {AttestationState::form_differs};
+  }
+  const auto keys = person.calendar->around(own_keys, person.today);
   for (const std::uint32_t first_day : keys) {
     // The sender could hide a revocation under these keys.
     if (!person.secrets.contains({KeyUse::person, audience, first_day}))

@@ -68,7 +68,7 @@ Result<void> set_subjects(const Services& services, const KeptForms& forms,
     const Person person = pseudonyms.known(forms.forms[i].form.person);
     if (person.lasting(services.self, day)) continue;
     numbers.insert(person.number);
-    for (const std::uint32_t first_day : calendar->around(calendar->of_day(day))) {
+    for (const std::uint32_t first_day : calendar->around(calendar->of_day(day), today)) {
       keys.insert({KeyUse::person, services.self, first_day});
     }
   }

@@ -11,7 +11,7 @@ std::vector<std::uint32_t> keys_of_policy(const Services& services, const ShownF
   const Commitment evidence = commitment_of(form.kept);
   for (const contracts::SubjectId& subject : person.lasting(services.self)) {
     if (contracts::enrolment_consent(contracts::policy_id(subject, evidence)) == form.consent) {
-      return person.calendar->around(person.keys_of(subject));
+      return person.calendar->around(person.keys_of(subject), person.today);
     }
   }
   return person.calendar->between(0, UINT32_MAX);

@@ -62,9 +62,14 @@ std::vector<std::uint32_t> KeyCalendar::between(std::uint32_t first, std::uint32
   return out;
 }
 
-std::vector<std::uint32_t> KeyCalendar::around(std::optional<std::uint32_t> keys) const {
+std::vector<std::uint32_t> KeyCalendar::around(std::optional<std::uint32_t> keys,
+                                               std::uint32_t today) const {
   const std::uint32_t first_day = keys.value_or(0);
-  return between(first_day - std::min(first_day, 365U), UINT32_MAX);
+  std::uint32_t last_day = std::max(first_day, today);
+  for (const auto& one : rows) {
+    if (one.has_revocation) last_day = std::max(last_day, one.first_day);
+  }
+  return between(first_day - std::min(first_day, 365U), last_day);
 }
 
 }  // namespace baolian::node

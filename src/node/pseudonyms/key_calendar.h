@@ -56,8 +56,8 @@ struct KeyCalendar {
   /// All keys that were in use on one of these days, or were meant to be. Without destroyed ones.
   std::vector<std::uint32_t> between(std::uint32_t first, std::uint32_t last) const;
   /// The keys under which an earlier policy or a revocation counts against a consent under `keys`.
-  /// Also future ones: a person can revoke the consent of next year's policy today.
-  std::vector<std::uint32_t> around(std::optional<std::uint32_t> keys) const;
+  /// Future ones only if they have a revocation, because each makes an enrolment slower.
+  std::vector<std::uint32_t> around(std::optional<std::uint32_t> keys, std::uint32_t today) const;
 };
 
 }  // namespace baolian::node
