@@ -4,11 +4,12 @@ does other work.
 Persons are enrolled at both insurers, and the bureau's attestor confirms those on its own list; hospital, insurers and bureau are the four
 validators. Then RAM and disk of each node, the time of a restart until the node answers (the others being
 idle), and the disk after compaction. With --join there are four other validators and the bureau observes, and
-a node with an empty disk then joins by a snapshot.
+a node with an empty disk then joins by a snapshot. --keys 2: in protocol version 3, under two years' keys.
 
     python3 tests/e2e/enrolment.py --node … --cli … --load … --persons 3000000 --join
 """
 
+import datetime
 import os
 import pathlib
 import sys
@@ -94,6 +95,20 @@ def compact(net, name, persons):
     print(f"{name}: {done.stdout.strip()}: {left / persons:.0f} bytes a policy", flush=True)
 
 
+def bring_second_keys(net):
+    """A revocation under tomorrow's keys makes each enrolment ask under two, as a renewal does."""
+    net.cli("hospital-a-security", "gov", "propose", "--new-pseudonym-keys", "--reason", "measurement")
+    proposal = net.cli("hospital-a-security", "gov", "list")["proposals"][0]["proposal"]
+    for name in ("insurer-a", "insurer-b"):
+        net.cli(f"{name}-security", "gov", "approve", proposal)
+    day = network.bundles.today() + datetime.timedelta(days=1)
+    network.wait_for("the keys", 60, lambda: str(day) in str(net.cli("insurer-a-compliance", "audit", "pseudonyms")["keys"]))
+    product = net.cli("insurer-a-adjuster", "product", "register", *network.bundles.cover())["product"]
+    policy = net.cli("insurer-a-adjuster", "policy", "enrol", "--product", product, "--from", day, "--to", day + datetime.timedelta(days=300),
+                     "--person", "999999198001010018", "--no-attest")
+    net.cli("bureau-officer", "consent", "revoke", policy["consents"][0], "--form", "1")
+
+
 def test(make, options):
     persons = PERSONS
     if JOINS:
@@ -105,6 +120,8 @@ def test(make, options):
         network.NODES[:] = FOUR
         net = make(institutions=[f"{name}:{name}:{kinds}:vote" for name, kinds in FOUR.items()])
     net.start()
+    if options.keys == 2:
+        bring_second_keys(net)
     listing = time.monotonic()
     loading = net.enrol_many(persons)
     print(f"the bureau took the lists of {persons} persons who agreed, one for each insurer, within "
@@ -129,4 +146,4 @@ if "--persons" in sys.argv:
     at = sys.argv.index("--persons")
     PERSONS = int(sys.argv[at + 1])
     del sys.argv[at:at + 2]
-network.main(test)
+network.main(test, keys=1)
