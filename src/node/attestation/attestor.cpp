@@ -445,7 +445,7 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
     // Without a future policy, the revocation of this consent would not mark its keys.
     const std::uint32_t start = contracts::latest_cover_start(services_.state(), line.subject);
     const bool is_being_enrolled =
-        start == 0 && line.form_consent.is_zero() && audience == from &&
+        start == 0 && line.form_consent.is_zero() && !line.used_for.is_zero() && audience == from &&
         !contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(line.used_for));
     if (start < *own_keys && !is_being_enrolled) return {AttestationState::form_differs};
   }

@@ -4,9 +4,9 @@
 /// The asker needs A + B + C, the evaluations of a point under the three parts. While nobody is in
 /// doubt, each evaluator sends one *share* instead of its two parts, which halves its work:
 ///
-///   S0 = A + B/2     S1 = C + B/2     S2 = A - C
+///   X = A + B/2     Y = C + B/2     Z = A - C
 ///
-/// S0 + S1 is the sum. S0 - S1 must be S2, so any one wrong share shows.
+/// X + Y is the sum. X - Y must be Z, so any one wrong share shows.
 #pragma once
 
 #include <array>
