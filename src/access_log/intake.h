@@ -35,7 +35,7 @@ struct Counts {
 /// One patient of a line.
 struct Access {
   const Line* line = nullptr;
-  Hash event;           ///< equal for a repeated line, whoever its patient is
+  Hash event;           ///< hash of the line without its patient
   Hash identity;        ///< with the patient as the line names it
   std::string patient;  ///< id, or else the text in place of the number
   std::string person;   ///< empty: unassigned

@@ -15,7 +15,7 @@ Result<void> set_subjects(const Services& services, const KeptForms& forms,
 /// with the one of next year, or at another insurer that has the same list.
 contracts::PoliciesEnrol in_order_of_pseudonyms(const Services& services,
                                                 contracts::PoliciesEnrol content);
-/// The way back. Lines without a form come last.
+/// Restores the order of the insurer's list. Lines without a form come last.
 contracts::PoliciesEnrol in_order_of_forms(const ShownForms& forms,
                                            contracts::PoliciesEnrol content);
 

@@ -155,7 +155,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
-  // It waits for evaluators or a bureau, while this thread tries the days.
+  // The search for reported rows waits for other nodes, so it runs beside the search for visits.
   auto reported = std::async(std::launch::async, [&] {
     return call.node.reported->find(number, out.window.from, to, &recorded.outcome);
   });

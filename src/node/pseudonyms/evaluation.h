@@ -1,8 +1,8 @@
 /// A question to the evaluators, their answers, and the secrets that follow (docs/privacy.md).
 /// Uses no network and no store.
 ///
-/// The asker needs A + B + C, the evaluations of a point under the three parts. While nobody is in
-/// doubt, each evaluator sends one *share* instead of its two parts, which halves its work:
+/// The asker needs A + B + C, the evaluations of a point under the three parts. Unless it asks for
+/// proofs, each evaluator sends one *share* instead of its two parts, which halves its work:
 ///
 ///   X = A + B/2     Y = C + B/2     Z = A - C
 ///

@@ -35,7 +35,7 @@ struct KeyName {
 inline constexpr KeyName kTagKey{KeyUse::tags, {}, contracts::kTagKeys};
 
 /// The public input `info` of RFC 9497. It depends on the check values: an evaluator that knew it
-/// beforehand could choose a part with which nobody can answer.
+/// beforehand could choose a part for which the function is undefined.
 Bytes public_input(const KeyName& key, const contracts::PseudonymKeysState& row);
 bool may_ask(const ledger::Institution& asker, const KeyName& key);
 

@@ -98,7 +98,7 @@ bool KeyParts::is_over(const KeyCalendar& calendar,
 std::size_t KeyParts::work() {
   const auto calendar = services_.pseudonyms.calendar();
   const std::uint32_t round = calendar->evaluators.round;
-  // Also at a former evaluator.
+  // A former evaluator erases its expired parts too.
   for (const auto& row : calendar->rows) {
     if (!is_over(*calendar, row)) continue;
     for (const GroupElement& check : row.checks) {
