@@ -15,7 +15,7 @@
 #include "node/base/decision_id.h"
 #include "node/base/genesis_file.h"
 #include "node/base/services.h"
-#include "node/claims/payment_outbox.h"
+#include "node/payments/payment_outbox.h"
 #include "node/store/tables.h"
 
 namespace {

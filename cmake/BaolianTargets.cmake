@@ -12,6 +12,8 @@ target_compile_options(baolian_options INTERFACE
   $<$<CXX_COMPILER_ID:Clang>:-Werror=thread-safety>  # core/mutex.h
   # GCC 14 takes the empty alternatives of std::variant and std::optional for values that are read.
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,13>>:-Wno-maybe-uninitialized>)
+# Assertions name files by their path in the project, so that each clone compiles the same objects.
+target_compile_options(baolian_options INTERFACE -fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 if(BAOLIAN_WARNINGS_AS_ERRORS)
   target_compile_options(baolian_options INTERFACE -Werror)
 endif()

@@ -53,16 +53,19 @@ std::string choose_bug(RunOptions& options) {
 void print_claims(const ClaimsConfig& config, const sim::ClaimsReport& report) {
   fmt::print(
       "seed {} {}: height {}, {} claims, {} decisions, {} refused operations, "
-      "{} crashes, {} ms played, {} h leapt over, trace {}\n  {}\n",
+      "{} crashes, {} ms played, {} h leapt over, trace {}\n",
       config.seed, report.violation ? "VIOLATION" : "ok", report.height, report.claims,
       report.decisions, report.refused, report.crashes, report.virtual_ms,
-      report.leapt_ms / 3'600'000, report.trace_hash.hex().substr(0, 16),
-      sim::tally_text(report.tally));
-  if (!report.violation) return;
-  fmt::print("  {}\n  repeat: {}\n", *report.violation, sim::repeating_command(config));
+      report.leapt_ms / 3'600'000, report.trace_hash.hex().substr(0, 16));
+  if (report.violation) {
+    fmt::print("  {}\n  repeat: {}\n", *report.violation, sim::repeating_command(config));
+  }
+  fmt::print("  {}\n", sim::tally_text(report.tally));
 }
 
-int run_claims(ClaimsConfig config, const Seeds& seeds, bool quiet) {
+int run_claims(ClaimsConfig config, const RunOptions& run) {
+  const Seeds& seeds = run.seeds;
+  std::uint64_t runs = 0;
   std::uint64_t violations = 0;
   std::uint64_t claims = 0;
   sim::ClaimTally seen;
@@ -70,12 +73,14 @@ int run_claims(ClaimsConfig config, const Seeds& seeds, bool quiet) {
     config.seed = seed;
     const auto report = sim::simulate_claims(config);
     if (report.violation) ++violations;
+    ++runs;
     claims += report.claims;
     seen.add(report.tally);
-    if (!quiet || report.violation) print_claims(config, report);
+    if (!run.quiet || report.violation) print_claims(config, report);
     std::fflush(stdout);
+    if (report.violation && run.stop_at_first) break;
   }
-  fmt::print("{} runs, {} violations, {} claims; seen: {}\n", seeds.count, violations, claims,
+  fmt::print("{} runs, {} violations, {} claims; seen: {}\n", runs, violations, claims,
              sim::tally_text(seen));
   return violations == 0 ? 0 : 1;
 }
@@ -116,6 +121,7 @@ constexpr const char* kExamples =
     "  baolian-sim --costs --seeds 10 --nodes 31 --conditions calm --byzantine none --epochs 0\n"
     "  baolian-sim --twins --seeds 200000 --nodes 4 --jobs 2\n"
     "  baolian-sim --claims --seeds 20 --strategy paid_twice\n"
+    "  baolian-sim --claims --settlement --seeds 20\n"
     "  baolian-sim --operations --seeds 100 --quiet\n";
 
 std::string byzantine_names() {
@@ -203,13 +209,16 @@ void add_trace_options(CLI::App& app, RunOptions& run, Words& words) {
 void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
   auto* flag = app.add_flag("--claims", words.plays_claims,
                             "claims between parties of which some misbehave, on five nodes");
-  flag->excludes("--bug")->excludes("--stop-at-first");
   app.add_option("--strategy", words.strategy, "with --claims: how they misbehave; default: drawn")
       ->needs(flag)
       ->check([](const std::string& name) {
         return enum_from_name<sim::ClaimStrategy>(name) ? std::string()
                                                         : "no such strategy: " + name;
       });
+  app.add_flag("--settlement", claims.settles,
+               "with --claims: corrections, the counter and monthly accounts (protocol version 3)")
+      ->needs(flag)
+      ->excludes("--strategy");
   app.add_option("--persons", claims.persons, "with --claims: insured persons")
       ->needs(flag)
       ->check(CLI::Range(1, 100));
@@ -285,8 +294,9 @@ int main(int argc, char** argv) {
     return words.plays_twins ? sim_program::run_twins(twins, run) : run_operations(operations, run);
   }
   if (!words.plays_claims) return run_chosen_networks(run, words);
+  if (const std::string why = choose_bug(run); !why.empty()) return refuse(why);
   claims.only = enum_from_name<sim::ClaimStrategy>(words.strategy);
   claims.liveness_ms_max = run.config.liveness_ms_max;
   if (words.sets_safety) claims.safety_ms = run.config.safety_ms;
-  return run_claims(claims, run.seeds, run.quiet);
+  return run_claims(claims, run);
 }

@@ -131,12 +131,19 @@ Result<PersonRequest> request_in(const ledger::Operation& operation,
   return fail(Errc::bad_argument, "the operation is no request of a person");
 }
 
+bool has_patients(const ledger::StateReader& state, const InstitutionId& institution) {
+  using Kind = ledger::InstitutionKind;
+  const auto found = contracts::find_institution(state, institution);
+  return found &&
+         (found->is(Kind::hospital) || (found->is(Kind::pharmacy) && !found->is(Kind::insurer)));
+}
+
 bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
                   const ledger::StateReader& state) {
   const auto found = contracts::find_institution(state, counter);
   if (!found || counter == request.affected) return false;
   if (found->is(ledger::InstitutionKind::medical_insurance)) return true;
-  return found->is(ledger::InstitutionKind::hospital) &&
+  return has_patients(state, counter) &&
          (request.reporter.is_zero() || request.reporter == counter);
 }
 

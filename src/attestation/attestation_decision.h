@@ -148,9 +148,12 @@ struct PersonRequest {
 Result<PersonRequest> request_in(const ledger::Operation& operation,
                                  const ledger::StateReader& state);
 
+/// A hospital, or a pharmacy that is no insurer: that one would vouch for its own customers.
+bool has_patients(const ledger::StateReader& state, const InstitutionId& institution);
+
 /// Whether a form that the person signed at the counter of this institution is evidence for the
-/// request. The bureau serves everybody. A hospital serves persons about consents, and about claims
-/// that it reported. The word of the affected institution does not count.
+/// request. The bureau serves everybody. A hospital or pharmacy serves persons about consents, and
+/// about claims that it reported. The word of the affected institution does not count.
 bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
                   const ledger::StateReader& state);
 

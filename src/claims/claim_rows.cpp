@@ -1,10 +1,14 @@
 #include "claims/claim_rows.h"
 
+#include <algorithm>
+#include <map>
+
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/events.h"
 #include "contracts/parameters.h"
 #include "contracts/state.h"
+#include "crypto/pedersen.h"
 
 namespace baolian::claims {
 namespace {
@@ -32,26 +36,36 @@ std::optional<PayerPlace> place_of(const StateReader& state, const ClaimState& c
   return PayerPlace{product->payer_rank, policy->from_day, claim.policy};
 }
 
-bool pays_before(const StateReader& state, const ClaimState& other, const ClaimState& claim,
+bool is_undecided(const StateReader& state, const ClaimOfStay& one) {
+  // In a review, the claim can have a decision.
+  return contracts::is_readable(one.claim) && !current_payout(state, one) &&
+         !contracts::has_final_payout(state, one.id, one.claim);
+}
+
+bool pays_before(const StateReader& state, const ClaimOfStay& other, const ClaimRows& rows,
                  const PayerPlace& own) {
-  // In a review that the person requested, the claim has a decision.
-  const bool is_undecided = contracts::is_readable(other) && other.reviews == 0;
-  const auto place = is_undecided ? place_of(state, other) : std::nullopt;
+  const auto place = is_undecided(state, other) ? place_of(state, other.claim) : std::nullopt;
   if (!place) return false;
-  // Insurers with equal ranks do not wait for each other: a person may take days.
-  return other.insurer() == claim.insurer() ? *place < own : place->rank < own.rank;
+  const bool is_ordered =
+      rows.rules.has_settlement || other.claim.insurer() == rows.claim.insurer();
+  return is_ordered ? *place < own : place->rank < own.rank;
 }
 
 void add_stay(const StateReader& state, ClaimRows& rows) {
   const ClaimState& claim = rows.claim;
-  const auto own = claim.phase == ClaimPhase::opened ? place_of(state, claim) : std::nullopt;
+  const bool takes_decision = contracts::takes_decision(state, rows.id, claim);
+  const auto own = takes_decision ? place_of(state, claim) : std::nullopt;
   rows.has_product = own.has_value();
-  for (const auto& [id, one] : claims_of_stay(state, claim.encounter)) {
-    rows.is_corrected_too_late |= one.has_flag(contracts::FlagRule::corrected_too_late);
-    if (id == rows.id) continue;
-    rows.other_claims.push_back(id);
-    if (contracts::is_decidable(one.phase)) rows.deciding_insurers.insert(one.insurer());
-    if (own && pays_before(state, one, claim, *own)) {
+  // Before protocol version 3, adjusters do not wait.
+  const bool waits = own && is_undecided(state, {rows.id, claim}) &&
+                     (rows.rules.has_settlement || claim.phase == ClaimPhase::opened);
+  for (const ClaimOfStay& one : claims_of_stay(state, claim.encounter)) {
+    rows.is_corrected_too_late |= one.claim.has_flag(contracts::FlagRule::corrected_too_late);
+    if (one.id == rows.id) continue;
+    rows.other_claims.push_back(one.id);
+    if (contracts::is_decidable(one.claim.phase))
+      rows.deciding_insurers.insert(one.claim.insurer());
+    if (waits && pays_before(state, one, rows, *own)) {
       rows.earlier_payer_until = claim.opened_at + kEarlierPayerMs;
     }
   }
@@ -109,6 +123,63 @@ std::vector<ClaimOfStay> claims_of_stay(const StateReader& state, const Encounte
   return out;
 }
 
+std::vector<ClaimOfStay> payers_of(const StateReader& state, const EncounterId& stay) {
+  std::map<PayerPlace, ClaimOfStay> by_place;
+  for (ClaimOfStay& one : claims_of_stay(state, stay)) {
+    const auto place = place_of(state, one.claim);
+    if (place && !contracts::is_over(one.claim.phase)) by_place.emplace(*place, std::move(one));
+  }
+  std::vector<ClaimOfStay> out;
+  for (auto& [place, one] : by_place) out.push_back(std::move(one));
+  return out;
+}
+
+std::vector<ClaimOfStay> earlier_payers(const StateReader& state, const ClaimOfStay& own) {
+  std::vector<ClaimOfStay> out = payers_of(state, own.claim.encounter);
+  out.erase(std::ranges::find(out, own.id, &ClaimOfStay::id), out.end());
+  std::erase_if(out, [&](const ClaimOfStay& one) { return is_undecided(state, one); });
+  return out;
+}
+
+std::optional<contracts::PayoutState> current_payout(const StateReader& state,
+                                                     const ClaimOfStay& claim) {
+  auto out = contracts::find_payout(state, claim.id);
+  return out && out->payload_version == claim.claim.payload.version ? out : std::nullopt;
+}
+
+std::optional<GroupElement> balance_before(const StateReader& state, const ClaimOfStay& claim,
+                                           const InvoiceTag& tag) {
+  const auto invoice = contracts::find_invoice(state, tag, claim.claim.reporter);
+  if (!invoice) return std::nullopt;
+  if (const auto own = current_payout(state, claim)) {
+    const auto line = std::ranges::find(own->lines, tag, &contracts::InvoicePayout::invoice);
+    if (line != own->lines.end()) return *crypto::add(invoice->balance, line->payout);
+  }
+  return invoice->balance;
+}
+
+GroupElement total_before(const StateReader& state, const ClaimOfStay& claim) {
+  GroupElement out = total_of(state, claim.claim.policy);
+  const auto own = contracts::find_payout(state, claim.id);
+  if (!own) return out;
+  for (const contracts::InvoicePayout& line : own->lines) out = *crypto::subtract(out, line.payout);
+  return *crypto::subtract(out, own->kept);
+}
+
+bool builds_on_stay(const StateReader& state, const ClaimState& claim,
+                    const contracts::ClaimsDecide& content) {
+  const auto stay = contracts::find_encounter(state, claim.encounter);
+  if (content.payload_version != claim.payload.version ||
+      (content.settlement &&
+       (!stay || stay->settlement.decisions != content.settlement->sequence))) {
+    return false;
+  }
+  return std::ranges::all_of(content.lines, [&](const contracts::PayoutLine& line) {
+    return line.invoice &&
+           balance_before(state, {content.claim, claim}, *line.invoice) == line.balance_before;
+  });
+}
+
 std::optional<TimeMs> question_time(const StateReader& state, const ClaimId& claim,
                                     std::uint16_t number) {
   const auto question = read_as<contracts::QuestionState>(state, keys::question(claim));
@@ -137,16 +208,15 @@ std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::Epoc
   out.claim = *std::move(claim);
   out.rules = {epoch.protocol_version};
   out.receive_ms = contracts::parameter(epoch, contracts::ParameterId::release_end_ms);
+  if (out.rules.has_settlement) out.payout = contracts::find_payout(state, id);
   add_stay(state, out);
   add_decisions(state, out);
   if (contracts::is_readable(out.claim)) add_records(state, out);
   if (out.claim.phase == ClaimPhase::filed) {
     out.is_reported_missing = state.read(keys::missing_delivery(id)).has_value();
   }
-  if (contracts::is_decidable(out.claim.phase)) {
+  if (contracts::is_decidable(out.claim.phase) || out.payout) {
     out.is_asked = question_time(state, id, out.claim.next_decision).has_value();
-  }
-  if (out.claim.phase == ClaimPhase::opened) {
     const auto consent = contracts::find_consent(state, out.claim.consent);
     out.may_program_read =
         !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
@@ -164,7 +234,8 @@ std::vector<ClaimId> claims_of(const StateReader& state, const ledger::Event& ev
   return claims_named<Filed, ClaimOpened, ClaimSupplemented, ClaimDecided, ClaimPaid,
                       ClaimExplained, ClaimWithdrawn, ClaimsWithdrawn, DischargeAmended,
                       ReviewRequested, ReporterAsked, LateCountersigned, RegulatorCountersigned,
-                      DeliveryMissed, DecisionChallenged, DecisionVoided, AlarmsRaised>(event);
+                      DeliveryMissed, DecisionChallenged, DecisionVoided, AlarmsRaised,
+                      EncounterAmended>(event);
 }
 
 }  // namespace baolian::claims

@@ -34,15 +34,15 @@ struct ClaimRows {
   std::uint64_t receive_ms = 0;        ///< from the release of a record to the end of its grant
   std::vector<RecordRow> records;      ///< the bill, then the supplements; while they may be read
   std::vector<DecisionRow> decisions;  ///< ascending
-  bool is_reported_missing = false;    ///< the bill
-  bool is_asked = false;               ///< the hospital, on the chain, to sign the next decision
+  std::optional<contracts::PayoutState> payout;  ///< that stands; since protocol version 3
+  bool is_reported_missing = false;              ///< the bill
+  bool is_asked = false;  ///< the hospital, on the chain, to sign the next decision
 
-  // Only while the claim is opened.
+  // Only while the claim can get a decision.
   bool has_product = false;      ///< a claim under a product without content is never decided
   bool may_program_read = true;  ///< the bill, by the person's consent
-  /// The claims of a stay are decided by payer_rank of their products. One insurer's claims with
-  /// equal ranks are decided by first day of cover, then by policy id. A claim waits until this
-  /// time for those before it; 0: all of them are decided.
+  /// The claim waits until this time for those before it in payers_of(); 0: all of them are
+  /// decided. Before protocol version 3, insurers with equal ranks do not wait for each other.
   TimeMs earlier_payer_until;
 
   // Of all claims of the stay.
@@ -57,6 +57,27 @@ struct ClaimOfStay {
 };
 /// One for each policy under which the stay has a claim.
 std::vector<ClaimOfStay> claims_of_stay(const ledger::StateReader& state, const EncounterId& stay);
+/// The claims of the stay that pay, in the order of payers: by payer_rank of their products, then
+/// by first day of cover, then by policy id.
+std::vector<ClaimOfStay> payers_of(const ledger::StateReader& state, const EncounterId& stay);
+
+/// Those before this claim that have a payable decision on the newest bill.
+std::vector<ClaimOfStay> earlier_payers(const ledger::StateReader& state, const ClaimOfStay& own);
+
+/// The claim's payout, if it is for the newest bill.
+std::optional<contracts::PayoutState> current_payout(const ledger::StateReader& state,
+                                                     const ClaimOfStay& claim);
+
+/// The balance and the total on which the claim's next decision builds: without its own payout.
+/// nullopt if the reporter has no such invoice.
+std::optional<GroupElement> balance_before(const ledger::StateReader& state,
+                                           const ClaimOfStay& claim, const InvoiceTag& tag);
+GroupElement total_before(const ledger::StateReader& state, const ClaimOfStay& claim);
+
+/// Whether the chain would take this payable decision's bill, balances and place in the stay.
+bool builds_on_stay(const ledger::StateReader& state, const contracts::ClaimState& claim,
+                    const contracts::ClaimsDecide& content);
+
 /// When the hospital was asked on the chain to sign this decision; nullopt if it was not.
 std::optional<TimeMs> question_time(const ledger::StateReader& state, const ClaimId& claim,
                                     std::uint16_t number);

@@ -6,8 +6,27 @@
 namespace baolian::claims {
 
 bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening) {
+  if (opening == contracts::BalanceOpening{}) return commitment.is_zero();
   const auto computed = crypto::pedersen_commit(opening.amount, opening.blinding);
   return computed && *computed == commitment;
+}
+
+contracts::BalanceOpening plus(const contracts::BalanceOpening& a,
+                               const contracts::BalanceOpening& b) {
+  return {a.amount + b.amount, crypto::add(a.blinding, b.blinding)};
+}
+
+contracts::BalanceOpening minus(const contracts::BalanceOpening& a,
+                                const contracts::BalanceOpening& b) {
+  return {a.amount - b.amount, crypto::subtract(a.blinding, b.blinding)};
+}
+
+Result<GroupElement> total_after(const contracts::ClaimsDecide& content) {
+  GroupElement out = content.total_before;
+  for (const contracts::PayoutLine& line : content.lines) {
+    TRY(out, crypto::add(out, line.payout));
+  }
+  return content.settlement ? crypto::add(out, content.settlement->kept) : out;
 }
 
 bool leaves(const contracts::PayoutLine& line, const GroupElement& balance) {
@@ -17,10 +36,12 @@ bool leaves(const contracts::PayoutLine& line, const GroupElement& balance) {
 
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
                               const Randomness& random, contracts::ClaimsDecide& content) {
-  if (decision.after.values.size() > contracts::kAccumulatorsMax) {
+  const std::uint32_t sums_max =
+      decision.engine < 4 ? contracts::kAccumulatorsMax : contracts::kSettledAccumulatorsMax;
+  if (decision.after.values.size() > sums_max) {
     return fail(Errc::limit_exceeded,
-                "the decision moves more than 16 sums of the policy year; enter expenses for fewer "
-                "liabilities");
+                "the decision moves more than " + std::to_string(sums_max) +
+                    " sums of the policy year; enter expenses for fewer liabilities");
   }
   SumsAfter out;
   out.total = before.total.opening;
@@ -35,10 +56,14 @@ Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBef
     TRY(const GroupElement committed, crypto::pedersen_commit(payout.amount, payout.blinding));
     content.lines.push_back({tag, committed, balance.sum});
     out.payouts.push_back(payout);
-    out.balances.push_back({balance.opening.amount - payout.amount,
-                            crypto::subtract(balance.opening.blinding, payout.blinding)});
-    out.total = {out.total.amount + payout.amount,
-                 crypto::add(out.total.blinding, payout.blinding)};
+    out.balances.push_back(minus(balance.opening, payout));
+    out.total = plus(out.total, payout);
+  }
+  content.settlement = before.settlement;
+  if (content.settlement && decision.replacement) {  // also if nothing is kept, to hide that
+    out.kept = {decision.kept(), random.blinding()};
+    TRY(content.settlement->kept, crypto::pedersen_commit(out.kept.amount, out.kept.blinding));
+    out.total = plus(out.total, out.kept);
   }
   for (const auto& value : decision.after.values) {
     const auto stood = before.accumulators.find(value.id);

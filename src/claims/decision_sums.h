@@ -19,6 +19,15 @@ struct OpenedSum {
 };
 
 bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening);
+/// Openings of the sum and of the difference of two commitments. minus() requires a >= b.
+contracts::BalanceOpening plus(const contracts::BalanceOpening& a,
+                               const contracts::BalanceOpening& b);
+contracts::BalanceOpening minus(const contracts::BalanceOpening& a,
+                                const contracts::BalanceOpening& b);
+
+/// The policy's total after the decision. Returns: Errc::bad_group_element.
+Result<GroupElement> total_after(const contracts::ClaimsDecide& content);
+
 /// Whether the line's payout leaves this balance.
 bool leaves(const contracts::PayoutLine& line, const GroupElement& balance);
 
@@ -28,6 +37,9 @@ struct SumsBefore {
   std::vector<std::pair<InvoiceTag, OpenedSum>> invoices;  ///< in the order of the bill
   OpenedSum total;
   std::map<std::uint16_t, Commitment> accumulators;  ///< those that the chain has
+  /// Since protocol version 3; without `kept`. The sums above are then those without the claim's
+  /// own payout.
+  std::optional<contracts::Settlement> settlement{};
 };
 
 /// What opens the new commitments.
@@ -36,6 +48,7 @@ struct SumsAfter {
   std::vector<contracts::BalanceOpening> balances;  ///< the same
   contracts::BalanceOpening total;
   std::vector<Salt> accumulator_salts;  ///< for each of Decision::after
+  contracts::BalanceOpening kept{};
 };
 
 struct Randomness {
@@ -43,8 +56,8 @@ struct Randomness {
   std::function<Salt()> salt;
 };
 
-/// Fills `withheld`, `lines`, `total_before` and `accumulators` of the operation. Requires: the
-/// engine computed the decision from these openings. Returns: Errc::limit_exceeded.
+/// Fills `withheld`, `lines`, `total_before`, `accumulators` and `settlement` of the operation.
+/// Requires: the engine computed the decision from these openings. Returns: Errc::limit_exceeded.
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
                               const Randomness& random, contracts::ClaimsDecide& content);
 

@@ -37,7 +37,8 @@ void report_missing(const ClaimRows& c, const LocalFacts& f, Steps& out) {
 }
 
 void decide(const ClaimRows& c, const LocalFacts& f, Steps& out) {
-  if (c.claim.phase != ClaimPhase::opened || !c.has_product) return;
+  const bool is_again = contracts::is_decided(c.claim.phase) && f.may_pay_otherwise;
+  if ((c.claim.phase != ClaimPhase::opened && !is_again) || !c.has_product) return;
   Step step{.kind = StepKind::decide, .when_back = c.claim.reporter};
   if (!c.may_program_read) {  // each attempt would add a refused access to the person's list
     step.from = kNever;
@@ -64,7 +65,9 @@ void post_signed(const ClaimRows& c, const LocalFacts& f, Steps& out) {
 
 /// The question on the chain starts the hospital's time to countersign.
 void ask_reporter(const ClaimRows& c, const LocalFacts& f, Steps& out) {
-  if (!contracts::is_decidable(c.claim.phase) || !f.is_unanswered || c.is_asked) return;
+  const bool takes_decision =
+      contracts::is_decidable(c.claim.phase) || (c.payout && contracts::is_decided(c.claim.phase));
+  if (!takes_decision || !f.is_unanswered || c.is_asked) return;
   out.push_back({.kind = StepKind::ask_reporter, .number = c.claim.next_decision});
 }
 
@@ -99,14 +102,18 @@ std::optional<StepKind> letter_step(const ClaimRows& c, const DecisionRow& d,
   const bool awaits_papers =
       c.claim.phase == ClaimPhase::waiting_paper && d.number + 1 == c.claim.next_decision;
   const bool is_owed = d.payable ? d.payable->owes_explanation() : awaits_papers;
+  // After a correction the next decision has its own letter.
+  const bool is_replaced =
+      d.payable && c.payout &&
+      (c.payout->number > d.number || c.payout->payload_version != c.claim.payload.version);
   if (f.letter == LetterFact::none) {
     const bool is_new = d.payable && now < d.payable->decided_at + kNewLetterMs;
-    if (is_owed || (has_program && is_new)) return StepKind::write_letter;
+    if (!is_replaced && (is_owed || (has_program && is_new))) return StepKind::write_letter;
   } else if (f.letter == LetterFact::sent) {
     return d.payable && is_owed ? StepKind::post_letter : StepKind::close_letter;
   } else if (f.letter == LetterFact::waiting) {
     const bool is_over = d.payable ? d.payable->explained_at != TimeMs{} : !awaits_papers;
-    if (is_over) return StepKind::close_letter;
+    if (is_over || is_replaced) return StepKind::close_letter;
     if (has_program) return StepKind::send_letter;
   }
   return std::nullopt;
@@ -119,8 +126,11 @@ void follow_decision(const ClaimRows& c, const DecisionRow& d, const LocalFacts&
     out.push_back({.kind = StepKind::fetch_openings, .number = d.number, .when_back = f.regulator});
     return;
   }
-  for (const auto& kind :
-       {letter_step(c, d, known, f.has_letter_program, now), payment_step(d, known)}) {
+  // A bill that contradicts its report may name another person, so nobody gets a letter about it.
+  const bool is_disputed = c.rules.has_settlement && !d.payable && !f.has_person;
+  const auto letter =
+      is_disputed ? std::nullopt : letter_step(c, d, known, f.has_letter_program, now);
+  for (const auto& kind : {letter, payment_step(d, known)}) {
     if (kind) out.push_back({.kind = *kind, .number = d.number});
   }
   send_openings(c, d, known, out);
@@ -148,13 +158,14 @@ void challenge(const ClaimRows& c, const DecisionRow& d, const LocalFacts& f, St
 
 }  // namespace
 
-std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed) {
+std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed, bool has_kept_money) {
   const contracts::ClaimState& claim = rows.claim;
   const TimeMs due = claim.due_kind == contracts::DeadlineKind::none ? kNever : claim.due;
   Steps out;
   if (rows.is_corrected_too_late && !contracts::is_over(claim.phase) && !is_case_closed) {
     out.push_back({.kind = StepKind::check_correction, .due = due});
   }
+  if (has_kept_money) out.push_back({.kind = StepKind::check_kept_money});
   if (claim.phase == ClaimPhase::in_review) out.push_back({.kind = StepKind::review, .due = due});
   return out;
 }
@@ -162,7 +173,7 @@ std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed) {
 std::vector<Step> next_steps(const ClaimRows& rows, const LocalFacts& facts, TimeMs now) {
   Steps out;
   if (rows.claim.insurer() == facts.self) {
-    out = staff_steps(rows, facts.is_case_closed);
+    out = staff_steps(rows, facts.is_case_closed, facts.has_kept_money);
     request_records(rows, facts, out);
     report_missing(rows, facts, out);
     decide(rows, facts, out);

@@ -36,7 +36,7 @@ enum class LetterFact : std::uint8_t {
 /// What a node knows of one decision.
 struct DecisionFacts {
   // The insurer's node.
-  std::optional<std::uint64_t> payout;  ///< none: the openings are lost
+  std::optional<std::uint64_t> payout;  ///< to be paid by bank; none: the openings are lost
   bool is_confirmed = false;            ///< the hospital answered that it has the openings
   PaymentFact payment{PaymentFact::none};
   LetterFact letter{LetterFact::none};
@@ -56,8 +56,10 @@ struct LocalFacts {
   std::optional<contracts::GrantState> bill_grant;  ///< of the last request
   bool has_person = false;                          ///< the number of the insured person
   bool has_signed_decision = false;                 ///< by enough adjusters, and not posted
-  bool is_unanswered = false;   ///< the hospital did not sign the next decision when it was sent
-  bool is_case_closed = false;  ///< an adjuster has looked at the last correction
+  bool is_unanswered = false;      ///< the hospital did not sign the next decision when it was sent
+  bool is_case_closed = false;     ///< an adjuster has looked at the last correction
+  bool has_kept_money = false;     ///< and no adjuster has closed that case
+  bool may_pay_otherwise = false;  ///< another decision has changed what its payout rests on
 };
 
 enum class StepKind : std::uint8_t {
@@ -79,6 +81,7 @@ enum class StepKind : std::uint8_t {
   // Its staff.
   review,
   check_correction,
+  check_kept_money,
   // Other institutions.
   countersign_late,
   challenge,
@@ -86,13 +89,15 @@ enum class StepKind : std::uint8_t {
 };
 constexpr auto enum_names(StepKind) {
   return std::to_array<std::string_view>(
-      {"request_record", "report_missing", "decide", "post_signed", "ask_reporter",
-       "fetch_openings", "send_openings", "order_payment", "post_payment", "close_payment",
-       "write_letter", "send_letter", "post_letter", "close_letter", "review", "check_correction",
-       "countersign_late", "challenge", "void_decision"});
+      {"request_record",   "report_missing",   "decide",        "post_signed",
+       "ask_reporter",     "fetch_openings",   "send_openings", "order_payment",
+       "post_payment",     "close_payment",    "write_letter",  "send_letter",
+       "post_letter",      "close_letter",     "review",        "check_correction",
+       "check_kept_money", "countersign_late", "challenge",     "void_decision"});
 }
 constexpr bool is_for_staff(StepKind kind) {
-  return kind == StepKind::review || kind == StepKind::check_correction;
+  return kind == StepKind::review || kind == StepKind::check_correction ||
+         kind == StepKind::check_kept_money;
 }
 
 inline constexpr TimeMs kNever{UINT64_MAX};
@@ -111,6 +116,7 @@ struct Step {
 std::vector<Step> next_steps(const ClaimRows& rows, const LocalFacts& facts, TimeMs now);
 
 /// Those of them that the insurer's staff has to do.
-std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed);
+std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed,
+                              bool has_kept_money = false);
 
 }  // namespace baolian::claims

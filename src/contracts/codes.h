@@ -27,6 +27,7 @@ enum class Code : std::uint16_t {
   content_malformed = 22,
   weight_exceeded = 23,
   inconsistent_state = 24,
+  kind_retired = 25,
 
   // cosignatures
   cosignature_invalid = 30,
@@ -238,6 +239,16 @@ enum class Code : std::uint16_t {
   challenge_running = 470,
   invoice_doubled = 471,
   too_many_decisions = 472,
+  stale_sequence = 473,
+  payee_wrong = 474,
+  countersigner_not_bureau = 475,
+  // monthly accounts
+  account_unknown = 500,
+  month_not_over = 501,
+  account_sum_differs = 502,
+  account_settled = 503,
+  not_a_party = 504,
+  receiver_has_time = 505,
 };
 
 struct CodeEntry {

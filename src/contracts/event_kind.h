@@ -51,10 +51,13 @@ enum class EventKind : std::uint16_t {
   regulator_countersigned = 417,
   discharge_amended = 418,
   invoices_doubled = 419,
+  encounter_amended = 420,
+  account_settled = 501,
 
   flag_raised = 901,
   alarms_raised = 902,
   reports_missed = 903,
+  accounts_overdue = 904,
 };
 
 }  // namespace baolian::contracts

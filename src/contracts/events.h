@@ -380,6 +380,23 @@ struct DischargeAmended {
   };
 };
 
+/// The reporter registered the next version of a bill. Since protocol version 3.
+struct EncounterAmended {
+  static constexpr EventKind kKind = EventKind::encounter_amended;
+  Version<1> version;
+  EncounterId encounter;
+  InstitutionId reporter;
+  std::uint32_t payload_version = 0;
+  std::vector<WithdrawnClaim> claims;
+
+  FIELDS(EncounterAmended){
+      FIELD(encounter, "id of the encounter"),
+      FIELD(reporter, "who reported it"),
+      FIELD(payload_version, "the new version of the bill"),
+      FIELD(claims, at_most(64), "that are to be decided again; their lines follow those filed"),
+  };
+};
+
 struct ClaimsWithdrawn {
   static constexpr EventKind kKind = EventKind::claims_withdrawn;
   Version<1> version;

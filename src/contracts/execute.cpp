@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "contracts/accounts/accounts.h"
 #include "contracts/catalog/catalog.h"
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
@@ -79,10 +80,7 @@ struct Handler {
 template <typename Content, Code (*rule)(OperationContext&, const Content&)>
 Code decode_and_run(OperationContext& context) {
   const auto content = decode<Content>(context.operation.content);
-  if (!content) return Code::content_malformed;
-  if (has_added_field(*content) && !context.rules().has_added_fields) {
-    return Code::content_malformed;
-  }
+  if (!content || !is_expressible(*content, context.rules())) return Code::content_malformed;
   TRY_CODE(check_cosignatures(context));
   return rule(context, *content);
 }
@@ -133,6 +131,8 @@ constexpr std::array kHandlers{
     handler<ClaimsChallenge, challenge_decision>(),
     handler<MembershipPseudonymKeys, record_pseudonym_keys>(),
     handler<RecordsReport, report_accesses>(),
+    handler<ClaimsAmend, amend_encounter>(),
+    handler<AccountsSettle, settle_account>(),
 };
 
 Code dispatch(OperationContext& context) {

@@ -35,9 +35,10 @@ constexpr std::array kCodes2 =
 constexpr std::array kKinds2 = std::to_array<NumberRange>({{16, 19}, {215, 215}, {415, 416}});
 
 // No published file is about an operation of protocol version 3, so these need no new texts.
-constexpr std::array kCodesOfProtocol3 =
-    std::to_array<NumberRange>({{63, 63}, {96, 98}, {130, 131}, {240, 243}, {471, 472}});
-constexpr std::array kKindsOfProtocol3 = std::to_array<NumberRange>({{20, 20}});
+constexpr std::array kCodesOfProtocol3 = std::to_array<NumberRange>(
+    {{25, 25}, {63, 63}, {96, 98}, {130, 131}, {240, 243}, {471, 475}, {500, 505}});
+constexpr std::array kKindsOfProtocol3 =
+    std::to_array<NumberRange>({{20, 20}, {417, 417}, {501, 501}});
 
 Error invalid(std::string what) { return fail(Errc::evidence_invalid, std::move(what)); }
 

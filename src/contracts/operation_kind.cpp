@@ -66,6 +66,8 @@ constexpr std::array kKinds{
     KindEntry{OperationKind::claims_explained, "claims.explained", kAvailable},
     KindEntry{OperationKind::claims_ask, "claims.ask", kNewIn2},
     KindEntry{OperationKind::claims_not_received, "claims.not_received", kNewIn2},
+    KindEntry{OperationKind::claims_amend, "claims.amend", kNewIn3},
+    KindEntry{OperationKind::accounts_settle, "accounts.settle", kNewIn3},
     KindEntry{OperationKind::system_sweep, "system.sweep", kAvailable},
 };
 

@@ -67,6 +67,8 @@ enum class OperationKind : std::uint16_t {
   claims_explained = 414,
   claims_ask = 415,
   claims_not_received = 416,
+  claims_amend = 417,
+  accounts_settle = 501,
 
   system_sweep = 901,
 };

@@ -3,6 +3,7 @@
 /// operation.
 #pragma once
 
+#include "contracts/accounts/operations.h"
 #include "contracts/catalog/operations.h"
 #include "contracts/claims/decision_operations.h"
 #include "contracts/claims/operations.h"
@@ -12,6 +13,7 @@
 #include "contracts/policies/operations.h"
 #include "contracts/products/operations.h"
 #include "contracts/records/operations.h"
+#include "contracts/rules.h"
 #include "contracts/system/operations.h"
 #include "contracts/types.h"
 #include "ledger/transaction.h"
@@ -36,6 +38,17 @@ Result<Content> content_of(const ledger::Operation& operation) {
     return fail(Errc::bad_argument, "the operation is of another kind");
   }
   return decode<Content>(operation.content);
+}
+
+/// Whether a chain with these rules can have the content. Programs of earlier versions cannot
+/// decode what version 3 added.
+template <typename Content>
+bool is_expressible(const Content& content, const Rules& rules) {
+  if (rules.has_added_fields) return true;
+  if constexpr (std::same_as<Content, ClaimsDecide>) {
+    if (content.accumulators.size() > kAccumulatorsMax) return false;
+  }
+  return !has_added_field(content);
 }
 
 /// The id of something that an operation creates: H("id" || u16 kind || tx_id || u16 op_index ||

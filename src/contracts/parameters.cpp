@@ -128,19 +128,39 @@ constexpr std::array kDefaults2{
     weight_of(kWeightLine, OperationKind::system_sweep, 6),
 };
 
+/// Writes of a decision that replaces: those of version 2; payout, encounter, account, its entry,
+/// the earlier decision, two deadlines, a log; the invoices that only the earlier decision named.
+constexpr std::uint64_t kReplacementWeight = 18 + kPayoutLinesMax;
+/// Writes of claims.amend: up to 9 for each claim, the invoices that it leaves out, the record, its
+/// version, the encounter and two logs.
+constexpr std::uint64_t kNextVersionWeight = 5 + 9 * kAmendedClaimsMax + kPayoutLinesMax;
+
 // The same for protocol version 3.
 constexpr std::array kDefaults3{
     setting(ParameterId::pseudonyms_a_day, 20'000),
     setting(ParameterId::pseudonyms_ahead, 100'000),
     setting(ParameterId::pseudonym_key_years, 31),
+    setting(ParameterId::account_settle_ms, 15 * kDay),
     setting(ParameterId::access_report_ms, 2 * kDay),
     weight_of(kWeightBase, OperationKind::membership_pseudonym_keys, kGovernanceWeight),
     weight_of(kWeightBase, OperationKind::consent_revoke, 3 + kClaimsPerConsentMax * 4),
     weight_of(kWeightBase, OperationKind::records_report, 4),
     weight_of(kWeightBase, OperationKind::claims_report, 5),
+    weight_of(kWeightBase, OperationKind::claims_decide, kReplacementWeight),
     weight_of(kWeightBase, OperationKind::claims_withdraw, 5),
     weight_of(kWeightBase, OperationKind::claims_request_review, 4),
+    weight_of(kWeightBase, OperationKind::claims_challenge,
+              kChallengeWeight + 3 + kPayoutLinesMax + kSettledAccumulatorsMax),
+    weight_of(kWeightBase, OperationKind::claims_ask, 3),
+    weight_of(kWeightBase, OperationKind::claims_amend, kNextVersionWeight),
+    weight_of(kWeightBase, OperationKind::accounts_settle, 4),
+    weight_of(kWeightLine, OperationKind::claims_amend, 1),
+    weight_of(kWeightFiling, OperationKind::claims_amend, kFilingWeight),
 };
+
+static_assert(std::ranges::is_sorted(kDefaults, {}, &crypto::Parameter::id) &&
+              std::ranges::is_sorted(kDefaults2, {}, &crypto::Parameter::id) &&
+              std::ranges::is_sorted(kDefaults3, {}, &crypto::Parameter::id));
 
 template <typename Table>
 const crypto::Parameter* find_in(const Table& table, std::uint16_t id) {
@@ -190,7 +210,8 @@ struct Lines {
   std::uint64_t filings = 0;
 };
 
-std::optional<Lines> count_lines(const ledger::Operation& operation) {
+/// nullopt for a content that programs of this protocol version cannot decode.
+std::optional<Lines> count_lines(const ledger::Operation& operation, const Rules& rules) {
   switch (static_cast<OperationKind>(operation.kind)) {
     case OperationKind::consent_confirm: {
       const auto content = decode<ConsentConfirm>(operation.content);
@@ -204,6 +225,11 @@ std::optional<Lines> count_lines(const ledger::Operation& operation) {
     }
     case OperationKind::claims_report: {
       const auto content = decode<ClaimsReport>(operation.content);
+      if (!content || !is_expressible(*content, rules)) return std::nullopt;
+      return Lines{content->invoices.size(), content->filings.size()};
+    }
+    case OperationKind::claims_amend: {
+      const auto content = decode<ClaimsAmend>(operation.content);
       if (!content) return std::nullopt;
       return Lines{content->invoices.size(), content->filings.size()};
     }
@@ -211,7 +237,7 @@ std::optional<Lines> count_lines(const ledger::Operation& operation) {
       return Lines{0, 1};
     case OperationKind::claims_decide: {
       const auto content = decode<ClaimsDecide>(operation.content);
-      if (!content) return std::nullopt;
+      if (!content || !is_expressible(*content, rules)) return std::nullopt;
       return Lines{content->lines.size() + content->accumulators.size(), 0};
     }
     case OperationKind::system_sweep: {
@@ -276,7 +302,7 @@ std::uint64_t transaction_life_ms(const crypto::EpochRecord& epoch, std::uint64_
 
 std::uint64_t declared_weight(const crypto::EpochRecord& epoch,
                               const ledger::Operation& operation) {
-  const auto lines = count_lines(operation);
+  const auto lines = count_lines(operation, {epoch.protocol_version});
   if (!lines) return 1;
   const auto kind = static_cast<OperationKind>(operation.kind);
   if (!is_known(operation.kind, epoch.protocol_version)) return 1;

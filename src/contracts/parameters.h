@@ -48,6 +48,7 @@ enum class ParameterId : std::uint16_t {
   pseudonyms_a_day = 21,     ///< 20,000: numbers for which an institution may ask the evaluators
   pseudonyms_ahead = 22,     ///< 100,000: the same for an insurer, above the persons that it enrols
   pseudonym_key_years = 23,  ///< 31: from the last day of pseudonym keys to their destruction
+  account_settle_ms = 24,    ///< 15 d from the end of a month: its accounts are settled
   access_report_ms = 28,     ///< 2 d from the end of a system's reported log: the next report
 };
 
@@ -76,7 +77,7 @@ constexpr auto enum_names(ParameterId) {
                                           "pseudonyms_a_day",
                                           "pseudonyms_ahead",
                                           "pseudonym_key_years",
-                                          "",
+                                          "account_settle_ms",
                                           "",
                                           "",
                                           "",

@@ -73,6 +73,9 @@ struct Rules {
   bool emergency_replaces_epoch = version >= 3;
   /// The numbers of a claim's decisions and of a stay's claims have limits.
   bool limits_claims = version >= 3;
+  /// A bill has versions, and a decision replaces the earlier one of its claim. The reporter can be
+  /// the payee, through a monthly account. Bills and products may have the fields of format 3.
+  bool has_settlement = version >= 3;
 };
 
 }  // namespace baolian::contracts

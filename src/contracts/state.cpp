@@ -1,5 +1,7 @@
 #include "contracts/state.h"
 
+#include <algorithm>
+
 #include "contracts/rules.h"
 
 namespace baolian::contracts {
@@ -72,8 +74,11 @@ std::optional<InstitutionId> find_paid_double(const ledger::StateReader& state,
                                               const InstitutionId& reporter) {
   for (const InvoiceOfReporter& one : invoices_of_tag(state, tag)) {
     // Each payout changes the balance, also one of 0. Voiding the decision restores it.
-    if (one.reporter != reporter && one.invoice.balance != one.invoice.reported)
+    // A correction resets the balance and leaves the payouts.
+    if (one.reporter != reporter && (one.invoice.balance != one.invoice.reported ||
+                                     has_payout_on(state, one.invoice.encounter, tag))) {
       return one.reporter;
+    }
   }
   return std::nullopt;
 }
@@ -85,6 +90,26 @@ std::optional<ClaimState> find_claim(const ledger::StateReader& state, const Cla
 std::optional<DecisionState> find_decision(const ledger::StateReader& state, const ClaimId& claim,
                                            std::uint16_t number) {
   return ledger::read_as<DecisionState>(state, keys::decision(claim, number));
+}
+
+std::optional<PayoutState> find_payout(const ledger::StateReader& state, const ClaimId& claim) {
+  return ledger::read_as<PayoutState>(state, keys::payout(claim));
+}
+
+bool has_final_payout(const ledger::StateReader& state, const ClaimId& id,
+                      const ClaimState& claim) {
+  const bool has_payout = is_decided(claim.phase) || claim.reviews > 0;
+  return has_payout && !state.read(keys::payout(id));
+}
+
+bool has_payout_on(const ledger::StateReader& state, const EncounterId& encounter,
+                   const InvoiceTag& tag) {
+  const auto names_it = [&](const ledger::KeyValue& row) {
+    const auto pointer = decode<ClaimPointer>(row.value);
+    const auto payout = pointer ? find_payout(state, pointer->claim) : std::nullopt;
+    return payout && std::ranges::count(payout->lines, tag, &InvoicePayout::invoice) > 0;
+  };
+  return ledger::find_row(state, keys::encounter_claims(encounter), names_it);
 }
 
 std::vector<NodeState> stored_nodes(const ledger::StateReader& state) {

@@ -42,6 +42,13 @@ std::optional<InstitutionId> find_paid_double(const ledger::StateReader& state,
 std::optional<ClaimState> find_claim(const ledger::StateReader& state, const ClaimId& id);
 std::optional<DecisionState> find_decision(const ledger::StateReader& state, const ClaimId& claim,
                                            std::uint16_t number);
+std::optional<PayoutState> find_payout(const ledger::StateReader& state, const ClaimId& claim);
+/// Whether the claim has a payable decision from before protocol version 3. Later decisions add to
+/// such a one, and its bill cannot be corrected.
+bool has_final_payout(const ledger::StateReader& state, const ClaimId& id, const ClaimState& claim);
+/// Whether the payout of a claim of the encounter names this invoice.
+bool has_payout_on(const ledger::StateReader& state, const EncounterId& encounter,
+                   const InvoiceTag& tag);
 /// All rows node/, ascending by consensus key. There are none before protocol version 2.
 std::vector<NodeState> stored_nodes(const ledger::StateReader& state);
 

@@ -167,6 +167,20 @@ Bytes missing_delivery(const ClaimId& claim) { return make("missing_delivery", {
 Bytes unopened(const ClaimId& claim, std::uint16_t number) {
   return make("unopened", {claim.view(), big_endian(number, 2)});
 }
+Bytes payout(const ClaimId& claim) { return make("payout", {claim.view()}); }
+Bytes accounts() { return make("account", {}); }
+Bytes account(const AccountId& id) {
+  return make("account", {id.insurer.view(), id.reporter.view(), big_endian(id.month, 2)});
+}
+Bytes account_entries(const AccountId& id) {
+  return make("account_entry", {id.insurer.view(), id.reporter.view(), big_endian(id.month, 2)});
+}
+Bytes account_entry(const AccountId& id, const ClaimId& claim, std::uint16_t number) {
+  Bytes out = account_entries(id);
+  append(out, claim.view());
+  append_big_endian(out, number, 2);
+  return out;
+}
 Bytes policy_total(const PolicyId& policy) { return make("policy_total", {policy.view()}); }
 Bytes accumulators(const PolicyId& policy) { return make("accumulator", {policy.view()}); }
 Bytes accumulator(const PolicyId& policy, std::uint16_t id) {

@@ -49,6 +49,10 @@
 /// | question/ claim | QuestionState |
 /// | missing_delivery/ claim | MissingDelivery |
 /// | unopened/ claim, u16 number | UnopenedDecision |
+/// | payout/ claim | PayoutState |
+/// | account/ insurer, institution, u16 month | AccountState |
+/// | account_entry/ insurer, institution, u16 month, claim, u16 number | empty |
+/// | deadline/ u64 time, hash of a key account/, u8 11 | DueAccount |
 ///
 /// An "empty" value is a Marker: one byte, its version 1.
 #pragma once
@@ -83,10 +87,12 @@ enum class DeadlineKind : std::uint8_t {
   hospital_deposit = 9,  ///< bill reported missing: the reporter deposits it
   insurer_open = 10,     ///< of a challenge: the decision is opened
   // Since protocol version 3:
-  access_report = 14,  ///< of a system, not of a claim: its institution reports accesses
+  account_settle = 11,        ///< of a monthly account, not of a claim: both sides settle it
+  access_report = 14,         ///< of a system, not of a claim: its institution reports accesses
+  hospital_countersign = 15,  ///< from claims.ask: the reporter countersigns a replacement
 };
 constexpr auto enum_names(DeadlineKind) {
-  return std::array<std::string_view, 15>{"none",
+  return std::array<std::string_view, 16>{"none",
                                           "insurer_request",
                                           "hospital_release",
                                           "insurer_decide",
@@ -97,10 +103,11 @@ constexpr auto enum_names(DeadlineKind) {
                                           "insurer_receive",
                                           "hospital_deposit",
                                           "insurer_open",
+                                          "account_settle",
                                           "",
                                           "",
-                                          "",
-                                          "access_report"};
+                                          "access_report",
+                                          "hospital_countersign"};
 }
 
 namespace keys {
@@ -204,6 +211,12 @@ Bytes decision(const ClaimId& claim, std::uint16_t number);
 Bytes question(const ClaimId& claim);
 Bytes missing_delivery(const ClaimId& claim);
 Bytes unopened(const ClaimId& claim, std::uint16_t number);
+Bytes payout(const ClaimId& claim);
+Bytes accounts();  ///< prefix of all monthly accounts
+Bytes account(const AccountId& id);
+/// Prefix of the decisions that an account sums up.
+Bytes account_entries(const AccountId& id);
+Bytes account_entry(const AccountId& id, const ClaimId& claim, std::uint16_t number);
 Bytes policy_total(const PolicyId& policy);
 /// Prefix of all accumulators of a policy.
 Bytes accumulators(const PolicyId& policy);

@@ -161,6 +161,20 @@ struct RecordRef {
   FIELDS(RecordRef){FIELD(record, "record id"), FIELD(version, "its version, from 1")};
 };
 
+/// The account of one month between an insurer and a hospital or pharmacy.
+struct AccountId {
+  InstitutionId insurer;
+  InstitutionId reporter;
+  std::uint16_t month = 0;
+
+  friend auto operator<=>(const AccountId&, const AccountId&) = default;
+  FIELDS(AccountId){
+      FIELD(insurer, "who decided the payouts"),
+      FIELD(reporter, "hospital or pharmacy"),
+      FIELD(month, "civil month of the decisions, months since 1970-01"),
+  };
+};
+
 /// How a consent is attested (docs/contracts.md).
 enum class Attestation : std::uint8_t {
   person_key = 1,        ///< (a) signature of a person key registered to the subject

@@ -98,6 +98,10 @@ enum class Bug : std::uint8_t {
   contract_small_counters,    ///< a claim counts its unpaid decisions to one, then from zero again
   contract_vote_needs_node,   ///< a vote relies on the row of each validator's node
   contract_weight_unchecked,  ///< a vote can make transactions too small for a proposal
+  // settlements (docs/settlement.md)
+  settlement_refund_ignored,      ///< the fall of the open amount is available, whatever is stated
+  settlement_fall_unbounded,      ///< the hospital signs a payout that falls too far
+  settlement_account_adds_whole,  ///< an account gets the whole payout, not the difference
   kCount
 };
 constexpr std::array<std::string_view, static_cast<std::size_t>(Bug::kCount)> kBugNames = {
@@ -178,6 +182,9 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(Bug::kCount)> kB
     "contract_small_counters",
     "contract_vote_needs_node",
     "contract_weight_unchecked",
+    "settlement_refund_ignored",
+    "settlement_fall_unbounded",
+    "settlement_account_adds_whole",
 };
 /// The bug with this name; none if there is none.
 constexpr std::optional<Bug> find_bug(std::string_view name) {

@@ -29,7 +29,8 @@ inline constexpr std::string_view kSubject = "subject";  ///< salted commitment 
 inline constexpr std::string_view kRecordList = "list";  ///< salted commitment to a record list
 inline constexpr std::string_view kPolicy = "policy";    ///< id of a policy and its consent
 inline constexpr std::string_view kConsent = "consent";  ///< H(consent), named by consent.confirm
-inline constexpr std::string_view kSalted = "salted";    ///< any other guessable value
+inline constexpr std::string_view kSettlement = "settlement";  ///< what a bureau confirms of a bill
+inline constexpr std::string_view kSalted = "salted";          ///< any other guessable value
 inline constexpr std::string_view kAccumulator =
     "accumulator";  ///< salted commitment to an amount of a policy year
 inline constexpr std::string_view kDecision = "decision";     ///< salted commitment to a decision

@@ -59,7 +59,26 @@ std::string invoice_text(const ClaimPayload& bill, std::size_t index) {
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     if (bill.items[i].invoice == index) items.push_back(item_text(bill, i));
   }
-  return out + sorted(std::move(items));
+  out += sorted(std::move(items));
+  return invoice.other_funds ? out + "other funds" + part(invoice.other_funds) : out;
+}
+
+/// Those that come from the file. Empty for a bill without any, whose hash a node may have stored.
+std::string details_text(const contracts::BillDetails& details) {
+  std::string out;
+  if (details.kind != contracts::BillDetails{}.kind) out += enum_name(details.kind);
+  if (details.is_interim) out += "interim";
+  if (!details.settlement_number.empty()) {
+    out += "settlement" + part(normalized(details.settlement_number));
+  }
+  if (const auto& one = details.registration) {
+    out += "registration" + part(normalized(one->number)) + part(normalized(one->code));
+  }
+  if (const auto& one = details.prescription) {
+    out += "prescription" + part(normalized(one->hospital)) + part(normalized(one->number)) +
+           part(one->day) + part(one->days_of_supply);
+  }
+  return out;
 }
 
 }  // namespace
@@ -76,7 +95,8 @@ std::string comparable_bill(const ClaimPayload& bill) {
   return part(vault::normalize_person_id(bill.person.value)) +
          part(normalized(bill.encounter_number)) + part(std::to_string(bill.admitted.value)) +
          part(std::to_string(bill.discharged.value)) + part(normalized(bill.department)) +
-         part(sorted(std::move(diagnoses))) + part(sorted(std::move(invoices)));
+         part(sorted(std::move(diagnoses))) + part(sorted(std::move(invoices))) +
+         details_text(bill.details);
 }
 
 }  // namespace baolian::fhir

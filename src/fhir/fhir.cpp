@@ -7,6 +7,7 @@
 
 #include "core/normalized_text.h"
 #include "fhir/dates.h"
+#include "fhir/fhir_details.h"
 #include "fhir/fhir_diagnosis.h"
 #include "fhir/fhir_file.h"
 #include "fhir/fhir_invoice.h"
@@ -17,7 +18,6 @@ namespace baolian::fhir {
 namespace {
 
 constexpr std::size_t kDischargesMax = 1000;
-constexpr std::size_t kTimeBytesMax = 64;
 // Limit for the source records of all stays of a file together, as a multiple of bytes_max.
 // Otherwise a large resource that every stay refers to would be copied up to a thousand times.
 constexpr std::size_t kSourceFactorMax = 16;
@@ -49,13 +49,32 @@ Result<const JsonNode*> period_of(const BundleEntry& encounter, const std::strin
   return fail(Errc::fhir_invalid, place + " is missing");
 }
 
-Result<void> read_period(const BundleEntry& encounter, const FhirOptions& options,
-                         Discharge& discharge) {
-  const std::string place = encounter.place() + " period";
+// Start and end as written. A stay that has not ended takes its end from its bills.
+Result<void> find_period(const Stay& stay, int zone, const std::string& place, Discharge& out) {
+  if (stay.kind == contracts::ReportKind::pharmacy_sale) {
+    TRY(out.admitted_text, time_of_sale(stay, zone));
+    out.discharged_text = out.admitted_text;
+    if (!out.admitted_text.empty()) return ok();
+    return invalid_at(place, "a sale needs its day; give billablePeriod.start");
+  }
+  TRY(const JsonNode* period, period_of(*stay.encounter, place));
+  TRY(out.admitted_text, text_member(*period, "start", kTimeBytesMax, place));
+  TRY(out.discharged_text, text_member(*period, "end", kTimeBytesMax, place));
+  if (stay.progress == Progress::finished) return ok();
+  if (stay.progress == Progress::going_on || out.discharged_text.empty()) {
+    TRY(out.discharged_text, last_invoiced(stay, zone));
+  }
+  if (out.discharged_text.empty() && stay.is_reversed) out.discharged_text = out.admitted_text;
+  if (!out.admitted_text.empty() && !out.discharged_text.empty()) return ok();
+  return invalid_at(place,
+                    "a stay that has not ended needs its start, and its bill billablePeriod.end "
+                    "or the dates of its items");
+}
+
+Result<void> read_period(const Stay& stay, const FhirOptions& options, Discharge& discharge) {
+  const std::string place = stay.encounter->place() + " period";
   ClaimPayload& payload = discharge.payload;
-  TRY(const JsonNode* period, period_of(encounter, place));
-  TRY(discharge.admitted_text, text_member(*period, "start", kTimeBytesMax, place));
-  TRY(discharge.discharged_text, text_member(*period, "end", kTimeBytesMax, place));
+  TRY(find_period(stay, options.utc_offset_minutes, place, discharge));
   std::int64_t bare_dates = 0;
   const auto read = [&](const std::string& text, TimeMs& at, CivilDay& day) -> Result<void> {
     if (text.empty()) {
@@ -70,7 +89,17 @@ Result<void> read_period(const BundleEntry& encounter, const FhirOptions& option
   TRY(read(discharge.admitted_text, payload.admitted, payload.admitted_day));
   TRY(read(discharge.discharged_text, payload.discharged, payload.discharged_day));
   if (options.today && payload.discharged_day > *options.today) {
-    return invalid_at(place, "the discharge lies in the future; report it when it has happened");
+    return invalid_at(
+        place, stay.progress == Progress::going_on
+                   ? "the last invoiced day lies in the future; correct the dates of the bill"
+                   : "the discharge lies in the future; report it when it has happened");
+  }
+  // Sales and interim bills need days only.
+  if (stay.progress != Progress::finished || stay.kind == contracts::ReportKind::pharmacy_sale) {
+    if (payload.discharged_day == payload.admitted_day) {
+      payload.discharged = std::max(payload.discharged, payload.admitted);
+    }
+    bare_dates = 0;
   }
   if (bare_dates > 0) payload.problems.push_back({ProblemCode::time_without_hours, bare_dates});
   // A date without time does not show the order of two events on the same day.
@@ -98,6 +127,7 @@ Result<NumberOf> what_is_numbered(const JsonNode& identifier, const std::string&
 // The first identifier of the stay, else the first of unknown type, else the id. The order of a
 // FHIR list has no meaning, so a type comes before a position.
 Result<std::string> encounter_number(const BundleEntry& encounter) {
+  if (encounter.type == "Claim") return sale_number(encounter);
   const std::string place = encounter.place();
   TRY(const auto identifiers, list_member(*encounter.resource, "identifier", place));
   std::string out;
@@ -120,6 +150,7 @@ Result<std::vector<std::string>> identifiers_of(const BundleEntry& encounter) {
   const std::string place = encounter.place();
   TRY(const auto identifiers, shared_list(*encounter.resource, "identifier", place));
   std::vector<std::string> out;
+  if (encounter.type == "Claim") return out;  // they are those of an invoice
   for (const JsonNode& identifier : identifiers) {
     TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
     if (!normalized(value).empty()) out.push_back(std::move(value));
@@ -128,6 +159,7 @@ Result<std::vector<std::string>> identifiers_of(const BundleEntry& encounter) {
 }
 
 Result<std::string> department_of(const BundleEntry& encounter) {
+  if (encounter.type == "Claim") return std::string{};
   const std::string place = encounter.place();
   const JsonNode* service = encounter.resource->find("serviceType");
   TRY(std::string name, concept_name(service, place));
@@ -161,7 +193,7 @@ Result<std::vector<const BundleEntry*>> source_entries(const Bundle& bundle,
 }
 
 Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOptions& options,
-                            std::string_view source) {
+                            std::string_view source, std::vector<std::string>& notes) {
   if (stay.refused) return *stay.refused;
   const BundleEntry& encounter = *stay.encounter;
   TRY(refuse_modifiers(*encounter.resource, encounter.place()));
@@ -170,19 +202,30 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   TRY(const BundleEntry* patient, patient_of(bundle, encounter));
   TRY(payload.encounter_number, encounter_number(encounter));
   TRY(discharge.identifiers, identifiers_of(encounter));
-  TRY(read_period(encounter, options, discharge));
+  TRY(read_period(stay, options, discharge));
   TRY(payload.person,
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));
   TRY(payload.department, department_of(encounter));
 
-  StayContext context{bundle, stay.encounters, options.utc_offset_minutes, options.base_cost_item,
-                      MoneyReader(options.currency, options.minor_digits)};
+  StayContext context{bundle,
+                      stay.encounters,
+                      options.utc_offset_minutes,
+                      options.base_cost_item,
+                      MoneyReader(options.currency, options.minor_digits),
+                      options.has_settlement};
   for (const BundleEntry* claim : stay.claims) {
     TRY(check_patient(bundle, *claim, *patient));
     TRY(append_invoice(context, *claim, payload));
   }
   discharge.numbered_by_id = std::move(context.numbered_by_id);
-  if (stay.claims.empty()) payload.problems.push_back({ProblemCode::no_invoice, 0});
+  if (stay.is_reversed) {
+    for (const BundleEntry* bill : stay.void_bills) {
+      TRY(refuse_modifiers(*bill->resource, bill->place()));
+      TRY(check_patient(bundle, *bill, *patient));
+    }
+  } else if (stay.claims.empty()) {
+    payload.problems.push_back({ProblemCode::no_invoice, 0});
+  }
   if (context.money.without_currency() > 0) {
     payload.problems.push_back({ProblemCode::currency_absent, context.money.without_currency()});
   }
@@ -191,11 +234,21 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   // invoices.
   std::ranges::stable_sort(payload.problems, {}, &Problem::code);
 
+  if (options.has_settlement) {
+    TRY(StayDetails read, read_details(bundle, stay, options.utc_offset_minutes));
+    payload.details = std::move(read.details);
+    if (read.prescription != nullptr) sources.insert(read.prescription);
+    if (read.has_several_settlements) {
+      notes.push_back(encounter.place() +
+                      ": the stay has several settlement numbers, so no bureau confirms its bill");
+    }
+  }
   sources.insert(stay.named_by.begin(), stay.named_by.end());
   sources.insert(stay.encounters.begin(), stay.encounters.end());
   TRY(const auto entries, source_entries(bundle, *patient, std::move(sources)));
   discharge.source_bundle = Bundle::extract(entries, source);
   discharge.has_bill = stay.has_bill;
+  discharge.is_reversed = stay.is_reversed;
   discharge.currency = options.currency;
   discharge.minor_digits = options.minor_digits;
   return discharge;
@@ -234,7 +287,7 @@ Result<FhirOptions> with_currency(const FhirOptions& options, const std::vector<
   return out;
 }
 
-Result<void> check_count(const FoundStays& found) {
+Result<void> check_count(const FoundStays& found, const FhirOptions& options) {
   if (found.stays.size() > kDischargesMax) {
     return fail(Errc::limit_exceeded,
                 "a bundle has at most " + std::to_string(kDischargesMax) + " discharges; split it");
@@ -243,6 +296,7 @@ Result<void> check_count(const FoundStays& found) {
   std::string what =
       "the bundle has no Encounter of an inpatient class (IMP, ACUTE, NONAC, SS) with status "
       "finished, so no patient was discharged";
+  if (options.has_settlement) what += ", and it has no special visit, sale or interim bill";
   if (!found.passed_over.empty()) what += " (" + found.passed_over.front() + ")";
   return fail(Errc::fhir_no_encounter, std::move(what));
 }
@@ -263,14 +317,14 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
   }
   TRY(const std::string text, read_fhir_file(file));
   TRY(const Bundle bundle, Bundle::parse(text));
-  FoundStays found = find_stays(bundle);
-  TRY(check_count(found));
+  FoundStays found = find_stays(bundle, options);
+  TRY(check_count(found, options));
   TRY(const FhirOptions effective, with_currency(options, found.stays));
   DischargeFile out;
   out.passed_over = std::move(found.passed_over);
   std::size_t source_bytes = 0;
   for (const Stay& stay : found.stays) {
-    Result<Discharge> discharge = read_stay(bundle, stay, effective, text);
+    Result<Discharge> discharge = read_stay(bundle, stay, effective, text, out.passed_over);
     if (!discharge.has_value()) {
       const auto number = encounter_number(*stay.encounter);
       out.skipped.push_back({number ? *number : std::string(), discharge.error(), stay.has_bill});

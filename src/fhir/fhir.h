@@ -1,4 +1,4 @@
-/// Reads FHIR R4: a Bundle gives one Discharge for each finished inpatient Encounter.
+/// Reads FHIR R4: a Bundle gives one Discharge for each stay, special visit or sale.
 /// docs/fhir-profile.md defines the mapping; section numbers in fhir*.cpp refer to that page.
 ///
 /// Threads: all functions can be called from any thread. They are pure, except read_bundle_file().
@@ -43,9 +43,12 @@ struct FhirOptions {
   std::optional<std::uint32_t> today = std::nullopt;  ///< last civil day of a discharge; none = any
   std::size_t bytes_max = kBundleBytesMax;
   BaseCostItem base_cost_item = BaseCostItem::leave_out;
+  /// Whether bills may have format 3: all kinds, interim and reversed ones. Protocol version 3.
+  bool has_settlement = false;
+  bool may_sell = true;  ///< false: pharmacy sales are passed over, as in a hospital's export
 };
 
-/// An inpatient stay that has ended.
+/// An inpatient stay that has ended; with has_settlement, a bill of any kind.
 struct Discharge {
   ClaimPayload payload;  ///< the report adds record list and openings
   /// Indices of invoices without a number. They have the id of their Claim instead, which another
@@ -58,6 +61,7 @@ struct Discharge {
   std::string discharged_text;
   std::vector<std::string> identifiers;  ///< of the Encounter, of any type
   bool has_bill = false;                 ///< in the file; it may be cancelled
+  bool is_reversed = false;              ///< all its bills are cancelled; only with has_settlement
 };
 
 /// A stay that cannot be reported.

@@ -211,7 +211,7 @@ Result<void> add_claim_diagnoses(const BundleEntry& claim, DiagnosisList& list) 
 Result<std::set<const BundleEntry*>> append_diagnoses(const Bundle& bundle, const Stay& stay,
                                                       ClaimPayload& payload) {
   DiagnosisList list(bundle, payload);
-  TRY(add_encounter_diagnoses(*stay.encounter, list));
+  if (stay.encounter->type == "Encounter") TRY(add_encounter_diagnoses(*stay.encounter, list));
   for (const BundleEntry* move : stay.encounters) {
     if (move != stay.encounter) TRY(add_encounter_diagnoses(*move, list));
   }

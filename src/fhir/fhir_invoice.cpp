@@ -13,8 +13,6 @@ namespace {
 
 constexpr std::string_view kInvoiceCodeSystem =
     "https://baolian.example/fhir/NamingSystem/invoice-code";
-constexpr std::string_view kInvoiceNumberSystem =
-    "https://baolian.example/fhir/NamingSystem/invoice-number";
 constexpr std::string_view kPaymentExtension =
     "https://baolian.example/fhir/StructureDefinition/invoice-payment";
 constexpr std::string_view kCatalogueExtension =
@@ -140,8 +138,9 @@ Result<void> check_parts(const JsonNode& payment, std::string_view place) {
   return ok();
 }
 
-// Reads the parts of the invoice-payment extension. `rest` is the total minus the known parts. The
-// payload has one field for medical aid and other funds: insurers pay neither again.
+// Reads the parts of the invoice-payment extension. `rest` is the total minus the known parts.
+// Before format 3 the payload has one field for medical aid and other funds: insurers pay neither
+// again.
 Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& invoice,
                           std::vector<Problem>& problems) {
   const std::string place = claim.place() + " invoice-payment";
@@ -160,7 +159,9 @@ Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& 
   TRY(invoice.serious_illness, part("serious-illness"));
   TRY(invoice.aid, part("aid"));
   TRY(const std::optional<std::uint64_t> other_funds, part("other-funds"));
-  if (other_funds) {
+  if (stay.has_other_funds) {
+    invoice.other_funds = other_funds;
+  } else if (other_funds) {
     TRY(invoice.aid, add_amounts(invoice.aid.value_or(0), *other_funds));
   }
   TRY(invoice.account, part("account"));
@@ -169,8 +170,8 @@ Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& 
   if (!invoice.total) return ok();
 
   std::uint64_t known = invoice.rest.value_or(0);
-  for (const auto& amount :
-       {invoice.basic_pool, invoice.serious_illness, invoice.aid, invoice.account, invoice.cash}) {
+  for (const auto& amount : {invoice.basic_pool, invoice.serious_illness, invoice.aid,
+                             invoice.other_funds, invoice.account, invoice.cash}) {
     TRY(known, add_amounts(known, amount.value_or(0)));
   }
   const std::int64_t left =

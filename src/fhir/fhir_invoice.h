@@ -17,6 +17,9 @@
 
 namespace baolian::fhir {
 
+inline constexpr std::string_view kInvoiceNumberSystem =
+    "https://baolian.example/fhir/NamingSystem/invoice-number";
+
 /// Reads Money elements. All must have the same currency.
 class MoneyReader {
  public:
@@ -46,6 +49,7 @@ struct StayContext {
   int utc_offset_minutes;
   BaseCostItem base_cost_item;
   MoneyReader money;
+  bool has_other_funds = false;  ///< whether the format of the bill has a field for them
   std::vector<std::size_t> numbered_by_id = {};           ///< see Discharge::numbered_by_id
   std::vector<std::set<std::string>> other_numbers = {};  ///< of each invoice, in other systems
 };

@@ -62,7 +62,8 @@ bool identifies(const JsonNode& reference, const BundleEntry& patient) {
 }  // namespace
 
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {
-  TRY(const JsonNode* subject, object_member(*encounter.resource, "subject", encounter.place()));
+  TRY(const JsonNode* subject,
+      object_member(*encounter.resource, subject_key(encounter), encounter.place()));
   const BundleEntry* found = bundle.resolve(encounter, subject);
   if (subject == nullptr) {
     for (const BundleEntry& entry : bundle.entries()) {

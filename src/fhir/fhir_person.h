@@ -10,7 +10,12 @@
 
 namespace baolian::fhir {
 
-/// The Patient of an Encounter. If another record has replaced it, returns that record.
+/// The member in which an Encounter, or the Claim of a sale, refers to its Patient.
+inline const char* subject_key(const BundleEntry& entry) {
+  return entry.type == "Claim" ? "patient" : "subject";
+}
+
+/// The Patient of an Encounter or sale. If another record has replaced it, returns that record.
 /// Returns: Errc::fhir_no_person.
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter);
 

@@ -22,11 +22,6 @@ std::optional<SignedAmount> amount_in(const JsonNode* money) {
   return amount ? std::optional(*amount) : std::nullopt;
 }
 
-bool is_credit_note(const BundleEntry& bill) {
-  const auto total = amount_in(bill.resource->find("total"));
-  return total && total->is_negative;
-}
-
 /// Total and lines of a bill as sorted texts. With `is_reversed`, all amounts have the other sign.
 /// Empty if an amount is missing or cannot be read.
 std::vector<std::string> charges_of_bill(const BundleEntry& bill, bool is_reversed) {
@@ -215,7 +210,11 @@ class ReplacedBills {
 
   void remove_found() {
     for (Stay& stay : stays_) {
-      std::erase_if(stay.claims, [&](const BundleEntry* bill) { return found_.contains(bill); });
+      const auto is_found = [&](const BundleEntry* bill) { return found_.contains(bill); };
+      for (const BundleEntry* bill : stay.claims) {
+        if (is_found(bill)) stay.void_bills.push_back(bill);
+      }
+      std::erase_if(stay.claims, is_found);
     }
     for (const BundleEntry* bill : found_) stay_of_.erase(bill);
   }
@@ -339,7 +338,7 @@ class ReplacedBills {
   }
 
   const BundleEntry* person_of(const Stay& stay) const {
-    return bundle_.follow(*stay.encounter, "subject");
+    return bundle_.follow(*stay.encounter, subject_key(*stay.encounter));
   }
   bool is_same_person(const Stay& a, const Stay& b) const {
     return &a == &b || same_patient(bundle_, person_of(a), person_of(b));
@@ -491,6 +490,11 @@ class ReplacedBills {
 };
 
 }  // namespace
+
+bool is_credit_note(const BundleEntry& bill) {
+  const auto total = amount_in(bill.resource->find("total"));
+  return total && total->is_negative;
+}
 
 std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay>& stays,
                                           const std::vector<UnreadBill>& unread) {

@@ -6,10 +6,13 @@
 
 #include "core/normalized_text.h"
 #include "fhir/fhir_charges.h"
+#include "fhir/fhir_details.h"
 #include "fhir/fhir_person.h"
 
 namespace baolian::fhir {
 namespace {
+
+using contracts::ReportKind;
 
 constexpr std::size_t kPartsDeep = 16;
 
@@ -42,25 +45,32 @@ Result<std::string> class_of(const BundleEntry& entry) {
 }
 
 struct EncounterFacts {
-  bool is_inpatient = false;
-  bool is_finished = false;
+  std::optional<ReportKind> kind;  ///< none: such Encounters are not reported
+  Progress progress = Progress::other;
   std::string status;
   std::string class_code;
 };
 
-Result<EncounterFacts> facts_of(const BundleEntry& entry) {
+Result<EncounterFacts> facts_of(const BundleEntry& entry, bool has_settlement) {
   EncounterFacts out;
   TRY(out.status, text_member(*entry.resource, "status", 64, entry.place()));
   const std::string status = normalized(out.status);
-  out.is_finished = status == "FINISHED" || status == "COMPLETED";  // R4, R5
+  if (status == "FINISHED" || status == "COMPLETED") out.progress = Progress::finished;  // R4, R5
+  if (has_settlement && status == "IN-PROGRESS") out.progress = Progress::going_on;
+  if (has_settlement && (status == "CANCELLED" || status == "ENTERED-IN-ERROR")) {
+    out.progress = Progress::cancelled;
+  }
   TRY(out.class_code, class_of(entry));
-  out.is_inpatient = is_inpatient_class(out.class_code);
+  if (is_inpatient_class(out.class_code)) out.kind = ReportKind::inpatient_discharge;
+  if (has_settlement && out.class_code == "AMB") {
+    TRY(out.kind, stated_kind(entry));
+  }
   return out;
 }
 
 /// Why a resource is not the bill of a stay. Empty if it is one: an active Claim of use claim and
-/// type institutional.
-Result<std::string> why_no_bill(const BundleEntry& entry) {
+/// type institutional, or of a sale.
+Result<std::string> why_no_bill(const BundleEntry& entry, bool is_of_sale) {
   if (entry.type != "Claim") return std::string("it is no Claim");
   const std::string place = entry.place();
   TRY(const std::string status, text_member(*entry.resource, "status", 64, place));
@@ -69,8 +79,15 @@ Result<std::string> why_no_bill(const BundleEntry& entry) {
   TRY(const bool is_institutional, has_code(type, {"institutional"}, place));
   if (!same_normalized(status, "active")) return std::string("its status is not active");
   if (!same_normalized(use, "claim")) return std::string("its use is not claim");
-  if (!is_institutional) return std::string("its type has no coding institutional");
+  if (!is_institutional && !is_of_sale) return std::string("its type has no coding institutional");
   return std::string{};
+}
+
+/// Whether a Claim would be a bill of its stay if it were not cancelled.
+bool was_bill(const BundleEntry& claim, bool is_of_sale) {
+  const auto is_institutional = has_code(claim.resource->find("type"), {"institutional"}, "");
+  return is_cancelled_bill(claim) && text_in(claim.resource, "use") == "CLAIM" &&
+         (is_of_sale || (is_institutional && *is_institutional)) && !is_credit_note(claim);
 }
 
 /// The code for a message. Other text than a code could be personal data.
@@ -116,7 +133,8 @@ std::set<std::string> numbers_in(const JsonNode& reference) {
 
 class StayFinder {
  public:
-  explicit StayFinder(const Bundle& bundle) : bundle_(bundle) {}
+  StayFinder(const Bundle& bundle, const FhirOptions& options)
+      : bundle_(bundle), options_(options) {}
 
   FoundStays find() {
     for (const BundleEntry& entry : bundle_.entries()) {
@@ -126,6 +144,9 @@ class StayFinder {
       if (entry.type == "Encounter" && !add_copy(entry)) look_at(entry);
     }
     for (const BundleEntry* move : moves_) add_move(*move);
+    for (const BundleEntry& entry : bundle_.entries()) {
+      if (options_.has_settlement && options_.may_sell && is_sale(entry)) add_sale(entry);
+    }
     for (const BundleEntry& entry : bundle_.entries()) add_named(entry);
     for (const BundleEntry& entry : bundle_.contained()) {
       if (entry.type == "Condition") add_contained(entry);
@@ -137,23 +158,61 @@ class StayFinder {
       no_bills_[one.reason].push_back(one.bill->place());
     }
     for (Stay& stay : found_.stays) check_charged_once(stay);
-    // A contained Encounter may only describe where something else took place.
-    std::erase_if(found_.stays, [](const Stay& stay) {
-      return stay.encounter->is_contained && stay.claims.empty();
-    });
+    if (options_.has_settlement) find_reversed();
+    for (const Stay& stay : found_.stays) {
+      if (stay.progress == Progress::finished || is_reported(stay)) continue;
+      count_unfinished(*facts_of(*stay.encounter, true));
+    }
+    std::erase_if(found_.stays, [](const Stay& stay) { return !is_reported(stay); });
     say_what_is_none();
     return std::move(found_);
   }
 
  private:
+  static bool is_reported(const Stay& stay) {
+    if (stay.is_reversed) return true;
+    if (stay.progress == Progress::cancelled) return false;
+    if (!stay.claims.empty()) return true;
+    if (stay.kind == ReportKind::pharmacy_sale) return stay.refused.has_value();
+    // A contained Encounter may only describe where something else took place.
+    return stay.progress == Progress::finished && !stay.encounter->is_contained;
+  }
+
+  /// A reversal takes money back. So a draft, or a valid bill in a form that is not read, prevents
+  /// it: that may be the new issue.
+  void find_reversed() {
+    std::set<std::size_t> doubted;
+    std::set<const BundleEntry*> persons;  // of such bills that name no stay; null = not known
+    for (const UnreadBill& one : unread_) {
+      const std::string use = text_in(one.bill->resource, "use");
+      const bool is_request = use == "PREAUTHORIZATION" || use == "PREDETERMINATION";
+      if (is_cancelled_bill(*one.bill) || is_request || one.is_elsewhere) continue;
+      doubted.insert(one.stays.begin(), one.stays.end());
+      if (one.stays.empty()) persons.insert(bundle_.follow(*one.bill, "patient"));
+    }
+    for (std::size_t i = 0; i < found_.stays.size(); ++i) {
+      Stay& stay = found_.stays[i];
+      if (!stay.claims.empty() || stay.void_bills.empty() || doubted.contains(i)) continue;
+      const BundleEntry* own = bundle_.follow(*stay.encounter, subject_key(*stay.encounter));
+      stay.is_reversed = std::ranges::none_of(persons, [&](const BundleEntry* person) {
+        return person == nullptr || own == nullptr || same_patient(bundle_, person, own);
+      });
+    }
+  }
+
+  void count_unfinished(const EncounterFacts& facts) {
+    const bool is_inpatient = facts.kind == ReportKind::inpatient_discharge;
+    ++unfinished_[{is_inpatient ? "inpatient" : "outpatient", shown_code(facts.status)}];
+  }
+
   /// Adds messages about resources that a user could mistake for a stay or a bill.
   void say_what_is_none() {
     const auto say = [this](std::size_t count, const std::string& noun, const std::string& rest) {
       found_.passed_over.push_back(std::to_string(count) + " " + noun + (count == 1 ? " " : "s ") +
                                    rest);
     };
-    for (const auto& [status, count] : unfinished_) {
-      say(count, "inpatient encounter", "with status " + status + ": not finished");
+    for (const auto& [what, count] : unfinished_) {
+      say(count, what.first + " encounter", "with status " + what.second + ": not finished");
     }
     for (const auto& [code, count] : other_classes_) {
       say(count, "finished encounter", "of class " + code + ": no inpatient stay");
@@ -176,19 +235,31 @@ class StayFinder {
       if (const JsonNode* value = one.find("value"))
         by_number_.emplace(normalized(value->text), &entry);
     }
-    const Result<EncounterFacts> facts = facts_of(entry);
+    const Result<EncounterFacts> facts = facts_of(entry, options_.has_settlement);
     if (!facts.has_value()) return add_stay(entry, facts.error());
-    if (!facts->is_inpatient) {
-      if (facts->is_finished) ++other_classes_[shown_code(facts->class_code)];
-      return;
-    }
     if (whole_of(entry) != &entry) {
       moves_.push_back(&entry);
-    } else if (facts->is_finished) {
-      add_stay(entry, std::nullopt);
+    } else if (!facts->kind) {
+      if (facts->progress == Progress::finished) ++other_classes_[shown_code(facts->class_code)];
+    } else if (facts->progress == Progress::other) {
+      count_unfinished(*facts);
     } else {
-      ++unfinished_[shown_code(facts->status)];  // such as in-progress or cancelled
+      add_stay(entry, std::nullopt);
+      found_.stays.back().kind = *facts->kind;
+      found_.stays.back().progress = facts->progress;
     }
+  }
+
+  /// Claims with the same number are the invoices of one sale.
+  void add_sale(const BundleEntry& claim) {
+    const Result<std::string> number = sale_number(claim);
+    if (number) {
+      const auto [known, is_new] = sales_.emplace(normalized(*number), found_.stays.size());
+      stay_of_.emplace(&claim, known->second);
+      if (!is_new) return;
+    }
+    add_stay(claim, number ? std::nullopt : std::optional(number.error()));
+    found_.stays.back().kind = ReportKind::pharmacy_sale;
   }
 
   void add_stay(const BundleEntry& entry, std::optional<Error> refused) {
@@ -209,15 +280,18 @@ class StayFinder {
     return false;
   }
 
-  /// The Encounter of the stay that a transfer between wards is part of. A newborn's Encounter is
-  /// part of the mother's, but is a stay of its own.
+  /// The stay that a transfer between wards is part of, or the therapy course of a session. A
+  /// newborn's Encounter is part of the mother's, but is a stay of its own.
   const BundleEntry* whole_of(const BundleEntry& entry) const {
     const BundleEntry* out = &entry;
+    const Result<EncounterFacts> own = facts_of(entry, options_.has_settlement);
+    if (!own.has_value() || own->kind == ReportKind::special_outpatient) return out;
+    const ReportKind kind = own->kind.value_or(ReportKind::therapy_course);
     for (std::size_t i = 0; i < kPartsDeep; ++i) {
       const BundleEntry* above = bundle_.follow(*out, "partOf");
       if (above == nullptr || above->type != "Encounter" || above == &entry) return out;
-      const Result<EncounterFacts> facts = facts_of(*above);
-      if (!facts.has_value() || !facts->is_inpatient || !is_same_subject(entry, *above)) return out;
+      const Result<EncounterFacts> facts = facts_of(*above, options_.has_settlement);
+      if (!facts.has_value() || facts->kind != kind || !is_same_subject(entry, *above)) return out;
       out = above;
     }
     return out;
@@ -276,15 +350,21 @@ class StayFinder {
   }
 
   void add_named(const BundleEntry& entry) {
-    const std::set<const BundleEntry*> encounters = encounters_named(entry);
+    const bool is_of_sale = entry.type == "Claim" && stay_of_.contains(&entry);
+    const std::set<const BundleEntry*> encounters =
+        is_of_sale ? std::set{&entry} : encounters_named(entry);
     const std::set<std::size_t> named = stays_among(encounters);
     if (entry.type == "Condition" && encounters.empty() && entry.resource->find("encounter")) {
       ++conditions_astray_;
     }
-    const Result<std::string> no_bill = why_no_bill(entry);
+    const Result<std::string> no_bill = why_no_bill(entry, is_of_sale);
     const bool is_bill = no_bill.has_value() && no_bill->empty();
     if (is_bill && encounters.empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
+    }
+    if (!is_of_sale && is_sale(entry)) {
+      no_bills_["only a pharmacy reports sales, and only since protocol version 3"].push_back(
+          entry.place());
     }
     if (entry.type == "Claim" && (!is_bill || named.empty())) {
       unread_.push_back({&entry, named, named.empty() && has_encounter(encounters)});
@@ -295,6 +375,7 @@ class StayFinder {
       stay.named_by.insert(&entry);
       if (entry.type == "Claim") stay.has_bill = true;
       if (is_cancelled_bill(entry)) stay.has_cancelled_bill = true;
+      if (was_bill(entry, is_of_sale)) stay.void_bills.push_back(&entry);
       if (!no_bill.has_value()) stay.refuse(no_bill.error());
       if (!is_bill) continue;
       stay.claims.push_back(&entry);
@@ -351,6 +432,11 @@ class StayFinder {
         out.insert(stay->second);
       }
     }
+    // A bill of a stay may also name an admission that was called off.
+    const auto is_cancelled = [&](std::size_t index) {
+      return found_.stays[index].progress == Progress::cancelled;
+    };
+    if (!std::ranges::all_of(out, is_cancelled)) std::erase_if(out, is_cancelled);
     return out;
   }
 
@@ -394,6 +480,11 @@ class StayFinder {
     }
     Result<JsonNode> claim = claim_of_invoice(bundle_, entry);
     const BundleEntry* bill = claim ? keep_converted(entry, *std::move(claim)) : &entry;
+    if (is_cancelled_bill(entry) && !is_credit_note(*bill)) {
+      for (const std::size_t index : charged) {
+        found_.stays[index].void_bills.push_back(bill);
+      }
+    }
     unread_.push_back({bill, charged, charged.empty() && has_encounter(encounters_named(*bill))});
   }
 
@@ -443,6 +534,7 @@ class StayFinder {
   }
 
   const Bundle& bundle_;
+  const FhirOptions& options_;
   FoundStays found_;
   std::vector<const BundleEntry*> moves_;
   std::map<const BundleEntry*, const JsonNode*> accounts_;    ///< of Encounters
@@ -452,8 +544,9 @@ class StayFinder {
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;
   std::map<const BundleEntry*, std::size_t> stay_of_;
-  std::map<std::string, std::size_t> unfinished_;             ///< by status
-  std::map<std::string, std::size_t> other_classes_;          ///< finished ones
+  std::map<std::string, std::size_t> sales_;                               ///< by number
+  std::map<std::pair<std::string, std::string>, std::size_t> unfinished_;  ///< by class and status
+  std::map<std::string, std::size_t> other_classes_;                       ///< finished ones
   std::map<std::string, std::vector<std::string>> no_bills_;  ///< ignored bills, by reason
 };
 
@@ -465,6 +558,8 @@ bool is_cancelled_bill(const BundleEntry& entry) {
          (status == "CANCELLED" || status == "ENTERED-IN-ERROR");
 }
 
-FoundStays find_stays(const Bundle& bundle) { return StayFinder(bundle).find(); }
+FoundStays find_stays(const Bundle& bundle, const FhirOptions& options) {
+  return StayFinder(bundle, options).find();
+}
 
 }  // namespace baolian::fhir

@@ -1,4 +1,4 @@
-/// Finds the resources of a Bundle that belong to each inpatient stay (docs/fhir-profile.md,
+/// Finds the resources of a Bundle that belong to each stay (docs/fhir-profile.md,
 /// section 2). Internal to fhir/.
 #pragma once
 
@@ -9,20 +9,27 @@
 #include <vector>
 
 #include "core/result.h"
+#include "fhir/fhir.h"
 #include "fhir/fhir_bundle.h"
 
 namespace baolian::fhir {
 
-/// An inpatient stay that has ended, and the resources that refer to it, in the order of the
-/// Bundle.
+/// By the status of an Encounter.
+enum class Progress : std::uint8_t { finished, going_on, cancelled, other };
+
+/// A stay and the resources that refer to it, in the order of the Bundle.
 struct Stay {
-  const BundleEntry* encounter = nullptr;
+  const BundleEntry* encounter = nullptr;       ///< of a sale: its first Claim
   std::set<const BundleEntry*> encounters;      ///< the stay and its transfers between wards
   std::vector<const BundleEntry*> claims = {};  ///< its bills
   std::set<const BundleEntry*> named_by = {};
   bool has_bill = false;            ///< a Claim or Invoice names it, whether or not that counts
   bool has_cancelled_bill = false;  ///< a credit note may be for that one
   std::optional<Error> refused;     ///< why the stay cannot be read, if already known
+  contracts::ReportKind kind = contracts::ReportKind::inpatient_discharge;
+  Progress progress = Progress::finished;
+  std::vector<const BundleEntry*> void_bills = {};  ///< cancelled, credited or replaced
+  bool is_reversed = false;  ///< it has only void bills, and no other one may be meant for it
 
   void refuse(Error error) {
     if (!refused) refused = std::move(error);
@@ -59,8 +66,9 @@ std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay
                                           const std::vector<UnreadBill>& unread);
 
 bool is_cancelled_bill(const BundleEntry& entry);
+bool is_credit_note(const BundleEntry& bill);
 
 /// Never fails: an error in one stay is stored in Stay::refused and does not affect the others.
-FoundStays find_stays(const Bundle& bundle);
+FoundStays find_stays(const Bundle& bundle, const FhirOptions& options);
 
 }  // namespace baolian::fhir

@@ -7,9 +7,9 @@
 #include <sstream>
 #include <vector>
 
-#include "fhir/fhir_elements.h"
 #include "fhir/json_tree.h"
 #include "fhir/text_encoding.h"
+#include "fhir/xml/elements.h"
 
 namespace baolian::fhir {
 namespace {

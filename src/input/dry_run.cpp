@@ -67,6 +67,52 @@ std::string number_defect(const ClaimPayload& payload) {
   return number ? number->defect : number.error().context;
 }
 
+/// What only bill format 3 has, one line each.
+std::string details_text(const fhir::Discharge& discharge) {
+  const contracts::BillDetails& details = discharge.payload.details;
+  std::string out;
+  const auto add_new = [&](std::string_view what) {
+    out += fmt::format("  {} (needs protocol version 3)\n", what);
+  };
+  if (details.kind != contracts::ReportKind::inpatient_discharge) add_new(enum_name(details.kind));
+  if (details.is_interim) add_new("interim bill: the stay goes on");
+  if (discharge.is_reversed) add_new("reversed: all invoices are cancelled");
+  if (!details.settlement_number.empty()) {
+    out += "  settlement number " + printable(details.settlement_number) + '\n';
+  }
+  if (const auto& one = details.registration) {
+    out += fmt::format("  special disease {}, registration {}\n", printable(one->code),
+                       printable(one->number));
+  }
+  if (const auto& one = details.prescription) {
+    out += "  prescription " + printable(one->number);
+    if (!one->hospital.empty()) out += " of " + printable(one->hospital);
+    if (one->day) out += ", written " + format_civil_day(*one->day);
+    if (one->days_of_supply) out += fmt::format(", for {} days", *one->days_of_supply);
+    out += '\n';
+  }
+  return out;
+}
+
+/// Adds the members that are not at their default.
+void add_details(Json& out, const fhir::Discharge& discharge) {
+  const contracts::BillDetails& details = discharge.payload.details;
+  if (details.kind != contracts::ReportKind::inpatient_discharge) {
+    out["kind"] = enum_name(details.kind);
+  }
+  if (details.is_interim) out["interim"] = true;
+  if (discharge.is_reversed) out["reversed"] = true;
+  if (!details.settlement_number.empty()) out["settlement_number"] = details.settlement_number;
+  if (const auto& one = details.registration) {
+    out["registration"] = {{"number", one->number}, {"code", one->code}};
+  }
+  if (const auto& one = details.prescription) {
+    out["prescription"] = {{"hospital", one->hospital}, {"number", one->number}};
+    if (one->day) out["prescription"]["day"] = format_civil_day(*one->day);
+    if (one->days_of_supply) out["prescription"]["days_of_supply"] = *one->days_of_supply;
+  }
+}
+
 std::string item_table(const fhir::Discharge& discharge) {
   Table table({{"", Align::left},
                {"code", Align::left},
@@ -109,6 +155,7 @@ std::string dry_run_json(const fhir::DischargeFile& file) {
                         {"total_minor", amount_json(total_of(discharge.payload))},
                         {"items", std::move(items)},
                         {"problems", std::move(problems)}});
+    add_details(list.back(), discharge);
   }
   Json skipped = Json::array();
   for (const fhir::SkippedStay& stay : file.skipped) {
@@ -137,6 +184,7 @@ std::string dry_run_text(const fhir::DischargeFile& file, int utc_offset_minutes
                     total ? fhir::format_money(*total, discharge.minor_digits, discharge.currency)
                           : "total unknown");
     if (!payload.department.empty()) out += "  " + printable(payload.department) + '\n';
+    out += details_text(discharge);
     if (!payload.items.empty()) out += item_table(discharge);
     for (const Problem& problem : payload.problems) out += problem_sentence(problem, discharge);
     if (const std::string defect = number_defect(payload); !defect.empty()) {

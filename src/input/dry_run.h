@@ -17,6 +17,8 @@ namespace baolian::input {
 /// Discharges are in the order of the Bundle, and times are as written in the source. total_minor
 /// is the sum of the invoices; it is null if one has no total. amount_minor is null if the item has
 /// no amount, and negative for a return. Problems are texts such as "items_total_mismatch 7500".
+/// A discharge has "kind", "interim", "reversed", "settlement_number", "registration" and
+/// "prescription" only if they are not at their default.
 std::string dry_run_json(const fhir::DischargeFile& file);
 
 /// The same information as a text for people, with the names of items.

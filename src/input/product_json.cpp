@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "contracts/adjudication/comparable_code.h"
 #include "core/normalized_text.h"
@@ -72,6 +73,21 @@ Result<DeductibleGroup> read_group(fhir::StrictObject& object, unsigned minor_di
   return out;
 }
 
+Result<std::vector<contracts::ReportKind>> read_reports(fhir::StrictObject& object) {
+  TRY(const std::vector<std::string> names, object.texts("reports"));
+  std::set<contracts::ReportKind> kinds;
+  for (const std::string& name : names) {
+    if (const auto kind = enum_from_name<contracts::ReportKind>(name)) kinds.insert(*kind);
+  }
+  if (!kinds.empty() && kinds.size() == names.size()) {
+    return std::vector<contracts::ReportKind>(kinds.begin(), kinds.end());
+  }
+  return fail(Errc::bad_argument,
+              object.place("reports") +
+                  " must list at least one of inpatient_discharge, special_outpatient, "
+                  "pharmacy_sale and therapy_course, each once");
+}
+
 Result<Liability> read_liability(fhir::StrictObject& object, unsigned minor_digits) {
   Liability out;
   TRY(out.id, read_u16(object, "id"));
@@ -80,6 +96,9 @@ Result<Liability> read_liability(fhir::StrictObject& object, unsigned minor_digi
   TRY(out.base, object.choice<contracts::ExpenseBase>("base"));
   TRY(out.group, read_u16(object, "group"));
   TRY(out.limit, object.amount("limit", minor_digits));
+  if (object.has("reports")) {
+    TRY(out.reports, read_reports(object));
+  }
   TRY(out.covered, read_list(object, "covered", read_range));
   TRY(out.not_covered, read_list(object, "not_covered", read_range));
   TRY(object.finish());
@@ -137,6 +156,13 @@ Result<void> read_frame(fhir::StrictObject& object, Product& out) {
   if (object.has("person_above")) {
     TRY(out.additions.person_above, object.amount("person_above", out.minor_digits));
   }
+  if (object.has("items_tolerance")) {
+    TRY(out.settlement.items_tolerance, object.amount("items_tolerance", out.minor_digits));
+  }
+  if (object.has("public_settlement")) {
+    TRY(out.settlement.public_settlement,
+        object.choice<contracts::PublicSettlementRule>("public_settlement"));
+  }
   return ok();
 }
 
@@ -159,7 +185,8 @@ Result<void> check_provenance(const Product& product) {
     const bool known = std::any_of(values.begin(), values.end(), [&](const ProductValue& value) {
       return lies_under(value.path, one.path);
     });
-    if (!known) {
+    // A file may state the default of these, which is not among the values.
+    if (!known && one.path != "items_tolerance" && one.path != "public_settlement") {
       return fail(Errc::bad_argument, "provenance: the product has no value " + one.path);
     }
   }
@@ -192,14 +219,16 @@ Json group_json(const DeductibleGroup& group, unsigned minor_digits) {
 }
 
 Json liability_json(const Liability& liability, unsigned minor_digits) {
-  return {{"id", liability.id},
-          {"name", name_json(liability.name)},
-          {"decider", enum_name(liability.decider)},
-          {"base", enum_name(liability.base)},
-          {"group", liability.group},
-          {"limit", fhir::decimal_text(liability.limit, minor_digits, fhir::Zeros::kept)},
-          {"covered", ranges_json(liability.covered)},
-          {"not_covered", ranges_json(liability.not_covered)}};
+  Json out = {{"id", liability.id},
+              {"name", name_json(liability.name)},
+              {"decider", enum_name(liability.decider)},
+              {"base", enum_name(liability.base)},
+              {"group", liability.group},
+              {"limit", fhir::decimal_text(liability.limit, minor_digits, fhir::Zeros::kept)}};
+  for (const auto kind : liability.reports) out["reports"].push_back(enum_name(kind));
+  out["covered"] = ranges_json(liability.covered);
+  out["not_covered"] = ranges_json(liability.not_covered);
+  return out;
 }
 
 // ---------------------------------------------------------------- values for people
@@ -222,6 +251,13 @@ std::string tiers_text(const Product& product, const DeductibleGroup& group) {
     out += fhir::decimal_text(tier.ratio, 4, fhir::Zeros::trimmed) + "% above " +
            fhir::format_money(tier.above, product.minor_digits, product.currency);
   }
+  return out;
+}
+
+template <typename Enum>
+std::string names_text(const std::vector<Enum>& values) {
+  std::string out;
+  for (const Enum value : values) out += (out.empty() ? "" : ", ") + std::string(enum_name(value));
   return out;
 }
 
@@ -254,6 +290,7 @@ class Values {
       if (by_person && out_.back().provenance == nullptr) out_.back().provenance = of_decider;
     }
     money(at + "limit", one.limit);
+    if (!one.reports.empty()) add(at + "reports", names_text(one.reports));
     add(at + "covered", ranges_text(one.covered, "every item"));
     add(at + "not_covered", ranges_text(one.not_covered, "none"));
   }
@@ -263,14 +300,6 @@ class Values {
   const Product& product_;
   std::vector<ProductValue> out_;
 };
-
-std::string premium_sources_text(const Product& product) {
-  std::string out;
-  for (const auto source : product.premium_sources) {
-    out += (out.empty() ? "" : ", ") + std::string(enum_name(source));
-  }
-  return out;
-}
 
 }  // namespace
 
@@ -313,6 +342,13 @@ std::string write_product_json(const Product& product) {
   if (const auto& above = product.additions.person_above) {
     out["person_above"] = fhir::decimal_text(*above, digits, fhir::Zeros::kept);
   }
+  const contracts::SettlementTerms& terms = product.settlement;
+  if (terms.items_tolerance > 0) {
+    out["items_tolerance"] = fhir::decimal_text(terms.items_tolerance, digits, fhir::Zeros::kept);
+  }
+  if (terms.public_settlement != contracts::PublicSettlementRule::stated) {
+    out["public_settlement"] = enum_name(terms.public_settlement);
+  }
   out["groups"] = Json::array();
   for (const auto& group : product.groups) out["groups"].push_back(group_json(group, digits));
   out["liabilities"] = Json::array();
@@ -334,7 +370,7 @@ std::vector<ProductValue> product_values(const Product& product) {
   values.add("cover_basis", std::string(enum_name(product.cover_basis)));
   values.add("authorization", std::string(enum_name(product.authorization)));
   values.add("payer_rank", std::to_string(product.payer_rank));
-  values.add("premium_sources", premium_sources_text(product));
+  values.add("premium_sources", names_text(product.premium_sources));
   values.add("from", fhir::format_civil_day(product.from_day));
   values.add("to", fhir::format_civil_day(product.to_day));
   values.add("waiting_days", std::to_string(product.waiting_days));
@@ -342,6 +378,11 @@ std::vector<ProductValue> product_values(const Product& product) {
   values.money("total_limit", product.total_limit);
   if (product.additions.person_above) {
     values.money("person_above", *product.additions.person_above);
+  }
+  const contracts::SettlementTerms& terms = product.settlement;
+  if (terms.items_tolerance > 0) values.money("items_tolerance", terms.items_tolerance);
+  if (terms.public_settlement != contracts::PublicSettlementRule::stated) {
+    values.add("public_settlement", std::string(enum_name(terms.public_settlement)));
   }
   for (const DeductibleGroup& group : product.groups) {
     const std::string at = "groups/" + std::to_string(group.id) + '/';

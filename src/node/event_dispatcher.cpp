@@ -29,9 +29,9 @@ constexpr auto kTurn = std::chrono::milliseconds(10);
 
 /// Requests that need none of the parts that only the dispatcher's thread may use.
 bool is_request(std::uint8_t kind) {
-  return kind == kSamePersonRequest || kind == kAttestRequest || kind == kConfirmRequest ||
-         kind == kCountersignRequest || kind == kBalanceRequest || kind == kEscrowRequest ||
-         kind == kContentRequest || kind == kOpeningsRequest;
+  return kind == kAccountRequest || kind == kSamePersonRequest || kind == kAttestRequest ||
+         kind == kConfirmRequest || kind == kCountersignRequest || kind == kBalanceRequest ||
+         kind == kEscrowRequest || kind == kContentRequest || kind == kOpeningsRequest;
 }
 
 }  // namespace
@@ -104,6 +104,7 @@ void EventDispatcher::on_message(const InstitutionId& from, Bytes message) {
     return parts_.attestation.on_reply(from, message);
   if (kind == kCountersignReply) return parts_.adjudication.on_countersign_reply(from, message);
   if (kind == kEscrowReply) return parts_.escrows.on_reply(from, message);
+  if (kind == kAccountReply) return parts_.accounts.exchange().on_reply(from, message);
   if (kind == kOpeningsReply) return parts_.recovery.on_reply(from, message);
   if (kind == kBalanceReply) return parts_.adjudication.on_balance_reply(from, message);
   if (kind == kLetterReply) return parts_.letter_counter.on_reply(from, message);
@@ -182,6 +183,7 @@ bool EventDispatcher::take_turn(Height target) {
   parts_.discharges.work(now);
   parts_.filings.work(now);
   parts_.deposits.work(now);
+  if (has_state) parts_.accounts.work(now);
   parts_.governance.work(now);
   sweeper_.work(now);
   return has_more || !events_.empty();
@@ -220,6 +222,8 @@ std::optional<Height> EventDispatcher::answer(const InstitutionId& from, BytesVi
       return parts_.countersign.on_countersign_request(from, message);
     case kBalanceRequest:
       return parts_.countersign.on_balance_request(from, message, fetch);
+    case kAccountRequest:
+      return parts_.accounts.exchange().on_request(from, message);
     case kEscrowRequest:
       parts_.escrows.on_request(from, message);
       return std::nullopt;
@@ -314,7 +318,9 @@ void EventDispatcher::act_on_reading(const ledger::Event& event, Height height,
                                      std::uint32_t index) {
   index_records(services_, event);
   parts_.pseudonyms.evaluator().on_event(event, height, index);
-  if (const auto granted = contracts::event_as<contracts::Granted>(event)) {
+  if (const auto registered = contracts::event_as<contracts::RecordRegistered>(event)) {
+    if (registered->custodian == services_.self) place_bill(services_, registered->record);
+  } else if (const auto granted = contracts::event_as<contracts::Granted>(event)) {
     parts_.release.on_granted(*granted);
   } else if (const auto released = contracts::event_as<contracts::Released>(event)) {
     parts_.release.on_released(*released, height, index);

@@ -16,6 +16,7 @@
 #include <thread>
 
 #include "core/fair_queue.h"
+#include "node/accounts/account_agent.h"
 #include "node/attestation/attestation_client.h"
 #include "node/audit/escrow_exchange.h"
 #include "node/base/services.h"
@@ -60,6 +61,7 @@ class EventDispatcher {
     LetterOutbox& letters;
     LetterCounter& letter_counter;
     EscrowExchange& escrows;
+    AccountAgent& accounts;
     GovernanceAgent& governance;
     OpeningsRecovery& recovery;
   };

@@ -8,11 +8,17 @@
 
 #include "core/clock.h"
 #include "core/file.h"
+#include "node/accounts/account_routes.h"
 #include "node/administration/routes.h"
 #include "node/api/api_attestation.h"
 #include "node/api/letter_routes.h"
 #include "node/audit/audit_routes.h"
 #include "node/base/attested_consents.h"
+#include "node/claims/held_payments.h"
+#include "node/counter/bureau_desk.h"
+#include "node/counter/counter_routes.h"
+#include "node/counter/preview_desk.h"
+#include "node/counter/waiting_reasons.h"
 #include "node/desk/case_json.h"
 #include "node/desk/desk_routes.h"
 #include "node/desk/search.h"
@@ -116,6 +122,14 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     consents,
                     pseudonyms.pseudonyms()};
   ConsentMatcher matcher{services, connected};
+  PreviewDesk preview_desk{services, *contents};
+  BureauDesk bureau_desk{services,
+                         std::bind_front(&Monitor::set_problem, &monitor, "settlement program")};
+  CounterExchange counter_exchange{services,
+                                   {std::bind_front(&PreviewDesk::answer, &preview_desk),
+                                    std::bind_front(answer_reasons, std::cref(services)),
+                                    std::bind_front(&BureauDesk::answer, &bureau_desk)}};
+  BureauClient bureaus{services, counter_exchange};
   std::optional<FileChannel> notice_channel;
   NoticeProgram notice_program{config,
                                std::bind_front(&Monitor::set_problem, &monitor, "notice program")};
@@ -142,6 +156,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ClaimIndex index{services};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
+  std::optional<Counter> counter;
   std::unique_ptr<BillDeposits> deposits;
   std::unique_ptr<ContentExchange> content_exchange;
   std::unique_ptr<OpeningsRecovery> recovery;
@@ -150,6 +165,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<AuditRoutes> audit;
   AccessReports reports{services, monitor};
   GovernanceAgent governance{services};
+  AccountAgent accounts{services};
   std::unique_ptr<EventDispatcher> dispatcher;
   WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
 
@@ -176,7 +192,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   unsent.emplace(std::move(waiting));
   discharges = std::make_unique<DischargeReporter>(
       services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
-      *filings);
+      *filings, std::bind_front(&BureauClient::confirm, &bureaus));
   sender = std::make_unique<RecordSender>(services, gate, claimants, matcher);
   receiver = std::make_unique<DeliveryReceiver>(services, gate, config.data_directory + "/vault");
   return ok();
@@ -186,7 +202,8 @@ Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
+    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
+           !is_held(services, one);
   };
   PaymentService* service = payment_service.get();
   if (!config.payment_program.empty()) {
@@ -205,6 +222,9 @@ Result<void> InstitutionParts::State::open_claims() {
   TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));
   countersign = std::make_unique<DecisionCountersigner>(
       services, [this](const ClaimId& claim) { work.look_at(claim); });
+  counter.emplace(SplitReader{services, *contents, *stays, *filings},
+                  Previewer{services, *contents, counter_exchange, bureaus}, *reported,
+                  countersign->stays());
   content_exchange = std::make_unique<ContentExchange>(
       services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));
   letters = std::make_unique<LetterOutbox>(
@@ -227,7 +247,8 @@ Result<void> InstitutionParts::State::open_claims() {
                              *sender,         *receiver,         *attestation, *claims,
                              index,           *claim_notices,    *countersign, *adjudication,
                              *deposits,       *content_exchange, *notices,     *letters,
-                             *letter_counter, audit->escrows(),  governance,   *recovery});
+                             *letter_counter, audit->escrows(),  accounts,     governance,
+                             *recovery});
   return ok();
 }
 
@@ -235,8 +256,10 @@ void InstitutionParts::State::report_problems() {
   monitor.set_problem(
       "records", missing_records_warning(config.data_directory, chain.state(), config.institution));
   const auto own = contracts::find_institution(chain.state(), config.institution);
-  monitor.set_lacks_keys(own && own->is(ledger::InstitutionKind::hospital) &&
-                         !discharges->can_report());
+  monitor.set_lacks_keys(
+      own &&
+      (own->is(ledger::InstitutionKind::hospital) || own->is(ledger::InstitutionKind::pharmacy)) &&
+      !discharges->can_report());
 }
 
 InstitutionParts::InstitutionParts(std::unique_ptr<State> state) : state_(std::move(state)) {}
@@ -257,6 +280,7 @@ void InstitutionParts::start(Height known_certified) {
   state_->dispatcher->start(known_certified);
   on_certified(state_->chain.certified_height());
   state_->reports.start();
+  state_->counter_exchange.start();
   // These folders have files for each claim, so the start does not wait for their listing.
   for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
     state_->sweeper.post(
@@ -274,11 +298,14 @@ void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->report
 void InstitutionParts::stop() {
   state_->pseudonyms.stop();
   state_->matcher.stop();
+  state_->bureau_desk.stop();
+  state_->counter_exchange.stop();
   state_->discharges->stop();
   state_->adjudication->stop();
   state_->attestor->stop();
   state_->letters->stop();
   state_->reports.stop();
+  state_->accounts.stop();
   state_->notice_program.stop();
   state_->claims->stop();
   state_->dispatcher->stop();
@@ -288,6 +315,7 @@ void InstitutionParts::stop() {
 
 void InstitutionParts::on_certified(Height height) {
   state_->dispatcher->on_certified(height);
+  state_->counter_exchange.on_certified(height);
   state_->reports.lists().requests().on_certified(height);
 }
 
@@ -295,6 +323,9 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
   if (!message.empty() &&
       (message[0] == kReportedAccessesRequest || message[0] == kReportedAccessesReply)) {
     return state_->reports.lists().on_message(from, std::move(message));
+  }
+  if (!message.empty() && CounterExchange::takes(message[0])) {
+    return state_->counter_exchange.on_message(from, std::move(message));
   }
   state_->dispatcher->on_message(from, std::move(message));
 }
@@ -339,15 +370,18 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  review_routes(*all.adjudication),
                  case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
                  option_routes(*all.pending_decisions),
+                 correction_routes(),
                  mailing_routes(all.letters->letters(), *all.letter_counter),
                  all.audit->routes(desk::bill_json),
                  governance,
                  administrator_routes(governance),
                  product_terms_routes(),
                  insured_routes(),
+                 account_routes(all.accounts),
                  access_report_routes(all.reports),
                  kept_line_routes(all.reports.logs()),
-                 stay_routes(*all.reported, *all.stays, *all.filings),
+                 stay_routes(*all.reported, *all.stays, *all.filings, *all.counter),
+                 all.counter->routes(),
                  phone_routes(*all.phones),
                  my_routes(*all.phones, *all.letter_counter),
                  search_routes(),

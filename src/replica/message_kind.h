@@ -12,6 +12,8 @@ enum NodeMessageKind : std::uint8_t {
   kPushTransactions = 0xC1,
   kFetchTransactions = 0xC2,
   kReplyTransactions = 0xC3,
+  kReasonsRequest = 0xC4,
+  kReasonsReply = 0xC5,
   kSnapshotOffer = 0xC8,
   kSnapshotQuery = 0xC9,
   kFetchChunk = 0xCA,
@@ -55,6 +57,12 @@ enum NodeMessageKind : std::uint8_t {
   kReportedAccessesRequest = 0xF7,
   kReportedAccessesReply = 0xF8,
   kKnownRules = 0xF9,
+  kPreviewRequest = 0xFA,
+  kPreviewReply = 0xFB,
+  kSettlementRequest = 0xFC,
+  kSettlementReply = 0xFD,
+  kAccountRequest = 0xFE,
+  kAccountReply = 0xFF,
 };
 
 }  // namespace baolian::node

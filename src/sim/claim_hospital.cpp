@@ -1,17 +1,12 @@
 #include <algorithm>
 
 #include "contracts/events.h"
+#include "sim/claim_acts.h"
 #include "sim/claim_parties.h"
 
 namespace baolian::sim {
 
 using contracts::Code;
-
-namespace {
-
-constexpr std::uint64_t kSignatureHoldsMs = 5 * 60'000;
-
-}  // namespace
 
 Hospital::Hospital(ClaimScene& scene, CommitmentOpenings book, Prng prng)
     : scene_(scene),
@@ -68,12 +63,7 @@ void Hospital::read(const Certified& entry) {
 }
 
 void Hospital::release(const contracts::Granted& granted, const Bill& bill) {
-  contracts::RecordsRelease content;
-  content.grant = granted.grant;
-  content.commitment = bill.report.payload.commitment;
-  content.wrap_hash = contracts::id_cast<Hash>(granted.grant);
-  content.ciphertext_hash = content.wrap_hash;
-  content.vault = seat_.vault;
+  const auto content = bill_release(seat_, granted.grant, bill);
   wire_.submit(content, [this](const Certified& entry) {
     // The release may arrive too late; the insurer then asks again.
     if (!entry.applied() && entry.code() != Code::grant_expired &&
@@ -108,11 +98,8 @@ void Hospital::on_signature_request(const SignatureRequest& request, const Answe
   }
   // Store before signing, so that the balance can be opened whichever decision is committed.
   for (const Opening& opening : *rest) book_.keep(opening);
-  const auto signature = ledger::cosign(contracts::make_operation(request.content, RequestId{}),
-                                        ledger::Capacity::countersigner, request.insurer, Nonce{},
-                                        scene_.events.wall() + kSignatureHoldsMs,
-                                        scene_.world.world.chain_id, *seat_.agent);
-  scene_.trace("countersign", signature.signature.view());
+  const auto signature = countersign(
+      scene_, seat_, contracts::make_operation(request.content, RequestId{}), request.insurer);
   scene_.channel.send([answer, serial = request.serial, signature] { answer(serial, signature); });
 }
 

@@ -3,6 +3,7 @@
 #include "contracts/events.h"
 #include "contracts/parameters.h"
 #include "crypto/commitment.h"
+#include "sim/claim_acts.h"
 #include "sim/claim_parties.h"
 
 namespace baolian::sim {
@@ -12,7 +13,6 @@ using contracts::Code;
 
 namespace {
 
-constexpr std::uint64_t kYearMs = 365ULL * 86'400'000;
 constexpr std::uint64_t kOpeningsAgainMs = 300;
 
 }  // namespace
@@ -25,51 +25,7 @@ Insurer::Insurer(ClaimScene& scene, Hospital& hospital, std::size_t index, Prng 
       prng_(prng),
       wire_(scene, own_.seat.agent, prng_.fork(1)) {}
 
-void Insurer::start() {
-  contracts::ProductRegister content;
-  content.product = own_.product_id;
-  content.insurer = own_.seat.institution;
-  content.content = contracts::product_content_hash(own_.product);
-  content.cover_basis = own_.product.cover_basis;
-  content.authorization = own_.product.authorization;
-  content.payer_rank = own_.product.payer_rank;
-  content.premium_sources = own_.product.premium_sources;
-  content.from_day = own_.product.from_day;
-  content.to_day = own_.product.to_day;
-  wire_.submit(content, [this](const Certified& entry) {
-    if (!entry.applied()) return scene_.checker.violation("a product was refused");
-    enrol();
-  });
-}
-
-void Insurer::enrol() {
-  using contracts::RecordClass;
-  contracts::PoliciesEnrol content;
-  content.product = own_.product_id;
-  content.purposes = {contracts::Purpose::hpaymt};
-  content.classes = {RecordClass::administrative, RecordClass::bill, RecordClass::clinical_summary,
-                     RecordClass::document};
-  content.level_ceiling = contracts::Level::three;
-  content.automatic = contracts::AutomaticReading::allowed;
-  content.text_version = 1;
-  const auto add = [&](const InsuredPerson::Cover& cover, std::uint32_t days) {
-    contracts::EnrolLine& line = content.lines.emplace_back();
-    line.subject = cover.subject;
-    line.evidence = cover.evidence;
-    line.from_day = scene_.world.today;
-    line.to_day = scene_.world.today + days;
-    line.consent_to = scene_.events.wall() + kYearMs;
-  };
-  for (const InsuredPerson& person : scene_.script.persons) {
-    if (const auto& cover = person.covers[index_]) add(*cover, 334);
-  }
-  if (content.lines.empty()) {  // no person enrolled: add one who never has a bill
-    add({{own_.seat.institution, draw_id<Pseudonym>(prng_)}, draw_id<Commitment>(prng_)}, 1);
-  }
-  wire_.submit(content, [this](const Certified& entry) {
-    if (!entry.applied()) scene_.checker.violation("an enrolment was refused");
-  });
-}
+void Insurer::start() { insure_persons(scene_, wire_, index_, prng_); }
 
 void Insurer::step() {
   wire_.step();
@@ -206,14 +162,7 @@ void Insurer::advance(ClaimWork& work) {
 
 void Insurer::request(ClaimWork& work) {
   if (park(work, ClaimStrategy::overdue_request)) return;
-  contracts::RecordsRequest content;
-  content.record = {work.bill->report.payload.record, 1};
-  content.purpose = contracts::Purpose::hpaymt;
-  content.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(work.claim)};
-  content.mode = contracts::ReadMode::automatic;
-  content.trigger = contracts::Trigger::claim_filed;
-  content.recipient = own_.seat.vault;
-  content.originator = {own_.seat.institution, own_.seat.agent_member, contracts::SignedBy::member};
+  const auto content = bill_request(own_.seat, work.claim, {work.bill->report.payload.record, 1});
   submit(work, content, [this, &work](const Certified& entry) {
     const auto granted = contracts::find_event<contracts::Granted>(entry.receipt);
     if (!granted) return scene_.checker.violation("an insurer was denied the payload of its claim");
@@ -224,10 +173,7 @@ void Insurer::request(ClaimWork& work) {
 }
 
 void Insurer::receive(ClaimWork& work) {
-  contracts::RecordsReceive content;
-  content.grant = work.grant;
-  content.commitment = work.bill->report.payload.commitment;
-  content.vault = own_.seat.vault;
+  const auto content = bill_receipt(own_.seat, work.grant, *work.bill);
   submit(work, content, [this](const Certified& entry) {
     if (!contracts::find_event<contracts::ClaimOpened>(entry.receipt)) {
       return scene_.violation("a received payload did not open its claim", entry);

@@ -126,7 +126,6 @@ class Insurer {
   bool park(ClaimWork& work, ClaimStrategy strategy);
   bool waits_for_freeze(const ClaimWork& work) const;
 
-  void enrol();
   void read(const Certified& entry);
   void file(const contracts::Filed& filed);
   bool find_step(ClaimWork& work);

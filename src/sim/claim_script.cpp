@@ -39,7 +39,9 @@ class Author {
     for (std::size_t n = 0; n < bills; ++n) {
       const bool plays =
           n == played || (strategy == ClaimStrategy::contended_policy && n == played + 1);
-      Bill bill = make_bill(index, person);
+      Bill bill = make_bill(world_, person, make_payload(), prng_);
+      bill.person = index;
+      for (const Opening& balance : bill.payload.openings.balances) hospital_.keep(balance);
       if (plays) bill.strategy = strategy;
       bill.culprit = first;
       bill.report_after_ms = n * 700 + prng_.below(1500);
@@ -68,62 +70,11 @@ class Author {
     return invoice;
   }
 
-  ClaimPayload make_payload(const InsuredPerson& person) {
-    ClaimPayload payload;
-    payload.person = {"urn:sim:person", draw_id<RequestId>(prng_).hex()};
-    payload.encounter_number = draw_id<RequestId>(prng_).hex();
-    // Covers begin today. An earlier stay would need the signature of the bureau's officer.
-    payload.admitted_day = world_.today;
-    payload.discharged_day = world_.today;
-    payload.admitted = TimeMs{std::uint64_t{payload.admitted_day} * 86'400'000};
-    payload.discharged = TimeMs{std::uint64_t{payload.discharged_day} * 86'400'000};
+  ClaimPayload make_payload() {
+    ClaimPayload payload = draw_empty_payload(world_, prng_);
     const std::uint64_t invoices = prng_.between(1, 2);
     for (std::uint64_t i = 0; i < invoices; ++i) payload.invoices.push_back(make_invoice(payload));
-    payload.openings.subject = {person.care, draw_id<Salt>(prng_)};
-    payload.openings.record_list_salt = draw_id<Salt>(prng_);
-    for (const contracts::Invoice& invoice : payload.invoices) {
-      const auto amount = contracts::initial_balance(invoice);
-      ASSERT(amount.has_value());
-      payload.openings.balances.push_back({*amount, draw_blinding(prng_)});
-    }
     return payload;
-  }
-
-  Bill make_bill(std::size_t index, const InsuredPerson& person) {
-    Bill bill;
-    bill.person = index;
-    bill.payload = make_payload(person);
-    contracts::ClaimsReport& report = bill.report;
-    report.encounter = draw_id<EncounterTag>(prng_);
-    bill.encounter = contracts::encounter_id(world_.hospital.institution, report.encounter);
-    report.payload.record = draw_id<RecordId>(prng_);
-    report.payload.level = contracts::Level::two;
-    report.payload.commitment =
-        crypto::commit(crypto::domain::kRecord, draw_id<Salt>(prng_), encode(bill.payload));
-    for (const contracts::BalanceOpening& balance : bill.payload.openings.balances) {
-      bill.tags.push_back(draw_id<InvoiceTag>(prng_));
-      report.invoices.push_back({bill.tags.back(), hospital_.keep(balance)});
-    }
-    std::sort(report.invoices.begin(), report.invoices.end());
-    report.first_month =
-        static_cast<std::uint16_t>(contracts::civil_month(bill.payload.admitted_day));
-    report.last_month =
-        static_cast<std::uint16_t>(contracts::civil_month(bill.payload.discharged_day));
-    const contracts::SubjectOpening& subject = bill.payload.openings.subject;
-    report.subject_commitment =
-        crypto::commit(crypto::domain::kSubject, subject.salt, encode(subject.subject));
-    const Salt& list_salt = bill.payload.openings.record_list_salt;
-    report.record_list = contracts::commit_record_list(list_salt, {});
-    for (const auto& cover : person.covers) {
-      if (cover) report.filings.push_back({cover->subject, cover->consent()});
-    }
-    std::sort(report.filings.begin(), report.filings.end());
-    contracts::Disclosure disclosure{person.care, {}, list_salt, {}};
-    for (int i = 0; i < 4; ++i) disclosure.day_tags.push_back(draw_id<DayTag>(prng_));
-    std::sort(disclosure.day_tags.begin(), disclosure.day_tags.end());
-    report.disclosure = std::move(disclosure);
-    report.vault = world_.hospital.vault;
-    return bill;
   }
 
   const ClaimWorld& world_;
@@ -132,6 +83,62 @@ class Author {
 };
 
 }  // namespace
+
+ClaimPayload draw_empty_payload(const ClaimWorld& world, Prng& prng) {
+  ClaimPayload payload;
+  payload.person = {"urn:sim:person", draw_id<RequestId>(prng).hex()};
+  payload.encounter_number = draw_id<RequestId>(prng).hex();
+  // Covers begin today. An earlier stay would need the signature of the bureau's officer.
+  payload.admitted_day = world.today;
+  payload.discharged_day = world.today;
+  payload.admitted = TimeMs{std::uint64_t{payload.admitted_day} * 86'400'000};
+  payload.discharged = TimeMs{std::uint64_t{payload.discharged_day} * 86'400'000};
+  return payload;
+}
+
+Bill make_bill(const ClaimWorld& world, const InsuredPerson& person, ClaimPayload payload,
+               Prng& prng) {
+  payload.openings.subject = {person.care, draw_id<Salt>(prng)};
+  payload.openings.record_list_salt = draw_id<Salt>(prng);
+  for (const contracts::Invoice& invoice : payload.invoices) {
+    const auto amount = contracts::initial_balance(invoice);
+    ASSERT(amount.has_value());
+    payload.openings.balances.push_back({*amount, draw_blinding(prng)});
+  }
+  Bill bill;
+  bill.payload = std::move(payload);
+  contracts::ClaimsReport& report = bill.report;
+  report.encounter = draw_id<EncounterTag>(prng);
+  bill.encounter = contracts::encounter_id(world.hospital.institution, report.encounter);
+  report.payload.record = draw_id<RecordId>(prng);
+  report.payload.level = contracts::Level::two;
+  report.payload.commitment =
+      crypto::commit(crypto::domain::kRecord, draw_id<Salt>(prng), encode(bill.payload));
+  for (const contracts::BalanceOpening& balance : bill.payload.openings.balances) {
+    bill.tags.push_back(draw_id<InvoiceTag>(prng));
+    report.invoices.push_back({bill.tags.back(), committed(balance)});
+  }
+  std::sort(report.invoices.begin(), report.invoices.end());
+  report.first_month =
+      static_cast<std::uint16_t>(contracts::civil_month(bill.payload.admitted_day));
+  report.last_month =
+      static_cast<std::uint16_t>(contracts::civil_month(bill.payload.discharged_day));
+  const contracts::SubjectOpening& subject = bill.payload.openings.subject;
+  report.subject_commitment =
+      crypto::commit(crypto::domain::kSubject, subject.salt, encode(subject.subject));
+  const Salt& list_salt = bill.payload.openings.record_list_salt;
+  report.record_list = contracts::commit_record_list(list_salt, {});
+  for (const auto& cover : person.covers) {
+    if (cover) report.filings.push_back({cover->subject, cover->consent()});
+  }
+  std::sort(report.filings.begin(), report.filings.end());
+  contracts::Disclosure disclosure{person.care, {}, list_salt, {}};
+  for (int i = 0; i < 4; ++i) disclosure.day_tags.push_back(draw_id<DayTag>(prng));
+  std::sort(disclosure.day_tags.begin(), disclosure.day_tags.end());
+  report.disclosure = std::move(disclosure);
+  report.vault = world.hospital.vault;
+  return bill;
+}
 
 Bill* ClaimScript::find(const EncounterId& encounter) {
   const auto found = std::find_if(bills.begin(), bills.end(),

@@ -70,7 +70,7 @@ struct InsuredPerson {
     }
   };
   contracts::SubjectId care;
-  std::array<std::optional<Cover>, kInsurers> covers;  ///< by insurer
+  std::array<std::optional<Cover>, kInsurersMax> covers;  ///< by insurer
   /// Claims with signed decisions that wait for each other, by insurer (contended_policy).
   std::array<std::set<ClaimId>, kInsurers> signed_claims;
 };
@@ -104,6 +104,12 @@ struct ClaimScript {
   /// Number of insurers that may have a claim for this bill.
   std::size_t agreed_claims(const Bill& bill) const;
 };
+
+/// A bill without invoices.
+contracts::ClaimPayload draw_empty_payload(const ClaimWorld& world, Prng& prng);
+/// Adds the openings to a payload, and makes its report with new ids and tags.
+Bill make_bill(const ClaimWorld& world, const InsuredPerson& person,
+               contracts::ClaimPayload payload, Prng& prng);
 
 /// Draws a script. With `only`, one bill of every person follows that strategy; otherwise each
 /// person's strategy is drawn. Stores the openings of the initial balances in `hospital`.

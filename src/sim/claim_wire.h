@@ -3,6 +3,7 @@
 /// loses, duplicates and delays messages.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <map>
 #include <memory>
@@ -67,9 +68,38 @@ class PartyChannel {
   Faults faults_;
 };
 
-/// Counts of played strategies and of refusals.
+/// What can happen in a history of settlements.
+enum class Occurrence : std::uint8_t {
+  bill_up,
+  bill_down,
+  reversal,
+  reissue,
+  stated_refund,
+  departure,
+  paid_at_counter,
+  paid_by_bank,
+  taken_back,
+  kept,
+  money_back,
+  paid_more_unchanged,  ///< a claim was decided again, because another one paid less
+  paid_out_of_order,    ///< before an earlier payer, which was silent
+  excess_refused,
+  payee_refused,
+  account_settled,
+  negative_account,
+};
+constexpr auto enum_names(Occurrence) {
+  return std::to_array<std::string_view>(
+      {"bill_up", "bill_down", "reversal", "reissue", "stated_refund", "departure",
+       "paid_at_counter", "paid_by_bank", "taken_back", "kept", "money_back", "paid_more_unchanged",
+       "paid_out_of_order", "excess_refused", "payee_refused", "account_settled",
+       "negative_account"});
+}
+
+/// Counts of played strategies, of occurrences and of refusals.
 struct ClaimTally {
   std::map<ClaimStrategy, std::uint64_t> fired;
+  std::map<Occurrence, std::uint64_t> occurred;
   std::map<contracts::Code, std::uint64_t> refused;
   std::uint64_t alarms = 0;
   std::uint64_t sweeps = 0;
@@ -102,6 +132,7 @@ struct ClaimScene {
   /// Parties stand in the trace under a number that no node has.
   void trace(std::string_view what, BytesView bytes) { stage.trace.event(1000, what, bytes); }
   void fired(ClaimStrategy strategy) { ++tally.fired[strategy]; }
+  void count(Occurrence what) { ++tally.occurred[what]; }
   /// Reports a violation together with the code with which an operation ended.
   void violation(const std::string& what, const Certified& entry) {
     checker.violation(what + ": " + std::string(contracts::code_name(entry.code())));

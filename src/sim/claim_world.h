@@ -1,9 +1,11 @@
 /// The network of the claim simulation: a hospital, two insurers and a bureau with one validator
-/// each, an observer, and the agreements that exist before the first block.
+/// each, an observer, and the agreements that exist before the first block. Under protocol version
+/// 3 the observer is a third insurer.
 #pragma once
 
-#include <array>
 #include <memory>
+#include <optional>
+#include <vector>
 
 #include "contracts/adjudication/decision.h"
 #include "contracts/adjudication/product.h"
@@ -14,6 +16,7 @@
 namespace baolian::sim {
 
 inline constexpr std::size_t kInsurers = 2;
+inline constexpr std::size_t kInsurersMax = 3;
 
 /// An institution with the keys by which the simulation acts for it.
 struct Seat {
@@ -22,6 +25,8 @@ struct Seat {
   std::shared_ptr<const crypto::Signer> agent;     ///< roles gateway and agent
   std::shared_ptr<const crypto::Signer> attestor;  ///< used for the bureau only
   MemberId vault;
+  MemberId employee_member;
+  std::shared_ptr<const crypto::Signer> employee;
 };
 
 struct Insurance {
@@ -33,13 +38,13 @@ struct Insurance {
 struct ClaimWorld {
   World world;
   Seat hospital;
-  std::array<Insurance, kInsurers> insurers;
+  std::vector<Insurance> insurers;
   Seat bureau;
   std::uint32_t today = 0;  ///< civil day on which the simulation begins
 
   /// Index into `insurers`; nullopt for another institution.
   std::optional<std::size_t> insurer_index(const InstitutionId& institution) const {
-    for (std::size_t i = 0; i < kInsurers; ++i) {
+    for (std::size_t i = 0; i < insurers.size(); ++i) {
       if (insurers[i].seat.institution == institution) return i;
     }
     return std::nullopt;
@@ -47,11 +52,20 @@ struct ClaimWorld {
   /// What the engine needs for a bill of this insurer, except for the balances of the invoices.
   contracts::DecisionInput decision_input(std::size_t insurer, const contracts::Accumulators& kept,
                                           const contracts::ClaimPayload& bill) const {
-    return {insurers[insurer].product, {today - 30, today + 334}, kept, bill, {}, {}, nullptr, {}};
+    return {insurers[insurer].product,
+            cover(),
+            kept,
+            bill,
+            {},
+            {},
+            nullptr,
+            {},
+            contracts::engine_for({world.genesis.epoch.protocol_version})};
   }
+  contracts::PolicyFacts cover() const { return {today - 30, today + 334}; }
 };
 
 /// Makes a world that depends only on its arguments.
-ClaimWorld make_claim_world(std::uint64_t seed, TimeMs begins);
+ClaimWorld make_claim_world(std::uint64_t seed, TimeMs begins, std::uint16_t protocol_version = 1);
 
 }  // namespace baolian::sim

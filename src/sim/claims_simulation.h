@@ -18,6 +18,7 @@ struct ClaimsConfig {
   std::uint64_t safety_ms = 5'000;         ///< virtual time with faults, in each round
   std::uint64_t liveness_ms_max = 60'000;  ///< limit for ending a round without faults
   SeededFault fault{SeededFault::none};    ///< to test the audit
+  bool settles = false;  ///< a history of settlement_simulation.h; without `only` and `fault`
 };
 
 struct ClaimsReport {

@@ -150,6 +150,8 @@ std::vector<ledger::TransactionBody> OperationGenerator::draw_block() {
     if (prng_.chance_percent(3)) propose_evaluators();
     if (prng_.chance_percent(30)) confirm_keys();
     if (prng_.chance_percent(10)) report_accesses();
+    if (prng_.chance_percent(is_version_3() ? 15 : 1)) amend_bill();
+    if (prng_.chance_percent(10)) settle_account();
   }
   if (drafts_.empty()) return {};
   if (prng_.chance_percent(10)) drafts_.push_back(one_of(drafts_));

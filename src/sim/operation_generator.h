@@ -176,10 +176,16 @@ class OperationGenerator {
   void report_missing();
   void challenge();
   void amend();
+  void amend_bill();
+  void settle_account();
   void sweep();
   std::optional<Claim> any_claim();
   std::uint16_t any_decision(const contracts::ClaimState& claim);
   contracts::Disclosure disclose(std::vector<contracts::RecordRef> records);
+  /// Sometimes with a public settlement that the bureau signs.
+  template <typename Report>
+  void add_report(const InstitutionId& reporter, Report content);
+  void fill_settlement(contracts::ClaimsDecide& content, const contracts::ClaimState& claim);
   void fill_sums(contracts::ClaimsDecide& content, const contracts::ClaimState& claim);
 
   // operation_generator_members.cpp
@@ -215,6 +221,7 @@ class OperationGenerator {
   // The newest objects: most operations concern these few, so that they meet.
   std::vector<ClaimId> claims_;
   std::vector<GrantId> grants_;
+  std::vector<InvoiceTag> left_out_;  ///< by a next version of their bill
   std::vector<ProposalId> proposals_;
   std::optional<ProposalId> approved_;  ///< waits until it can be carried out
   std::optional<ClaimId> focus_;  ///< if set, any_claim() and any_grant() return what belongs to it

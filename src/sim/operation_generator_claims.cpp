@@ -1,6 +1,8 @@
 /// Claims from the report to the last payment.
 #include <algorithm>
 
+#include "claims/claim_rows.h"
+#include "contracts/accounts/accounts.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "sim/operation_generator.h"
@@ -18,6 +20,7 @@ namespace {
 
 /// After this time a regulator may sign for the reporter, and the insurer may decide alone.
 constexpr std::uint64_t kSilenceMs = 2 * 86'400'000;
+constexpr std::size_t kLeftOutMax = 8;
 
 }  // namespace
 
@@ -44,6 +47,9 @@ void OperationGenerator::advance() {
   const auto claim = any_claim();
   if (!claim) return;
   const auto next = [&]() -> Draw {
+    if (is_version_3() && contracts::is_decided(claim->second.phase) && prng_.chance_percent(40)) {
+      return prng_.chance_percent(50) ? &G::amend_bill : &G::decide;
+    }
     switch (claim->second.phase) {
       case ClaimPhase::filed: {
         if (claim->second.due_kind == contracts::DeadlineKind::hospital_deposit) {
@@ -84,6 +90,19 @@ contracts::Disclosure OperationGenerator::disclose(std::vector<contracts::Record
   return out;
 }
 
+template <typename Report>
+void OperationGenerator::add_report(const InstitutionId& reporter, Report content) {
+  std::vector<Signature> signatures;
+  if (world_.reaches_version_3 && prng_.chance_percent(is_version_3() ? 30 : 3)) {
+    if (prng_.chance_percent(90)) content.settlement = draw_id<Commitment>(prng_);
+    const bool by_bureau = prng_.chance_percent(90);
+    const Actor signer =
+        actor(by_bureau ? world_.bureau : one_of(world_.institutions), Role::agent);
+    signatures.push_back({Capacity::countersigner, signer.signer});
+  }
+  add(actor(reporter, Role::agent), content, signatures);
+}
+
 /// A stay with filings for drawn policies. They need not be of one person: nobody can see that.
 void OperationGenerator::report() {
   contracts::ClaimsReport content;
@@ -117,7 +136,7 @@ void OperationGenerator::report() {
   disclosures_[contracts::encounter_id(reporter, content.encounter)] = disclosure;
   if (!content.filings.empty()) content.disclosure = std::move(disclosure);
   content.vault = vault_of(reporter);
-  add(actor(reporter, Role::agent), content);
+  add_report(reporter, content);
 }
 
 void OperationGenerator::file() {
@@ -166,6 +185,25 @@ void OperationGenerator::fill_sums(contracts::ClaimsDecide& content,
   }
   content.escrow = draw_id<Hash>(prng_);
   content.withheld = static_cast<contracts::Withheld>(prng_.below(3));
+  if (!world_.reaches_version_3) return;
+  const bool replaces =
+      is_version_3() && !contracts::has_final_payout(chain_.state(), content.claim, claim);
+  if (prng_.chance_percent(replaces ? 97 : 3)) fill_settlement(content, claim);
+}
+
+void OperationGenerator::fill_settlement(contracts::ClaimsDecide& content,
+                                         const contracts::ClaimState& claim) {
+  const ledger::StateReader& state = chain_.state();
+  const claims::ClaimOfStay own{content.claim, claim};
+  contracts::Settlement& settlement = content.settlement.emplace();
+  if (prng_.chance_percent(50)) settlement.payee = contracts::PayeeKind::institution;
+  if (contracts::find_payout(state, content.claim)) settlement.kept = one_of(amounts_);
+  const auto stay = contracts::find_encounter(state, claim.encounter);
+  if (stay) settlement.sequence = stay->settlement.decisions;
+  content.total_before = claims::total_before(state, own);
+  for (contracts::PayoutLine& line : content.lines) {
+    line.balance_before = *claims::balance_before(state, own, *line.invoice);
+  }
 }
 
 void OperationGenerator::decide() {
@@ -279,6 +317,66 @@ void OperationGenerator::amend() {
   if (!claim || prng_.chance_percent(70)) return;
   add(actor(claim->second.reporter, Role::agent),
       contracts::ClaimsAmendDischarge{{}, claim->second.encounter});
+}
+
+/// The next version of a bill: it keeps some invoices, and has new ones or those of other stays.
+void OperationGenerator::amend_bill() {
+  const auto claim = any_claim();
+  const auto stay =
+      claim ? contracts::find_encounter(chain_.state(), claim->second.encounter) : std::nullopt;
+  if (!stay) return;
+  contracts::ClaimsAmend content;
+  content.encounter = claim->second.encounter;
+  content.payload = stay->payload;
+  ++content.payload.version;
+  content.payload.commitment = draw_id<Commitment>(prng_);
+  std::vector<InvoiceTag> tags;
+  for (const InvoiceTag& tag : stay->invoices) {
+    if (tags.size() < 60 && prng_.chance_percent(70)) tags.push_back(tag);
+  }
+  if (prng_.chance_percent(40)) tags.push_back(draw_id<InvoiceTag>(prng_));
+  if (!left_out_.empty() && prng_.chance_percent(20)) tags.push_back(one_of(left_out_));
+  make_set(tags);
+  for (const InvoiceTag& tag : tags) content.invoices.push_back({tag, one_of(amounts_)});
+  for (const InvoiceTag& tag : stay->invoices) {
+    if (std::ranges::binary_search(tags, tag)) continue;
+    if (left_out_.size() == kLeftOutMax) left_out_.erase(left_out_.begin());
+    left_out_.push_back(tag);
+  }
+  content.first_month = stay->first_month;
+  content.last_month = stay->last_month;
+  content.subject_commitment = draw_id<Commitment>(prng_);
+  contracts::Disclosure disclosure = disclose({});
+  if (stay->care_subject) disclosure.care_subject = *stay->care_subject;
+  content.record_list = contracts::commit_record_list(disclosure.list_salt, {});
+  const auto policy = any<contracts::PolicyState>(keys::policy);
+  if (policy && prng_.chance_percent(20)) {
+    content.filings = {{policy->second.subject, contracts::enrolment_consent(policy->first)}};
+  }
+  disclosures_[content.encounter] = disclosure;
+  content.disclosure = std::move(disclosure);
+  content.vault = vault_of(stay->reporter);
+  add_report(stay->reporter, content);
+}
+
+/// By either side, or by the regulator's officer. The month need not be over.
+void OperationGenerator::settle_account() {
+  const auto rows = chain_.state().scan(keys::accounts(), {}, 64);
+  if (rows.empty()) return;
+  const auto account = decode<contracts::AccountState>(one_of(rows).value).value();
+  InstitutionId receiver = account.account.reporter;
+  InstitutionId payer = account.account.insurer;
+  if (prng_.chance_percent(30)) std::swap(receiver, payer);
+  if (prng_.chance_percent(20)) receiver = world_.regulator;
+  if (prng_.chance_percent(5)) payer = one_of(world_.institutions);
+  contracts::AccountsSettle content{{}, account.account, account.sum, {}, std::nullopt};
+  std::vector<Signature> signatures = {{Capacity::countersigner, actor(payer, Role::agent).signer}};
+  if (prng_.chance_percent(70)) {
+    const Actor employee = actor(receiver, Role::compliance);
+    content.employee = originator(employee);
+    signatures.push_back({Capacity::originator, employee.signer});
+  }
+  add(actor(receiver, Role::agent), content, signatures);
 }
 
 void OperationGenerator::sweep() {

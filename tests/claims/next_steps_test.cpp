@@ -269,5 +269,69 @@ TEST_CASE("staff looks at a corrected bill until the case is closed", "[claims]"
   CHECK(claim.last().due == kNow);
 }
 
+/// A claim of protocol version 3 whose first decision is paid and stands.
+Claim with_payout() {
+  Claim out(ClaimPhase::decided);
+  out.rows.rules = {3};
+  out.rows.payout.emplace().number = 1;
+  out.pay();
+  return out;
+}
+
+TEST_CASE("a decided claim is decided again only if it may pay otherwise", "[claims]") {
+  Claim claim = with_payout();
+  claim.rows.claim.phase = GENERATE(ClaimPhase::decided, ClaimPhase::paid, ClaimPhase::closed);
+  CHECK(claim.steps().empty());
+  claim.facts.may_pay_otherwise = true;
+  CHECK(claim.steps() == "decide");
+  claim.facts.is_unanswered = true;
+  CHECK(claim.steps() == "decide ask_reporter");
+  claim.rows.claim.phase = ClaimPhase::in_review;
+  CHECK(claim.steps() == "review ask_reporter");
+}
+
+TEST_CASE("nobody is asked about a claim that takes no further decision", "[claims]") {
+  Claim claim = with_payout();
+  claim.facts.is_unanswered = true;
+  claim.rows.payout.reset();
+  CHECK(claim.steps().empty());
+}
+
+TEST_CASE("a corrected bill is requested while the earlier payment goes on", "[claims]") {
+  Claim claim = with_payout();
+  claim.decision().paid_at = {};
+  claim.known().payment = PaymentFact::none;
+  claim.rows.claim.phase = ClaimPhase::filed;
+  claim.add_record(kHospital, RecordFact::awaited);
+  CHECK(claim.steps() == "request_record order_payment");
+}
+
+TEST_CASE("a replaced decision gets no letter any more", "[claims]") {
+  Claim claim = with_payout();
+  claim.facts.has_letter_program = true;
+  CHECK(claim.steps() == "write_letter");
+  claim.rows.payout->number = 2;
+  CHECK(claim.steps().empty());
+  claim.known().letter = LetterFact::waiting;
+  CHECK(claim.steps() == "close_letter");
+}
+
+TEST_CASE("kept money is a case for the staff", "[claims]") {
+  Claim claim = with_payout();
+  claim.facts.has_kept_money = true;
+  CHECK(claim.steps() == "check_kept_money");
+  CHECK(is_for_staff(claim.last().kind));
+  claim.facts.self = kHospital;
+  CHECK(claim.steps().empty());
+}
+
+TEST_CASE("nobody gets a letter about a bill that contradicts its report", "[claims]") {
+  Claim claim(ClaimPhase::waiting_paper);
+  claim.rows.rules = {3};
+  CHECK(claim.steps() == "write_letter");
+  claim.facts.has_person = false;
+  CHECK(claim.steps().empty());
+}
+
 }  // namespace
 }  // namespace baolian::claims

@@ -85,9 +85,14 @@ Stay Books::open(std::uint64_t person, const std::vector<std::uint64_t>& amounts
 std::vector<Stay> Books::open_at(std::uint64_t person, const std::vector<std::string>& insurers,
                                  const std::vector<std::uint64_t>& amounts) {
   std::vector<std::pair<std::string, Insured>> insured;
-  for (const std::string& name : insurers) insured.emplace_back(name, insure(world_, person, name));
+  for (const std::string& name : insurers) {
+    // One pseudonym has at most 16 policies.
+    const std::uint64_t number = person + insured.size() / kPoliciesPerSubjectMax;
+    insured.emplace_back(name, insure(world_, number, name));
+  }
   ClaimsReport content = report(amounts);
   for (const auto& [name, policy] : insured) {
+    if (std::ranges::count(content.filings, policy.subject, &Filing::subject) > 0) continue;
     add_filing(content, person, policy.subject, policy.consent);
   }
   auto stays = file_stay(world_, content, insured);
@@ -108,16 +113,24 @@ Proposal Books::propose(const Stay& stay, const std::vector<std::uint64_t>& amou
   Proposal out;
   ClaimsDecide& content = out.content;
   content.claim = stay.claim;
-  content.number = claim_state(world_, stay.claim).next_decision;
+  const ClaimState claim = claim_state(world_, stay.claim);
+  content.number = claim.next_decision;
+  content.payload_version = claim.payload.version;
+  if (Rules{world_.epoch().protocol_version}.has_settlement &&
+      !has_final_payout(world_.state(), stay.claim, claim)) {
+    const auto encounter = find_encounter(world_.state(), claim.encounter);
+    content.settlement.emplace().sequence = encounter ? encounter->settlement.decisions : 0;
+  }
   content.outcome = Outcome::payable;
   content.decision = make_id<Commitment>(world_.fresh());
   content.escrow = make_id<Hash>(world_.fresh());
-  content.total_before = committed(total(stay.insured.policy));
+  content.total_before = committed(total(stay.insured.policy) - payout(stay.claim));
   for (std::size_t i = 0; i < amounts.size(); ++i) {
     out.payouts.push_back({amounts[i], blinding()});
     out.payouts.back().blinding.bytes[20] = 0;  // below every balance's
-    content.lines.push_back({stay.invoices[i], committed(out.payouts.back()),
-                             committed(balances_.at(stay.invoices[i]))});
+    const InvoiceTag& tag = stay.invoices[i];
+    content.lines.push_back(
+        {tag, committed(out.payouts.back()), committed(balances_.at(tag) + taken(content, tag))});
   }
   return out;
 }
@@ -126,17 +139,66 @@ ClaimsDecide Books::waiting(const Stay& stay, Outcome outcome) const {
   ClaimsDecide content;
   content.claim = stay.claim;
   content.number = claim_state(world_, stay.claim).next_decision;
+  content.payload_version = claim_state(world_, stay.claim).payload.version;
   content.outcome = outcome;
   content.decision = make_id<Commitment>(5);
   return content;
 }
 
 void Books::take_over(const Stay& stay, const Proposal& proposal) {
+  const ClaimsDecide& content = proposal.content;
+  for (auto& [tag, balance] : balances_) balance = balance + taken(content, tag);
+  StandingPayout next{content.payload_version, {}, proposal.kept};
   for (std::size_t i = 0; i < proposal.payouts.size(); ++i) {
-    Opening& balance = balances_.at(*proposal.content.lines[i].invoice);
-    balance = balance - proposal.payouts[i];
-    totals_[stay.insured.policy] = totals_[stay.insured.policy] + proposal.payouts[i];
+    const InvoiceTag& tag = *content.lines[i].invoice;
+    balances_.at(tag) = balances_.at(tag) - proposal.payouts[i];
+    next.lines[tag] = proposal.payouts[i];
+    next.whole = next.whole + proposal.payouts[i];
   }
+  totals_[stay.insured.policy] = total(stay.insured.policy) - payout(stay.claim) + next.whole;
+  if (content.settlement) standing_[stay.claim] = next;
+}
+
+Opening Books::payout(const ClaimId& claim) const {
+  return standing_.contains(claim) ? standing_.at(claim).whole : Opening{};
+}
+
+Opening Books::taken(const ClaimsDecide& content, const InvoiceTag& invoice) const {
+  const auto found = standing_.find(content.claim);
+  if (found == standing_.end() || found->second.version != content.payload_version) return {};
+  return found->second.lines.contains(invoice) ? found->second.lines.at(invoice) : Opening{};
+}
+
+NextBill Books::next_bill(const Stay& stay, const std::map<InvoiceTag, std::uint64_t>& amounts) {
+  NextBill out{reversal_of(world_, stay.report), {}};
+  for (const auto& [tag, amount] : amounts) {
+    out.balances[tag] = {amount, blinding()};
+    out.content.invoices.push_back({tag, committed(out.balances[tag])});
+  }
+  return out;
+}
+
+RunOutcome Books::send(const NextBill& bill) {
+  const auto before = find_encounter(world_.state(), bill.content.encounter);
+  const RunOutcome outcome = world_.run("A", bill.content);
+  if (!outcome.applied()) return outcome;
+  for (const InvoiceTag& tag : before.value().invoices) balances_.erase(tag);
+  balances_.insert(bill.balances.begin(), bill.balances.end());
+  return outcome;
+}
+
+void Books::correct(Stay& stay, const std::vector<std::uint64_t>& amounts) {
+  std::map<InvoiceTag, std::uint64_t> invoices;
+  for (std::size_t i = 0; i < amounts.size(); ++i) invoices[stay.invoices.at(i)] = amounts[i];
+  REQUIRE(send(next_bill(stay, invoices)).code() == Code::applied);
+  follow(stay);
+}
+
+void Books::follow(Stay& stay) const {
+  const auto encounter = find_encounter(world_.state(), encounter_of(world_, stay.report)).value();
+  stay.report.payload = encounter.payload;
+  stay.payload.version = encounter.payload.version;
+  stay.invoices = encounter.invoices;
 }
 
 RunOutcome Books::send(const Stay& stay, const Proposal& proposal) {
@@ -185,6 +247,30 @@ bool Books::agree() const {
     out = out && total && total->total == committed(opening);
   }
   return out;
+}
+
+ClaimsAmend reversal_of(World& world, const ClaimsReport& report, const std::string& reporter) {
+  ClaimsAmend out;
+  out.encounter = encounter_of(world, report, reporter);
+  out.payload = report.payload;
+  ++out.payload.version;
+  out.payload.commitment = make_id<Commitment>(world.fresh());
+  out.first_month = report.first_month;
+  out.last_month = report.last_month;
+  out.record_list = report.record_list;
+  out.disclosure = report.disclosure;
+  out.vault = report.vault;
+  return out;
+}
+
+Proposal to_reporter(Proposal proposal) {
+  if (!proposal.content.settlement) proposal.content.settlement.emplace();
+  proposal.content.settlement->payee = PayeeKind::institution;
+  return proposal;
+}
+
+ClaimsAsk question_of(const World& world, const Stay& stay) {
+  return {{}, stay.claim, claim_state(world, stay.claim).next_decision, make_id<Commitment>(7)};
 }
 
 ClaimsPay pay_of(const Stay& stay, std::uint16_t number) {

@@ -26,6 +26,13 @@ struct Stay : FiledCase {
 struct Proposal {
   ClaimsDecide content;
   std::vector<Opening> payouts;
+  Opening kept{};
+};
+
+/// The next version of a bill on its way.
+struct NextBill {
+  ClaimsAmend content;
+  std::map<InvoiceTag, Opening> balances;
 };
 
 class Books {
@@ -44,7 +51,7 @@ class Books {
   Stay open_again(const Stay& before, const std::vector<std::uint64_t>& amounts = {300'000});
 
   /// A decision on what stands now that pays `amounts`, one for each of the first invoices, with
-  /// fresh blinding factors.
+  /// fresh blinding factors. On version 3 it replaces the earlier one and pays the person.
   Proposal propose(const Stay& stay, const std::vector<std::uint64_t>& amounts);
   /// A decision that waits.
   ClaimsDecide waiting(const Stay& stay, Outcome outcome) const;
@@ -61,19 +68,45 @@ class Books {
   /// A payable decision of `amounts`, applied.
   void decide(const Stay& stay, const std::vector<std::uint64_t>& amounts);
 
+  /// The next version of the stay's bill, with these invoices and open amounts.
+  NextBill next_bill(const Stay& stay, const std::map<InvoiceTag, std::uint64_t>& amounts);
+  /// Takes the balances over if it is applied.
+  RunOutcome send(const NextBill& bill);
+  /// Sends the next version with these amounts for the first invoices, and follows it.
+  void correct(Stay& stay, const std::vector<std::uint64_t>& amounts);
+  /// Lets the stay name the newest bill.
+  void follow(Stay& stay) const;
+  /// The claim's whole payout, on version 3.
+  Opening payout(const ClaimId& claim) const;
+
   const Opening& balance(const InvoiceTag& invoice) const { return balances_.at(invoice); }
   Opening total(const PolicyId& policy) const;
   /// Whether every sum of the state opens as these books say.
   bool agree() const;
 
  private:
+  struct StandingPayout {
+    std::uint32_t version = 0;
+    std::map<InvoiceTag, Opening> lines;
+    Opening whole;
+  };
+
+  /// What the claim's payout takes of an invoice of this version.
+  Opening taken(const ClaimsDecide& content, const InvoiceTag& invoice) const;
   ClaimsReport report(const std::vector<std::uint64_t>& amounts);
   crypto::Scalar blinding();
 
   World& world_;
   std::map<InvoiceTag, Opening> balances_;
   std::map<PolicyId, Opening> totals_;
+  std::map<ClaimId, StandingPayout> standing_;
 };
+
+/// The next version of a report's bill, without invoices.
+ClaimsAmend reversal_of(World& world, const ClaimsReport& report,
+                        const std::string& reporter = "A");
+Proposal to_reporter(Proposal proposal);
+ClaimsAsk question_of(const World& world, const Stay& stay);
 
 /// Of a claim's decision 1, unless another is named.
 ClaimsPay pay_of(const Stay& stay, std::uint16_t number = 1);

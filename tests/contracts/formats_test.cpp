@@ -1,4 +1,4 @@
-/// Sections 15 to 18 of docs/formats.md: contents, events, state and facts of the native contracts.
+/// Sections 15 to 18 and 21 of docs/formats.md: contents, events, state, facts, bills and products.
 /// They are made from the declared types; the test holds the document against them.
 /// BAOLIAN_REWRITE=1 writes them anew.
 #include <algorithm>
@@ -7,6 +7,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "contracts/adjudication/product.h"
+#include "contracts/claims/payload.h"
 #include "contracts/events.h"
 #include "contracts/facts.h"
 #include "contracts/membership/pseudonym_state.h"
@@ -23,9 +25,6 @@ using namespace baolian;
 using namespace baolian::contracts;
 
 namespace {
-
-constexpr std::string_view kBegin = "<!-- contracts: made from the source -->\n";
-constexpr std::string_view kEnd = "<!-- contracts: end -->\n";
 
 std::string document_path() { return std::string(BAOLIAN_SOURCE_DIR) + "/docs/formats.md"; }
 
@@ -201,6 +200,7 @@ std::string parameters() {
        "the same for an insurer, above the persons that it enrols; since version 3"},
       {ParameterId::pseudonym_key_years,
        "years from the last day of pseudonym keys to their destruction; since version 3"},
+      {ParameterId::account_settle_ms, "end of a month: its accounts are settled; since version 3"},
       {ParameterId::access_report_ms,
        "end of a system's reported log: the next report; since version 3"},
   };
@@ -217,7 +217,8 @@ std::string parameters() {
       "\nAn operation declares 1000 + kind, and 2000 + kind for each line, and 3000 + kind for "
       "each "
       "filing, at least 1; a transaction 1 more than its operations. Lines are: consents of "
-      "consent.confirm, lines of policies.enrol, invoices of claims.report, lines and accumulators "
+      "consent.confirm, lines of policies.enrol, invoices of claims.report and claims.amend, "
+      "lines and accumulators "
       "of claims.decide, count_max of system.sweep. Content that does not decode, and kinds "
       "without "
       "a row, declare 1. Where protocol version 2 has another default, it stands behind the one of "
@@ -300,7 +301,7 @@ std::string contents() {
                        RecordList, Disclosure, PayoutLine, AccumulatorLine, AccumulatorAmount,
                        InstitutionChange, StandingChange, NodeAddition, NodeChange, MemberKeyChange,
                        GovernanceChanges, VersionSwitchBody, AdministratorSignature, EmergencyPlan,
-                       PseudonymChange, ReportedAccess>();
+                       PseudonymChange, ReportedAccess, Settlement, AccountId>();
   out += "Contents:\n\n";
   out += content_section<ConsentGive>() + content_section<ConsentConfirm>() +
          content_section<ConsentRevoke>() + content_section<ConsentRegisterKey>() +
@@ -321,7 +322,9 @@ std::string contents() {
          content_section<MembershipNodeSynced>() + content_section<MembershipEnrolMember>() +
          content_section<MembershipSuspendMember>() + content_section<MembershipRotateKey>() +
          content_section<MembershipEmergency>() + content_section<VersionSwitch>() +
-         content_section<MembershipPseudonymKeys>() + content_section<RecordsReport>();
+         content_section<MembershipPseudonymKeys>() + content_section<RecordsReport>() +
+         content_section<ClaimsAmendDischarge>() + content_section<ClaimsAmend>() +
+         content_section<AccountsSettle>();
   return out + sums();
 }
 
@@ -329,8 +332,8 @@ std::string events() {
   std::string out =
       "## 16. Events of the native contracts\n\nBodies of the events in receipts. A code is a "
       "receipt code of docs/error-codes.md.\n\n";
-  out +=
-      type_sections<FiledClaim, FilingRefusal, WithdrawnClaim, Alarm, DoubledInvoice, DueReport>();
+  out += type_sections<FiledClaim, FilingRefusal, WithdrawnClaim, Alarm, DoubledInvoice, DueReport,
+                       Settled, DueAccount>();
   out += event_section<ConsentGiven>() + event_section<ConsentsConfirmed>() +
          event_section<ConsentRevoked>() + event_section<PersonKeyRegistered>() +
          event_section<RecordRegistered>() + event_section<RecordWasRead>() +
@@ -350,7 +353,9 @@ std::string events() {
          event_section<Voted>() + event_section<ProposalClosed>() + event_section<EpochFixed>() +
          event_section<MemberChanged>() + event_section<PseudonymKeysChanged>() +
          event_section<AccessesReported>() + event_section<InvoicesDoubled>() +
-         event_section<ReportsMissed>();
+         event_section<ReportsMissed>() + event_section<DischargeAmended>() +
+         event_section<EncounterAmended>() + event_section<AccountSettled>() +
+         event_section<AccountsOverdue>();
   return out;
 }
 
@@ -373,20 +378,25 @@ std::string state_values() {
                        PolicyTotal, AccumulatorState, ClaimPointer, QuestionState, MissingDelivery,
                        UnopenedDecision, GovernanceState, NodeState, StandingState, KeyCheckState,
                        ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState,
-                       AccessSourceState, Marker>() +
+                       AccessSourceState, EncounterSettlement, InvoicePayout, PayoutState,
+                       AccountState, Marker>() +
          "Kinds in the keys of deadlines:" + deadline_kinds() + ".\n\n" + parameters();
 }
 
-std::string expected() {
-  return std::string(kBegin) + "\n" + contents() + events() + state_values() + std::string(kEnd);
+/// The document with this text between the markers of a name.
+std::string with_part(std::string document, const std::string& name, const std::string& text) {
+  const std::string first = "<!-- " + name + ": made from the source -->\n";
+  const std::size_t begin = document.find(first);
+  const std::size_t end = document.find("<!-- " + name + ": end -->\n");
+  REQUIRE((begin < end && end != std::string::npos));
+  return document.replace(begin, end - begin, first + "\n" + text);
 }
 
-/// The document with its sections replaced, or appended if they are not there.
 std::string filled(const std::string& document) {
-  const std::size_t begin = document.find(kBegin);
-  const std::size_t end = document.find(kEnd);
-  if (begin == std::string::npos || end == std::string::npos) return document + "\n" + expected();
-  return document.substr(0, begin) + expected() + document.substr(end + kEnd.size());
+  return with_part(with_part(document, "contracts", contents() + events() + state_values()),
+                   "bills",
+                   type_sections<BillDetails, SpecialDisease, Prescription, PublicSettlement,
+                                 SettlementTerms, CoveredKinds>());
 }
 
 /// The rows between the markers of a frozen block: number and name.

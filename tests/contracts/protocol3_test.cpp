@@ -1,14 +1,10 @@
 /// The rules of protocol version 3, and that version 2 has none of them.
 #include <algorithm>
-#include <cstdlib>
-#include <fstream>
-#include <sstream>
 
 #include "contracts/calendar.h"
-#include "contracts/decision_fixture.h"
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/records/access_report.h"
-#include "ledger/evidence/evidence_speaker.h"
+#include "contracts/voting_chain.h"
 #include "ledger/genesis_json.h"
 
 using namespace baolian;
@@ -21,26 +17,9 @@ namespace {
 
 constexpr std::uint32_t kNewYear = 20'819;  // 2027-01-01
 
-/// A has the only validator, so what "A.second" proposes is decided.
-struct Chain3 : World {
-  /// `evaluators`: positions in the genesis.
-  explicit Chain3(std::uint16_t version = 3, const std::vector<std::size_t>& evaluators = {})
-      : World([&](ledger::Genesis& first) {
-          first.epoch.protocol_version = version;
-          first.epoch.parameters = default_parameters(version);
-          first.institutions[0].members.back().roles = {ledger::Role::security_admin};
-          for (ledger::Member& member : first.institutions[0].members) {
-            member.valid_to = kStart + 20'000 * kDay;
-          }
-          for (const std::size_t i : evaluators) {
-            first.evaluators.push_back(first.institutions[i].id);
-          }
-          first.subject_id_scheme = evaluators.empty() ? 0 : 1;
-        }) {}
+struct Chain3 : VotingChain {
+  using VotingChain::VotingChain;
 
-  Code vote(const GovernanceChanges& changes, const PseudonymChange& pseudonyms = {}) {
-    return run("A.second", MembershipPropose{{}, "", changes, pseudonyms}).code();
-  }
   Code name_evaluators(std::initializer_list<const char*> names) {
     PseudonymChange change;
     for (const char* name : names) change.evaluators.push_back(institution(name));
@@ -50,12 +29,6 @@ struct Chain3 : World {
     GovernanceChanges changes;
     changes.standings = {{institution(name), standing}};
     return vote(changes);
-  }
-  void upgrade() {
-    GovernanceChanges changes;
-    changes.protocol_version = 3;
-    REQUIRE(vote(changes) == Code::applied);
-    while (epoch().protocol_version < 3) idle_block(1);
   }
   MembershipPseudonymKeys parts(std::uint32_t first_day, std::uint8_t place) const {
     crypto::Scalar one;
@@ -90,10 +63,6 @@ struct Chain3 : World {
         {make_id<AccessPseudonym>(2), {}, 1439, 1, AccessKind::copied, ReadMode::automatic}};
     out.complete_until = now;
     return out;
-  }
-  RunOutcome sweep() { return run("A", SystemSweep{{}, now, 100}); }
-  Originator named(const std::string& name, SignedBy by = SignedBy::institution) const {
-    return {actor(name).institution, actor(name).member, by};
   }
 };
 
@@ -357,7 +326,7 @@ TEST_CASE("invoices: another reporter blocks nothing, and an adjuster pays a dou
     ClaimsReport unfiled = report_of(world, "B");
     unfiled.invoices = copy.invoices;
     REQUIRE(world.run("B", unfiled).applied());
-    REQUIRE(world.run("B", ClaimsAmendDischarge{{}, encounter_of(world, unfiled, "B")}).applied());
+    REQUIRE(world.run("B", reversal_of(world, unfiled, "B")).applied());
     const RunOutcome reported = world.run("B", copy);
     CHECK(reported.event<InvoicesDoubled>().value().invoices[0].other == world.institution("A"));
     CHECK(reported.count(LogKind::alarms, Hash{}) == 1);
@@ -405,8 +374,8 @@ TEST_CASE("protocol 3: decisions of a claim and claims of a stay have limits", "
   const Insured more = insure(world, 1, "Y");
   CHECK(world.run("A", file_of(world, stay.report, 1, more.subject, more.consent)).code() ==
         Code::too_many_claims);
-  const RunOutcome amended = world.run("A", ClaimsAmendDischarge{{}, claim.encounter});
-  CHECK_FALSE(amended.event<DischargeAmended>().value().taken_back);
+  const RunOutcome amended = world.run("A", reversal_of(world, stay.report));
+  CHECK(amended.event<EncounterAmended>().value().claims.size() == 1);
 }
 
 TEST_CASE("protocol 3: who acts for a person is named", "[protocol3]") {
@@ -446,24 +415,13 @@ TEST_CASE("protocol 3: only an attested consent to care opens other pseudonyms",
   CHECK(world.run("B", give, {person.sign(world, "B", give)}).code() == Code::not_an_attestor);
 }
 
-// BAOLIAN_REWRITE=1 writes the file anew.
 TEST_CASE("protocol 3: the second verifier reads these facts", "[protocol3]") {
   Chain3 world(3, {0, 1, 2});
   Books books(world);
-  const ledger::FactForm form{3, 480, 3};
-  std::string made;
-  const auto applied = [&](const RunOutcome& outcome, const std::string& fact) {
-    REQUIRE(outcome.code() == Code::applied);
-    const std::string text = facts_text(outcome.leaf, form);
-    CHECK(text.find(fact) != std::string::npos);
-    const auto facts = read_facts(outcome.leaf, form).value();
-    for (const auto& one : facts) CHECK(ledger::Speaker(3).name(one.name).zh != one.name);
-    made += text;
-    return outcome;
-  };
+  VerifierLeaves applied;
   applied(world.run("A", world.parts(kTagKeys, 0)), "membership.pseudonym_keys");
   applied(world.run("A", world.accesses(1)), "1\tstated\tfirst_access\t09:01");
-  made += facts_text(world.run("A", world.accesses(1)).leaf, form);
+  applied.add(world.run("A", world.accesses(1)));
   const RecordsRegister record = record_of(world, 2, "B");
   const ConsentGive give = care_consent(world, 1, "A");
   REQUIRE(world.run("B", record).applied());
@@ -490,10 +448,5 @@ TEST_CASE("protocol 3: the second verifier reads these facts", "[protocol3]") {
           "enforced\temployee");
   world.advance(11 * kDay);
   CHECK(applied(world.sweep(), "2\tenforced\tsystem\this").appends.back().line == 2);
-
-  const std::string path = std::string(BAOLIAN_SOURCE_DIR) + "/tests/verifier/leaves3.txt";
-  if (std::getenv("BAOLIAN_REWRITE") != nullptr) std::ofstream(path) << made;
-  std::stringstream file;
-  file << std::ifstream(path).rdbuf();
-  CHECK((file.str() == made));
+  applied.compare_with("leaves3.txt");
 }

@@ -19,7 +19,7 @@ const std::vector<std::string_view> kDomains = {
     domain::kSubject,     domain::kRecordList,    domain::kPolicy,      domain::kConsent,
     domain::kSalted,      domain::kPublicContent, domain::kWrap,        domain::kKeyCheck,
     domain::kPedersenH,   domain::kSubjectLog,    domain::kAccumulator, domain::kDecision,
-    domain::kEscrow};
+    domain::kEscrow,      domain::kSettlement};
 
 }  // namespace
 

@@ -2,6 +2,7 @@
 of it: one line of JSON for each call."""
 
 import concurrent.futures
+import datetime
 import importlib
 import json
 import os
@@ -12,6 +13,7 @@ import socket
 import subprocess
 
 import network
+import shifted_clock
 
 WEB = pathlib.Path(__file__).resolve().parents[2] / "web"
 
@@ -44,6 +46,18 @@ def start_stopped(net):
     if stopped:
         net.start(*stopped)
         network.wait_for("all nodes are ready", 60, lambda: all(net.status(name)["ready"] for name in network.NODES))
+
+
+def give_clock(net):
+    """Only its nodes get the clock: the other networks of this process keep their time."""
+    net.clock = shifted_clock.install(net.programs, net.root)
+    net.node_environment = {name: os.environ.pop(name) for name in ("LD_PRELOAD", "BAOLIAN_CLOCK_SHIFT")}
+
+
+def move_to_next_month(net):
+    """To its seventh day, on which a regulator may confirm an account."""
+    today = network.bundles.today()
+    net.clock.move(((today.replace(day=1) + datetime.timedelta(days=32)).replace(day=7) - today).days * 86400)
 
 
 def perform(net, name, arguments):
@@ -87,9 +101,11 @@ def test(make, options):
     if parts > 1 or any(area.startswith("v3") for area in areas):
         networks.append((0, 1, 3))
     setting = {"chromium": chromium, "build": str(build)}
+    made = {f"{n}/{of}/{version}": make(options=["--console-demo"], protocol_version=version) for n, of, version in networks}
+    if "0/1/3" in made:
+        give_clock(made["0/1/3"])
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        played = [pool.submit(play, make(options=["--console-demo"], protocol_version=version), setting, f"{n}/{of}/{version}")
-                  for n, of, version in networks]
+        played = [pool.submit(play, net, setting, part) for part, net in made.items()]
     return int(any(one.result() for one in played))
 
 

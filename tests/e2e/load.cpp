@@ -65,6 +65,8 @@ int main(int argc, char** argv) {
   app.add_option("--calls", calls, "send the calls in this file as --profile instead");
   bool is_asked = false;
   app.add_flag("--questions", is_asked, "answer the questions on stdin instead");
+  std::uint32_t timeout_ms = 5000;
+  app.add_option("--timeout-ms", timeout_ms, "with --questions: for each answer");
   std::vector<std::string> keystores;
   app.add_option("--seal", keystores, "let programs of 90ad32a open these keystores instead");
   app.add_option("--method", method, "GET instead of POST");
@@ -79,7 +81,7 @@ int main(int argc, char** argv) {
   }
   try {
     if (is_asked) {
-      e2e::answer_questions();
+      e2e::answer_questions(timeout_ms);
       return 0;
     }
     if (!keystores.empty()) return print(e2e::seal_again(keystores));

@@ -70,7 +70,7 @@ Result<nlohmann::json> send_file(const std::string& profile, const std::string& 
 /// Answers questions to nodes until the end of stdin. Each line is a profile, a tab and
 /// the target of a GET request. Each answer is one line of stdout: {"answer": JSON} or
 /// {"error": text}. A test that asks often needs no new process for each question.
-void answer_questions();
+void answer_questions(std::uint32_t timeout_ms);
 /// Seals keystores of automated tests again, so that programs of 90ad32a can open them: they do not
 /// know the cost `test`. The passphrases are in the files beside them.
 Result<nlohmann::json> seal_again(const std::vector<std::string>& keystores);
@@ -81,8 +81,9 @@ Result<nlohmann::json> send_calls(const std::string& profile_path, const std::st
 Result<nlohmann::json> force_request(const std::string& profile_file, const std::string& record,
                                      const std::string& consent);
 /// `--stolen TASK NODE.TOML...` works on the keystores and disks of stopped nodes. TASK "spoil"
-/// falsifies one part of each key of an evaluator, and "lose" erases all. Any other is a file with
-/// numbers: the answer says which pseudonyms of the chain these nodes together give for each.
+/// falsifies one part of each key of an evaluator, and "lose" erases all. "mistake:A=B" lets the
+/// node take person A for B. Any other is a file with numbers or texts: the answer says which
+/// pseudonyms of the chain these nodes together give for each, and whether the chain has it openly.
 Result<nlohmann::json> use_stolen_nodes(const std::string& task,
                                         const std::vector<std::string>& configs);
 

@@ -58,12 +58,20 @@ class Caller {
 /// Connections to nodes, each used again by the next question with the same profile.
 class Questions {
  public:
+  explicit Questions(std::uint32_t timeout_ms) : timeout_ms_(timeout_ms) {}
+
   /// `question`: a target; for a POST, then a tab and the body.
   Result<nlohmann::json> ask(const std::string& profile, const std::string& question) {
-    const auto send = [&, tab = question.find('\t')](cli::ApiClient& client) {
+    const auto send =
+        [&, tab = question.find('\t')](cli::ApiClient& client) -> Result<nlohmann::json> {
       if (tab == std::string::npos) return client.request_json("GET", question);
-      return client.request_json("POST", question.substr(0, tab),
-                                 nlohmann::json::parse(question.substr(tab + 1)));
+      const std::string target = question.substr(0, tab);
+      const std::string text = question.substr(tab + 1);
+      const auto body = nlohmann::json::parse(text);
+      if (!body.contains("resourceType")) return client.request_json("POST", target, body);
+      // A bill takes no request id.
+      TRY(const std::string answer, client.request_text("POST", target, text));
+      return nlohmann::json::parse(answer);
     };
     const auto known = clients_.find(profile);
     if (known != clients_.end()) {
@@ -71,20 +79,20 @@ class Questions {
       if (answer || answer.error().code == Errc::timed_out) return answer;
       clients_.erase(known);  // The node may have a new address or certificate.
     }
-    constexpr std::uint32_t kTimeoutMs = 5000;
     TRY(const cli::Profile from, cli::load_profile(profile));
-    TRY(cli::ApiClient client, cli::ApiClient::connect(from, kTimeoutMs));
+    TRY(cli::ApiClient client, cli::ApiClient::connect(from, timeout_ms_));
     return send(clients_.emplace(profile, std::move(client)).first->second);
   }
 
  private:
+  std::uint32_t timeout_ms_;
   std::map<std::string, cli::ApiClient> clients_;
 };
 
 }  // namespace
 
-void answer_questions() {
-  Questions questions;
+void answer_questions(std::uint32_t timeout_ms) {
+  Questions questions(timeout_ms);
   for (std::string line; std::getline(std::cin, line);) {
     const std::size_t tab = line.find('\t');
     if (tab == std::string::npos) return;

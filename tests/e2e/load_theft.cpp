@@ -1,4 +1,5 @@
 /// What somebody can do with keystores and disks, and with a program that breaks the rules.
+#include <charconv>
 #include <fstream>
 #include <set>
 
@@ -114,6 +115,12 @@ json found_pseudonyms(const std::vector<StolenNode>& nodes, const StolenChain& c
     all.insert(some.begin(), some.end());
   json out = json::object();
   if (chain.bytes.find(number) != std::string::npos) out["as_text"] = true;
+  std::uint64_t value = 0;
+  const char* const end = number.data() + number.size();
+  if (std::from_chars(number.data(), end, value).ptr == end &&
+      chain.bytes.find(as_text(encode(value))) != std::string::npos) {
+    out["as_number"] = true;
+  }
   for (const contracts::SubjectId& subject : all) {
     const std::string audience = subject.is_care() ? "care" : subject.audience.hex();
     if (chain.values.contains(subject.value)) out[audience] = out.value(audience, 0) + 1;
@@ -164,6 +171,15 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
                 {{}, crypto::new_blinding(), store.find(node::kKeyParts, check)->part});
       break;
     }
+  }
+  if (const std::size_t sign = task.find('='); task.starts_with("mistake:") && sign != task.npos) {
+    const auto key_of = [&](const std::string& number) {
+      return nodes.front().keys.keyed_hash("secrets", as_bytes(number));
+    };
+    const auto other = store.find(node::kSecrets, key_of(task.substr(sign + 1)));
+    if (!other) return fail(Errc::not_found, "the node does not know the second person");
+    const std::size_t first = task.find(':') + 1;
+    store.put(node::kSecrets, key_of(task.substr(first, sign - first)), *other);
   }
   std::ifstream numbers(task);
   for (std::string number; std::getline(numbers, number);) {

@@ -54,6 +54,7 @@ class Network:
         contracts, name=value. `options`: more options of `network init`."""
         self.programs = programs
         self.protocol_version = protocol_version or programs.protocol_version
+        self.node_environment = {}
         self.own_programs = {}  # of nodes that run another baoliand
         self.root = pathlib.Path(tempfile.mkdtemp(prefix="baolian-e2e-"))
         self.directory = self.root / "network"
@@ -87,7 +88,7 @@ class Network:
             config = self.directory / "nodes" / name / "node.toml"
             self.processes[name] = subprocess.Popen(
                 [self.own_programs.get(name, self.programs.node), "--config", str(config), *options],
-                stdout=out, stderr=out)
+                stdout=out, stderr=out, env=os.environ | self.node_environment)
             out.close()
         for name in names or NODES:
             self.wait_ready(name)

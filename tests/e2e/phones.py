@@ -46,7 +46,7 @@ def registration(net):
 def counter(net, claim):
     bills = [net.post(REGISTRAR, "/v1/discharges/check", bundles.stay(number, PERSON, items))[1]["bills"][0]
              for number, items in ((1, ITEMS), (1, ITEMS[:1]), (9, ITEMS[:1]))]
-    check([one["report"] for one in bills] == ["repeated", "too_late", "new"], f"checked: {bills}")
+    check([one["report"] for one in bills] == ["repeated", "correction" if net.protocol_version >= 3 else "too_late", "new"], f"checked: {bills}")
     unsplit = bundles.stay(9, PERSON, ITEMS)
     bundles.resources(unsplit, "Claim")[0].pop("extension")
     check(bills[0]["has_payment_split"] and not net.post(REGISTRAR, "/v1/discharges/check", unsplit)[1]["bills"][0]["has_payment_split"],
@@ -108,6 +108,20 @@ def corrections(net, phone, other, paid):
     return second
 
 
+def reversals(net, _phone, other, paid):
+    """Since protocol version 3 the wrong person keeps a reversed claim, and the right one gets another."""
+    unclear = [("drug", 500.0, None)]
+    wrong = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
+    check(report(net, 3, OTHER, unclear)["corrected"], "the stay is given to the right person")
+    (moved,) = other.rows("claims")
+    for claim in (paid, wrong):
+        refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)
+    second = Phone(net, OFFICER).admit(PERSON).register()
+    check({one["claim"] for one in second.rows("claims")} == {paid, wrong}, "the wrong person has only the own claims")
+    refused(second.send(f"/v1/my/claims/{moved['claim']}/letter", {}), 404)
+    return second
+
+
 def removal(net, phone, other):
     statuses = [other.send("/v1/my/status")[0] for _ in range(61)]
     check((statuses[0], statuses[-1]) == (200, 503), f"60 requests a minute: {statuses}")
@@ -142,7 +156,7 @@ def test(make, _options):
     phone, other = registration(net), Phone(net, REGISTRAR).admit(OTHER).register()
     claim = claim_in(net, ("paid", "closed"), 1, ITEMS)
     own_data_only(phone, other, claim, counter(net, claim))
-    removal(net, corrections(net, phone, other, claim), other)
+    removal(net, (reversals if net.protocol_version >= 3 else corrections)(net, phone, other, claim), other)
     key_in_a_file(net)
     cut_off(net)
 

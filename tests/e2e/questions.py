@@ -9,8 +9,8 @@ import subprocess
 
 
 class Questions:
-    def __init__(self, program):
-        self.program = program
+    def __init__(self, program, timeout_ms=5000):
+        self.command = [program, "--questions", "--timeout-ms", str(timeout_ms)]
         self.idle = []  # processes; a thread takes one for itself
 
     def ask(self, profile, target, body=None):
@@ -22,7 +22,7 @@ class Questions:
             asked_with, process = None, None
         if process is None or asked_with != clock:
             self.end(process)
-            process = subprocess.Popen([self.program, "--questions"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+            process = subprocess.Popen(self.command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                        text=True, encoding="utf-8")
         process.stdin.write(f"{profile}\t{target}" + ("" if body is None else f"\t{json.dumps(body)}") + "\n")
         process.stdin.flush()

@@ -199,6 +199,10 @@ def person_routes(world):
         "POST /v1/stays/query": Line("/v1/stays/query", person, (REGISTRAR,)),
         "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}", profiles=(REGISTRAR,)),
         "POST /v1/stays/*/payers": Line(f"/v1/stays/{world.settled}/payers", {}, (REGISTRAR,), facts("amount", "date")),
+        "POST /v1/counter/cover": Line("/v1/counter/cover", person, (REGISTRAR,), own_body=True),  # the days of cover
+        "POST /v1/counter/preview": Line("/v1/counter/preview", world.stay(79, PERSON), (REGISTRAR,), own_body=True),
+        # They need protocol version 3: counter.py.
+        **{f"POST /v1/{path}": None for path in ("counter/settle", "stays/*/leave", "stays/*/reverse")},
         "POST /v1/phones": Line("/v1/phones", {**person, "key": "01" * 33, "form": "1"}, (REGISTRAR,)),
         "GET /v1/phones/*": Line(f"/v1/phones/{'01' * 33}", profiles=(REGISTRAR,)),
         "POST /v1/phones/query": Line("/v1/phones/query", person, (REGISTRAR,)),
@@ -228,6 +232,9 @@ def person_routes(world):
         "POST /v1/payments/send": Line("/v1/payments/send", {}),
         "GET /v1/cases": Line("/v1/cases"),
         "POST /v1/claims/*/close-case": Line(f"/v1/claims/{world.settled}/close-case", {"reason": REASON}, may_fail=True),
+        # They need a corrected bill: replaced_decisions.py checks their entries.
+        "GET /v1/claims/*/versions": None,
+        "POST /v1/claims/*/money-back": None,
         "GET /v1/manual-reviews": Line("/v1/manual-reviews"),
         "POST /v1/manual-reviews": Line("/v1/manual-reviews", {"policies": [world.policy], "end": True}),
         "POST /v1/claims/*/to-person": Line(f"/v1/claims/{world.settled}/to-person", {}, may_fail=True),
@@ -325,6 +332,11 @@ def routes(world):
         # They need protocol version 3: access_logs.py.
         **{f"POST /v1/accesses/{end}": None
            for end in ("patients", "staff", "*", "*/AuditEvent", "*/report", "*/check", "*/lines", "*/original", "*/end")},
+        "GET /v1/accounts": Line("/v1/accounts"),
+        "GET /v1/audit/counter": Line("/v1/audit/counter", profiles=("bureau-compliance",)),
+        # They need protocol version 3: accounts.py.
+        "GET /v1/accounts/*/*": None,
+        "POST /v1/accounts/*/*/confirm": None,
         **administration_routes(world),
         **audit_routes(world),
         **person_routes(world),

@@ -20,6 +20,7 @@ import bundles  # noqa: E402  the demonstration's own made-up stays
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[1] / "golden"
 PERSONS = ["999999198504040046", "999999198806150011"]
+ACROSS, ADJUSTER = "99999919910404004X", "insurer-b-adjuster"
 YEAR = ["--from", bundles.today().isoformat(), "--to", (bundles.today() + datetime.timedelta(days=364)).isoformat()]
 
 
@@ -128,14 +129,41 @@ def continue_network(net, known):
     net.equal_roots()
 
 
+def claims_across_the_change(net):
+    """Returns a claim that is paid and one that waits for an adjuster, of a person with a limit of 10,000.00."""
+    net.enrol([ACROSS], "insurer-b", net.publish(bundles.product("full-indemnity") | {"payer_rank": 30}, "insurer-b"))
+    out = []
+    for number, diagnosis, state in ((60, None, "closed"), (61, ("O80.000", "顺产"), "in_review")):
+        out.append(insured_stays.report(net, number, ACROSS, [("surgery", 6000.0, "A")], diagnosis)["claims"][0]["claim"])
+        network.wait_for(f"the claim is {state}", 60, lambda state=state: net.cli(ADJUSTER, "claim", "show", out[-1])["state"] == state)
+    return out
+
+
+def correct_after_the_change(net, paid, undecided):
+    for number, fine in ((60, (3,)), (61, (0,))):
+        file = net.root / f"stay-{number}.json"
+        stay = json.loads(file.read_text(encoding="utf-8").replace("6000.0", "5000.0").replace("O80.000", "K35.800"))
+        file.write_text(json.dumps(stay), encoding="utf-8")
+        net.cli("hospital-a-registrar", "discharge", file, fine=fine)
+    network.wait_for("the paid claim keeps its rules", 60, lambda: (paid, "bill_corrected") in [
+        (one["claim"], one["case"]) for one in net.cli(ADJUSTER, "claim", "cases")["cases"]])
+    network.wait_for("the other one is decided", 60, lambda: net.cli(ADJUSTER, "claim", "show", undecided)["state"] in ("paid", "closed"))
+    decided = net.cli(ADJUSTER, "claim", "explain", undecided)["decisions"][-1]
+    network.check((decided["bill_version"], decided["payable_fen"]) == (2, 400000), f"the old payout counts in the year: {decided}")
+    for claim in (paid, undecided):
+        network.check(net.cli(ADJUSTER, "audit", "payout", claim, "--open")["holds"], "engines 3 and 4 recompute")
+
+
 def change_to_version3(net, clock, known):
     """The old blocks stay, an old bill is known, and an old policy pays a stay under the new keys."""
+    across = claims_across_the_change(net)
     checkpoint = net.root / "checkpoint.json"
     checkpoint.write_text(json.dumps(net.cli("bureau-compliance", "audit", "checkpoint")))
     evaluators.change_to_version3(net)
     evaluators.go_to(clock, bundles.today() + datetime.timedelta(days=1))
     again = net.cli("hospital-a-registrar", "discharge", net.root / "stay-50.json")["discharges"][0]
     network.check(again.get("repeated"), f"a bill from before the change: {again}")
+    correct_after_the_change(net, *across)
     evaluators.pay(net, 51, known["insured"])
     network.check(net.cli("bureau-compliance", "audit", "checkpoint", checkpoint)["checkpoint"] == "same", "the old blocks stay")
 

@@ -26,9 +26,9 @@ class Clock:
         """Programs that are started from now on have this clock."""
         os.environ.update({"LD_PRELOAD": str(self.library), "BAOLIAN_CLOCK_SHIFT": str(self.file)})
 
-    def move(self, seconds):
+    def move(self, seconds, pause=1):
         """All programs see it at once. The pause lets their threads notice."""
         self.shift_s += seconds
         with open(self.file, "r+b") as file:
             file.write(struct.pack("<q", self.shift_s * 1000))
-        time.sleep(1)
+        time.sleep(pause)

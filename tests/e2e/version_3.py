@@ -142,6 +142,8 @@ def test(make, _options):
     wait(net, claim_of(net, 1), "paid", "closed")
     early = net.cli("hospital-a-security", "gov", "propose", "--new-pseudonym-keys", fine=(2,))
     network.check("--protocol-version 3" in early["message"], f"it names the first step: {early}")
+    too_new = net.cli(ADJUSTER, "product", "publish", insured_stays.ROOT / "examples/products/counter-city.json", fine=(1,))
+    network.check("need protocol version 3" in too_new["message"], f"a product of format 3 must wait: {too_new}")
     network.check("for trials" in decide(net, "--protocol-version", 3), "voters are warned")
     network.wait_for("version 3 has begun", 60, lambda: net.cli(AUDITOR, "gov", "nodes")["protocol_version"] == 3)
     net.equal_roots()

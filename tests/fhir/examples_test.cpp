@@ -24,7 +24,7 @@ std::string example(const std::string& name) {
 
 Discharge read_one(const std::string& name) {
   INFO(name);
-  auto discharges = read_discharges(example(name), {});
+  auto discharges = read_discharges(example(name), {.has_settlement = true});
   INFO((discharges.has_value() ? "" : discharges.error().context));
   REQUIRE(discharges.has_value());
   REQUIRE(discharges->discharges.size() == 1);
@@ -72,6 +72,9 @@ TEST_CASE(
   std::size_t files = 0;
   for (const auto& file : std::filesystem::directory_iterator(kFolder)) {
     if (file.path().extension() != ".json") continue;
+    // Later versions of counter_bill.json.
+    if (file.path().stem() == "counter_corrected" || file.path().stem() == "counter_reversed")
+      continue;
     ++files;
     INFO(file.path().filename());
     const Discharge discharge = read_one(file.path().filename().string());

@@ -50,7 +50,7 @@ ClaimPayload example_stay(const std::string& name) {
 Decision decided(const Product& product, const ClaimPayload& payload, const contracts::CodeMap* map,
                  const contracts::Accumulators& kept = {}) {
   contracts::DecisionInput input{
-      product, {product.from_day, product.to_day}, kept, payload, {}, {}, map, {}};
+      product, {product.from_day, product.to_day}, kept, payload, {}, {}, map, {}, /*engine=*/3};
   for (const auto& invoice : payload.invoices) {
     input.invoices.push_back({*contracts::initial_balance(invoice)});
   }
@@ -72,6 +72,70 @@ void refuses(const std::string& text, Errc code, const std::string& part) {
 }
 
 }  // namespace
+
+TEST_CASE("product json: the members of format 3 survive the file and the chain",
+          "[gateway][product]") {
+  const std::string text = example("products/counter-copayment.json");
+  const std::string with_terms = replaced(
+      replaced(text, R"("groups":)",
+               R"("items_tolerance": "0.02", "public_settlement": "confirmed", "groups":)"),
+      R"("provenance": [)",
+      R"("provenance": [{"path": "items_tolerance", "kind": "given", "source": ""},
+         {"path": "public_settlement", "kind": "given", "source": ""},)");
+  const std::string kinds = R"(["inpatient_discharge", "special_outpatient"])";
+  const auto product =
+      read_product_json(replaced(with_terms, kinds, R"(["therapy_course", "pharmacy_sale"])"));
+  REQUIRE(product.has_value());
+  CHECK(product->settlement ==
+        contracts::SettlementTerms{2, contracts::PublicSettlementRule::confirmed});
+  CHECK(product->liabilities[0].base == contracts::ExpenseBase::inside_catalogue);
+  CHECK(product->liabilities[0].reports ==
+        std::vector{contracts::ReportKind::pharmacy_sale, contracts::ReportKind::therapy_course});
+  const Bytes content = contracts::encode_product(*product);
+  CHECK(contracts::encode_product(*read_product_json(write_product_json(*product))) == content);
+  CHECK(write_product_json(*contracts::decode_product(content)) == write_product_json(*product));
+
+  const auto defaults = read_product_json(
+      replaced(replaced(with_terms, R"("0.02")", R"("0.00")"), R"("confirmed")", R"("stated")"));
+  REQUIRE(defaults.has_value());
+  CHECK(defaults->settlement == contracts::SettlementTerms{});
+  CHECK_FALSE(example_product("full-indemnity").needs_version_3());
+  CHECK(read_product_json(replaced(text, "200000.00", "300000.00")).has_value());  // the total
+
+  for (const char* wrong :
+       {"[]", R"(["outpatient"])", R"([""])", R"(["pharmacy_sale", "pharmacy_sale"])"}) {
+    refuses(replaced(text, kinds, wrong), Errc::bad_argument, "liabilities[0].reports");
+  }
+  refuses(replaced(with_terms, R"("confirmed")", R"("yes")"), Errc::bad_argument,
+          "stated, confirmed");
+  refuses(replaced(text, R"("groups":)", R"("items_tolerance": "0.02", "groups":)"),
+          Errc::bad_argument, "missing: items_tolerance");
+}
+
+TEST_CASE("product json: three example products share a bill as their page says",
+          "[gateway][product]") {
+  const auto payouts = [](const std::string& bill) {
+    const ClaimPayload payload = example_stay(bill);
+    std::vector<contracts::EarlierPayer> earlier;
+    std::vector<std::uint64_t> out;
+    std::uint64_t open = *contracts::initial_balance(payload.invoices.at(0));
+    for (const char* name : {"counter-city", "counter-copayment", "counter-top-up"}) {
+      const Product product = example_product(name);
+      contracts::DecisionInput input{
+          product, {product.from_day, product.to_day}, {}, payload, {}, {{open}}, nullptr, {}};
+      input.settlement.earlier = earlier;
+      const Decision decision = contracts::decide(input);
+      earlier.push_back({{}, input.policy, decision.invoice_payouts, product});
+      out.push_back(decision.payable);
+      open -= decision.payable;
+    }
+    out.push_back(open);
+    return out;
+  };
+  using Amounts = std::vector<std::uint64_t>;
+  CHECK(payouts("counter_bill") == Amounts{1'880'000, 700'000, 1'000'000, 1'620'000});
+  CHECK(payouts("counter_corrected") == Amounts{1'640'000, 700'000, 1'000'000, 1'560'000});
+}
 
 TEST_CASE("product json: the examples read, check and come back as they are",
           "[gateway][product]") {

@@ -169,7 +169,8 @@ contracts::Product product() {
   return out;
 }
 
-contracts::Decision decided(const contracts::Product& by, const std::string& text) {
+contracts::Decision decided(const contracts::Product& by, const std::string& text,
+                            std::uint16_t engine) {
   const auto file = read_discharges(text, {});
   INFO(text);
   INFO((file.has_value() ? "" : file.error().context));
@@ -179,7 +180,7 @@ contracts::Decision decided(const contracts::Product& by, const std::string& tex
   CHECK(payload.problems.empty());
   CHECK(normalized(payload.encounter_number) == "ZY-1");
   contracts::DecisionInput input{
-      by, {by.from_day, by.to_day, by.from_day}, {}, payload, {}, {}, nullptr, {}};
+      by, {by.from_day, by.to_day, by.from_day}, {}, payload, {}, {}, nullptr, {}, engine};
   for (const auto& invoice : payload.invoices) {
     input.invoices.push_back({*contracts::initial_balance(invoice)});
   }
@@ -196,8 +197,9 @@ TEST_CASE("spelling: 300 random bills are decided alike, however they are writte
   std::size_t paid = 0;
   for (int round = 0; round < 300; ++round) {
     const Bill bill = random_bill(prng);
-    const contracts::Decision plain = decided(by, Writer(nullptr).bundle(bill));
-    const contracts::Decision other = decided(by, Writer(&prng).bundle(bill));
+    const std::uint16_t engine = round % 2 == 0 ? 3 : 4;  // both are in use
+    const contracts::Decision plain = decided(by, Writer(nullptr).bundle(bill), engine);
+    const contracts::Decision other = decided(by, Writer(&prng).bundle(bill), engine);
     CHECK(encode(other) == encode(plain));
     if (plain.payable > 0) ++paid;
   }

@@ -17,10 +17,12 @@
 #include "ledger/header.h"
 #include "ledger/transaction.h"
 #include "net/hello.h"
+#include "node/accounts/account_messages.h"
 #include "node/attestation/shown_persons.h"
 #include "node/audit/escrow_messages.h"
 #include "node/claims/claim_messages.h"
 #include "node/correspondence/letter_messages.h"
+#include "node/counter/counter_messages.h"
 #include "node/mesh/institution_messages.h"
 #include "node/pseudonyms/evaluation.h"
 #include "node/pseudonyms/key_parts.h"
@@ -49,18 +51,21 @@ using LogRecords =
               node::BootRecord, consensus::SyncBlock, consensus::Equivocation, consensus::Stopped,
               consensus::raft::TermRecord, consensus::raft::Entry>;
 
-using NodeMessages =
-    TypeTable<net::SignedHello, node::PushTransactions, node::FetchTransactions,
-              node::ReplyTransactions, node::DeliveryPart, node::AttestRequest, node::AttestReply,
-              node::CountersignRequest, node::CountersignReply, node::BalanceRequest,
-              node::BalanceReply, node::ContentRequest, node::ContentReply, node::SnapshotOffer,
-              node::SnapshotQuery, node::FetchChunk, node::ChunkPart, node::SignedTransactions,
-              node::TransactionOutcomes, node::LetterRequest, node::LetterReply,
-              node::LetterQuestion, node::LetterAnswer, node::EscrowRequest, node::EscrowReply,
-              node::OpeningsRequest, node::OpeningsReply, node::EvaluateRequest,
-              node::EvaluateReply, node::KeyPartRequest, node::KeyPartReply,
-              node::SamePersonRequest, node::SamePersonReply, node::ReportedAccessesRequest,
-              node::ReportedAccessesReply, node::EvaluatedForms, node::SignedByPerson>;
+using NodeMessages = TypeTable<
+    net::SignedHello, node::PushTransactions, node::FetchTransactions, node::ReplyTransactions,
+    node::DeliveryPart, node::AttestRequest, node::AttestReply, node::CountersignRequest,
+    node::CountersignReply, node::BalanceRequest, node::BalanceReply, node::ContentRequest,
+    node::ContentReply, node::SnapshotOffer, node::SnapshotQuery, node::FetchChunk, node::ChunkPart,
+    node::SignedTransactions, node::TransactionOutcomes, node::LetterRequest, node::LetterReply,
+    node::LetterQuestion, node::LetterAnswer, node::EscrowRequest, node::EscrowReply,
+    node::OpeningsRequest, node::OpeningsReply, node::EvaluateRequest, node::EvaluateReply,
+    node::KeyPartRequest, node::KeyPartReply, node::SamePersonRequest, node::SamePersonReply,
+    node::ReportedAccessesRequest, node::ReportedAccessesReply, node::EvaluatedForms,
+    node::SignedByPerson, node::AccountRequest, node::AccountReply, node::AccountDetails,
+    node::PreviewRequest, node::PreviewReply, node::PreviewQuestion, node::PreviewAnswer,
+    node::ReasonsRequest, node::ReasonsReply, node::ReasonsQuestion, node::ReasonsAnswer,
+    node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
+    node::SettlementAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

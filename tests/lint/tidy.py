@@ -32,8 +32,8 @@ LAYERS = {
 # Subfolders in the order of their layers: each may include those before it. "" is the folder itself.
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
-    "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "claims",
-             "discharges", "api", "governance", "reports", "audit", "desk", "persons", "administration", "interfaces", "console", "maintenance", ""],
+    "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "payments", "claims",
+             "discharges", "api", "counter", "accounts", "governance", "reports", "audit", "desk", "persons", "administration", "interfaces", "console", "maintenance", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way; src/sim is one program
 

@@ -11,13 +11,19 @@ baolian_test(baolian_node_parts_test LABEL unit
           claim_work_test.cpp interfaces_test.cpp staff_log_test.cpp submitter_test.cpp ../ledger/fixture.cpp
   ALONE notification_outbox_test.cpp payment_outbox_test.cpp payment_service_test.cpp submission_queue_test.cpp pending_decisions_test.cpp readiness_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json spdlog::spdlog)
+baolian_test(baolian_node_settlement_test LABEL unit
+  SOURCES lying_insurer_test.cpp ../ledger/fixture.cpp
+  LINK baolian::node)
 baolian_test(baolian_node_verify_test LABEL unit
   SOURCES access_rows_test.cpp audit_log_page_test.cpp reindex_test.cpp verify_fixture.cpp
   ALONE pruner_test.cpp verify_chain_test.cpp verify_files_test.cpp
   LINK baolian::node baolian::sim nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_discharges_test LABEL unit
-  SOURCES claim_index_test.cpp claim_order_test.cpp decision_countersigner_test.cpp discharges_test.cpp recompute_test.cpp standing_decisions_test.cpp public_contents_test.cpp services_test.cpp ../ledger/fixture.cpp
+  SOURCES claim_index_test.cpp claim_order_test.cpp corrections_at_desk_test.cpp decision_countersigner_test.cpp discharges_test.cpp recompute_test.cpp standing_decisions_test.cpp public_contents_test.cpp services_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
+baolian_test(baolian_node_counter_test LABEL unit
+  SOURCES counter_test.cpp
+  LINK baolian::node)
 baolian_test(baolian_node_attestation_test LABEL unit
   SOURCES attestation_test.cpp reported_lists_test.cpp ../ledger/fixture.cpp
   ALONE evaluation_test.cpp

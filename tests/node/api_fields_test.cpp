@@ -87,8 +87,8 @@ TEST_CASE("api: parameters are checked as members are", "[node][api]") {
   };
   CHECK(ask({{"state", "filed"}, {"limit", "5"}, {"after", "00"}, {"min_height", "7"}}).empty());
   CHECK(ask({{"limt", "5"}}) ==
-        "unknown parameter 'limt'; allowed are after, due_before_ms, filed_from_ms, filed_to_ms, "
-        "insurer, limit, min_height, newest, reporter, state");
+        "unknown parameter 'limt'; allowed are after, amounts, due_before_ms, filed_from_ms, "
+        "filed_to_ms, insurer, limit, min_height, newest, reporter, state");
   CHECK(ask({{"limit", "0"}}) == "'limit' must be a whole number from 1 on");
   CHECK(ask({{"limit", "5x"}}) == "'limit' must be a number");
   CHECK(ask({{"min_height", "-1"}}) == "'min_height' must be a number");

@@ -39,6 +39,13 @@ TEST_CASE("access logs come by syslog and from programs", "[config]") {
   require_refused(kLeast + "access_keep_days = 7", "40 to");
 }
 
+TEST_CASE("a bureau may name a program that looks up settlements", "[config]") {
+  CHECK(parse(kLeast)->settlement_program.empty());
+  CHECK(parse(kLeast + "settlement_program = ['/bin/sh', 'find']")->settlement_program ==
+        std::vector<std::string>{"/bin/sh", "find"});
+  require_refused(kLeast + "settlement_program = ['sh']", "settlement_program");
+}
+
 TEST_CASE("the least configuration has the documented defaults", "[config]") {
   const auto config = parse(kLeast);
   REQUIRE(config.has_value());

@@ -136,13 +136,13 @@ class HospitalNode {
   void write(Bytes key, const T& value) {
     append([&](ledger::ExecutedBlock& block) { block.writes[std::move(key)] = encode(value); });
   }
-  /// The chain gets the rules of version 2, as after `baolian gov upgrade`.
-  void upgrade() {
+  /// The chain gets the rules of this version, as after `baolian gov upgrade`.
+  void upgrade(std::uint16_t protocol_version = 2) {
     append([&](ledger::ExecutedBlock& block) {
       crypto::EpochRecord next = chain_->epoch_at(block.height);
       next.epoch = next.epoch.next();
       next.first_height = block.height.next();
-      next.protocol_version = 2;
+      next.protocol_version = protocol_version;
       block.next_epoch = next;
     });
   }

@@ -12,7 +12,7 @@
 
 #include "core/file.h"
 #include "ledger/fixture.h"
-#include "node/claims/payment_outbox.h"
+#include "node/payments/payment_outbox.h"
 #include "node/test_store.h"
 #include "support/catch.h"
 

@@ -1,4 +1,4 @@
-#include "node/claims/payment_outbox.h"
+#include "node/payments/payment_outbox.h"
 
 #include <spdlog/spdlog.h>
 

@@ -1,4 +1,4 @@
-#include "node/claims/payment_service.h"
+#include "node/payments/payment_service.h"
 
 #include <sys/stat.h>
 

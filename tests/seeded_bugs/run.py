@@ -52,6 +52,7 @@ RAFT = [["--nodes", nodes, "--consensus", "raft", *weather, *SWARM]
 VOTES = [["--governance", "--nodes", nodes, *SWARM] for nodes in ("4", "7", "5")]
 PLANS = [["--governance", "--emergency", *SWARM]]
 OPERATIONS = [["--operations"]]
+SETTLEMENTS = [["--claims", "--settlement", "--safety-ms", "2000"]]
 
 
 def hunts_of(name):
@@ -63,6 +64,8 @@ def hunts_of(name):
         return PLANS
     if name.startswith("contract_"):
         return OPERATIONS
+    if name.startswith("settlement_"):
+        return SETTLEMENTS
     return RAFT if name.startswith("raft_") else ORDINARY
 
 

@@ -210,6 +210,8 @@ class Claim:
     lines: list[Line] = field(default_factory=list)
     kept: dict[Liability, int] = field(default_factory=dict)
     pays: int = 0
+    unpaid: dict[str, int] = field(default_factory=dict)  # what others had left of each invoice for the standing decision
+    year_changed: bool = False  # another payout of the policy was replaced since the last look
     ruling: dict[int, int] | None = None
     ruled_items: list[Item] = field(default_factory=list)
     # Every decision makes its neighbours compute again, and their expenses seldom change.
@@ -337,10 +339,10 @@ def compute_lines(claim: Claim) -> list[Line]:
     """Expense, due and limits on the newest bill. What was paid on this claim before plays no part here."""
     year = Year(claim)
     entered = dict(claim.ruling or {})
-    others = [other for other in claim.stay.claims if other is not claim and other.current]
+    by_others = unpaid_by_others(claim)
     lines = []
     for invoice, left in zip(claim.stay.bill.invoices, bill_expenses(claim)):
-        unpaid = invoice.open - sum(other.paid_on(invoice.number) for other in others)
+        unpaid = by_others[invoice.number]
         free = sum(amount for number, amount in left.items() if number == NO_LIABILITY or number in entered) if entered else 0
         for liability in claim.policy.product.liabilities:
             expense = left.get(liability.number, 0)
@@ -359,6 +361,29 @@ def compute_lines(claim: Claim) -> list[Line]:
 
 def paid(lines: list[Line]) -> int:
     return sum(line.paid for line in lines)
+
+
+def unpaid_by_others(claim: Claim) -> dict[str, int]:
+    others = [other for other in claim.stay.claims if other is not claim and other.current]
+    return {invoice.number: invoice.open - sum(other.paid_on(invoice.number) for other in others) for invoice in claim.stay.bill.invoices}
+
+
+def year_pays_more(claim: Claim) -> bool:
+    """Whether the sums of the year alone let the claim pay more: expenses and other insurers count as in its decision."""
+    year, left, payout = Year(claim), dict(claim.unpaid), 0
+    for old in claim.lines:
+        due = year.due(old.liability, old.expense)
+        line = old._replace(due=due, paid=max(0, min(due, year.room(old.liability), left[old.invoice])))
+        year.add(line)
+        left[line.invoice] -= line.paid
+        payout += line.paid
+    return payout > claim.pays
+
+
+def has_reason(claim: Claim) -> bool:
+    """To decide again on an unchanged bill: a correction released something of the year, or money is available for a kept part."""
+    is_released, claim.year_changed = claim.year_changed and year_pays_more(claim), False
+    return is_released or bool(claim.kept and (claim.stay.at_counter or claim.stay.available > 0))
 
 
 def propose(claim: Claim) -> tuple[list[Line], int]:
@@ -467,6 +492,9 @@ class Ledger:
         answers_correction = stay.corrected and (not claim.current or difference < 0)
         to_hospital = not by_bank and (stay.at_counter or answers_correction)
         claim.kept = spread_kept(claim, lines, kept) if kept else {}
+        for other in claim.policy.claims:
+            other.year_changed = other is not claim and (other.year_changed or claim.bill is not None)
+        claim.unpaid = unpaid_by_others(claim)
         claim.bill, claim.lines, claim.pays = stay.bill, lines, pays
         if difference and to_hospital:
             stay.available += difference
@@ -485,6 +513,8 @@ class Ledger:
         while waiting:
             claim = min(waiting, key=lambda other: (other.policy is not first.policy, other.stay.number, other.policy.place))
             waiting.remove(claim)
+            if not has_reason(claim):
+                continue
             lines, pays = propose(claim)
             if pays != claim.pays:
                 entries.append(self.post(claim, lines, pays))

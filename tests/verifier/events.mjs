@@ -1,7 +1,7 @@
 // Section 16: bodies of the events in receipts, and their numbers.
 
-import { bool, enumeration, fixed, list, option, struct, text, u16, u32, u64, version } from './codec.mjs';
-import { Countersigning, Outcome, ReceiveResult, RecordRef, SubjectId, Withheld } from './operations.mjs';
+import { bool, enumeration, extended, fixed, list, option, struct, text, u16, u32, u64, version } from './codec.mjs';
+import { AccountId, Countersigning, Outcome, PayeeKind, ReceiveResult, RecordRef, SubjectId, Withheld } from './operations.mjs';
 
 export const Attestation = enumeration('Attestation', {
   1: 'person_key', 2: 'attestor', 3: 'grantee_attested', 4: 'legal_order',
@@ -9,7 +9,8 @@ export const Attestation = enumeration('Attestation', {
 export const FlagRule = enumeration('FlagRule', { 1: 'receive_mismatch', 2: 'silent_countersigner', 3: 'corrected_too_late' });
 export const DeadlineKind = enumeration('DeadlineKind', {
   0: 'none', 1: 'insurer_request', 2: 'hospital_release', 3: 'insurer_decide', 4: 'person_paper', 5: 'insurer_review', 6: 'insurer_pay',
-  7: 'insurer_explain', 8: 'insurer_receive', 9: 'hospital_deposit', 10: 'insurer_open', 14: 'access_report',
+  7: 'insurer_explain', 8: 'insurer_receive', 9: 'hospital_deposit', 10: 'insurer_open', 11: 'account_settle', 14: 'access_report',
+  15: 'hospital_countersign',
 });
 
 export const FiledClaim = struct('FiledClaim', [
@@ -170,7 +171,17 @@ export const DischargeAmended = struct('DischargeAmended', [
   ['claims', list(WithdrawnClaim, 0, 64)],
 ]);
 
-export const ClaimDecided = struct('ClaimDecided', [
+const EncounterAmended = struct('EncounterAmended', [
+  ['version', version(1)],
+  ['encounter', fixed(32)],
+  ['reporter', fixed(32)],
+  ['payload_version', u32],
+  ['claims', list(WithdrawnClaim, 0, 64)],
+]);
+
+const Settled = struct('Settled', [['payee', PayeeKind], ['replaces', u16], ['sequence', u32]]);
+
+export const ClaimDecided = extended('ClaimDecided', [
   ['version', version(1)],
   ['claim', fixed(32)],
   ['insurer', fixed(32)],
@@ -181,7 +192,7 @@ export const ClaimDecided = struct('ClaimDecided', [
   ['countersigning', Countersigning],
   ['persons', u16],
   ['due', u64],
-]);
+], ['settled', option(Settled)]);
 
 export const ClaimSupplemented = struct('ClaimSupplemented', [
   ['version', version(1)],
@@ -258,6 +269,16 @@ const AccessesReported = struct('AccessesReported', [
 
 const DueReport = struct('DueReport', [['version', version(1)], ['institution', fixed(32)], ['system', text(1, 32)], ['due', u64]]);
 const ReportsMissed = struct('ReportsMissed', [['version', version(1)], ['alarms', list(DueReport, 1, 64)]]);
+
+const AccountSettled = struct('AccountSettled', [
+  ['version', version(1)],
+  ['account', AccountId],
+  ['confirmed_by', fixed(32)],
+  ['payer', fixed(32)],
+]);
+
+const DueAccount = struct('DueAccount', [['version', version(1)], ['account', AccountId], ['due', u64]]);
+const AccountsOverdue = struct('AccountsOverdue', [['version', version(1)], ['alarms', list(DueAccount, 1, 64)]]);
 
 const InvoicesDoubled = struct('InvoicesDoubled', [
   ['version', version(1)],
@@ -371,9 +392,12 @@ const TABLE = [
   [417, 'regulator_countersigned', RegulatorCountersigned],
   [418, 'discharge_amended', DischargeAmended],
   [419, 'invoices_doubled', InvoicesDoubled],
+  [420, 'encounter_amended', EncounterAmended],
+  [501, 'account_settled', AccountSettled],
   [901, 'flag_raised', FlagRaised],
   [902, 'alarms_raised', AlarmsRaised],
   [903, 'reports_missed', ReportsMissed],
+  [904, 'accounts_overdue', AccountsOverdue],
 ];
 
 export const EVENT_KINDS = new Map(TABLE.map(([kind, name, body]) => [kind, { name, body }]));

@@ -1,10 +1,10 @@
 // Section 18: which facts an applied operation of each kind gives, row by row as in the document.
 //
-// A row is a function of a context c = {content, first, filed, alarms, attestor, person, approver, time, code, protocol} that gives a list of facts: none if its condition
-// does not hold. c.first.NAME is the first event of that name whose body decodes, or undefined; c.filed are the claims of all events `filed`,
-// c.alarms the alarms of all events `alarms_raised`; c.attestor and c.person say whether a cosignature of that capacity is there, c.approver is the key of
-// the first second approver. c.time and c.code give the forms TIME and CODE of the file's texts. Rows that belong to a line of a batch also get its
-// number i.
+// A row is a function of a context c = {content, first, filed, alarms, attestor, person, approver, countersigner, time, code, protocol} that gives a
+// list of facts: none if its condition does not hold. c.first.NAME is the first event of that name whose body decodes, or undefined; c.filed are the
+// claims of all events `filed`, c.alarms the alarms of all events of a sweep; c.attestor and c.person say whether a cosignature of that capacity is
+// there, c.approver and c.countersigner are the keys of the first such cosigners. c.time and c.code give the forms TIME and CODE of the file's texts.
+// Rows that belong to a line of a batch also get its number i.
 
 import { civilDate, civilMonth } from './civil.mjs';
 import { encode, hexToBytes, u16 } from './codec.mjs';
@@ -326,33 +326,62 @@ const POLICIES_ENROL = {
 
 // ---- claims.*
 
-const byReporter = (c) => INSTITUTION(c.first.reported.reporter);
 const disclosed = (c) => c.content.disclosure !== null;
+const isConfirmed = (c) => c.countersigner !== null && Boolean(c.content.settlement);
 
-const CLAIMS_REPORT = {
-  needs: ['reported'],
-  rows: [
-    enforced('encounter', (c) => ENCOUNTER(c.first.reported.reporter, c.content.encounter)),
-    enforced('reporter', (c) => c.first.reported.reporter),
+function billRows(reporter) {
+  const byReporter = (c) => INSTITUTION(reporter(c));
+  return [
+    enforced('reporter', reporter),
     stated('report_kind', (c) => c.content.kind, byReporter),
     stated('first_month', (c) => MONTH(c.content.first_month), byReporter),
     stated('last_month', (c) => MONTH(c.content.last_month), byReporter),
     enforced('payload', (c) => RECORD(c.content.payload)),
     stated('payload_commitment', (c) => c.content.payload.commitment, byReporter),
     enforced('invoices', (c) => c.content.invoices.length),
+  ];
+}
+
+const BILL_FINDINGS = [
+  enforced(
+    'not_filed', (c) => c.first.not_filed.filings.map((filing) => `${filing.insurer} ${c.code(filing.code)}`),
+    (c) => c.first.not_filed !== undefined,
+  ),
+  (c) => (c.first.invoices_doubled?.invoices ?? []).flatMap(({ tag, other }) => [
+    ...enforced('doubled_invoice', () => tag)(c), ...enforced('other_reporter', () => other)(c),
+  ]),
+  enforced('bureau', (c) => c.countersigner, isConfirmed),
+  agreed('public_settlement', (c) => c.content.settlement, () => 'sender and the bureau', isConfirmed),
+  stated('care_subject', (c) => SUBJECT(c.content.disclosure.care_subject), bySender, disclosed),
+  listed('listed_record', listedRecords, disclosed),
+];
+
+const CLAIMS_REPORT = {
+  needs: ['reported'],
+  rows: [
+    enforced('encounter', (c) => ENCOUNTER(c.first.reported.reporter, c.content.encounter)),
+    ...billRows((c) => c.first.reported.reporter),
     enforced('claims', (c) => c.first.reported.claims),
     enforced('file_until', (c) => c.time(c.first.reported.lapses_at)),
-    enforced(
-      'not_filed', (c) => c.first.not_filed.filings.map((filing) => `${filing.insurer} ${c.code(filing.code)}`),
-      (c) => c.first.not_filed !== undefined,
-    ),
-    (c) => (c.first.invoices_doubled?.invoices ?? []).flatMap(({ tag, other }) => [
-      ...enforced('doubled_invoice', () => tag)(c), ...enforced('other_reporter', () => other)(c),
-    ]),
-    stated('care_subject', (c) => SUBJECT(c.content.disclosure.care_subject), bySender, disclosed),
-    listed('listed_record', listedRecords, disclosed),
+    ...BILL_FINDINGS,
   ],
   lines: FILED_LINES,
+};
+
+const isFiledLine = (c, i) => i < c.filed.length;
+const ofAmended = (name) => enforced(name, (c, i) => c.first.encounter_amended.claims[i - c.filed.length][name], (c, i) => !isFiledLine(c, i));
+
+const CLAIMS_AMEND = {
+  needs: ['encounter_amended'],
+  rows: [
+    enforced('encounter', (c) => c.first.encounter_amended.encounter),
+    ...billRows((c) => c.first.encounter_amended.reporter),
+    ...BILL_FINDINGS,
+  ],
+  lines: {
+    count: (c) => c.filed.length + c.first.encounter_amended.claims.length,
+    rows: [...FILED_LINES.rows.map((one) => (c, i) => (isFiledLine(c, i) ? one(c, i) : [])), ofAmended('claim'), ofAmended('insurer')],
+  },
 };
 
 const CLAIMS_FILE = {
@@ -389,6 +418,8 @@ function vouched(name, value, when = always) {
   return (c, i) => pair.flatMap((one) => one(c, i));
 }
 
+const isSettled = (c) => Boolean(c.content.settlement && decision(c).settled);
+
 const CLAIMS_DECIDE = {
   needs: ['claim_decided'],
   rows: [
@@ -412,7 +443,11 @@ const CLAIMS_DECIDE = {
     enforced('total_before', (c) => c.content.total_before, isPayable),
     enforced('accumulators', (c) => c.content.accumulators.length, isPayable),
     vouched('escrow_hash', (c) => c.content.escrow, isPayable),
-    enforced('next_due', (c) => c.time(decision(c).due)),
+    vouched('payee', (c) => c.content.settlement.payee, isSettled),
+    vouched('kept', (c) => c.content.settlement.kept, isSettled),
+    enforced('replaces', (c) => decision(c).settled.replaces, (c) => isSettled(c) && decision(c).settled.replaces !== 0),
+    enforced('earlier_decisions', (c) => c.content.settlement.sequence, isSettled),
+    enforced('next_due', (c) => c.time(decision(c).due), (c) => !isSettled(c) || c.content.settlement.payee === 'person'),
   ],
 };
 
@@ -492,6 +527,27 @@ const CATALOG_PUBLISH = {
   ],
 };
 
+const accountRows = (account, when) => [
+  enforced('insurer', (c, i) => account(c, i).insurer, when),
+  enforced('reporter', (c, i) => account(c, i).reporter, when),
+  enforced('account_month', (c, i) => MONTH(account(c, i).month), when),
+];
+const settled = (c) => c.first.account_settled;
+
+const ACCOUNTS_SETTLE = {
+  needs: ['account_settled'],
+  rows: [
+    ...accountRows((c) => c.content.account),
+    enforced('account_sum', (c) => c.content.sum),
+    enforced('confirmed_by', (c) => settled(c).confirmed_by),
+    enforced('countersigned_by', (c) => settled(c).payer),
+    agreed('payment_reference', (c) => c.content.reference, (c) => `${INSTITUTION(settled(c).confirmed_by)} and ${INSTITUTION(settled(c).payer)}`),
+    ...EMPLOYEE,
+  ],
+};
+
+const isAccount = (c, i) => 'account' in c.alarms[i];
+
 const SYSTEM_SWEEP = {
   rows: [enforced('swept_to', (c) => c.time(c.content.up_to))],
   lines: {
@@ -499,9 +555,10 @@ const SYSTEM_SWEEP = {
     rows: [
       enforced('claim', (c, i) => c.alarms[i].claim, (c, i) => 'claim' in c.alarms[i]),
       enforced('system', (c, i) => c.alarms[i].system, (c, i) => 'system' in c.alarms[i]),
-      enforced('overdue', (c, i) => c.alarms[i].kind ?? 'access_report'),
+      ...accountRows((c, i) => c.alarms[i].account, isAccount),
+      enforced('overdue', (c, i) => c.alarms[i].kind ?? (isAccount(c, i) ? 'account_settle' : 'access_report')),
       enforced('was_due', (c, i) => c.time(c.alarms[i].due)),
-      enforced('debtor', (c, i) => c.alarms[i].debtor ?? c.alarms[i].institution, (c, i) => notZeros(c.alarms[i].debtor)),
+      enforced('debtor', (c, i) => c.alarms[i].debtor ?? c.alarms[i].institution, (c, i) => !isAccount(c, i) && notZeros(c.alarms[i].debtor)),
       enforced('next_step', () => 'insurer_review', (c, i) => c.texts >= 2 && c.protocol >= 2 && c.alarms[i].kind === 'person_paper'),
     ],
   },
@@ -722,6 +779,8 @@ const RECORDS_REPORT = {
 
 const FACT_ROWS_2 = new Map([
   ['records.report', RECORDS_REPORT],
+  ['claims.amend', CLAIMS_AMEND],
+  ['accounts.settle', ACCOUNTS_SETTLE],
   ['claims.amend_discharge', CLAIMS_AMEND_DISCHARGE],
   ['records.read', RECORDS_READ_2],
   ['records.request', RECORDS_REQUEST_2],

@@ -88,10 +88,11 @@ function readContext({ operation, receipt, form, kind, rows }, where) {
     time: (time) => (form.texts >= 2 ? chainTime(time, form.offset) : utcTime(time)),
     code: (number) => codeName(number, form.texts) ?? String(number),
     approver: capacity('second_approver')?.key ?? null,
+    countersigner: capacity('countersigner')?.key ?? null,
     content: decodePart(kind.content, operation.content, `${where}: the content of ${kind.name}`),
     first: Object.fromEntries([...events].map(([name, bodies]) => [name, bodies[0]])),
     filed: (events.get('filed') ?? []).flatMap((body) => body.claims),
-    alarms: ['alarms_raised', 'reports_missed'].flatMap((name) => events.get(name) ?? []).flatMap((body) => body.alarms),
+    alarms: ['alarms_raised', 'reports_missed', 'accounts_overdue'].flatMap((name) => events.get(name) ?? []).flatMap((body) => body.alarms),
     attestor: capacity('attestor') !== undefined,
     person: capacity('person') !== undefined,
   };

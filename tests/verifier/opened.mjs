@@ -1,6 +1,6 @@
 // Section 11, "Opened claim": evidence of a claim's history, with what opens its decisions.
 
-import { Reader, bytes, decode, fixed, hexToBytes, list, struct, u16, u32, u64, u8, version } from './codec.mjs';
+import { Reader, bytes, decode, fixed, hexToBytes, list, struct, u16, u32, u64, u8 } from './codec.mjs';
 import { sha256 } from './crypto.mjs';
 import { parseJson } from './json.mjs';
 import { ClaimsDecide, operationKind } from './operations.mjs';
@@ -8,10 +8,11 @@ import { Operation, Receipt } from './schemas.mjs';
 import { Refused, demand } from './refuse.mjs';
 
 const FORMAT = 'baolian-opened-claim';
+const REPLACING = 2;
 
 // What a decision begins with. The rest of its bytes is bound by the same hash.
 const DecisionHead = struct('Decision', [
-  ['version', version(1)],
+  ['version', u8],
   ['engine', u16],
   ['rule_set', u16],
   ['outcome', u8],
@@ -54,6 +55,11 @@ function decisionsOf(leaves) {
   });
 }
 
+function sentenceOf({ version, number, payable, billed }) {
+  const [en, zh] = version === REPLACING ? [' It replaces the earlier payout.', '本决定取代此前的赔付。'] : ['', ''];
+  return { text: 0, en: `Decision ${number}: ${payable} of ${billed} fen paid.${en}`, zh: `决定 ${number}：账单 ${billed} 分，赔付 ${payable} 分。${zh}` };
+}
+
 // Adds a check and a sentence for each decision to a result of verifyEvidence(), also the values `opened` and the numbers `sealed`.
 export function checkOpened({ decisions }, result) {
   const name = 'the opened decisions are those of the chain';
@@ -63,12 +69,13 @@ export function checkOpened({ decisions }, result) {
       demand(i === 0 || number > decisions[i - 1].number, 'the file repeats a decision');
       const commitment = sha256('decision', hexToBytes(salt), hexToBytes(decision));
       demand(made.some((one) => one.number === number && one.decision === commitment), `decision ${number} is another one`);
-      return { number, ...stated, ...DecisionHead.decode(new Reader(hexToBytes(decision))) };
+      const head = DecisionHead.decode(new Reader(hexToBytes(decision)));
+      demand(head.version === 1 || head.version === REPLACING, `the version of decision ${number} is not known`);
+      return { number, ...stated, ...head };
     });
     const sealed = made.map((one) => one.number).filter((number) => opened.every((one) => one.number !== number));
     const sentences = [
-      ...opened.map(({ number, payable, billed }) => (
-        { text: 0, en: `Decision ${number}: ${payable} of ${billed} fen paid.`, zh: `决定 ${number}：账单 ${billed} 分，赔付 ${payable} 分。` })),
+      ...opened.map(sentenceOf),
       ...sealed.map((number) => ({ text: 0, en: `Decision ${number} is missing in this file.`, zh: `本文件缺少决定 ${number}。` })),
       ...result.sentences,
     ];

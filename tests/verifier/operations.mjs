@@ -235,7 +235,7 @@ export const PoliciesEnrol = struct('PoliciesEnrol', [
   ['lines', list(EnrolLine, 1, 1000)],
 ]);
 
-export const ClaimsReport = struct('ClaimsReport', [
+export const ClaimsReport = extended('ClaimsReport', [
   ['version', version(1)],
   ['kind', ReportKind],
   ['encounter', fixed(32)],
@@ -249,6 +249,37 @@ export const ClaimsReport = struct('ClaimsReport', [
   ['disclosure', option(Disclosure)],
   ['vault', fixed(32)],
   ['journal', Journal],
+], ['settlement', option(fixed(32))]);
+
+export const ClaimsAmend = struct('ClaimsAmend', [
+  ['version', version(1)],
+  ['kind', ReportKind],
+  ['encounter', fixed(32)],
+  ['payload', PayloadRef],
+  ['invoices', list(InvoiceLine, 0, 64, ASCENDING)],
+  ['first_month', u16],
+  ['last_month', u16],
+  ['subject_commitment', fixed(32)],
+  ['record_list', fixed(32)],
+  ['filings', list(Filing, 0, 32, ASCENDING)],
+  ['disclosure', option(Disclosure)],
+  ['vault', fixed(32)],
+  ['journal', Journal],
+  ['settlement', option(fixed(32))],
+]);
+
+export const AccountId = struct('AccountId', [
+  ['insurer', fixed(32)],
+  ['reporter', fixed(32)],
+  ['month', u16],
+]);
+
+export const AccountsSettle = struct('AccountsSettle', [
+  ['version', version(1)],
+  ['account', AccountId],
+  ['sum', fixed(32)],
+  ['reference', fixed(32)],
+  ['employee', option(Originator)],
 ]);
 
 export const ClaimsFile = struct('ClaimsFile', [
@@ -277,7 +308,13 @@ export const AccumulatorAmount = struct('AccumulatorAmount', [
   ['amount', u64],
 ]);
 
-export const ClaimsDecide = struct('ClaimsDecide', [
+const Settlement = struct('Settlement', [
+  ['payee', PayeeKind],
+  ['kept', fixed(32)],
+  ['sequence', u32],
+]);
+
+export const ClaimsDecide = extended('ClaimsDecide', [
   ['version', version(1)],
   ['claim', fixed(32)],
   ['number', u16],
@@ -289,12 +326,12 @@ export const ClaimsDecide = struct('ClaimsDecide', [
   ['engine', u16],
   ['lines', list(PayoutLine, 0, 64, ASCENDING)],
   ['total_before', fixed(32)],
-  ['accumulators', list(AccumulatorLine, 0, 16, ASCENDING)],
+  ['accumulators', list(AccumulatorLine, 0, 48, ASCENDING)],
   ['withheld', Withheld],
   ['decision', fixed(32)],
   ['escrow', fixed(32)],
   ['countersigning', Countersigning],
-]);
+], ['settlement', option(Settlement)]);
 
 export const ClaimsSupplement = struct('ClaimsSupplement', [
   ['version', version(1)],

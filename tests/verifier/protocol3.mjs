@@ -1,5 +1,7 @@
 // Section 11, "Additions of protocol version 3", word by word.
 
+import { AccountsSettle, ClaimsAmend } from './operations.mjs';
+
 export const PROTOCOL_3 = {
   templates: new Map([
     [76, {
@@ -49,8 +51,25 @@ export const PROTOCOL_3 = {
     ['access_kind=copied', { en: 'copied', zh: '打印或导出' }],
     ['access_kind=changed', { en: 'changed', zh: '修改' }],
     ['accesses', { en: 'accesses', zh: '访问次数' }],
+    ['operation=claims.amend', { en: 'next version of a bill reported', zh: '上报账单的新版本' }],
+    ['operation=accounts.settle', { en: 'monthly account settled', zh: '月度往来账已结清' }],
+    ['overdue=account_settle', { en: 'settlement of a monthly account', zh: '结清月度往来账' }],
+    ['overdue=hospital_countersign', { en: 'the reporter countersigns a new payout', zh: '报案机构会签变更后的赔付' }],
+    ['bureau', { en: 'key of the bureau that countersigned', zh: '会签的医保经办机构公钥' }],
+    ['public_settlement', { en: 'commitment to what public funds paid', zh: '医保结算承诺值' }],
+    ['by=sender and the bureau', { en: 'sender and the bureau', zh: '发送方与医保经办机构' }],
+    ['payee', { en: 'the difference goes to', zh: '差额收款方' }],
+    ['payee=person', { en: 'the insured person, by bank', zh: '被保险人（银行转账）' }],
+    ['payee=institution', { en: 'the reporter, by the monthly account', zh: '报案机构（计入月度往来账）' }],
+    ['kept', { en: 'commitment to the kept part', zh: '未扣回金额承诺值' }],
+    ['replaces', { en: 'replaces decision', zh: '取代的决定编号' }],
+    ['earlier_decisions', { en: 'earlier payable decisions for this visit', zh: '本次就诊此前的赔付决定数' }],
+    ['account_month', { en: 'month of the account', zh: '往来账月份' }],
+    ['account_sum', { en: 'commitment to the sum of the account', zh: '往来账合计承诺值' }],
+    ['confirmed_by', { en: 'receipt of the money confirmed by', zh: '确认到账的机构' }],
   ]),
   codes: new Map([
+    [25, 'kind_retired'],
     [63, 'employee_missing'],
     [96, 'too_many_proposals'],
     [97, 'evaluators_invalid'],
@@ -63,6 +82,19 @@ export const PROTOCOL_3 = {
     [243, 'too_many_systems'],
     [471, 'invoice_doubled'],
     [472, 'too_many_decisions'],
+    [473, 'stale_sequence'],
+    [474, 'payee_wrong'],
+    [475, 'countersigner_not_bureau'],
+    [500, 'account_unknown'],
+    [501, 'month_not_over'],
+    [502, 'account_sum_differs'],
+    [503, 'account_settled'],
+    [504, 'not_a_party'],
+    [505, 'receiver_has_time'],
   ]),
-  kinds: new Map([[20, { name: 'membership.pseudonym_keys', content: null }]]),
+  kinds: new Map([
+    [20, { name: 'membership.pseudonym_keys', content: null }],
+    [417, { name: 'claims.amend', content: ClaimsAmend }],
+    [501, { name: 'accounts.settle', content: AccountsSettle }],
+  ]),
 };

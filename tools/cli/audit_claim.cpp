@@ -64,7 +64,8 @@ Result<void> open_own_escrows(const Context& context, json& answer, json& files)
     TRY(json opened, node::opened_escrow_json(policy, content, *kept));
     opened["number"] = decision["number"];
     opened["opening"] = node::opening_json(*kept);
-    files[std::to_string(content.number)] = crypto::base64_encode(encode(kept->file));
+    files[std::to_string(content.number)] =
+        crypto::base64_encode(node::encode_decision_file(kept->file));
     decision = std::move(opened);
   }
   return ok();
@@ -133,6 +134,9 @@ void print_decision(const Profile& profile, const json& decision, const std::str
              number_at(decision, "number"), money(number_at(decision, "payable_fen"), currency),
              money(number_at(decision, "billed_fen"), currency), text_at(decision, "withheld"),
              table_time(number_at(decision, "decided_ms")), decided_by(decision, profile, "en"));
+  if (const std::string change = payout_change_text(decision, currency); !change.empty()) {
+    fmt::print("  {}", change);
+  }
   if (const auto ruling = decision.find("ruling"); ruling != decision.end()) {
     print_filled(*ruling, "  a person of the insurer ruled: {verdict}, {reason}\n");
   }
@@ -165,6 +169,14 @@ void print_claim_answer(const Profile& profile, const json& answer, const std::s
 void print_ordered_bill(const Context& context, const json& answer, const std::string& language) {
   const auto bill = bill_in(answer);
   if (!bill) return;
+  for (const json& one : answer.value("earlier_bills", json::array())) {
+    if (const auto earlier = bill_in(one)) {
+      fmt::print("\nversion {} of the bill\n{}", number_at(one, "bill_version"),
+                 bill_text(*earlier, bill_money(context), language));
+    }
+  }
+  if (number_at(answer, "bill_version") > 1)
+    print_filled(answer, "\nversion {bill_version:d} of the bill, the newest");
   fmt::print("\n{}\n", bill_text(*bill, bill_money(context), language));
   for (const json& paper : answer.value("papers", json::array())) {
     fmt::print("paper of this claim: baolian record read {} --purpose HLEGAL --output FILE\n",

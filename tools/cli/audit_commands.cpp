@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/account_commands.h"
 #include "cli/audit_query.h"
 #include "cli/commands.h"
 #include "cli/institutions.h"
@@ -149,6 +150,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "audit", "Questions of auditors, with proof (docs/audit.md)");
   add_access_commands(*group, context);
   add_list_commands(*group, context);
+  add_counter_times_command(*group, context);
   add_invoice_command(*group, context);
   add_pseudonyms_command(*group, context);
   add_staff_command(*group, context);

@@ -29,7 +29,14 @@ std::string deadline_words(const std::string& kind) {
   if (kind == "insurer_receive") return "receive the bill";
   if (kind == "hospital_deposit") return "deposit the bill";
   if (kind == "insurer_open") return "open a decision";
+  if (kind == "hospital_countersign") return "countersign a new payout";
   return kind;
+}
+
+std::string owed_words(const json& deadline) {
+  if (deadline.contains("system")) return "report accesses of " + text_at(deadline, "system");
+  if (deadline.contains("month")) return "settle the account of " + text_at(deadline, "month");
+  return deadline_words(text_at(deadline, "deadline"));
 }
 
 /// All pages of the list of alarms in one answer.
@@ -66,11 +73,9 @@ void print_overdue(const json& answer) {
                       {"hospital"},
                       {"now"}});
   for (const json& one : answer["deadlines"]) {
-    const std::string owed = one.contains("system") ? "report accesses of " + text_at(one, "system")
-                                                    : deadline_words(text_at(one, "deadline"));
-    table.add_row({table_time(number_at(one, "due_ms")), text_at(one, "debtor_name"), owed,
-                   short_id(one.value("claim", json())), text_at(one, "insurer_name"),
-                   text_at(one, "reporter_name"),
+    table.add_row({table_time(number_at(one, "due_ms")), text_at(one, "debtor_name"),
+                   owed_words(one), short_id(one.value("claim", json())),
+                   text_at(one, "insurer_name"), text_at(one, "reporter_name"),
                    one.value("open", false) ? "still owed" : "done or passed on"});
   }
   if (answer["deadlines"].empty()) {
@@ -173,7 +178,7 @@ Result<json> ask_payouts(Context& context, const PayoutOptions& options) {
 std::string amount_text(const json& payout, const std::string& currency) {
   if (!payout.contains("amount_fen")) return "-";
   if (payout.value("nothing_paid", false)) return "0: nothing was paid";
-  return money(number_at(payout, "amount_fen"), currency);
+  return money_at(payout, "amount_fen", currency);
 }
 
 void print_payouts(const json& answer) {
@@ -183,14 +188,14 @@ void print_payouts(const json& answer) {
                       {"decision", input::Align::right},
                       {"hospital"},
                       {"amount", input::Align::right}});
-  std::uint64_t total = 0;
+  std::int64_t total = 0;
   std::size_t zeros = 0;
   std::size_t unknown = 0;
   for (const json& payout : answer["entries"]) {
     table.add_row({table_time(number_at(payout, "time_ms")),
                    short_id(payout.value("claim", json())), text_at(payout, "decision"),
                    text_at(payout, "reporter_name"), amount_text(payout, currency)});
-    total += number_at(payout, "amount_fen");
+    total += signed_number_at(payout, "amount_fen");
     zeros += payout.value("nothing_paid", false) ? 1U : 0U;
     unknown += payout.value("amount_fen", json()).is_number() ? 0U : 1U;
   }
@@ -204,7 +209,7 @@ void print_payouts(const json& answer) {
   if (!answer.value("amounts_shown", false)) {
     fmt::print("amounts are for the insurer's own staff; a settled decision may pay 0\n");
   } else if (count > 0) {
-    fmt::print("total {}; {} of them pay nothing\n", money(total, currency), zeros);
+    fmt::print("total {}; {} of them pay nothing\n", signed_money(total, currency), zeros);
     if (unknown > 0) {
       fmt::print(
           "INCOMPLETE: the total lacks {} that this node cannot show; see `baolian node status`\n",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "cli/output.h"
 #include "crypto/base64.h"
 #include "fhir/dates.h"
 #include "fhir/money.h"
@@ -106,6 +107,12 @@ std::string diagnoses_text(const ClaimPayload& bill, const Words& say) {
       rows);
 }
 
+std::string kind_text(contracts::ReportKind kind, const Words& say) {
+  if (kind == contracts::ReportKind::pharmacy_sale) return say("pharmacy sale", "药店购药");
+  if (kind == contracts::ReportKind::therapy_course) return say("therapy course", "疗程治疗");
+  return say("special outpatient visit", "特病门诊");
+}
+
 std::string invoices_text(const ClaimPayload& bill, const AmountText& amount, const Words& say) {
   constexpr auto kRight = input::Align::right;
   std::vector<std::vector<std::string>> rows;
@@ -113,7 +120,8 @@ std::string invoices_text(const ClaimPayload& bill, const AmountText& amount, co
     const auto& one = bill.invoices[i];
     rows.push_back({std::to_string(i), text_or_unknown(one.code), one.number, amount(one.total),
                     amount(one.basic_pool), amount(one.serious_illness), amount(one.aid),
-                    amount(one.account), amount(one.cash), amount(one.rest)});
+                    amount(one.other_funds), amount(one.account), amount(one.cash),
+                    amount(one.rest)});
   }
   return table_text({{say("invoice", "票据")},
                      {say("code", "票据代码")},
@@ -122,6 +130,7 @@ std::string invoices_text(const ClaimPayload& bill, const AmountText& amount, co
                      {say("basic insurance", "统筹支付"), kRight},
                      {say("serious illness", "大病支付"), kRight},
                      {say("medical aid", "医疗救助"), kRight},
+                     {say("other funds", "其他基金"), kRight},
                      {say("personal account", "个人账户"), kRight},
                      {say("cash", "现金"), kRight},
                      {say("rest", "其余"), kRight}},
@@ -163,6 +172,7 @@ json invoice_json(const contracts::Invoice& invoice) {
   add_amount(out, "basic_pool_fen", invoice.basic_pool);
   add_amount(out, "serious_illness_fen", invoice.serious_illness);
   add_amount(out, "aid_fen", invoice.aid);
+  add_amount(out, "other_funds_fen", invoice.other_funds);
   add_amount(out, "account_fen", invoice.account);
   add_amount(out, "cash_fen", invoice.cash);
   add_amount(out, "rest_fen", invoice.rest);
@@ -195,7 +205,50 @@ json item_json(const ClaimPayload& bill, std::size_t index) {
   return out;
 }
 
+json details_json(const contracts::BillDetails& details) {
+  json out = {{"kind", enum_name(details.kind)}, {"interim", details.is_interim}};
+  if (const auto& one = details.registration) {
+    out["registration"] = {{"number", one->number}, {"code", one->code}};
+  }
+  if (const auto& one = details.prescription) {
+    out["prescription"] = {
+        {"hospital", one->hospital},
+        {"number", one->number},
+        {"day", one->day ? json(fhir::format_civil_day(*one->day)) : json()},
+        {"days_of_supply", one->days_of_supply ? json(*one->days_of_supply) : json()}};
+  }
+  return out;
+}
+
+std::string prescription_text(const contracts::Prescription& one, const Words& say) {
+  std::string out = one.number;
+  if (!one.hospital.empty()) out += ", " + one.hospital;
+  if (one.day) out += ", " + fhir::format_civil_day(*one.day);
+  if (one.days_of_supply) {
+    out += ", " + std::to_string(*one.days_of_supply) + say(" days of supply", " 天用量");
+  }
+  return out;
+}
+
 }  // namespace
+
+std::string payout_change_text(const json& decision, const std::string& currency) {
+  const bool is_for_hospital = exact_text_at(decision, "payee") == "hospital";
+  const std::int64_t difference = signed_number_at(decision, "difference_fen");
+  const bool is_plain = number_at(decision, "bill_version") <= 1 && !is_for_hospital &&
+                        difference == signed_number_at(decision, "payable_fen");
+  if (is_plain || !decision.contains("difference_fen")) return "";
+  std::string out = "version " + text_at(decision, "bill_version") + " of the bill; difference " +
+                    signed_money(difference, currency);
+  if (difference != 0) {
+    out += is_for_hospital  ? ", settled with the hospital"
+           : difference > 0 ? ", to the person by bank"
+                            : ", returned by the person";
+  }
+  if (number_at(decision, "kept_fen") > 0)
+    out += "; kept " + money_at(decision, "kept_fen", currency);
+  return out + "\n";
+}
 
 BillMoney bill_money(const Context& context) {
   const auto genesis = context.genesis();
@@ -225,6 +278,21 @@ std::string bill_text(const ClaimPayload& bill, const BillMoney& money,
   out += line(say("admitted", "入院日期"), fhir::format_civil_day(bill.admitted_day));
   out += line(say("discharged", "出院日期"), fhir::format_civil_day(bill.discharged_day));
   if (!bill.department.empty()) out += line(say("department", "科室"), bill.department);
+  const contracts::BillDetails& details = bill.details;
+  if (details.kind != contracts::ReportKind::inpatient_discharge) {
+    out += line(say("kind", "类型"), kind_text(details.kind, say));
+  }
+  if (details.is_interim) out += line(say("interim bill", "中途结算"), say("yes", "是"));
+  if (!details.settlement_number.empty()) {
+    out += line(say("settlement number", "结算ID"), details.settlement_number);
+  }
+  if (const auto& one = details.registration) {
+    out += line(say("special disease", "特病备案"), one->code + " " + one->number);
+  }
+  if (const auto& one = details.prescription) {
+    out += line(say("prescription", "处方"), prescription_text(*one, say));
+  }
+  if (bill.invoices.empty()) out += say("the bill is reversed\n", "账单已冲销\n");
   out += line(say("amounts in", "金额单位"), money.currency);
   if (!bill.diagnoses.empty()) out += "\n" + diagnoses_text(bill, say);
   if (!bill.invoices.empty()) out += "\n" + invoices_text(bill, amount, say);
@@ -254,17 +322,19 @@ json bill_json(const ClaimPayload& bill, const BillMoney& money) {
   for (std::size_t i = 0; i < bill.items.size(); ++i) items.push_back(item_json(bill, i));
   json problems = json::array();
   for (const auto& one : bill.problems) problems.push_back(contracts::problem_text(one));
-  return {{"encounter", bill.encounter_number},
-          {"person", {{"system", bill.person.system}, {"value", bill.person.value}}},
-          {"admitted", fhir::format_civil_day(bill.admitted_day)},
-          {"discharged", fhir::format_civil_day(bill.discharged_day)},
-          {"department", bill.department},
-          {"currency", money.currency},
-          {"minor_digits", money.minor_digits},
-          {"diagnoses", diagnoses},
-          {"invoices", invoices},
-          {"items", items},
-          {"problems", problems}};
+  json out = {{"encounter", bill.encounter_number},
+              {"person", {{"system", bill.person.system}, {"value", bill.person.value}}},
+              {"admitted", fhir::format_civil_day(bill.admitted_day)},
+              {"discharged", fhir::format_civil_day(bill.discharged_day)},
+              {"department", bill.department},
+              {"currency", money.currency},
+              {"minor_digits", money.minor_digits},
+              {"diagnoses", diagnoses},
+              {"invoices", invoices},
+              {"items", items},
+              {"problems", problems}};
+  out.update(details_json(bill.details));
+  return out;
 }
 
 }  // namespace baolian::cli

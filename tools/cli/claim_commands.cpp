@@ -23,6 +23,7 @@ struct ClaimListOptions {
   std::string to;
   std::string due_by;
   std::size_t limit = 0;  ///< only the newest so many; 0: all
+  bool with_amounts = false;
 };
 
 Result<std::string> claim_filter(const Context& context, const ClaimListOptions& options) {
@@ -52,7 +53,7 @@ Result<json> list_claims(Context& context, const ClaimListOptions& options) {
   TRY(ApiClient client, context.connect());
   std::string target =
       limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
-  target += filter;
+  target += filter + (options.with_amounts ? "&amounts=1" : "");
   TRY(json out,
       limit == 0 ? client.request_list(target, "claims") : client.request_json("GET", target));
   std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
@@ -118,10 +119,29 @@ void add_bill(CLI::App& group, Context& context) {
 }  // namespace
 
 void print_claims(const json& answer) {
-  input::Table table({{"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}});
+  constexpr auto kRight = input::Align::right;
+  const std::string currency = exact_text_at(answer, "currency");  // only with amounts
+  std::vector<input::Table::Column> columns = {
+      {"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}, {"kind"}, {"version", kRight}};
+  if (!currency.empty()) {
+    columns.insert(columns.end(),
+                   {{"payout", kRight}, {"difference", kRight}, {"kept", kRight}, {"payee"}});
+  }
+  input::Table table(columns);
   for (const auto& claim : answer["claims"]) {
-    table.add_row({text_at(claim, "claim"), text_at(claim, "state"), text_at(claim, "insurer_name"),
-                   text_at(claim, "reporter_name"), iso_time(number_at(claim, "filed_ms"))});
+    std::vector<std::string> row = {text_at(claim, "claim"),
+                                    text_at(claim, "state"),
+                                    text_at(claim, "insurer_name"),
+                                    text_at(claim, "reporter_name"),
+                                    iso_time(number_at(claim, "filed_ms")),
+                                    text_at(claim, "kind"),
+                                    text_at(claim, "version")};
+    if (!currency.empty()) {
+      for (const char* name : {"payable_fen", "difference_fen", "kept_fen"})
+        row.push_back(money_at(claim, name, currency));
+      row.push_back(text_at(claim, "payee"));
+    }
+    table.add_row(std::move(row));
   }
   fmt::print("{}", table.text());
 }
@@ -134,7 +154,11 @@ void add_claim_commands(CLI::App& app, Context& context) {
   add_review_commands(*group, context);
 
   auto* list = group->add_subcommand("list", "All claims, newest last");
-  list->footer("Example:\n  baolian claim list --state opened --limit 20");
+  list->footer(
+      "--amounts adds each claim's payout, the difference of its last decision and its kept part.\n"
+      "The access to each decided claim is then recorded in your name.\n\nExamples:\n"
+      "  baolian claim list --state opened --limit 20\n"
+      "  baolian claim list --from 2026-03-01 --to 2026-03-31 --amounts");
   auto* filter = add_action<ClaimListOptions>(*list, context, list_claims, print_claims);
   list->add_option("--state", filter->state, "only claims in this state");
   list->add_option("--hospital", filter->hospital, "name or id of the hospital that reported");
@@ -142,6 +166,7 @@ void add_claim_commands(CLI::App& app, Context& context) {
   list->add_option("--from", filter->from, "first day on which a claim was filed");
   list->add_option("--to", filter->to, "last day, included");
   list->add_option("--due-by", filter->due_by, "only claims with a deadline up to this day");
+  list->add_flag("--amounts", filter->with_amounts, "with payouts; recorded");
   list->add_option("--limit", filter->limit, "only the newest so many")->check(CLI::Range(1, 1000));
 
   auto id = std::make_shared<std::string>();

@@ -7,6 +7,7 @@
 #include "cli/person_file.h"
 #include "cli/person_key.h"
 #include "cli/reported_rows.h"
+#include "cli/settlement_commands.h"
 #include "cli/short_ids.h"
 #include "input/table.h"
 
@@ -219,6 +220,7 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
 }  // namespace
 
 void add_counter_commands(CLI::App& app, Context& context) {
+  add_settlement_commands(app, context);
   add_stay_commands(*add_group(app, "stay", "Stays that this hospital reported"), context);
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");

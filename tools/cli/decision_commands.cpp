@@ -5,6 +5,7 @@
 #include <map>
 
 #include "cli/audit_query.h"
+#include "cli/bill_view.h"
 #include "cli/commands.h"
 #include "cli/member_names.h"
 #include "cli/output.h"
@@ -63,6 +64,8 @@ void print_explanation(const Profile& profile, const json& answer, const std::st
       fmt::print("payable {} of {}, withheld: {}\n",
                  money(number_at(decision, "payable_fen"), currency),
                  money(number_at(decision, "billed_fen"), currency), text_at(decision, "withheld"));
+      if (decision["outcome"] == "payable")
+        fmt::print("{}", payout_change_text(decision, currency));
     }
     if (was_denied(answer)) continue;
     const std::string text = decision.value("explanation_" + language, "");
@@ -168,20 +171,20 @@ void print_payments(const json& answer) {
                       {"attempts", input::Align::right},
                       {"reference"},
                       {"last reason"}});
-  std::map<std::string, std::uint64_t> totals;
+  std::map<std::string, std::int64_t> totals;
   for (const auto& payment : answer["payments"]) {
     const std::string currency = payment.value("currency", "CNY");
-    if (payment.contains("amount_fen")) totals[currency] += number_at(payment, "amount_fen");
-    table.add_row(
-        {iso_time(number_at(payment, "ordered_ms")), text_at(payment, "claim"),
-         std::to_string(number_at(payment, "decision")),
-         payment.contains("amount_fen") ? money(number_at(payment, "amount_fen"), currency) : "-",
-         text_at(payment, "state"), std::to_string(number_at(payment, "attempts")),
-         text_at(payment, "reference"), text_at(payment, "reason")});
+    if (payment.contains("amount_fen")) totals[currency] += signed_number_at(payment, "amount_fen");
+    table.add_row({iso_time(number_at(payment, "ordered_ms")), text_at(payment, "claim"),
+                   std::to_string(number_at(payment, "decision")),
+                   money_at(payment, "amount_fen", currency), text_at(payment, "state"),
+                   std::to_string(number_at(payment, "attempts")), text_at(payment, "reference"),
+                   text_at(payment, "reason")});
   }
   fmt::print("{}", table.text());
   for (const auto& [currency, total] : totals) {
-    fmt::print("{} payments, {} in all\n", answer["payments"].size(), money(total, currency));
+    fmt::print("{} payments, {} in all\n", answer["payments"].size(),
+               signed_money(total, currency));
   }
   if (const std::uint64_t older = number_at(answer, "older_to_ms"); older > 0) {
     fmt::print("INCOMPLETE: payments ordered before {} are not listed; see --limit and --to\n",
@@ -195,6 +198,7 @@ void print_recomputed(const json& answer) {
     fmt::print("decision {}: decided {}, recomputed {}\n", number_at(decision, "number"),
                money(number_at(decision, "payable_fen"), currency),
                money(number_at(decision, "recomputed_fen"), currency));
+    fmt::print("{}", payout_change_text(decision, currency));
     for (const auto& check : decision["checks"]) {
       fmt::print("  {} {}\n", check.value("holds", false) ? "ok    " : "FAILED",
                  text_at(check, "what"));
@@ -228,7 +232,9 @@ void add_payment_commands(CLI::App& app, Context& context) {
       "them, and the access to each claim is recorded in your name. --json has them without being\n"
       "asked, unless --no-amounts is given. With amounts you get the newest payments of the "
       "period;\n"
-      "--limit says how many.\n\nExamples:\n"
+      "--limit says how many. A payment is what a decision adds to the payout. Money that a "
+      "person\n"
+      "returned is negative; payouts to hospitals are in 'account list'.\n\nExamples:\n"
       "  baolian payment list\n"
       "  baolian payment list --from 2026-12-01 --to 2026-12-31 --amounts");
   auto period = std::make_shared<AuditQuery>();

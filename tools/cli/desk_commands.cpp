@@ -42,12 +42,15 @@ void print_claim_options(const json& answer, const BillMoney& unit) {
     json names = json::array();
     for (const json& item : question["items"])
       names.push_back(text_at(answer["bill"]["items"].at(item.get<std::size_t>()), "name"));
-    input::Table table({{"answer"}, {"pays", input::Align::right}, {"options of 'claim review'"}});
+    input::Table table({{"answer"},
+                        {"pays", input::Align::right},
+                        {"difference", input::Align::right},
+                        {"options of 'claim review'"}});
     for (const json& one : question["choices"]) {
       table.add_row(
           {text_at(one, "choice"),
            fhir::format_money(number_at(one, "payable_fen"), unit.minor_digits, unit.currency),
-           review_flags(one["ruling"], unit)});
+           money_at(one, "difference_fen", unit.currency), review_flags(one["ruling"], unit)});
     }
     fmt::print("\n{}: {}\n{}", text_at(question, "what"), listed(names, "all items"), table.text());
   }
@@ -174,6 +177,7 @@ void add_mailing(CLI::App& group, Context& context) {
 
 void add_desk_commands(CLI::App& app, Context& context) {
   add_claim_options(*app.get_subcommand("claim"), context);
+  add_correction_commands(*app.get_subcommand("claim"), context);
   add_mailing(*app.get_subcommand("letter"), context);
   auto* send = app.get_subcommand("payment")->add_subcommand(
       "send", "Send all open payments to the payment service now");

@@ -114,6 +114,7 @@ void dry_run(Context& context, const DischargeOptions& options) {
   fhir.currency = options.currency == "any" ? std::string() : options.currency;
   fhir.minor_digits = fhir::currency_minor_digits(options.currency);
   fhir.utc_offset_minutes = options.utc_offset_minutes;
+  fhir.has_settlement = true;
   if (options.base_cost_item) fhir.base_cost_item = fhir::BaseCostItem::add;
   const auto sources = read_files(options);
   if (!sources) return context.failed(sources.error());
@@ -190,7 +191,7 @@ void print_discharges(const json& answer) {
       fmt::print("  reported before with the same content; this is what came of it\n");
     }
     if (discharge.value("corrected", false)) {
-      fmt::print("  corrected: the earlier report and its claims are void\n");
+      fmt::print("  corrected: this bill replaces the earlier one\n");
     }
     for (const auto& claim : discharge.value("claims", json::array())) {
       print_filled(claim, "  claim {claim} at {insurer_name}\n");
@@ -223,9 +224,13 @@ void add_discharge_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("discharge", "Report the discharges of a FHIR R4 bundle");
   command->footer(
       "Each finished inpatient Encounter becomes one report; where a policy and an effective\n"
-      "consent exist, a claim is filed by itself. A stay that cannot be read is listed with the\n"
-      "reason, the others are reported, and the exit code is 1. --dry-run shows what would be "
-      "read,\n"
+      "consent exist, a claim is filed by itself. Since protocol version 3 so do special\n"
+      "outpatient visits, therapy courses, interim bills and a pharmacy's sales.\n\n"
+      "To correct a bill, send the stay again. On version 3 its claims remain and insurers decide\n"
+      "again; a stay whose Claims are all cancelled is reversed. On version 2 the earlier claims\n"
+      "become void, and a correction after a decision is refused.\n\n"
+      "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
+      "exit code is 1. --dry-run shows what a chain of version 3 would read,\n"
       "without a node. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; in UTF-8, UTF-16 or GB18030.\n\nExamples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"

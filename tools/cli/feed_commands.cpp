@@ -29,8 +29,8 @@ void print_feed_event(const nlohmann::json& event) {
     fmt::print("  {}", short_id(event[name]));
     break;
   }
-  for (const char* name :
-       {"reporter_name", "insurer_name", "reader_name", "grantee_name", "purpose", "code"}) {
+  for (const char* name : {"reporter_name", "insurer_name", "reader_name", "grantee_name", "month",
+                           "purpose", "code"}) {
     if (event.contains(name)) fmt::print("  {}", text_at(event, name));
   }
   fmt::print("\n");

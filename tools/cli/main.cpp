@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "cli/access_log_commands.h"
+#include "cli/account_commands.h"
 #include "cli/administration_commands.h"
 #include "cli/commands.h"
 #include "cli/counter_commands.h"
@@ -19,6 +20,37 @@
 #include "protect_process.h"
 
 namespace {
+
+void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
+  baolian::cli::add_network_commands(app, context);
+  baolian::cli::add_keys_commands(app, context);
+  baolian::cli::add_genesis_commands(app, context);
+  baolian::cli::add_governance_commands(app, context);
+  baolian::cli::add_member_commands(app, context);
+  baolian::cli::add_token_commands(app, context);
+  baolian::cli::add_node_commands(app, context);
+  baolian::cli::add_feed_commands(app, context);
+  baolian::cli::add_backup_commands(app, context);
+  baolian::cli::add_emergency_commands(app, context);
+  baolian::cli::add_consent_commands(app, context);
+  baolian::cli::add_record_commands(app, context);
+  baolian::cli::add_policy_commands(app, context);
+  baolian::cli::add_administration_commands(app, context);
+  baolian::cli::add_discharge_command(app, context);
+  baolian::cli::add_counter_commands(app, context);
+  baolian::cli::add_claim_commands(app, context);
+  baolian::cli::add_payment_commands(app, context);
+  baolian::cli::add_account_commands(app, context);
+  baolian::cli::add_letter_commands(app, context);
+  baolian::cli::add_desk_commands(app, context);
+  baolian::cli::add_catalog_commands(app, context);
+  baolian::cli::add_search_commands(app, context);
+  baolian::cli::add_port_commands(app, context);
+  baolian::cli::add_audit_commands(app, context);
+  baolian::cli::add_access_log_commands(app, context);
+  baolian::cli::add_verify_command(app, context);
+  baolian::cli::add_archive_commands(app, context);
+}
 
 int run(int argc, char** argv) {
   baolian::cli::Context context;
@@ -41,33 +73,7 @@ int run(int argc, char** argv) {
   app.require_subcommand(1);
   app.fallthrough();
 
-  baolian::cli::add_network_commands(app, context);
-  baolian::cli::add_keys_commands(app, context);
-  baolian::cli::add_genesis_commands(app, context);
-  baolian::cli::add_governance_commands(app, context);
-  baolian::cli::add_member_commands(app, context);
-  baolian::cli::add_token_commands(app, context);
-  baolian::cli::add_node_commands(app, context);
-  baolian::cli::add_feed_commands(app, context);
-  baolian::cli::add_backup_commands(app, context);
-  baolian::cli::add_emergency_commands(app, context);
-  baolian::cli::add_consent_commands(app, context);
-  baolian::cli::add_record_commands(app, context);
-  baolian::cli::add_policy_commands(app, context);
-  baolian::cli::add_administration_commands(app, context);
-  baolian::cli::add_discharge_command(app, context);
-  baolian::cli::add_counter_commands(app, context);
-  baolian::cli::add_claim_commands(app, context);
-  baolian::cli::add_payment_commands(app, context);
-  baolian::cli::add_letter_commands(app, context);
-  baolian::cli::add_desk_commands(app, context);
-  baolian::cli::add_catalog_commands(app, context);
-  baolian::cli::add_search_commands(app, context);
-  baolian::cli::add_port_commands(app, context);
-  baolian::cli::add_audit_commands(app, context);
-  baolian::cli::add_access_log_commands(app, context);
-  baolian::cli::add_verify_command(app, context);
-  baolian::cli::add_archive_commands(app, context);
+  add_all_commands(app, context);
 
   try {
     baolian::cli::accept_short_ids(app, context);

@@ -150,6 +150,22 @@ int finish_output(int code) {
   return static_cast<int>(Exit::failed);
 }
 
+std::string signed_money(std::int64_t minor, const std::string& currency) {
+  const auto bits = static_cast<std::uint64_t>(minor);
+  return minor < 0 ? "-" + money(0 - bits, currency) : money(bits, currency);
+}
+
+std::int64_t signed_number_at(const nlohmann::json& object, const char* name) {
+  const auto found = object.find(name);
+  return found != object.end() && found->is_number_integer() ? found->get<std::int64_t>() : 0;
+}
+
+std::string money_at(const nlohmann::json& object, const char* name, const std::string& currency) {
+  const auto found = object.find(name);
+  if (found == object.end() || !found->is_number_integer()) return "-";
+  return signed_money(found->get<std::int64_t>(), currency);
+}
+
 std::uint64_t number_at(const nlohmann::json& object, const char* name) {
   const auto found = object.find(name);
   return found != object.end() && found->is_number_unsigned() ? found->get<std::uint64_t>() : 0;

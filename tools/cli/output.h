@@ -54,6 +54,11 @@ std::string listed_names(const std::vector<E>& values, const char* between = ", 
 }
 /// An amount in minor units, with the currency's usual digits.
 std::string money(std::uint64_t minor, const std::string& currency);
+std::string signed_money(std::int64_t minor, const std::string& currency);
+/// A member that may be negative; 0 if it is no number.
+std::int64_t signed_number_at(const nlohmann::json& object, const char* name);
+/// Its signed_money(); "-" if it is no number.
+std::string money_at(const nlohmann::json& object, const char* name, const std::string& currency);
 /// Prints a text with members of `object` in it: "{name}" is text_at(), "{name:d}" is number_at()
 /// and "{name:time}" is the iso_time() of that number.
 void print_filled(const nlohmann::json& object, std::string_view text);

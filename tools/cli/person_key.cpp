@@ -3,8 +3,10 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 
 #include "cli/person_file.h"
+#include "contracts/calendar.h"
 #include "contracts/operations.h"
 #include "contracts/rules.h"
 #include "crypto/keystore.h"
@@ -48,6 +50,12 @@ bool is_what_was_asked(const ledger::Operation& operation, const json& asked,
   if (auto review = contracts::content_of<contracts::ClaimsRequestReview>(operation)) {
     return review->claim.hex() == asked.value("claim", "");
   }
+  if (auto settle = contracts::content_of<contracts::AccountsSettle>(operation)) {
+    const contracts::AccountId& account = settle->account;
+    const std::set<std::string> sides = {asked.value("payer", ""), asked.value("receiver", "")};
+    return sides == std::set<std::string>{account.insurer.hex(), account.reporter.hex()} &&
+           contracts::civil_month_text(account.month) == asked.value("month", "");
+  }
   auto registration = contracts::content_of<contracts::ConsentRegisterKey>(operation);
   return registration && registration->key == own_key;
 }
@@ -77,7 +85,8 @@ Result<json> send_cosigned(ApiClient& client, const Profile& profile, const json
   return client.request_json("POST", "/v1/operations", body);
 }
 
-/// Sends a request with the signature of the member, if the chain takes one.
+}  // namespace
+
 Result<json> send_as_employee(Context& context, const std::string& target, json body,
                               const json& asked) {
   TRY(ApiClient client, context.connect());
@@ -92,8 +101,6 @@ Result<json> send_as_employee(Context& context, const std::string& target, json 
   TRY(const json prepared, client.request_json("POST", target, body));
   return send_cosigned(client, profile, asked, prepared, *signer, ledger::Capacity::originator);
 }
-
-}  // namespace
 
 Result<PublicKey> new_person_key(const std::string& path, const std::string& passphrase_file) {
   TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));

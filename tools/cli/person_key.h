@@ -44,6 +44,11 @@ struct KeyOptions {
 Result<nlohmann::json> send_for_person(Context& context, const std::string& target,
                                        nlohmann::json body, const KeyOptions& key);
 
+/// Sends a request with the signature of the member, if the chain takes one. `asked` says what the
+/// prepared operation must be about.
+Result<nlohmann::json> send_as_employee(Context& context, const std::string& target,
+                                        nlohmann::json body, const nlohmann::json& asked);
+
 /// The evidence for a request about a consent or claim that exists.
 struct RequestOptions {
   std::string form;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <map>
 #include <optional>
 
@@ -52,12 +53,16 @@ Result<json> check(const std::string& path) {
   return json{{"name", {{"zh", product.name.zh}, {"en", product.name.en}}},
               {"content_hash", contracts::product_content_hash(product).hex()},
               {"order_free", contracts::is_order_free(product)},
+              {"needs_protocol_version_3", product.needs_version_3()},
               {"values", values}};
 }
 
 void print_checked(const json& answer) {
   fmt::print("{}\n{}\ncontent hash {}\n", text_at(answer["name"], "zh"),
              text_at(answer["name"], "en"), text_at(answer, "content_hash"));
+  if (answer["needs_protocol_version_3"].get<bool>()) {
+    fmt::print("only a chain of protocol version 3 takes it\n");
+  }
   fmt::print("{}\n\n", answer["order_free"].get<bool>()
                            ? "order-free: the year's sum does not depend on the order of bills"
                            : "not order-free: the year's sum may depend on the order of bills");
@@ -90,6 +95,7 @@ struct ExplainOptions {
   std::vector<std::string> expense;
   std::vector<std::string> others_paid;
   std::string language = "en";
+  std::uint16_t engine = 0;  ///< 0: the lowest that knows product and bills
 };
 
 /// "1=630.00" as (1, 63000).
@@ -157,6 +163,29 @@ Result<std::vector<contracts::InvoiceBalance>> balances(const contracts::ClaimPa
   return out;
 }
 
+/// Engine 4 deducts from the expense only what earlier payers paid. Their products are not known.
+contracts::EarlierPayer as_earlier_payer(const contracts::DecisionInput& input) {
+  contracts::EarlierPayer out{{}, input.policy, {}};
+  for (std::size_t i = 0; i < input.invoices.size(); ++i) {
+    const auto initial = contracts::initial_balance(input.payload.invoices[i]);
+    out.payouts.push_back((initial ? *initial : 0) - input.invoices[i].balance);
+  }
+  return out;
+}
+
+Result<std::uint16_t> engine_of(const Product& product, const fhir::DischargeFile& file,
+                                const ExplainOptions& options) {
+  const auto needs_4 = [](const fhir::Discharge& one) {
+    const contracts::BillDetails& details = one.payload.details;
+    return one.is_reversed || details.kind != contracts::ReportKind::inpatient_discharge;
+  };
+  const std::uint16_t lowest =
+      product.needs_version_3() || std::ranges::any_of(file.discharges, needs_4) ? 4 : 3;
+  if (options.engine == 0) return lowest;
+  if (options.engine >= lowest) return options.engine;
+  return fail(Errc::bad_argument, "this product or this kind of bill needs --engine 4");
+}
+
 json decision_json(const Product& product, const contracts::ClaimPayload& payload,
                    const Decision& decision, Language language) {
   json reasons = json::array();
@@ -209,8 +238,10 @@ Result<json> explain(const ExplainOptions& options) {
   fhir::FhirOptions fhir;
   fhir.currency = product.currency;
   fhir.minor_digits = product.minor_digits;
+  fhir.has_settlement = true;
   TRY(const std::string bundle, read_text(options.bill, fhir::kBundleBytesMax));
   TRY(const fhir::DischargeFile file, fhir::read_discharges(bundle, fhir));
+  TRY(const std::uint16_t engine, engine_of(product, file, options));
   const Language language = options.language == "zh" ? Language::zh : Language::en;
 
   json decisions = json::array();
@@ -223,8 +254,12 @@ Result<json> explain(const ExplainOptions& options) {
                                    .supplements = supplements,
                                    .invoices = {},
                                    .map = map ? &*map : nullptr,
-                                   .ruling = {}};
+                                   .ruling = {},
+                                   .engine = engine};
     TRY(input.invoices, balances(payload, others));
+    if (engine >= 4 && !options.others_paid.empty())
+      input.settlement.earlier = {as_earlier_payer(input)};
+    input.settlement.is_confirmed = !payload.details.settlement_number.empty();
     const Decision decision = contracts::decide(input);
     decisions.push_back(decision_json(product, payload, decision, language));
     kept = decision.after;
@@ -239,6 +274,7 @@ Result<json> explain(const ExplainOptions& options) {
   }
   return json{{"product", contracts::product_content_hash(product).hex()},
               {"currency", product.currency},
+              {"engine", engine},
               {"decisions", decisions},
               {"skipped", skipped}};
 }
@@ -261,7 +297,8 @@ void add_product_explain(CLI::App& group, Context& context) {
       "Needs no node and changes nothing: what the engine would decide, and why. The policy "
       "covers\n"
       "the product's days; the stays of a bundle follow each other in one policy year. Without\n"
-      "--expense and --paid the year begins with the first of them.\n\nExamples:\n"
+      "--expense and --paid the year begins with the first of them. A bill with a settlement\n"
+      "number counts as confirmed by the bureau.\n\nExamples:\n"
       "  baolian product explain examples/products/full-indemnity.json \\\n"
       "    --bill examples/discharges/published_case.json --language zh\n"
       "  baolian --json product explain tyynb.json --bill stay.json --expense 1=9150.00 \\\n"
@@ -279,6 +316,11 @@ void add_product_explain(CLI::App& group, Context& context) {
   command->add_option("--others-paid", options->others_paid,
                       "INVOICE=AMOUNT: paid by other insurers of the invoice with this number; may "
                       "be repeated");
+  command
+      ->add_option("--engine", options->engine,
+                   "4 as on protocol version 3, or 3 as before; default: 3 if it knows the "
+                   "product and the kinds of the bills")
+      ->check(CLI::Range(3, int{contracts::kEngineVersion}));
   command->add_option("--language", options->language, "of the explanation: zh or en")
       ->check(CLI::IsMember({"zh", "en"}));
 }

@@ -63,8 +63,9 @@ void print_policy(const json& policy) {
   for (const auto& one : policy.value("accumulators", json::array())) {
     const std::uint64_t id = number_at(one, "id");
     const bool is_liability = (id & 0x8000U) != 0;
+    const char* of_group = (id & 0x4000U) != 0 ? "granted" : "expense";
     table.add_row({is_liability ? fmt::format("paid, liability {}", id & 0x7FFFU)
-                                : fmt::format("expense, group {}", id),
+                                : fmt::format("{}, group {}", of_group, id & 0x3FFFU),
                    money(number_at(one, "amount_fen"), currency)});
   }
   fmt::print("{}", table.text());

@@ -1,10 +1,13 @@
 // What an insurer's staff does with claims that no program can decide.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <charconv>
 #include <filesystem>
+#include <iostream>
 
+#include "claims/decision_sums.h"
 #include "cli/bill_view.h"
 #include "cli/commands.h"
 #include "cli/output.h"
@@ -82,10 +85,34 @@ Result<void> check_pays(const ReviewOptions& options, const json& proposal) {
   // What a first signer decided is no accident.
   const bool pays_nothing = options.proposal.empty() && options.verdict == "accept" &&
                             number_at(proposal, "payable_fen") == 0;
-  if (!pays_nothing || options.may_pay_nothing) return ok();
+  const bool is_reversed =
+      number_at(proposal, "bill_version") > 1 && number_at(proposal, "billed_fen") == 0;
+  if (!pays_nothing || is_reversed || options.may_pay_nothing) return ok();
   return fail(Errc::bad_argument,
               "this decision would pay 0.00 and end the claim, so it was not signed. --preview "
               "shows why; --pay-nothing decides it so");
+}
+
+/// Whether the lines and the kept part that are signed add up to the payout that is shown.
+Result<bool> opens_to_payout(const json& proposal, const contracts::ClaimsDecide& content) {
+  if (!proposal.contains("payouts")) return true;  // older nodes do not open the lines
+  const json& payouts = proposal["payouts"];
+  if (payouts.size() != content.lines.size()) return false;
+  contracts::BalanceOpening opening{number_at(proposal, "kept_fen"), {}};
+  if (content.settlement) {
+    TRY(opening.blinding, crypto::Scalar::from_hex_text(exact_text_at(proposal, "kept_blinding")));
+  }
+  if (!claims::opens(content.settlement ? content.settlement->kept : GroupElement{}, opening))
+    return false;
+  std::uint64_t rest = number_at(proposal, "payable_fen");
+  for (std::size_t i = 0; opening.amount <= rest; ++i) {
+    rest -= opening.amount;
+    if (i == payouts.size()) return rest == 0;
+    opening.amount = number_at(payouts[i], "amount_fen");
+    TRY(opening.blinding, crypto::Scalar::from_hex_text(exact_text_at(payouts[i], "blinding")));
+    if (!claims::opens(content.lines[i].payout, opening)) break;
+  }
+  return false;
 }
 
 /// The adjuster's own signature over the decision that the node prepared, in the form that the
@@ -104,7 +131,9 @@ Result<std::string> sign_proposal(const Context& context, const json& proposal,
       options.verdict == kAskPaper ? contracts::Outcome::needs_paper : contracts::Outcome::payable;
   const bool is_asked = content.claim.hex() == options.claim && content.outcome == wanted &&
                         (form != "content" || hash == proposal.value("content_hash", ""));
-  if (!is_asked) return fail(Errc::bad_argument, "the node prepared something else; not signed");
+  TRY(const bool is_shown, opens_to_payout(proposal, content));
+  if (!is_asked || !is_shown)
+    return fail(Errc::bad_argument, "the node prepared something else; not signed");
   const ledger::Cosignature cosignature = ledger::cosign(
       operation, ledger::Capacity::second_approver, profile.institution, Nonce{},
       std::max(TimeMs{proposal.value("due_ms", std::uint64_t{0})}, now_ms() + kOverdueLifeMs),
@@ -134,9 +163,73 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
       {{"content_hash", exact_text_at(proposal, "content_hash")}, {"with_bill", true}});
 }
 
+/// Items may belong to a liability that persons decide. Plain acceptance pays them under the other
+/// liabilities. Returns what the claim pays under each such liability, and with which expense.
+json other_payouts(const Context& context, ApiClient& client, const ReviewOptions& options,
+                   const json& proposal) {
+  json out = json::array();
+  const json reasons = proposal.value("reasons", json::array());
+  const auto is_left = [](const json& one) {
+    return text_at(one, "code") == "liability_by_person";
+  };
+  auto body = ruling_body(options, bill_money(context));
+  if (!options.proposal.empty() || options.verdict != "accept" || !body ||
+      std::none_of(reasons.begin(), reasons.end(), is_left))
+    return out;
+  body->erase("with_bill");
+  (*body)["access"] = number_at(proposal, "access_height");
+  const auto shown = client.request_json("POST", "/v1/claims/" + options.claim + "/options", *body);
+  if (!shown) return out;
+  for (const json& question : (*shown)["questions"]) {
+    for (const json& choice : question["choices"]) {
+      if (choice["choice"] != "belongs" || choice["payable_fen"] == proposal["payable_fen"])
+        continue;
+      for (json expense : choice["ruling"]["expenses"]) {
+        if (expense["liability"] != question["liability"]) continue;
+        expense["payable_fen"] = choice["payable_fen"];
+        out.push_back(std::move(expense));
+      }
+    }
+  }
+  return out;
+}
+
+std::string money_text(const json& answer, const char* name, const BillMoney& money) {
+  return fhir::format_money(number_at(answer, name), money.minor_digits, money.currency);
+}
+
+void print_other_payouts(const json& answer, const BillMoney& money) {
+  for (const json& one : answer.value("other_payouts", json::array())) {
+    std::string expense = fhir::format_money(number_at(one, "amount_fen"), money.minor_digits, "");
+    std::erase(expense, ',');
+    fmt::print(
+        "note: items may belong to liability {0}, on which persons decide. Without it the claim\n"
+        "pays {1}; with '--expense {0}={2}' it pays {3}\n",
+        number_at(one, "liability"), money_text(answer, "payable_fen", money), expense,
+        money_text(one, "payable_fen", money));
+  }
+}
+
+/// Only a person at a terminal is asked; a program finds `other_payouts` in the answer.
+Result<void> confirm_payout(const Context& context, const json& proposal) {
+  const bool can_ask = !context.json && ::isatty(STDIN_FILENO) != 0;
+  if (!can_ask || proposal["other_payouts"].empty()) return ok();
+  const BillMoney money = bill_money(context);
+  print_other_payouts(proposal, money);
+  fmt::print("Sign the decision that pays {}? [y/N]\n", money_text(proposal, "payable_fen", money));
+  std::fflush(stdout);
+  std::string typed;
+  std::getline(std::cin, typed);
+  if (typed == "y" || typed == "Y" || typed == "yes") return ok();
+  return fail(
+      Errc::bad_argument,
+      "nothing was signed; decide again, with --expense if the items belong to that liability");
+}
+
 Result<json> review(Context& context, const ReviewOptions& options) {
   TRY(ApiClient client, context.connect());
   TRY(json proposal, prepare(context, client, options));
+  proposal["other_payouts"] = other_payouts(context, client, options, proposal);
   if (options.is_preview) {
     proposal["outcome"] = "preview";
     const auto bill = bill_in(proposal);
@@ -144,6 +237,7 @@ Result<json> review(Context& context, const ReviewOptions& options) {
     return proposal;
   }
   TRY(check_pays(options, proposal));
+  TRY(confirm_payout(context, proposal));
   json body = {{"content_hash", proposal.value("content_hash", "")}};
   TRY(body["cosignature"], sign_proposal(context, proposal, options, "content"));
   if (proposal.contains("content_alone")) {
@@ -152,27 +246,12 @@ Result<json> review(Context& context, const ReviewOptions& options) {
   TRY(json answer, client.request_json("POST", "/v1/claims/" + options.claim + "/decision", body));
   for (const char* name :
        {"payable_fen", "billed_fen", "withheld", "content", "content_alone", "content_hash",
-        "due_ms", "explanation_zh", "explanation_en", "persons_needed", "reasons"}) {
+        "due_ms", "explanation_zh", "explanation_en", "persons_needed", "reasons", "difference_fen",
+        "kept_fen", "bill_version", "payee", "other_payouts"}) {
     if (proposal.contains(name)) answer[name] = proposal[name];
   }
   answer["claim"] = options.claim;
   return answer;
-}
-
-std::string money_text(const json& answer, const char* name, const BillMoney& money) {
-  return fhir::format_money(number_at(answer, name), money.minor_digits, money.currency);
-}
-
-/// Items may belong to a liability that persons decide. Plain acceptance pays them under the other
-/// liabilities, which can be another amount.
-void print_liabilities_left(const json& answer) {
-  for (const auto& reason : answer.value("reasons", json::array())) {
-    if (text_at(reason, "code") != "liability_by_person") continue;
-    fmt::print(
-        "note: nothing is counted for liability {0}, on which persons decide. If items belong to\n"
-        "it, the payout is another: compare '--preview' with '--preview --expense {0}=AMOUNT'\n",
-        number_at(reason, "detail"));
-  }
 }
 
 /// Who, what and how much: what an adjuster must see before he signs.
@@ -187,11 +266,15 @@ void print_preview(const Context& context, const ReviewOptions& options, const j
   }
   fmt::print("{}\n",
              exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
-  fmt::print("{} pays {}; decline pays {}. {} must sign.\n", options.verdict,
-             money_text(answer, "payable_fen", money),
-             fhir::format_money(0, money.minor_digits, money.currency),
+  const std::string change = payout_change_text(answer, money.currency);
+  // Declining does not take back what an earlier decision paid.
+  const std::string declined =
+      change.empty() ? "; decline pays " + fhir::format_money(0, money.minor_digits, money.currency)
+                     : " in all";
+  fmt::print("{}{} pays {}{}. {} must sign.\n", change, options.verdict,
+             money_text(answer, "payable_fen", money), declined,
              number_at(answer, "persons_needed") > 1 ? "Two adjusters" : "One adjuster");
-  print_liabilities_left(answer);
+  print_other_payouts(answer, money);
   if (answer.contains("policy_note")) {
     print_filled(answer, "note: staff decides the claims of this policy: {policy_note}\n");
   }
@@ -201,7 +284,9 @@ void print_review(const Context& context, const ReviewOptions& options, const js
   if (options.is_preview) return print_preview(context, options, answer);
   fmt::print("{}\n{}", text_at(answer, "outcome"),
              exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
-  print_liabilities_left(answer);
+  const BillMoney money = bill_money(context);
+  fmt::print("{}", payout_change_text(answer, money.currency));
+  print_other_payouts(answer, money);
   if (answer.contains("waits_for")) {
     print_filled(answer, "signed; it is posted by itself. Waits for: {waits_for}\n");
   }
@@ -288,7 +373,14 @@ void add_to_person(CLI::App& group, Context& context) {
   });
 }
 
-std::string case_text(const std::string& name, bool is_signed) {
+std::string case_text(const json& one, const std::string& currency) {
+  const std::string name = one.value("work", text_at(one, "case"));
+  const bool is_signed = one.value("signed", false);
+  if (name == "money_kept") {
+    const std::string amount =
+        one.contains("kept_fen") ? money_at(one, "kept_fen", currency) : "money";
+    return amount + " was kept: 'claim money-back' or 'claim close-case'";
+  }
   if (name == "bill_corrected") return "the hospital corrected the bill after the decision";
   if (is_signed) return "signed; waits for the hospital";
   if (name == "second_signature") return "waits for a second signature: see 'claim proposals'";
@@ -301,29 +393,43 @@ std::string case_text(const std::string& name, bool is_signed) {
 void print_cases(const json& answer) {
   input::Table table({{"claim"}, {"what to do"}, {"due"}, {"product"}, {"reported by"}});
   for (const auto& one : answer["cases"]) {
-    table.add_row({text_at(one, "claim"),
-                   case_text(one.value("work", text_at(one, "case")), one.value("signed", false)),
+    table.add_row({text_at(one, "claim"), case_text(one, answer.value("currency", "CNY")),
                    one.contains("due_ms") ? iso_time(number_at(one, "due_ms")) : "-",
                    text_at(one, "product_name"), text_at(one, "reporter_name")});
   }
   fmt::print("{}", answer["cases"].empty() ? "no open cases\n" : table.text());
 }
 
+/// Amounts are asked for only if a case has one: the question is recorded, and needs a quorum.
+Result<json> ask_cases(Context& context, std::size_t limit) {
+  TRY(ApiClient client, context.connect());
+  const std::string target = limit == 0 ? "/v1/cases" : fmt::format("/v1/cases?limit={}", limit);
+  TRY(const json plain, client.request_json("GET", target));
+  const auto is_kept = [](const json& one) { return one["case"] == "money_kept"; };
+  if (std::none_of(plain["cases"].begin(), plain["cases"].end(), is_kept)) return plain;
+  auto full = client.request_json("GET", target + (limit == 0 ? "?amounts=1" : "&amounts=1"));
+  return full ? *std::move(full) : plain;
+}
+
 void add_cases(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("cases", "Claims that wait for a person, most urgent first");
-  list->footer("Example:\n  baolian claim cases --limit 20");
+  list->footer(
+      "A case of kept money has its amount, so the access to that claim is recorded in your "
+      "name.\n\n"
+      "Example:\n  baolian claim cases --limit 20");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the most urgent so many claims")
       ->check(CLI::PositiveNumber);
-  list->callback([limit, &context] {
-    const std::string query = *limit == 0 ? "" : fmt::format("?limit={}", *limit);
-    show(context, context.get("/v1/cases" + query), print_cases);
-  });
+  list->callback([limit, &context] { show(context, ask_cases(context, *limit), print_cases); });
 
-  auto* close = group.add_subcommand("close-case", "You have looked at a corrected bill");
+  auto* close =
+      group.add_subcommand("close-case", "End a case of kept money or of a late correction");
   close->footer(
-      "A hospital corrected a bill after the decision. Speak with it, then close the case.\n"
-      "What was paid stays paid; a review that the person requests can add to it.\n"
+      "Kept money: close the case if you will not ask the person for it. It stays paid, and later\n"
+      "bills of the policy year pay less. If it comes back, use 'claim money-back'.\n\n"
+      "A correction of a bill that was decided before protocol version 3: what was paid stays "
+      "paid.\n"
+      "Speak with the hospital, then close the case.\n"
       "The letters of the claim are held back until you give --same-person.\n\n"
       "Example:\n  baolian claim close-case 41d0… --same-person --reason 与医院核对，金额无变化");
   const auto id = add_required(*close, "claim", "claim id");

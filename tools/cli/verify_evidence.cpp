@@ -211,11 +211,14 @@ json opened_json(const Opened& opened) {
     for (const auto& reason : decision.reasons) {
       reasons.push_back(std::string(enum_name(reason.code)));
     }
-    out.push_back({{"number", one.number},
-                   {"payable_fen", decision.payable},
-                   {"billed_fen", decision.billed},
-                   {"reasons", std::move(reasons)},
-                   {"stated_reason", one.reason}});
+    out.push_back(
+        {{"number", one.number},
+         {"payable_fen", decision.payable},
+         {"replaces_fen", decision.replacement ? json(decision.replacement->paid_before) : json()},
+         {"kept_fen", decision.kept()},
+         {"billed_fen", decision.billed},
+         {"reasons", std::move(reasons)},
+         {"stated_reason", one.reason}});
   }
   return out;
 }
@@ -238,6 +241,16 @@ std::vector<std::string> opened_lines(const Opened& opened, const std::string& c
     out.push_back(is_english
                       ? fmt::format("Decision {}: {} of {} paid.", one.number, paid, billed)
                       : fmt::format("决定 {}：账单 {}，赔付 {}。", one.number, billed, paid));
+    if (decision.replacement) {
+      const std::string before = money(decision.replacement->paid_before, currency);
+      const std::string kept = money(decision.kept(), currency);
+      out.push_back(
+          is_english ? fmt::format(
+                           "It replaces the earlier payout of {}. Paid although no longer due: {}.",
+                           before, kept)
+                     : fmt::format("该决定取代此前的赔付 {}；其中已不应赔付而未扣回的金额为 {}。",
+                                   before, kept));
+    }
     for (const auto& reason : decision.reasons) {
       out.push_back(is_english
                         ? "Reason: " + contracts::reason_text(reason.code, contracts::Language::en)

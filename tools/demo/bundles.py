@@ -1,5 +1,7 @@
 """What the demonstration and the end-to-end tests play with: made-up stays, derived from one of examples/discharges,
 example products, and persons who agreed. All of it is of today: no cover begins in the past, no stay before its cover."""
+from __future__ import annotations
+
 import copy
 import datetime
 import json
@@ -12,6 +14,8 @@ CHINESE_ID = "urn:oid:2.16.156.10011.1.3"
 CLASS_URL = "https://baolian.example/fhir/StructureDefinition/catalogue-class"
 ZONE = datetime.timezone(datetime.timedelta(hours=8))
 PAYMENT_URL = "https://baolian.example/fhir/StructureDefinition/invoice-payment"
+EXTENSIONS = "https://baolian.example/fhir/StructureDefinition/"
+SALE_NUMBER = "https://baolian.example/fhir/NamingSystem/sale-number"
 
 
 def resources(bundle, kind):
@@ -100,8 +104,75 @@ def copy_for(number: int, person: str, example: str = "published_case") -> dict:
     return bundle
 
 
-def stay(number, person, items, diagnosis=None, example="published_case"):
-    """A stay of `person` with a bill of these (name, amount, class or None, code if not the example's); all paid in cash."""
+def as_sale(bundle: dict) -> None:
+    """Makes a stay a pharmacy's sale with the same number and diagnoses, on the day on which the stay begins."""
+    encounter = resources(bundle, "Encounter")[0]
+    bundle["entry"] = [entry for entry in bundle["entry"] if entry["resource"] is not encounter]
+    conditions = resources(bundle, "Condition")
+    for condition in conditions:
+        condition.pop("encounter", None)
+    for claim in resources(bundle, "Claim"):
+        claim["type"]["coding"][0]["code"] = "pharmacy"
+        claim["identifier"].append({"system": SALE_NUMBER, "value": encounter["identifier"][0]["value"]})
+        claim["billablePeriod"] = {"start": encounter["period"]["start"]}
+        claim["diagnosis"] = [{"sequence": i + 1, "diagnosisReference": {"reference": f"Condition/{one['id']}"}}
+                              for i, one in enumerate(conditions)]
+        for item in claim["item"]:
+            item.pop("encounter", None)
+
+
+def add_prescription(bundle: dict, number: str) -> None:
+    """The sale fills this prescription for 30 days."""
+    claims = resources(bundle, "Claim")
+    bundle["entry"].append({"resource": {
+        "resourceType": "MedicationRequest", "id": "prescription", "status": "active", "intent": "order",
+        "identifier": [{"value": number, "assigner": {"display": "示范市第一医院（虚构）"}}],
+        "subject": claims[0]["patient"], "medicationCodeableConcept": claims[0]["item"][0]["productOrService"],
+        "authoredOn": claims[0]["billablePeriod"]["start"][:10],
+        "dispenseRequest": {"expectedSupplyDuration": {"value": 30, "code": "d"}}}})
+    for claim in claims:
+        claim["prescription"] = {"reference": "MedicationRequest/prescription"}
+
+
+def with_details(bundle: dict, kind: str = "inpatient_discharge", interim: bool = False, cancelled: bool = False,
+                 settlement_number: str | None = None, registration: tuple[str, str] | None = None,
+                 prescription: str | None = None) -> dict:
+    """A copy of a bundle of one inpatient stay, with what bill format 3 adds. `kind` is named as in a product's `reports`.
+    `interim`: the stay goes on, and its bills end where it ended. `cancelled`: all Claims are, which reverses the stay.
+    `registration` is (number, code of the disease); `prescription` is the number that a sale fills."""
+    out = copy.deepcopy(bundle)
+    encounter = resources(out, "Encounter")[0]
+    extensions = []
+    if kind in ("special_outpatient", "therapy_course"):
+        encounter["class"].update(code="AMB", display="ambulatory")
+        extensions.append({"url": EXTENSIONS + "report-kind", "valueCode": kind.replace("_", "-")})
+    elif kind not in ("inpatient_discharge", "pharmacy_sale"):
+        raise ValueError(f"no such kind of bill: {kind}")
+    if registration:
+        extensions.append({"url": EXTENSIONS + "special-disease", "extension": [
+            {"url": "number", "valueString": registration[0]}, {"url": "code", "valueCode": registration[1]}]})
+    if extensions:
+        encounter.setdefault("extension", []).extend(extensions)
+    for claim in resources(out, "Claim"):
+        if interim:
+            claim["billablePeriod"] = dict(encounter["period"])
+        if cancelled:
+            claim["status"] = "cancelled"
+        if settlement_number:
+            claim.setdefault("extension", []).append({"url": EXTENSIONS + "settlement-number", "valueString": settlement_number})
+    if interim:
+        encounter["status"] = "in-progress"
+        del encounter["period"]["end"]
+    if kind == "pharmacy_sale":
+        as_sale(out)
+    if prescription:
+        add_prescription(out, prescription)
+    return out
+
+
+def stay(number, person, items, diagnosis=None, example="published_case", funds=None, **details):
+    """A stay of `person` with a bill of these (name, amount, class or None, code if not the example's). `funds` is what public
+    funds paid, such as {"basic-pool": 800, "other-funds": 50}; the rest is paid in cash. `details`: see with_details()."""
     bundle = copy_for(number, person, example)
     claim = resources(bundle, "Claim")[0]
     prototype = claim["item"][0]
@@ -110,9 +181,10 @@ def stay(number, person, items, diagnosis=None, example="published_case"):
     claim["total"]["value"] = total
     for extension in claim.get("extension", []):
         if extension["url"] == PAYMENT_URL:
-            extension["extension"] = [{"url": "cash", "valueMoney": {"value": total, "currency": "CNY"}}]
+            parts = {**(funds or {}), "cash": round(total - sum((funds or {}).values()), 2)}
+            extension["extension"] = [{"url": part, "valueMoney": {"value": amount, "currency": "CNY"}} for part, amount in parts.items()]
     if diagnosis:
         condition = resources(bundle, "Condition")[0]
         condition["code"]["coding"][0].update(code=diagnosis[0], display=diagnosis[1])
         condition["code"]["text"] = diagnosis[1]
-    return bundle
+    return with_details(bundle, **details)

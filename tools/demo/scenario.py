@@ -17,6 +17,7 @@ import time
 
 import bundles
 from payments import Payments
+from settlement import Settlement
 from traffic import Traffic
 
 NODES = ["hospital-a", "hospital-b", "insurer-a", "insurer-b", "bureau"]
@@ -378,6 +379,7 @@ class Story:
         self.payments.refused(self.product)
         self.payments.notices()
         self.own_system()
+        Settlement(self, expect).play()
 
 
 def keep_discharging(network: Network) -> int:

@@ -94,8 +94,9 @@ void settle_credits(std::uint16_t engine, std::vector<BillItem>& items) {
 }
 
 /// Hospitals round each line and the total by themselves. A difference of at most half a minor unit
-/// for each line belongs to the largest charge of the invoice.
-void settle_rounding(std::vector<BillItem>& items, const std::vector<Invoice>& invoices) {
+/// for each line, or the product's tolerance, belongs to the largest charge of the invoice.
+void settle_rounding(std::vector<BillItem>& items, const std::vector<Invoice>& invoices,
+                     std::uint64_t tolerance) {
   ItemSums sums(invoices.size());
   std::vector<std::int64_t> lines(invoices.size(), 0);
   std::vector<BillItem*> largest(invoices.size(), nullptr);
@@ -115,7 +116,9 @@ void settle_rounding(std::vector<BillItem>& items, const std::vector<Invoice>& i
       continue;
     const auto left = static_cast<std::int64_t>(total) - static_cast<std::int64_t>(sums.sum(i));
     const std::int64_t difference = left < 0 ? -left : left;
-    const bool is_rounding = 2 * difference <= lines[i] + 1 && sums.excess_credit(i) == 0;
+    const bool is_small =
+        2 * difference <= lines[i] + 1 || static_cast<std::uint64_t>(difference) <= tolerance;
+    const bool is_rounding = is_small && sums.excess_credit(i) == 0;
     const auto amount = static_cast<std::int64_t>(*largest[i]->item->amount);
     if (is_rounding && amount + left > 0) largest[i]->rounding = left;
   }
@@ -141,6 +144,19 @@ bool is_usable(const BillSupplement& supplement, const std::vector<BillItem>& it
 std::uint64_t Accumulators::value(std::uint16_t id) const {
   const auto found = std::ranges::lower_bound(values, id, {}, &AccumulatorValue::id);
   return found != values.end() && found->id == id ? found->amount : 0;
+}
+
+bool Accumulators::has(std::uint16_t id) const {
+  return std::ranges::binary_search(values, id, {}, &AccumulatorValue::id);
+}
+
+void Accumulators::set(std::uint16_t id, std::uint64_t amount) {
+  const auto at = std::ranges::lower_bound(values, id, {}, &AccumulatorValue::id);
+  if (at != values.end() && at->id == id) {
+    at->amount = amount;
+  } else {
+    values.insert(at, {id, amount});
+  }
 }
 
 void ItemSums::add(const BillItem& one) {
@@ -217,7 +233,9 @@ AssembledBill assemble(const DecisionInput& input) {
   }
   apply_entries(input, out.items);
   settle_credits(input.engine, out.items);
-  if (input.engine >= 3) settle_rounding(out.items, input.payload.invoices);
+  if (input.engine >= 3) {
+    settle_rounding(out.items, input.payload.invoices, input.product.settlement.items_tolerance);
+  }
   return out;
 }
 

@@ -64,8 +64,12 @@ struct AccumulatorValue {
 };
 
 /// Ids of accumulators: one for the eligible expense of each deductible group, one for the payout
-/// of each liability.
+/// of each liability. Since engine 4 also one for what each group has granted: the amounts that
+/// were due before limits, and those that were kept. If it is absent, it is F of the expense.
 constexpr std::uint16_t group_accumulator(std::uint16_t group) { return group; }
+constexpr std::uint16_t granted_accumulator(std::uint16_t group) {
+  return static_cast<std::uint16_t>(0x4000U | group);
+}
 constexpr std::uint16_t liability_accumulator(std::uint16_t liability) {
   return static_cast<std::uint16_t>(0x8000U | liability);
 }
@@ -80,6 +84,8 @@ struct Accumulators {
       FIELD(values, set_of(64), "others; absent = 0"),
   };
   std::uint64_t value(std::uint16_t id) const;
+  bool has(std::uint16_t id) const;
+  void set(std::uint16_t id, std::uint64_t amount);
 };
 
 /// The data of the policy on the chain.
@@ -104,10 +110,13 @@ enum class ReportDifference : std::uint8_t {
   record_list = 4,         ///< the payload's list does not open the report's commitment
   months = 5,              ///< the months of the stay differ
   invoices = 6,            ///< invoices or balances differ from those reported
+  kind = 7,                ///< the kind of the bill differs
+  settlement = 8,          ///< the bill is not the one whose public settlement a bureau confirmed
 };
 constexpr auto enum_names(ReportDifference) {
-  return std::array<std::string_view, 7>{
-      "", "subject_commitment", "care_subject", "insured", "record_list", "months", "invoices"};
+  return std::array<std::string_view, 9>{
+      "",       "subject_commitment", "care_subject", "insured",   "record_list",
+      "months", "invoices",           "kind",         "settlement"};
 }
 
 /// The ruling of a person of the insurer on a bill that the engine could not decide.

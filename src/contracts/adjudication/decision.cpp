@@ -8,21 +8,19 @@
 namespace baolian::contracts {
 namespace {
 
-/// The accumulators of all groups per policy year and of all computed liabilities, including those
-/// that do not change.
+/// Includes accumulators that do not change, and those from which an earlier decision is taken.
 Accumulators looked_at(const DecisionInput& input) {
-  Accumulators out;
-  out.total_paid = input.accumulators.total_paid;
-  const auto take = [&](std::uint16_t id) {
-    out.values.push_back({id, input.accumulators.value(id)});
-  };
-  for (const DeductibleGroup& group : input.product.groups) {
-    if (group.scope == DeductibleScope::policy_year) take(group_accumulator(group.id));
-  }
+  std::set<std::uint16_t> liabilities;
   for (const Liability& liability : input.product.liabilities) {
-    if (is_computed(input, liability)) take(liability_accumulator(liability.id));
+    if (is_computed(input, liability)) liabilities.insert(liability.id);
   }
-  return out;
+  if (const auto& standing = input.settlement.standing) {
+    for (const Liability& liability : input.product.liabilities) {
+      if (standing->after.has(liability_accumulator(liability.id)))
+        liabilities.insert(liability.id);
+    }
+  }
+  return sums_before(input.product, input.engine, input.accumulators, liabilities);
 }
 
 Decision conclude(Decision out, Outcome outcome, std::vector<DecisionReason> reasons,
@@ -62,7 +60,9 @@ std::vector<DecisionReason> left_by_ruling(const DecisionInput& input, const Fin
 /// Whether a payout needs a person's decision because of its amount.
 bool is_large(const DecisionInput& input, const Decision& decision) {
   const auto& above = input.product.additions.person_above;
-  return input.engine >= 2 && !input.ruling && above && decision.payable > *above;
+  const auto& standing = input.settlement.standing;
+  return input.engine >= 2 && !input.ruling && above && decision.payable > *above &&
+         (!standing || decision.payable > standing->payable);
 }
 
 bool has_totals(const ClaimPayload& payload) {
@@ -106,6 +106,19 @@ std::optional<Outcome> waits_for(const AssembledBill& bill, Findings& findings) 
   return std::nullopt;
 }
 
+/// Engine 4: the members of product format 3.
+void check_terms(const DecisionInput& input, Findings& findings) {
+  const auto is_silent = [](const Liability& one) { return one.reports.empty(); };
+  if (input.payload.details.kind != ReportKind::inpatient_discharge &&
+      std::ranges::any_of(input.product.liabilities, is_silent)) {
+    findings.person(ReasonCode::kind_by_person, 0);
+  }
+  if (input.product.settlement.public_settlement == PublicSettlementRule::confirmed &&
+      !input.settlement.is_confirmed) {
+    findings.person(ReasonCode::settlement_unconfirmed, 0);
+  }
+}
+
 /// Decides on a bill. Requires: the product's codes are in the form that the engine compares.
 Decision decide_compared(const DecisionInput& input) {
   ASSERT(input.invoices.size() == input.payload.invoices.size());
@@ -118,6 +131,10 @@ Decision decide_compared(const DecisionInput& input) {
   out.after = out.before;
 
   Findings findings;
+  // A reversed bill leaves nothing to doubt, and returned money changes only the kept part.
+  if (input.engine >= 4 && (input.payload.invoices.empty() || input.settlement.returned > 0)) {
+    return conclude(std::move(out), Outcome::payable, {}, findings);
+  }
   if (input.ruling && input.ruling->verdict == ReviewDecision::decline) {
     return pay_nothing(std::move(out), {{ReasonCode::declined_by_person, 0}}, findings);
   }
@@ -129,19 +146,11 @@ Decision decide_compared(const DecisionInput& input) {
     return conclude(std::move(out), Outcome::needs_person, {{ReasonCode::amount_too_large, 0}},
                     findings);
   }
-  check_amounts(input, bill, findings);
-  for (const std::uint32_t index : bill.unusable) {
-    findings.person(ReasonCode::supplement_unusable, index);
+  if (input.engine >= 4 &&
+      std::ranges::all_of(input.product.liabilities, &Liability::takes_nothing)) {
+    return pay_nothing(std::move(out), {{ReasonCode::kind_not_covered, 0}}, findings);
   }
-  // The engine cannot know why the paper was brought.
-  if (input.engine >= 2) {
-    for (const std::uint32_t index : bill.to_read) {
-      findings.person(ReasonCode::supplement_to_read, index);
-    }
-  }
-  check_codes(input, bill, findings);
-  check_enrolment(input, findings);
-  if (input.engine >= 3) check_returns(input, bill, findings);
+  find_doubts(input, bill, findings);
   if (!input.ruling) {
     if (const auto outcome = waits_for(bill, findings)) {
       std::vector<DecisionReason> reasons = findings.papers;
@@ -168,6 +177,28 @@ void Findings::step(std::uint16_t rule, TraceResult result, std::vector<TraceInp
   trace.push_back({rule, 1, result, std::move(inputs)});
 }
 
+void find_doubts(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {
+  check_amounts(input, bill, findings);
+  for (const std::uint32_t index : bill.unusable) {
+    findings.person(ReasonCode::supplement_unusable, index);
+  }
+  // The engine cannot know why the paper was brought.
+  if (input.engine >= 2) {
+    for (const std::uint32_t index : bill.to_read) {
+      findings.person(ReasonCode::supplement_to_read, index);
+    }
+  }
+  check_codes(input, bill, findings);
+  check_enrolment(input, findings);
+  if (input.engine >= 3) check_returns(input, bill, findings);
+  if (input.engine >= 4) check_terms(input, findings);
+}
+
+Product compared_product(const DecisionInput& input) {
+  const Product out = input.product.with_comparable_codes(input.engine);
+  return input.engine < 4 ? out : out.for_kind(input.payload.details.kind);
+}
+
 std::uint64_t billed_total(const ClaimPayload& payload) {
   std::uint64_t out = 0;
   for (const Invoice& invoice : payload.invoices) {
@@ -178,12 +209,14 @@ std::uint64_t billed_total(const ClaimPayload& payload) {
 
 DecisionInput with_product(const DecisionInput& input, const Product& product) {
   return {product,        input.policy, input.accumulators, input.payload, input.supplements,
-          input.invoices, input.map,    input.ruling,       input.engine};
+          input.invoices, input.map,    input.ruling,       input.engine,  input.settlement};
 }
 
 Decision decide(const DecisionInput& input) {
-  const Product product = input.product.with_comparable_codes(input.engine);
-  return decide_compared(with_product(input, product));
+  const Product product = compared_product(input);
+  Decision out = decide_compared(with_product(input, product));
+  if (out.outcome == Outcome::payable && input.settlement.standing) replace_standing(input, out);
+  return out;
 }
 
 }  // namespace baolian::contracts

@@ -18,6 +18,13 @@
 /// A decision names the version of the engine that made it; the same version recomputes it. Other
 /// institutions sign a decision without computing it, so their programs need not know the version.
 ///
+/// Engine 4 decides on chains of protocol version 3. It differs from engine 3 in these points:
+/// - an earlier payer's payout reduces the items that it was made for (rules_payers.cpp);
+/// - a bill pays F of the year's expense less what the group has granted, and what others left of
+///   an invoice cuts the payout, not the expense;
+/// - a decision can replace the claim's earlier one, and keeps what cannot be taken back;
+/// - it knows the kinds of bills, and the other members of product format 3.
+///
 /// Engine 3 differs from engine 2 in these points:
 /// - codes are compared in one form, and a pair counts as two codes (comparable_code.h);
 /// - a return of unknown class belongs to a charge that is at least as large;
@@ -41,10 +48,15 @@
 #include "contracts/adjudication/bill.h"
 #include "contracts/adjudication/code_map.h"
 #include "contracts/adjudication/product.h"
+#include "contracts/rules.h"
 
 namespace baolian::contracts {
 
-inline constexpr std::uint16_t kEngineVersion = 3;  ///< for new decisions
+inline constexpr std::uint16_t kEngineVersion = 4;  ///< the newest one
+
+/// The engine for new decisions on a chain with these rules.
+constexpr std::uint16_t engine_for(const Rules& rules) { return rules.has_settlement ? 4 : 3; }
+
 inline constexpr std::uint16_t kRuleSetVersion = 1;
 
 /// Why a bill waits or pays less. Numbers may be added, never changed. The code determines the
@@ -59,6 +71,7 @@ enum class ReasonCode : std::uint16_t {
   class_unknown = 5,           ///< detail: index of the item; a liability depends on the class
   payment_split_missing = 6,   ///< detail: index of the invoice
   asked_by_person = 7,         ///< the ruling names the paper
+  report_differs = 8,          ///< detail: the ReportDifference; the hospital corrects the bill
   // needs a person
   diagnosis_ambiguous = 101,  ///< detail: index of the diagnosis
   diagnosis_excluded = 102,   ///< detail: index of the diagnosis
@@ -68,21 +81,27 @@ enum class ReasonCode : std::uint16_t {
   amount_too_large = 106,     ///< detail: 0; an amount or a sum exceeds kExpenseMax
   supplement_to_read = 107,   ///< detail: index of the supplement; it has only a paper
   stay_before_enrolment = 108,
-  payout_large = 109,         ///< above the product's person_above
-  policy_under_review = 110,  ///< the insurer reviews every claim of the policy
-  corrected_too_late = 111,   ///< the reporter corrected the bill after a decision
-  return_unclear = 112,       ///< detail: index of the item; its charge may be paid otherwise
-  invoice_doubled = 113,      ///< another reporter's invoice of this tag has a payable decision
+  payout_large = 109,            ///< above the product's person_above
+  policy_under_review = 110,     ///< the insurer reviews every claim of the policy
+  corrected_too_late = 111,      ///< the reporter corrected the bill after a decision
+  return_unclear = 112,          ///< detail: index of the item; its charge may be paid otherwise
+  invoice_doubled = 113,         ///< another reporter's invoice of this tag has a payable decision
+  kind_by_person = 114,          ///< the product does not say whether it covers this kind of bill
+  settlement_unconfirmed = 115,  ///< the product needs the signature of a bureau
+  prescription_filled = 116,     ///< another sale under the policy has this prescription
+  ruling_outdated = 117,         ///< a correction changed what an adjuster had decided on
+  review_continues = 118,  ///< the bill was corrected during a review that the person requested
   // reduces the payout
   outside_cover = 201,      ///< detail: number of items for cover basis item_date, else 0
   in_waiting_period = 202,  ///< detail: as for outside_cover
   dates_reversed = 203,
   declined_by_person = 204,
   item_refused = 205,  ///< refused by a person; detail: index of the item
+  kind_not_covered = 206,
 };
 
 constexpr auto enum_names(ReasonCode) {
-  std::array<std::string_view, 206> out{};
+  std::array<std::string_view, 207> out{};
   const auto name = [&out](ReasonCode code, std::string_view text) {
     out[static_cast<std::size_t>(code)] = text;
   };
@@ -111,6 +130,13 @@ constexpr auto enum_names(ReasonCode) {
   name(ReasonCode::dates_reversed, "dates_reversed");
   name(ReasonCode::declined_by_person, "declined_by_person");
   name(ReasonCode::item_refused, "item_refused");
+  name(ReasonCode::report_differs, "report_differs");
+  name(ReasonCode::kind_by_person, "kind_by_person");
+  name(ReasonCode::settlement_unconfirmed, "settlement_unconfirmed");
+  name(ReasonCode::prescription_filled, "prescription_filled");
+  name(ReasonCode::ruling_outdated, "ruling_outdated");
+  name(ReasonCode::review_continues, "review_continues");
+  name(ReasonCode::kind_not_covered, "kind_not_covered");
   return out;
 }
 
@@ -132,7 +158,7 @@ struct DecisionLine {
   std::uint64_t eligible = 0;        ///< part of the invoice that the liability covers
   std::uint64_t expense_before = 0;  ///< of its group, in the policy year or the claim
   std::uint64_t expense_after = 0;   ///< plus the eligible expense that the balance allows
-  std::uint64_t by_tiers = 0;        ///< F(after) - F(before)
+  std::uint64_t by_tiers = 0;        ///< what is due: F(after) less what was granted before
   std::uint64_t paid = 0;            ///< by_tiers, cut to the limits and the invoice's balance
 
   FIELDS(DecisionLine){
@@ -141,7 +167,7 @@ struct DecisionLine {
       FIELD(eligible, "of its expense base, minor units"),
       FIELD(expense_before, "of its group before"),
       FIELD(expense_after, "of its group after"),
-      FIELD(by_tiers, "F(after) - F(before)"),
+      FIELD(by_tiers, "F(after) - F(before); since engine 4, F(after) less what was granted"),
       FIELD(paid, "after limits and remainder"),
   };
 };
@@ -184,6 +210,29 @@ struct TraceStep {
   };
 };
 
+/// What stays paid under a liability although it is no longer due.
+struct KeptAmount {
+  std::uint16_t liability = 0;
+  std::uint64_t amount = 0;
+
+  FIELDS(KeptAmount){FIELD(liability, "number of the liability"), FIELD(amount, "minor units")};
+};
+
+/// How a decision differs from the one that it replaces.
+struct Replacement {
+  std::uint64_t paid_before = 0;
+  std::vector<KeptAmount> kept;
+  std::uint64_t returned = 0;
+  bool is_corrected = false;
+
+  FIELDS(Replacement){
+      FIELD(paid_before, "the payout that it replaces, minor units"),
+      FIELD(kept, at_most(32), "what could not be taken back, by liability"),
+      FIELD(returned, "what the person paid back"),
+      FIELD(is_corrected, "the bill has a newer version than that payout was for"),
+  };
+};
+
 struct Decision {
   Version<1> version;
   std::uint16_t engine = kEngineVersion;
@@ -191,13 +240,16 @@ struct Decision {
   Outcome outcome{Outcome::needs_person};
   std::vector<DecisionReason> reasons;  ///< ascending
   std::uint64_t billed = 0;             ///< sum of the invoices' totals
-  std::uint64_t payable = 0;            ///< sum of the lines
+  std::uint64_t payable = 0;            ///< sum of the lines and of what is kept
   Withheld withheld{Withheld::none};
   std::vector<DecisionLine> lines;             ///< by invoice, then by liability
   std::vector<std::uint64_t> invoice_payouts;  ///< one for each invoice of the payload
-  Accumulators before;                         ///< every accumulator that the decision used
+  Accumulators before;                         ///< all that the decision used, without this claim
   Accumulators after;                          ///< the same accumulators after the decision
   std::vector<TraceStep> trace;
+  std::optional<Replacement> replacement{};
+
+  std::uint64_t kept() const;
 
   FIELDS(Decision){
       FIELD(engine, "version of the engine"),
@@ -205,13 +257,47 @@ struct Decision {
       FIELD(outcome, "what it comes to"),
       FIELD(reasons, set_of(kReasonsMax), "why it waits or withholds"),
       FIELD(billed, "sum of the invoices, minor units"),
-      FIELD(payable, "sum of the lines, minor units"),
+      FIELD(payable, "sum of the lines and of what is kept, minor units"),
       FIELD(withheld, "of what kind the difference is"),
       FIELD(lines, at_most(2048), "by invoice, then liability"),
       FIELD(invoice_payouts, at_most(kInvoicesMax), "one for each invoice"),
       FIELD(before, "accumulators that were looked at"),
       FIELD(after, "the same ones afterwards"),
       FIELD(trace, at_most(4096), "rule by rule"),
+  };
+  ADDED_FIELD(replacement, "if the claim had a payout; since engine 4");
+};
+
+/// A payer that comes earlier in the order and has decided on this version of the bill.
+struct EarlierPayer {
+  Hash content;
+  PolicyFacts policy;
+  std::vector<std::uint64_t> payouts;
+  std::optional<Product> product{};  ///< of `content`; not encoded. None: it covers every item
+
+  FIELDS(EarlierPayer){
+      FIELD(content, "hash of its product; zeros = not known, so it covers every item"),
+      FIELD(policy, "its days of cover"),
+      FIELD(payouts, at_most(kInvoicesMax), "one for each invoice of the payload"),
+  };
+};
+
+/// What engine 4 needs besides bill, product and sums.
+struct SettlementFacts {
+  std::vector<EarlierPayer> earlier{};
+  std::optional<Decision> standing{};
+  bool is_corrected = false;
+  std::optional<std::uint64_t> available{};
+  std::uint64_t returned = 0;
+  bool is_confirmed = false;
+
+  FIELDS(SettlementFacts){
+      FIELD(earlier, at_most(64), "in the order of payers"),
+      FIELD(standing, "the claim's decision that is to be replaced"),
+      FIELD(is_corrected, "that decision was on an earlier version of the bill"),
+      FIELD(available, "by how much the payout may fall; none = the patient is at the counter"),
+      FIELD(returned, "of the kept part, by the person; nothing else changes then"),
+      FIELD(is_confirmed, "a bureau countersigned the bill"),
   };
 };
 
@@ -227,6 +313,7 @@ struct DecisionInput {
   const CodeMap* map = nullptr;           ///< none: codes are compared as written
   std::optional<Ruling> ruling;           ///< the decision of a person, if there is one
   std::uint16_t engine = kEngineVersion;  ///< 1 to kEngineVersion
+  SettlementFacts settlement{};           ///< `accumulators` and `invoices` are without `standing`
 };
 
 /// Decides on a bill.
@@ -260,5 +347,36 @@ Decision decide(const DecisionInput& input);
 /// Checks that a person's entries fit bill and product. Returns: Errc::bad_argument for an item or
 /// a liability that does not exist, for entries without `accept`, and for expenses above the bill.
 Result<void> check_ruling(const DecisionInput& input);
+
+/// The sums of the policy year without what this decision added to them.
+Accumulators without(Accumulators sums, const Decision& decision);
+
+/// The expense of one invoice under one liability, after what others paid.
+struct ExpenseLine {
+  std::uint16_t invoice = 0;
+  std::uint16_t liability = 0;
+  std::uint64_t amount = 0;
+
+  FIELDS(ExpenseLine){
+      FIELD(invoice, "index of the invoice"),
+      FIELD(liability, "number of the liability"),
+      FIELD(amount, "minor units"),
+  };
+};
+
+/// In the order in which they were computed.
+std::vector<ExpenseLine> expense_lines(const Decision& decision);
+
+/// Applies deductibles, tiers and limits to expenses, without the bill: for a preview, or to see
+/// whether a decided claim would pay more now. The result has lines, payouts and sums.
+/// Returns: Errc::bad_argument for an invoice or liability that does not exist, or a huge amount.
+Result<Decision> pay_expenses(const Product& product, std::uint16_t engine,
+                              const Accumulators& sums, const std::vector<InvoiceBalance>& invoices,
+                              const std::vector<ExpenseLine>& expenses);
+
+/// The ruling on an earlier version of the bill, for the items of this version. nullopt: an item
+/// that it names has changed, or the bill has a new doubt, so a person must decide again.
+/// Requires: `earlier` has a ruling.
+std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const DecisionInput& input);
 
 }  // namespace baolian::contracts

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/adjudication/explain_words.h"
+#include "contracts/adjudication/payout.h"
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/calendar.h"
 
@@ -26,7 +27,7 @@ class Explanation {
 
   std::string text() {
     line({"产品：{}", "Product: {}"}, {name(product_.name)});
-    line({"住院：{} 至 {}", "Stay: {} to {}"},
+    line(period_words(),
          {civil_date_text(payload_.admitted_day), civil_date_text(payload_.discharged_day)});
     line({"结论：{}", "Outcome: {}"}, {outcome_text(decision_.outcome, language_)});
     summary();
@@ -66,6 +67,54 @@ class Explanation {
     return std::min(out, decision_.billed);
   }
 
+  Words period_words() const {
+    switch (payload_.details.kind) {
+      case ReportKind::special_outpatient:
+        return {"特病门诊：{} 至 {}", "Special outpatient visit: {} to {}"};
+      case ReportKind::pharmacy_sale:
+        return {"药店购药：{}", "Pharmacy sale: {}"};
+      case ReportKind::therapy_course:
+        return {"疗程：{} 至 {}", "Course of therapy: {} to {}"};
+      case ReportKind::inpatient_discharge:
+        break;
+    }
+    return payload_.details.is_interim
+               ? Words{"住院（中途结算）：{} 至 {}", "Stay (interim bill): {} to {}"}
+               : Words{"住院：{} 至 {}", "Stay: {} to {}"};
+  }
+
+  void difference(const Replacement& change) {
+    if (change.returned > 0) {
+      line({"已收到您退回的 {}。", "We have received the {} that you paid back."},
+           {money(change.returned)});
+    } else if (change.is_corrected) {
+      line(payload_.invoices.empty()
+               ? Words{"医院已冲销该账单。", "The hospital has reversed the bill."}
+               : Words{"医院更正了账单。", "The hospital has corrected the bill."},
+           {});
+    }
+    const std::uint64_t now = decision_.payable;
+    const std::uint64_t before = change.paid_before;
+    if (now == before) {
+      line({"本案赔付合计 {}，与此前相同。", "This claim pays {} in all, as before."},
+           {money(now)});
+    } else {
+      line(now > before ? Words{"本案赔付合计 {}，此前为 {}，增加 {}。",
+                                "This claim pays {} in all instead of {}: {} more."}
+                        : Words{"本案赔付合计 {}，此前为 {}，减少 {}。",
+                                "This claim pays {} in all instead of {}: {} less."},
+           {money(now), money(before), money(std::max(now, before) - std::min(now, before))});
+    }
+    if (decision_.kept() == 0) return;
+    line(
+        {"其中 {} "
+         "按最新账单已不应赔付，但未予扣回。该金额计入本保单年度已赔付金额，此后的账单相应少赔；"
+         "保险公司也可能请您退回。",
+         "{} of it is no longer due and was not taken back. It counts as paid in this policy year, "
+         "so later bills pay less. The insurer may also ask you to pay it back."},
+        {money(decision_.kept())});
+  }
+
   void summary() {
     const std::uint64_t left = left_by_basic_insurance();
     if (left < decision_.billed) {
@@ -84,7 +133,9 @@ class Explanation {
       line({"其他保险已赔付 {}。", "Other policies have paid {}."},
            {money(left - *balance - paid_before_)});
     }
-    if (paid_before_ == 0) {
+    if (decision_.replacement) {
+      difference(*decision_.replacement);
+    } else if (paid_before_ == 0) {
       line({"本次赔付 {}。", "This decision pays {}."}, {money(decision_.payable)});
     } else {
       line({"此前已赔付 {}，本次增加 {}。", "{} was paid before; this decision adds {}."},
@@ -104,7 +155,9 @@ class Explanation {
     if (decision_.reasons.empty() && left.empty()) return;
     line({"原因：", "Reasons:"}, {});
     for (std::size_t i = 0; i < std::min(kReasonsShown, decision_.reasons.size()); ++i) {
-      if (paid_before_ > 0 && decision_.reasons[i].code == ReasonCode::declined_by_person) {
+      const bool is_confirmed =
+          paid_before_ > 0 || (decision_.replacement && !decision_.lines.empty());
+      if (is_confirmed && decision_.reasons[i].code == ReasonCode::declined_by_person) {
         reason(pick({"经工作人员复核，维持原决定",
                      "the insurer's staff has reviewed the claim; the earlier decision stands"}));
         continue;
@@ -150,6 +203,11 @@ class Explanation {
 
   std::string shortfall_text(const Shortfall& one) const {
     // An adjuster may have entered a smaller expense for any reason, and has stated it.
+    if (one.kind == ShortfallKind::set_off) {
+      return filled(pick({"{} 已在本年度其他账单中多赔，本次抵扣",
+                          "{} was paid too much for other bills of the year and is set off"}),
+                    {money(one.amount)});
+    }
     if (one.liability == nullptr && !person_said_.empty()) {
       return filled(pick({"{} 未计入可赔付的费用", "{} was not counted as a covered expense"}),
                     {money(one.amount)});
@@ -205,6 +263,7 @@ class Explanation {
       case ShortfallKind::liability_limit:
       case ShortfallKind::total_limit:
       case ShortfallKind::not_covered:
+      case ShortfallKind::set_off:
         break;
     }
     return "";
@@ -239,7 +298,7 @@ class Explanation {
             "This decision is final. You still have the right to a review by the insurer's staff; "
             "a review takes nothing back."},
            {});
-      if (decision_.payable != 0 || decision_.before != decision_.after) {
+      if (decision_.engine < 4 && (decision_.payable != 0 || decision_.before != decision_.after)) {
         line({"本次费用已计入年度累计，复核不能追加赔付；如认为少赔，请直接联系保险公司。",
               "This bill has counted for the policy year, so a review cannot add to the payout. If "
               "you think that it is too low, contact the insurer."},
@@ -281,6 +340,15 @@ class Explanation {
                         "{}; paid: {}."},
          {money(one.expense_before), money(one.expense_after), money(group->amount),
           tiers_text(*group)});
+    const std::uint64_t of_expense =
+        cumulative_payout(*group, product_.rounding, one.expense_after) -
+        cumulative_payout(*group, product_.rounding, one.expense_before);
+    if (of_expense != one.by_tiers) {
+      line({"    本年度其他账单经过更正，多赔或少赔的部分在本次一并结算。",
+            "    Another bill of the year was corrected; what it paid too much or too little is "
+            "set off here."},
+           {});
+    }
     line({"    按比例计算为 {}，实付 {}。", "    That gives {}; {} is paid."},
          {money(one.by_tiers), money(one.paid)});
   }

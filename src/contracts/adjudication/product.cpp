@@ -83,9 +83,26 @@ Result<void> check_liabilities(const Product& product) {
   if (accumulators > kAccumulatorsMax) {
     return bad("deductible groups and liabilities of the engine are more than 16 together");
   }
-  // A total limit that the sum of payouts cannot reach is probably a typing error.
-  if (product.total_limit > limits) return bad("the total limit is above the sum of the limits");
+  // Terms may state a total limit that no payout reaches. Older programs refuse such a product, so
+  // only one that they cannot read anyway may have it.
+  if (product.total_limit > limits && !product.needs_version_3()) {
+    return bad("the total limit is above the sum of the limits");
+  }
   return ok();
+}
+
+Result<Product> decode_version_3(BytesView bytes) {
+  TRY(Product3 read, decode<Product3>(bytes));
+  Product& out = read.product;
+  if (read.liabilities.size() != out.liabilities.size()) {
+    return bad("it names kinds of bills for another number of liabilities");
+  }
+  for (std::size_t i = 0; i < out.liabilities.size(); ++i) {
+    out.liabilities[i].reports = std::move(read.liabilities[i].reports);
+  }
+  out.additions = read.additions;
+  out.settlement = read.settlement;
+  return std::move(out);
 }
 
 }  // namespace
@@ -100,7 +117,7 @@ bool Liability::takes_codes(const std::vector<CodedValue>& codes) const {
     return std::ranges::any_of(
         codes, [&](const CodedValue& one) { return range.contains(one.system, one.code); });
   };
-  if (std::ranges::any_of(not_covered, holds)) return false;
+  if (takes_nothing || std::ranges::any_of(not_covered, holds)) return false;
   return covered.empty() || std::ranges::any_of(covered, holds);
 }
 
@@ -133,16 +150,44 @@ Product Product::with_comparable_codes(std::uint16_t engine) const {
   return out;
 }
 
+Product Product::for_kind(ReportKind kind) const {
+  Product out = *this;
+  for (Liability& one : out.liabilities) {
+    one.takes_nothing = !one.reports.empty() && std::ranges::count(one.reports, kind) == 0;
+  }
+  return out;
+}
+
+bool Product::needs_version_3() const {
+  const auto is_new = [](const Liability& one) {
+    return !one.reports.empty() || one.base == ExpenseBase::inside_catalogue;
+  };
+  return settlement != SettlementTerms{} || std::ranges::any_of(liabilities, is_new);
+}
+
 Bytes encode_product(const Product& product) {
+  if (product.needs_version_3()) {
+    Product3 out{{}, product, product.additions, product.settlement, {}};
+    for (const Liability& one : product.liabilities) out.liabilities.push_back({one.reports});
+    return encode(out);
+  }
   if (product.additions == ProductAdditions{}) return encode(product);
   return encode(Product2{{}, product, product.additions});
 }
 
 Result<Product> decode_product(BytesView bytes) {
-  if (bytes.empty() || bytes.front() != Version<2>::kValue) return decode<Product>(bytes);
-  TRY(Product2 read, decode<Product2>(bytes));
-  read.product.additions = read.additions;
-  return std::move(read.product);
+  const std::uint8_t version = bytes.empty() ? 0 : bytes.front();
+  if (version == Version<3>::kValue) return decode_version_3(bytes);
+  Product out;
+  if (version == Version<2>::kValue) {
+    TRY(Product2 read, decode<Product2>(bytes));
+    out = std::move(read.product);
+    out.additions = read.additions;
+  } else {
+    TRY(out, decode<Product>(bytes));
+  }
+  if (out.needs_version_3()) return bad("the base inside_catalogue needs version 3");
+  return out;
 }
 
 Result<void> check_product(const Product& product) {
@@ -152,6 +197,9 @@ Result<void> check_product(const Product& product) {
   }
   if (product.additions.person_above.value_or(0) > product.total_limit) {
     return bad("person_above is higher than the total limit, so that no payout reaches it");
+  }
+  if (product.settlement.items_tolerance > product.total_limit) {
+    return bad("items_tolerance is higher than the total limit");
   }
   TRY(check_groups(product));
   TRY(check_liabilities(product));

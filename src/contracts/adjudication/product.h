@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "contracts/claims/decision_operations.h"
+#include "contracts/claims/operations.h"
 #include "contracts/products/operations.h"
 #include "contracts/types.h"
 
@@ -30,9 +31,10 @@ constexpr auto enum_names(Rounding) {
 enum class ExpenseBase : std::uint8_t {
   whole_bill = 1,         ///< every item
   outside_catalogue = 2,  ///< items of catalogue class C (丙, 自费)
+  inside_catalogue = 3,   ///< items of classes A and B; only in version 3 of a product
 };
 constexpr auto enum_names(ExpenseBase) {
-  return std::array<std::string_view, 3>{"", "whole_bill", "outside_catalogue"};
+  return std::array<std::string_view, 4>{"", "whole_bill", "outside_catalogue", "inside_catalogue"};
 }
 
 /// Who decides on claims under a liability: the engine, or always a person, for terms that cannot
@@ -122,6 +124,10 @@ struct Liability {
   std::uint64_t limit = 0;             ///< per policy year, minor units
   std::vector<CodeRange> not_covered;  ///< item codes that it excludes
   std::vector<CodeRange> covered;      ///< the only item codes that it includes; empty = all
+  /// The kinds of bills that it covers, ascending. Empty: stays by the program, other kinds by a
+  /// person. Not encoded here: see Product3.
+  std::vector<ReportKind> reports{};
+  bool takes_nothing = false;  ///< set by Product::for_kind()
 
   FIELDS(Liability){
       FIELD(id, "number of the liability"),
@@ -161,6 +167,23 @@ struct ProductAdditions {
   };
 };
 
+/// Whether the hospital's word is enough for the payments of public funds and catalogue classes.
+enum class PublicSettlementRule : std::uint8_t { stated = 1, confirmed = 2 };
+constexpr auto enum_names(PublicSettlementRule) {
+  return std::array<std::string_view, 3>{"", "stated", "confirmed"};
+}
+
+/// Data that versions 1 and 2 of a product cannot contain.
+struct SettlementTerms {
+  std::uint64_t items_tolerance = 0;
+  PublicSettlementRule public_settlement{PublicSettlementRule::stated};
+
+  FIELDS(SettlementTerms){
+      FIELD(items_tolerance, "by how much items and total of an invoice may differ, minor units"),
+      FIELD(public_settlement, "confirmed: a person decides unless a bureau signed the bill"),
+  };
+};
+
 struct Product {
   Version<1> version;
   BothLanguages name;
@@ -179,7 +202,8 @@ struct Product {
   std::vector<Liability> liabilities;
   std::vector<CodeRange> excluded_diagnoses;  ///< a person decides on a bill with one of these
   std::vector<Provenance> provenance;
-  ProductAdditions additions;  ///< not encoded in version 1: see encode_product()
+  ProductAdditions additions;    ///< not encoded in version 1: see encode_product()
+  SettlementTerms settlement{};  ///< not encoded in versions 1 and 2
 
   FIELDS(Product){
       FIELD(name, "for people"),
@@ -204,6 +228,10 @@ struct Product {
   const Liability* find_liability(std::uint32_t id) const;
   /// A copy in which all code ranges have the form that this version of the engine compares.
   Product with_comparable_codes(std::uint16_t engine) const;
+  /// A copy in which the liabilities that do not cover this kind of bill take no item.
+  Product for_kind(ReportKind kind) const;
+  /// Whether only version 3 can express it. It then needs protocol version 3 and engine 4.
+  bool needs_version_3() const;
 };
 
 /// Version 2 of a product: version 1 plus the additions.
@@ -215,10 +243,31 @@ struct Product2 {
   FIELDS(Product2){FIELD(product, "as in version 1"), FIELD(additions, "what it cannot express")};
 };
 
-/// Encodes the public content: version 2 if there are additions, else version 1, which every node
-/// can read.
+struct CoveredKinds {
+  std::vector<ReportKind> reports;
+
+  FIELDS(CoveredKinds){FIELD(reports, set_of(4), "none = stays, and other kinds by a person")};
+};
+
+/// Version 3 of a product.
+struct Product3 {
+  Version<3> version;
+  Product product;
+  ProductAdditions additions;
+  SettlementTerms settlement;
+  std::vector<CoveredKinds> liabilities;
+
+  FIELDS(Product3){
+      FIELD(product, "as in version 1"),
+      FIELD(additions, "as in version 2"),
+      FIELD(settlement, "what these cannot express"),
+      FIELD(liabilities, at_most(32), "the kinds of bills that each liability covers"),
+  };
+};
+
+/// Encodes the public content in the lowest version that can express it.
 Bytes encode_product(const Product& product);
-/// Decodes both versions. Returns: errors of decode().
+/// Decodes all versions. Returns: errors of decode().
 Result<Product> decode_product(BytesView bytes);
 
 /// Checks the rules that the encoding does not enforce: numbers ascend from 1, groups exist, tiers

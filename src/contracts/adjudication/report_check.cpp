@@ -78,6 +78,11 @@ std::vector<ReportDifference> compare_report(const ReportOnChain& report,
   demand(same_months(report, payload), ReportDifference::months);
   demand(balances_are_initial(payload) && match_invoices(payload, report.invoices).has_value(),
          ReportDifference::invoices);
+  demand(!report.kind || report.kind == payload.details.kind, ReportDifference::kind);
+  demand(!report.settlement ||
+             report.settlement ==
+                 commit_settlement(payload.details.settlement_salt, public_settlement(payload)),
+         ReportDifference::settlement);
   return out;
 }
 

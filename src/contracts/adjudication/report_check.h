@@ -16,10 +16,12 @@ struct ReportOnChain {
   Commitment record_list;
   std::uint16_t first_month = 0;
   std::uint16_t last_month = 0;
-  std::optional<SubjectId> care_subject;  ///< from the filing's disclosure; none without a filing
-  SubjectId insured;                      ///< subject of the claim
-  SubjectId insured_derived;              ///< computed by the insurer from the payload's person
-  std::vector<InvoiceLine> invoices;      ///< with the balances as reported, not the current ones
+  std::optional<SubjectId> care_subject;   ///< from the filing's disclosure; none without a filing
+  SubjectId insured;                       ///< subject of the claim
+  SubjectId insured_derived;               ///< computed by the insurer from the payload's person
+  std::vector<InvoiceLine> invoices;       ///< with the balances as reported, not the current ones
+  std::optional<ReportKind> kind{};        ///< compared since protocol version 3
+  std::optional<Commitment> settlement{};  ///< that a bureau confirmed
 };
 
 /// Returns: all differences, ascending; empty if report and payload agree. Accepts every payload

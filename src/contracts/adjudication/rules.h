@@ -73,6 +73,12 @@ struct Findings {
   void step(std::uint16_t rule, TraceResult result, std::vector<TraceInput> inputs);
 };
 
+/// Applies all rules that can make a bill wait for paper or for a person.
+void find_doubts(const DecisionInput& input, const AssembledBill& bill, Findings& findings);
+
+/// The product with the codes that the engine compares, and the liabilities for the bill's kind.
+Product compared_product(const DecisionInput& input);
+
 /// Whether all amounts and sums are at most kExpenseMax. Otherwise nothing may be computed with
 /// them.
 bool amounts_computable(const DecisionInput& input, const AssembledBill& bill);
@@ -119,6 +125,28 @@ struct Expense {
 /// invoice's balance.
 std::vector<std::vector<Expense>> expenses(const DecisionInput& input, const AssembledBill& bill,
                                            const DateFinding& dates);
+
+/// The index of the liability that the item belongs to; the number of liabilities if there is none.
+std::size_t liability_of(const DecisionInput& input, const BillItem& item);
+
+/// expenses() of engine 4.
+std::vector<std::vector<Expense>> expenses_after_payers(const DecisionInput& input,
+                                                        const AssembledBill& bill,
+                                                        const DateFinding& dates);
+
+/// What an earlier payer paid of an invoice; at most kExpenseMax.
+std::uint64_t paid_by(const EarlierPayer& payer, std::size_t invoice);
+
+/// What public funds paid of the invoice. Requires: amounts_computable().
+std::uint64_t paid_by_funds(const Invoice& invoice);
+
+/// The sums that a decision starts from: those of all groups per policy year, and of these
+/// liabilities.
+Accumulators sums_before(const Product& product, std::uint16_t engine, const Accumulators& sums,
+                         const std::set<std::uint16_t>& liabilities);
+
+/// Engine 4: makes a payable decision replace the one that stands. Requires: there is one.
+void replace_standing(const DecisionInput& input, Decision& decision);
 
 /// Rules 3 and 4: computes lines, payouts, payable and `after`.
 /// Returns: false if an expense would exceed kExpenseMax; then `out` is unchanged.

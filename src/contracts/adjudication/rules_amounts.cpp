@@ -22,7 +22,7 @@ ItemSums item_sums(const DecisionInput& input, const AssembledBill& bill) {
 std::uint64_t known_parts(const Invoice& invoice) {
   std::uint64_t out = 0;
   for (const auto& part : {invoice.basic_pool, invoice.serious_illness, invoice.aid,
-                           invoice.account, invoice.cash, invoice.rest}) {
+                           invoice.other_funds, invoice.account, invoice.cash, invoice.rest}) {
     out = add_limited(out, part.value_or(0));
   }
   return out;
@@ -61,13 +61,13 @@ bool check_invoice(std::uint16_t engine, std::size_t index, const Invoice& invoi
   return invoice.total && items == *invoice.total;
 }
 
-/// Whether the item's class matters for the payout. It does if a liability that pays only class C
+/// Whether the item's class matters for the payout. It does if a liability that pays some classes
 /// could cover the item. Since engine 2 it does not if an earlier liability on the whole bill
 /// covers the item, because an item belongs to one liability.
 bool asks_for_class(const DecisionInput& input, const BillItem& one) {
   for (const Liability& liability : input.product.liabilities) {
     if (liability.decider != Decider::engine || !liability.takes_codes(one.codes)) continue;
-    if (liability.base == ExpenseBase::outside_catalogue) return true;
+    if (liability.base != ExpenseBase::whole_bill) return true;
     if (input.engine >= 2) return false;
   }
   return false;
@@ -93,8 +93,13 @@ void check_classes(const DecisionInput& input, const AssembledBill& bill, Findin
 
 bool has_payment_split(const Invoice& invoice) {
   const std::uint64_t by_patient = invoice.account.value_or(0) + invoice.cash.value_or(0);
-  return invoice.basic_pool || invoice.serious_illness || invoice.aid ||
+  return invoice.basic_pool || invoice.serious_illness || invoice.aid || invoice.other_funds ||
          by_patient == invoice.total;
+}
+
+std::uint64_t paid_by_funds(const Invoice& invoice) {
+  return invoice.basic_pool.value_or(0) + invoice.serious_illness.value_or(0) +
+         invoice.aid.value_or(0) + invoice.other_funds.value_or(0);
 }
 
 std::uint64_t add_limited(std::uint64_t a, std::uint64_t b) {
@@ -103,8 +108,9 @@ std::uint64_t add_limited(std::uint64_t a, std::uint64_t b) {
 
 bool amounts_computable(const DecisionInput& input, const AssembledBill& bill) {
   for (const Invoice& invoice : input.payload.invoices) {
-    for (const auto& amount : {invoice.total, invoice.basic_pool, invoice.serious_illness,
-                               invoice.aid, invoice.account, invoice.cash, invoice.rest}) {
+    for (const auto& amount :
+         {invoice.total, invoice.basic_pool, invoice.serious_illness, invoice.aid,
+          invoice.other_funds, invoice.account, invoice.cash, invoice.rest}) {
       if (!small(amount)) return false;
     }
     if (!small(known_parts(invoice))) return false;

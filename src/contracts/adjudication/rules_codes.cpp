@@ -165,14 +165,19 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
                 {{"diagnosis", detail}, {"excluded", hit ? 1 : 0}, {"comparable", known ? 1 : 0}});
 }
 
+bool is_in_base(ExpenseBase base, CatalogueClass of_item) {
+  if (base == ExpenseBase::outside_catalogue) return of_item == CatalogueClass::c;
+  return base == ExpenseBase::whole_bill || of_item == CatalogueClass::a ||
+         of_item == CatalogueClass::b;
+}
+
 /// Whether the item may belong to a liability that a person decides.
 bool touches(const Liability& liability, const BillItem& one, std::uint16_t engine) {
   const Item& item = *one.item;
   // Since engine 2 the amount does not matter: a benefit may be due for a treatment that cost
   // nothing.
   if (engine < 2 && item.amount && *item.amount == 0) return false;
-  const bool in_base = liability.base == ExpenseBase::whole_bill ||
-                       one.catalogue_class == CatalogueClass::c ||
+  const bool in_base = is_in_base(liability.base, one.catalogue_class) ||
                        one.catalogue_class == CatalogueClass::unknown;
   return in_base && liability.takes_codes(one.codes);
 }
@@ -180,9 +185,7 @@ bool touches(const Liability& liability, const BillItem& one, std::uint16_t engi
 }  // namespace
 
 bool is_eligible(const Liability& liability, const BillItem& one) {
-  const bool in_base =
-      liability.base == ExpenseBase::whole_bill || one.catalogue_class == CatalogueClass::c;
-  return in_base && liability.takes_codes(one.codes);
+  return is_in_base(liability.base, one.catalogue_class) && liability.takes_codes(one.codes);
 }
 
 void check_codes(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {

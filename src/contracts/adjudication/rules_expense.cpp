@@ -71,8 +71,7 @@ std::vector<ByCatalogue> items_by_owner(const DecisionInput& input, const Assemb
 std::vector<Expense> split_invoice(const DecisionInput& input,
                                    const std::vector<ByCatalogue>& owners, std::size_t invoice) {
   const Invoice& bill = input.payload.invoices[invoice];
-  std::uint64_t basic =
-      bill.basic_pool.value_or(0) + bill.serious_illness.value_or(0) + bill.aid.value_or(0);
+  std::uint64_t basic = paid_by_funds(bill);
   const std::uint64_t left_by_basic =
       bill.total.value_or(0) - std::min(bill.total.value_or(0), basic);
   std::uint64_t earlier = left_by_basic - std::min(left_by_basic, input.invoices[invoice].balance);
@@ -118,6 +117,10 @@ std::vector<Expense> overlapping(const DecisionInput& input, const AssembledBill
 
 }  // namespace
 
+std::size_t liability_of(const DecisionInput& input, const BillItem& item) {
+  return static_cast<std::size_t>(owner_of(input, item) - input.product.liabilities.begin());
+}
+
 void check_returns(const DecisionInput& input, const AssembledBill& bill, Findings& findings) {
   if (input.payload.additions.credits.empty()) return;
   Findings unused;
@@ -150,6 +153,7 @@ void check_returns(const DecisionInput& input, const AssembledBill& bill, Findin
 
 std::vector<std::vector<Expense>> expenses(const DecisionInput& input, const AssembledBill& bill,
                                            const DateFinding& dates) {
+  if (input.engine >= 4) return expenses_after_payers(input, bill, dates);
   std::vector<std::vector<Expense>> out;
   if (input.engine < 2) {
     for (const Liability& liability : input.product.liabilities) {

@@ -10,12 +10,6 @@ namespace {
 
 std::uint64_t less(std::uint64_t from, std::uint64_t take) { return from > take ? from - take : 0; }
 
-void set_value(Accumulators& accumulators, std::uint16_t id, std::uint64_t amount) {
-  for (AccumulatorValue& one : accumulators.values) {
-    if (one.id == id) one.amount = amount;
-  }
-}
-
 /// The amount that can be paid of each invoice: its total, or the sum of items on covered days if
 /// some days are not covered.
 std::vector<std::uint64_t> covered_amounts(const DecisionInput& input, const AssembledBill& bill,
@@ -40,31 +34,13 @@ std::vector<std::uint64_t> covered_amounts(const DecisionInput& input, const Ass
 /// far.
 class Payout {
  public:
-  Payout(const DecisionInput& input, const AssembledBill& bill, const DateFinding& dates,
-         const Decision& so_far)
-      : input_(input),
-        bill_(bill),
-        dates_(dates),
-        after_(so_far.before),
-        payouts_(input.payload.invoices.size(), 0),
-        claim_expense_(input.product.groups.size(), 0),
-        covered_(covered_amounts(input, bill, dates)) {}
-
-  bool run() {
-    const auto expense_of = expenses(input_, bill_, dates_);
-    for (const std::size_t invoice : invoice_order(input_.payload)) {
-      for (std::size_t l = 0; l < input_.product.liabilities.size(); ++l) {
-        const Liability& liability = input_.product.liabilities[l];
-        if (!is_computed(input_, liability)) continue;
-        if (!pay(liability, invoice,
-                 entered(liability, invoice).value_or(expense_of[l][invoice]))) {
-          return false;
-        }
-      }
-      trace_invoice(invoice);
-    }
-    return true;
-  }
+  Payout(const Product& product, std::uint16_t engine, const std::vector<InvoiceBalance>& invoices,
+         const Accumulators& before)
+      : product_(product),
+        engine_(engine),
+        invoices_(invoices),
+        after_(before),
+        payouts_(invoices.size(), 0) {}
 
   void into(Findings& findings, Decision& out) {
     findings.trace.insert(findings.trace.end(), trace_.begin(), trace_.end());
@@ -74,62 +50,66 @@ class Payout {
     out.after = std::move(after_);
   }
 
- private:
+  std::uint64_t paid_of(std::size_t invoice) const { return payouts_[invoice]; }
+
   std::uint64_t left_of(std::size_t invoice) const {
-    return less(input_.invoices[invoice].balance, payouts_[invoice]);
+    return less(invoices_[invoice].balance, payouts_[invoice]);
   }
 
-  /// The part of the expense entered by a person that earlier invoices have not used up.
-  std::optional<Expense> entered(const Liability& liability, std::size_t invoice) {
-    const auto whole = entered_expense(input_, liability.id);
-    if (!whole) return std::nullopt;
-    std::uint64_t& taken = entered_taken_[liability.id];
-    const std::uint64_t part =
-        std::min({*whole - taken, left_of(invoice), less(covered_[invoice], payouts_[invoice])});
-    taken += part;
-    return Expense{part, part};
-  }
-
-  /// The expense of a group so far. For scope claim it starts at 0 with each claim and is not kept.
-  std::uint64_t expense(const DeductibleGroup& group) const {
-    return group.scope == DeductibleScope::claim ? claim_expense_[group.id - 1U]
-                                                 : after_.value(group_accumulator(group.id));
-  }
-  void set_expense(const DeductibleGroup& group, std::uint64_t amount) {
-    if (group.scope == DeductibleScope::claim) {
-      claim_expense_[group.id - 1U] = amount;
-    } else {
-      set_value(after_, group_accumulator(group.id), amount);
-    }
-  }
-
+  /// Returns: false if the expense would exceed kExpenseMax.
   bool pay(const Liability& liability, std::size_t invoice, const Expense& of_invoice) {
-    const Product& product = input_.product;
-    // Without a group the whole expense is paid. This is the case if a person decides on a
-    // liability without terms.
-    const DeductibleGroup* group = product.find_group(liability.group);
     const std::uint16_t paid_id = liability_accumulator(liability.id);
     const std::uint64_t paid_before = after_.value(paid_id);
     const std::uint64_t invoice_left = left_of(invoice);
     const std::uint64_t limit_left = less(liability.limit, paid_before);
-    const std::uint64_t total_left = less(product.total_limit, after_.total_paid);
-
+    const std::uint64_t total_left = less(product_.total_limit, after_.total_paid);
     DecisionLine line{liability.id, static_cast<std::uint16_t>(invoice), of_invoice.eligible};
-    line.expense_before = group != nullptr ? expense(*group) : 0;
-    line.expense_after = line.expense_before + std::min(of_invoice.counted, invoice_left);
-    if (line.expense_after > kExpenseMax) return false;
-    line.by_tiers = group == nullptr
-                        ? line.expense_after
-                        : cumulative_payout(*group, product.rounding, line.expense_after) -
-                              cumulative_payout(*group, product.rounding, line.expense_before);
+    const std::uint64_t counted =
+        engine_ < 4 ? std::min(of_invoice.counted, invoice_left) : of_invoice.counted;
+    // Without a group the whole expense is due. This is the case if a person decides on a
+    // liability without terms.
+    line.expense_after = line.by_tiers = counted;
+    const DeductibleGroup* group = product_.find_group(liability.group);
+    if (counted > kExpenseMax || (group != nullptr && !count(*group, counted, line))) return false;
     line.paid = std::min({line.by_tiers, limit_left, total_left, invoice_left});
-
-    if (group != nullptr) set_expense(*group, line.expense_after);
-    set_value(after_, paid_id, paid_before + line.paid);
+    after_.set(paid_id, paid_before + line.paid);
     after_.total_paid += line.paid;
     payouts_[invoice] += line.paid;
     trace_line(line, invoice_left, limit_left, total_left);
     lines_.push_back(line);
+    return true;
+  }
+
+  void trace_invoice(std::size_t invoice) {
+    const std::uint64_t balance = invoices_[invoice].balance;
+    trace_.push_back({3,
+                      1,
+                      TraceResult::applied,
+                      {{"invoice", static_cast<std::int64_t>(invoice)},
+                       {"balance_before", static_cast<std::int64_t>(balance)},
+                       {"paid", static_cast<std::int64_t>(payouts_[invoice])},
+                       {"balance_after", static_cast<std::int64_t>(balance - payouts_[invoice])}}});
+  }
+
+ private:
+  /// Adds the expense to its group and computes what is due. For scope claim the sums start at 0
+  /// with each claim and are not kept.
+  bool count(const DeductibleGroup& group, std::uint64_t expense, DecisionLine& line) {
+    const bool is_yearly = group.scope == DeductibleScope::policy_year;
+    Accumulators& sums = is_yearly ? after_ : of_claim_;
+    line.expense_before = sums.value(group_accumulator(group.id));
+    line.expense_after = line.expense_before + expense;
+    if (line.expense_after > kExpenseMax) return false;
+    const bool has_granted = is_yearly && engine_ >= 4;
+    const std::uint64_t granted =
+        has_granted ? sums.value(granted_accumulator(group.id))
+                    : cumulative_payout(group, product_.rounding, line.expense_before);
+    line.by_tiers = less(cumulative_payout(group, product_.rounding, line.expense_after), granted);
+    sums.set(group_accumulator(group.id), line.expense_after);
+    if (has_granted) {
+      line.by_tiers = std::min(line.by_tiers, expense);
+      sums.set(granted_accumulator(group.id), granted + line.by_tiers);
+    }
     return true;
   }
 
@@ -151,28 +131,27 @@ class Payout {
                        {"paid", number(line.paid)}}});
   }
 
-  void trace_invoice(std::size_t invoice) {
-    const std::uint64_t balance = input_.invoices[invoice].balance;
-    trace_.push_back({3,
-                      1,
-                      TraceResult::applied,
-                      {{"invoice", static_cast<std::int64_t>(invoice)},
-                       {"balance_before", static_cast<std::int64_t>(balance)},
-                       {"paid", static_cast<std::int64_t>(payouts_[invoice])},
-                       {"balance_after", static_cast<std::int64_t>(balance - payouts_[invoice])}}});
-  }
-
-  const DecisionInput& input_;
-  const AssembledBill& bill_;
-  const DateFinding& dates_;
+  const Product& product_;
+  const std::uint16_t engine_;
+  const std::vector<InvoiceBalance>& invoices_;
   Accumulators after_;
+  Accumulators of_claim_;
   std::vector<std::uint64_t> payouts_;
-  std::vector<std::uint64_t> claim_expense_;
-  std::map<std::uint16_t, std::uint64_t> entered_taken_;  // by liability
-  std::vector<std::uint64_t> covered_;                    // by invoice
   std::vector<DecisionLine> lines_;
   std::vector<TraceStep> trace_;
 };
+
+/// How much of an entered expense an invoice can still take. Since engine 4 a later payer that
+/// decided first does not reduce it.
+std::uint64_t room_on(const DecisionInput& input, const Payout& payout, std::size_t invoice) {
+  if (input.engine < 4) return payout.left_of(invoice);
+  const Invoice& bill = input.payload.invoices[invoice];
+  std::uint64_t out = less(bill.total.value_or(0), paid_by_funds(bill) + payout.paid_of(invoice));
+  for (const EarlierPayer& payer : input.settlement.earlier) {
+    out = less(out, paid_by(payer, invoice));
+  }
+  return out;
+}
 
 }  // namespace
 
@@ -189,10 +168,78 @@ std::vector<std::size_t> invoice_order(const ClaimPayload& payload) {
 
 bool compute_payout(const DecisionInput& input, const AssembledBill& bill, const DateFinding& dates,
                     Findings& findings, Decision& out) {
-  Payout payout(input, bill, dates, out);
-  if (!payout.run()) return false;
+  Payout payout(input.product, input.engine, input.invoices, out.before);
+  const auto expense_of = expenses(input, bill, dates);
+  const std::vector<std::uint64_t> covered = covered_amounts(input, bill, dates);
+  std::map<std::uint16_t, std::uint64_t> taken;  // of the entered expenses, by earlier invoices
+  for (const std::size_t invoice : invoice_order(input.payload)) {
+    for (std::size_t l = 0; l < input.product.liabilities.size(); ++l) {
+      const Liability& liability = input.product.liabilities[l];
+      if (!is_computed(input, liability)) continue;
+      Expense expense = expense_of[l][invoice];
+      if (const auto entered = entered_expense(input, liability.id)) {
+        const std::uint64_t part =
+            std::min({*entered - taken[liability.id], room_on(input, payout, invoice),
+                      less(covered[invoice], payout.paid_of(invoice))});
+        taken[liability.id] += part;
+        expense = {part, part};
+      }
+      if (!payout.pay(liability, invoice, expense)) return false;
+    }
+    payout.trace_invoice(invoice);
+  }
   payout.into(findings, out);
   return true;
+}
+
+Accumulators sums_before(const Product& product, std::uint16_t engine, const Accumulators& sums,
+                         const std::set<std::uint16_t>& liabilities) {
+  Accumulators out;
+  out.total_paid = sums.total_paid;
+  for (const DeductibleGroup& group : product.groups) {
+    if (group.scope != DeductibleScope::policy_year) continue;
+    const std::uint64_t expense = sums.value(group_accumulator(group.id));
+    out.set(group_accumulator(group.id), expense);
+    if (engine < 4) continue;
+    const std::uint16_t id = granted_accumulator(group.id);
+    out.set(id, sums.has(id)
+                    ? sums.value(id)
+                    : cumulative_payout(group, product.rounding, std::min(expense, kExpenseMax)));
+  }
+  for (const std::uint16_t liability : liabilities) {
+    out.set(liability_accumulator(liability), sums.value(liability_accumulator(liability)));
+  }
+  return out;
+}
+
+std::vector<ExpenseLine> expense_lines(const Decision& decision) {
+  std::vector<ExpenseLine> out;
+  for (const DecisionLine& line : decision.lines) {
+    out.push_back({line.invoice, line.liability, less(line.expense_after, line.expense_before)});
+  }
+  return out;
+}
+
+Result<Decision> pay_expenses(const Product& product, std::uint16_t engine,
+                              const Accumulators& sums, const std::vector<InvoiceBalance>& invoices,
+                              const std::vector<ExpenseLine>& expenses) {
+  std::set<std::uint16_t> liabilities;
+  for (const ExpenseLine& one : expenses) liabilities.insert(one.liability);
+  Decision out;
+  out.engine = engine;
+  out.outcome = Outcome::payable;
+  out.before = sums_before(product, engine, sums, liabilities);
+  Payout payout(product, engine, invoices, out.before);
+  for (const ExpenseLine& one : expenses) {
+    const Liability* const liability = product.find_liability(one.liability);
+    if (liability == nullptr || one.invoice >= invoices.size() || one.amount > kExpenseMax ||
+        !payout.pay(*liability, one.invoice, {one.amount, one.amount})) {
+      return fail(Errc::bad_argument, "an expense does not fit the product or the invoices");
+    }
+  }
+  Findings findings;
+  payout.into(findings, out);
+  return out;
 }
 
 }  // namespace baolian::contracts

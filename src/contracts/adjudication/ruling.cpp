@@ -47,7 +47,7 @@ Result<void> check_refused_returns(const AssembledBill& bill, const RulingEntrie
 
 /// The items that count for liabilities without an entered expense.
 std::uint64_t counted_by_engine(const DecisionInput& as_published) {
-  const Product product = as_published.product.with_comparable_codes(as_published.engine);
+  const Product product = compared_product(as_published);
   const DecisionInput input = with_product(as_published, product);
   const AssembledBill bill = assemble(input);
   Findings findings;

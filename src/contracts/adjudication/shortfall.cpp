@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "contracts/adjudication/payout.h"
+
 namespace baolian::contracts {
 namespace {
 
@@ -35,13 +37,14 @@ std::vector<const TraceStep*> line_steps(const Decision& decision) {
 struct Left {
   std::uint64_t deductible = 0;
   std::uint64_t share = 0;
+  std::uint64_t set_off = 0;
   std::map<ShortfallKind, std::uint64_t> limits;
   std::uint64_t counted = 0;  ///< expense of the group after the last invoice
   bool has_expense = false;
 };
 
 Left left_by(const Decision& decision, const std::vector<const TraceStep*>& steps,
-             const Liability& liability, const DeductibleGroup* group) {
+             const Liability& liability, const DeductibleGroup* group, Rounding rounding) {
   const std::uint64_t free = group != nullptr ? nothing_below(*group) : 0;
   Left out;
   for (std::size_t i = 0; i < decision.lines.size(); ++i) {
@@ -52,7 +55,13 @@ Left left_by(const Decision& decision, const std::vector<const TraceStep*>& step
         above(std::min(line.expense_after, free), std::min(line.expense_before, free));
     out.has_expense = out.has_expense || grown > 0;
     out.deductible += below;
-    out.share += above(grown - below, line.by_tiers);
+    const std::uint64_t set_off =
+        group == nullptr ? 0
+                         : above(cumulative_payout(*group, rounding, line.expense_after) -
+                                     cumulative_payout(*group, rounding, line.expense_before),
+                                 line.by_tiers);
+    out.set_off += set_off;
+    out.share += above(grown - below, line.by_tiers + set_off);
     out.counted = line.expense_after;
     if (line.paid >= line.by_tiers || i >= steps.size()) continue;
     if (const auto limit = limit_of(*steps[i], line)) {
@@ -111,12 +120,13 @@ std::vector<Shortfall> shortfalls(const Product& product, const Decision& decisi
   for (const Liability& liability : product.liabilities) {
     const DeductibleGroup* group = product.find_group(liability.group);
     if (!has_line(decision, liability)) continue;
-    const Left left = left_by(decision, steps, liability, group);
+    const Left left = left_by(decision, steps, liability, group, product.rounding);
     if (!left.has_expense) continue;
     const bool is_below = group != nullptr && left.counted <= nothing_below(*group);
     add({is_below ? ShortfallKind::deductible_not_reached : ShortfallKind::deductible, &liability,
          left.deductible, left.counted});
     add({ShortfallKind::share, &liability, left.share, 0});
+    add({ShortfallKind::set_off, &liability, left.set_off, 0});
     for (const auto& [kind, amount] : left.limits) add({kind, &liability, amount, 0});
   }
   return out;

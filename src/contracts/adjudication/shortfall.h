@@ -16,6 +16,7 @@ enum class ShortfallKind : std::uint8_t {
   share,                   ///< only a share is paid above the deductible
   liability_limit,
   total_limit,
+  set_off,  ///< other bills of the year were granted more than is due after a correction
 };
 
 /// Whether the reason is a limit, not a term of a deductible group.

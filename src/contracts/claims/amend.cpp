@@ -1,8 +1,13 @@
-/// claims.amend_discharge: the reporter withdraws a report in order to correct it.
+/// Corrections by the reporter. claims.amend reports the next version of a bill. Before protocol
+/// version 3, claims.amend_discharge withdraws a report, so that another one can follow.
 #include <algorithm>
+#include <set>
 
 #include "contracts/claims/claims.h"
+#include "contracts/claims/replacement.h"
+#include "contracts/claims/report.h"
 #include "contracts/membership/membership.h"
+#include "contracts/records/records.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::contracts {
@@ -10,6 +15,8 @@ namespace {
 
 using ledger::LogKind;
 using ledger::Role;
+
+constexpr std::size_t kClaimRecordsMax = 64;
 
 struct LiveClaim {
   ClaimId id;
@@ -33,9 +40,12 @@ std::vector<LiveClaim> live_claims(const OperationContext& context, const Encoun
   return out;
 }
 
-/// Whether a payable decision was made. It changed balances and accumulators, so the report can no
-/// longer be withdrawn.
-bool is_decided(const ClaimState& claim) { return !is_readable(claim) || claim.reviews > 0; }
+/// Whether a payable decision was made that no other one can replace.
+bool has_final_decision(const OperationContext& context, const std::vector<LiveClaim>& claims) {
+  return std::ranges::any_of(claims, [&](const LiveClaim& claim) {
+    return has_final_payout(context.state, claim.id, claim.state);
+  });
+}
 
 /// Flags a claim whose report the reporter declared wrong, so that only persons of the insurer
 /// decide on it.
@@ -44,7 +54,101 @@ void flag_claim(OperationContext& context, LiveClaim& claim) {
   context.state.write_as(keys::claim(claim.id), claim.state);
 }
 
+Code check_amendable(const OperationContext& context, const std::vector<LiveClaim>& claims) {
+  if (claims.size() > kAmendedClaimsMax) return Code::too_many_claims;
+  if (has_final_decision(context, claims)) return Code::payable_already_decided;
+  const auto is_unopened = [&](const LiveClaim& claim) {
+    const auto payout = find_payout(context.state, claim.id);
+    return payout && context.state.read(keys::unopened(claim.id, payout->number));
+  };
+  return std::ranges::any_of(claims, is_unopened) ? Code::invoice_frozen : Code::applied;
+}
+
+Code check_next_bill(const OperationContext& context, const EncounterState& encounter,
+                     const ClaimsAmend& content) {
+  if (context.now() > encounter.lapses_at) return Code::filing_lapsed;
+  if (content.payload.record != encounter.payload.record ||
+      content.payload.version != encounter.payload.version + 1) {
+    return Code::payload_version_wrong;
+  }
+  const bool is_filed = encounter.care_subject || !content.filings.empty();
+  if (is_filed && !content.disclosure) return Code::disclosure_missing;
+  if (!is_filed && content.disclosure) return Code::disclosure_without_filing;
+  if (encounter.care_subject && encounter.care_subject != content.disclosure->care_subject) {
+    return Code::disclosure_differs;
+  }
+  const bool is_taken = std::ranges::any_of(content.invoices, [&](const InvoiceLine& line) {
+    const auto invoice = find_invoice(context.state, line.tag, encounter.reporter);
+    return invoice && invoice->encounter != content.encounter;
+  });
+  return is_taken ? Code::invoice_already_reported : Code::applied;
+}
+
+void close_left_out_invoices(OperationContext& context, const EncounterState& encounter,
+                             const ClaimsAmend& content) {
+  for (const InvoiceTag& tag : encounter.invoices) {
+    if (std::ranges::count(content.invoices, tag, &InvoiceLine::tag) > 0) continue;
+    if (free_invoice(context, content.encounter, encounter.reporter, tag)) continue;
+    context.state.write_as(invoice_key(context.state, tag, encounter.reporter),
+                           InvoiceState{{}, content.encounter, {}, {}, std::nullopt});
+  }
+}
+
+/// The records of the new version, and as many earlier ones as fit. Supplements name items of the
+/// earlier bill by their position, so they stay only as records that persons can read.
+std::vector<RecordRef> further_records(const ClaimState& claim, const EncounterState& encounter) {
+  std::set<RecordRef> out(encounter.records.begin(), encounter.records.end());
+  for (const auto* earlier : {&claim.supplements, &claim.records}) {
+    for (const RecordRef& record : *earlier) {
+      if (out.size() < kClaimRecordsMax) out.insert(record);
+    }
+  }
+  return {out.begin(), out.end()};
+}
+
+void file_again(OperationContext& context, LiveClaim claim, const EncounterState& encounter) {
+  ClaimState& state = claim.state;
+  if (is_decided(state.phase)) state.reviews = 0;  // a review that is not over goes on
+  state.payload.version = encounter.payload.version;
+  state.records = further_records(state, encounter);
+  state.supplements.clear();
+  state.phase = ClaimPhase::filed;
+  state.remaining_ms = 0;
+  end_question(context, claim.id);
+  context.state.erase(keys::missing_delivery(claim.id));
+  if (const auto payout = find_payout(context.state, claim.id)) {
+    end_explanation(context, {claim.id, payout->number}, state);
+  } else {  // a revocation withdraws filed claims, but none with a payout
+    context.state.write_as(keys::consent_claim(state.consent, claim.id), Marker{});
+  }
+  write_claim(context, claim.id, std::move(state), DeadlineKind::insurer_request,
+              context.after(ParameterId::insurer_request_ms));
+}
+
 }  // namespace
+
+Code amend_encounter(OperationContext& context, const ClaimsAmend& content) {
+  TRY_CODE(check_bill(context, content));
+  auto encounter = find_encounter(context.state, content.encounter);
+  if (!encounter) return Code::encounter_unknown;
+  if (encounter->reporter != context.sender.institution) return Code::not_the_reporter;
+  TRY_CODE(check_next_bill(context, *encounter, content));
+  TRY_CODE(check_claim_count(context, content.encounter, 0));
+  std::vector<LiveClaim> claims = live_claims(context, content.encounter);
+  TRY_CODE(check_amendable(context, claims));
+  TRY_CODE(register_next_payload(context, content.payload));
+  close_left_out_invoices(context, *encounter, content);
+  const std::uint32_t claims_before = encounter->claims;
+  TRY_CODE(store_bill(context, content.encounter, content, *encounter));
+  EncounterAmended event{{}, content.encounter, encounter->reporter, content.payload.version, {}};
+  for (LiveClaim& claim : claims) {
+    context.log(LogKind::claim, claim.id, encounter->claims - claims_before + event.claims.size());
+    event.claims.push_back({claim.id, claim.state.insurer()});
+    file_again(context, std::move(claim), *encounter);
+  }
+  context.emit(event);
+  return Code::applied;
+}
 
 Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
@@ -54,8 +158,8 @@ Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& cont
   TRY_CODE(check_claim_count(context, content.encounter, 0));
   std::vector<LiveClaim> claims = live_claims(context, content.encounter);
   if (claims.size() > kAmendedClaimsMax) return Code::too_many_claims;
-  const bool is_late =
-      std::ranges::any_of(claims, [](const LiveClaim& claim) { return is_decided(claim.state); });
+  const bool is_late = has_final_decision(context, claims);
+  if (!is_late && context.rules().has_settlement) return Code::kind_retired;
 
   DischargeAmended event{.version = {},
                          .encounter = content.encounter,

@@ -58,6 +58,26 @@ void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
   context.state.write_as(keys::claim(id), claim);
 }
 
+void move_on(OperationContext& context, const ClaimId& id, ClaimState& claim) {
+  if (claim.phase == ClaimPhase::decided && claim.unpaid == 0) claim.phase = ClaimPhase::paid;
+  if (claim.phase == ClaimPhase::paid && claim.unexplained == 0) claim.phase = ClaimPhase::closed;
+  context.state.write_as(keys::claim(id), claim);
+}
+
+bool takes_decision(const ledger::StateReader& state, const ClaimId& id, const ClaimState& claim) {
+  return is_decidable(claim.phase) || (is_decided(claim.phase) && state.read(keys::payout(id)));
+}
+
+void end_question(OperationContext& context, const ClaimId& id) {
+  Bytes key = keys::question(id);
+  const auto asked =
+      context.rules().has_settlement ? context.state.read_as<QuestionState>(key) : std::nullopt;
+  if (asked && asked->due != TimeMs{}) {
+    context.state.erase(keys::deadline(asked->due, id, DeadlineKind::hospital_countersign));
+  }
+  context.state.erase(std::move(key));
+}
+
 void end_claim(OperationContext& context, const ClaimId& id, ClaimState claim, ClaimPhase phase) {
   if (claim.phase == ClaimPhase::filed) context.state.erase(keys::consent_claim(claim.consent, id));
   claim.phase = phase;
@@ -135,7 +155,7 @@ void withdraw_filed_claims(OperationContext& context, const ConsentId& consent) 
 
 void withdraw_if_revoked(OperationContext& context, const ClaimId& id) {
   auto claim = find_claim(context.state, id);
-  if (!claim || claim->phase != ClaimPhase::filed) return;
+  if (!claim || claim->phase != ClaimPhase::filed || find_payout(context.state, id)) return;
   const auto consent = find_consent(context.state, claim->consent);
   if (!consent || consent->revoked_at == TimeMs{}) return;
   context.emit(ClaimsWithdrawn{

@@ -24,6 +24,8 @@ Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived&
 Code deposit_record(OperationContext& context, const RecordsDeposit& content);
 Code challenge_decision(OperationContext& context, const ClaimsChallenge& content);
 Code amend_discharge(OperationContext& context, const ClaimsAmendDischarge& content);
+// Since protocol version 3.
+Code amend_encounter(OperationContext& context, const ClaimsAmend& content);
 
 /// Whether the claim includes this record version: as its bill, in its record list or as a
 /// supplement.
@@ -45,6 +47,16 @@ Code check_listed_record(const OperationContext& context, const RecordRef& liste
 /// under deadline/.
 void write_claim(OperationContext& context, const ClaimId& id, ClaimState claim,
                  DeadlineKind due_kind, TimeMs due);
+/// Writes a claim after a payment or an explanation, without changing its deadline. A decided claim
+/// becomes paid when no payment is due, and a paid claim closed when no explanation is due.
+void move_on(OperationContext& context, const ClaimId& id, ClaimState& claim);
+
+/// Whether the claim can get a decision now: its first one on this bill, or one that replaces.
+bool takes_decision(const ledger::StateReader& state, const ClaimId& id, const ClaimState& claim);
+
+/// Erases the insurer's question to the reporter, with its deadline.
+void end_question(OperationContext& context, const ClaimId& id);
+
 /// Ends a claim as withdrawn or void.
 void end_claim(OperationContext& context, const ClaimId& id, ClaimState claim, ClaimPhase phase);
 

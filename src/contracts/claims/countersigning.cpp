@@ -106,6 +106,11 @@ Code void_decision(OperationContext& context, const ClaimsChallenge& content, Cl
         keys::deadline(decision.explain_due, content.claim, DeadlineKind::insurer_explain));
     if (decision.withheld == Withheld::provisional) --claim.unexplained;
   }
+  if (decision.settled) {  // it was the claim's only payout
+    context.state.erase(keys::payout(content.claim));
+    end_question(context, content.claim);
+    claim.reviews = 0;
+  }
   const TimeMs due = context.after(ParameterId::insurer_review_ms);
   context.emit(DecisionVoided{.version = {},
                               .claim = content.claim,
@@ -141,7 +146,11 @@ bool has_countersigner(const OperationContext& context) {
 
 Code check_countersignature(const OperationContext& context, const ClaimState& claim,
                             const ClaimsDecide& content) {
+  const bool pays_reporter = content.settlement && content.settlement->payee != PayeeKind::person;
   if (content.countersigning == Countersigning::uncountersigned) {
+    if (pays_reporter || find_payout(context.state, content.claim)) {
+      return Code::countersignature_missing;
+    }
     return has_countersigner(context) ? Code::decision_form : check_alone(context, claim, content);
   }
   if (!has_countersigner(context)) return Code::countersignature_missing;
@@ -154,6 +163,7 @@ Code check_countersignature(const OperationContext& context, const ClaimState& c
   });
   if (!is_allowed) return Code::countersigner_not_reporter;
   if (regulator == nullptr) return Code::applied;
+  if (pays_reporter) return Code::payee_wrong;
   return check_silence(context, content, context.parameter(ParameterId::countersign_silence_ms));
 }
 
@@ -180,16 +190,22 @@ Code ask_reporter(OperationContext& context, const ClaimsAsk& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent, Role::claims_adjuster}));
   const auto claim = find_claim(context.state, content.claim);
   TRY_CODE(check_insurer(context, claim));
-  if (!is_decidable(claim->phase)) return Code::claim_state;
+  if (!takes_decision(context.state, content.claim, *claim)) return Code::claim_state;
   if (content.number != claim->next_decision) return Code::decision_number_wrong;
   Bytes key = keys::question(content.claim);
   const auto before = context.state.read_as<QuestionState>(key);
   // Asking again does not extend the reporter's time.
   if (before && before->number == content.number) return Code::already_asked;
-  context.state.write_as(std::move(key),
-                         QuestionState{{}, content.number, content.decision, context.now()});
-  context.log(LogKind::claim, content.claim);
   const TimeMs regulator_from = context.after(ParameterId::countersign_silence_ms);
+  QuestionState question{{}, content.number, content.decision, context.now()};
+  // An insurer can never replace a payout alone, so the reporter's silence gets an alarm.
+  if (find_payout(context.state, content.claim)) {
+    question.due = regulator_from;
+    context.state.write_as(
+        keys::deadline(question.due, content.claim, DeadlineKind::hospital_countersign), Marker{});
+  }
+  context.state.write_as(std::move(key), question);
+  context.log(LogKind::claim, content.claim);
   context.emit(ReporterAsked{
       .version = {},
       .claim = content.claim,

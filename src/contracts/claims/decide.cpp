@@ -4,6 +4,7 @@
 #include "contracts/catalog/catalog.h"
 #include "contracts/claims/claims.h"
 #include "contracts/claims/countersigning.h"
+#include "contracts/claims/replacement.h"
 #include "contracts/membership/membership.h"
 #include "core/seeded_bug.h"
 #include "crypto/pedersen.h"
@@ -50,7 +51,7 @@ Code check_versions(const OperationContext& context, const ClaimState& claim,
 /// A decision that waits for paper or a person must not change amounts or have a countersignature.
 bool moves_nothing(const OperationContext& context, const ClaimsDecide& content) {
   return content.lines.empty() && content.accumulators.empty() && content.total_before.is_zero() &&
-         content.withheld == Withheld::none && content.escrow.is_zero() &&
+         content.withheld == Withheld::none && content.escrow.is_zero() && !content.settlement &&
          content.countersigning == Countersigning::countersigned && !has_countersigner(context);
 }
 
@@ -64,6 +65,9 @@ bool is_second_paper(const ClaimState& claim, const ClaimsDecide& content) {
 bool may_decide(const OperationContext& context, const ClaimState& claim,
                 const ClaimsDecide& content) {
   if (is_decidable(claim.phase)) return true;
+  if (takes_decision(context.state, content.claim, claim)) {
+    return content.outcome != Outcome::needs_paper;
+  }
   return context.rules().adjusters_handle_papers && claim.phase == ClaimPhase::waiting_paper &&
          content.outcome == Outcome::needs_person;
 }
@@ -75,6 +79,10 @@ Code check_persons(const OperationContext& context, const ClaimState& claim,
       count_persons(context) == 0) {
     return Code::persons_needed;
   }
+  // A correction of the bill does not end a review that the person requested.
+  const bool is_under_review =
+      context.rules().has_settlement && claim.reviews > 0 && claim.phase == ClaimPhase::opened;
+  if (is_under_review && content.outcome != Outcome::needs_person) return Code::persons_needed;
   if (claim.phase != ClaimPhase::in_review) return Code::applied;
   // A program may decide once the paper was brought. After a requested review only persons may
   // decide, so then no paper can be asked for.
@@ -135,8 +143,6 @@ Code check_accumulators(const OperationContext& context, const ClaimState& claim
 
 Code check_sums(const OperationContext& context, const ClaimState& claim,
                 const ClaimsDecide& content, Movement& movement) {
-  if (content.lines.empty() || content.escrow.is_zero()) return Code::decision_form;
-  TRY_CODE(check_countersignature(context, claim, content));
   const auto stands = context.state.read_as<PolicyTotal>(keys::policy_total(claim.policy));
   movement.total = stands ? stands->total : GroupElement{};
   const bool is_total = movement.total == content.total_before;
@@ -152,15 +158,20 @@ void store_sums(OperationContext& context, const ClaimState& claim, const Claims
   for (const auto& [tag, invoice] : movement.invoices) {
     context.state.write_as(invoice_key(context.state, tag, claim.reporter), invoice);
   }
-  context.state.write_as(keys::policy_total(claim.policy), PolicyTotal{{}, movement.total});
+  Bytes total_key = keys::policy_total(claim.policy);
+  auto total = context.state.read_as<PolicyTotal>(total_key).value_or(PolicyTotal{});
+  total.total = movement.total;
+  context.state.write_as(std::move(total_key), total);
   for (const AccumulatorLine& line : content.accumulators) {
     context.state.write_as(keys::accumulator(claim.policy, line.id),
                            AccumulatorState{{}, line.after});
   }
 }
 
-DecisionState new_decision(const OperationContext& context, const ClaimsDecide& content) {
+DecisionState new_decision(const OperationContext& context, const ClaimsDecide& content,
+                           const std::optional<Settled>& settled) {
   DecisionState out;
+  out.settled = settled;
   out.payload_version = content.payload_version;
   out.decided_at = context.now();
   for (const PayoutLine& line : content.lines) out.invoices.push_back(*line.invoice);
@@ -169,6 +180,10 @@ DecisionState new_decision(const OperationContext& context, const ClaimsDecide& 
   out.decision = content.decision;
   out.escrow = content.escrow;
   out.pay_due = context.after(ParameterId::insurer_pay_ms);
+  // The monthly account has the difference, so no payment follows.
+  if (settled && settled->payee == PayeeKind::institution) {
+    out.pay_due = out.paid_at = context.now();
+  }
   if (content.withheld != Withheld::none) {
     out.explain_due = context.after(ParameterId::insurer_explain_ms);
   }
@@ -178,11 +193,15 @@ DecisionState new_decision(const OperationContext& context, const ClaimsDecide& 
 /// Writes the decision with its deadlines for payment and explanation, and sets the claim to
 /// decided.
 /// Returns: when payment is due.
-TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDecide& content) {
-  const DecisionState decision = new_decision(context, content);
+TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDecide& content,
+                     const std::optional<Settled>& settled) {
+  const DecisionState decision = new_decision(context, content, settled);
+  const bool is_paid = decision.paid_at != TimeMs{};
   context.state.write_as(keys::decision(content.claim, content.number), decision);
-  context.state.write_as(keys::deadline(decision.pay_due, content.claim, DeadlineKind::insurer_pay),
-                         Marker{});
+  if (!is_paid) {
+    context.state.write_as(
+        keys::deadline(decision.pay_due, content.claim, DeadlineKind::insurer_pay), Marker{});
+  }
   if (decision.explain_due != TimeMs{}) {
     context.state.write_as(
         keys::deadline(decision.explain_due, content.claim, DeadlineKind::insurer_explain),
@@ -190,7 +209,7 @@ TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDe
   }
   bool is_silent = content.countersigning == Countersigning::uncountersigned;
   if (context.rules().asks_on_chain) {
-    context.state.erase(keys::question(content.claim));
+    end_question(context, content.claim);
     is_silent = settle_countersigning(context, claim, content);
   }
   if (is_silent) {
@@ -204,17 +223,41 @@ TimeMs store_payable(OperationContext& context, ClaimState claim, const ClaimsDe
   }
   claim.phase = ClaimPhase::decided;
   ++claim.next_decision;
-  ++claim.unpaid;
+  if (!is_paid) ++claim.unpaid;
   if (seeded_bug(Bug::contract_small_counters)) claim.unpaid %= 2;
   if (content.withheld == Withheld::provisional) ++claim.unexplained;
-  write_claim(context, content.claim, std::move(claim), DeadlineKind::none, {});
+  write_claim(context, content.claim, claim, DeadlineKind::none, {});
+  if (is_paid) {
+    claim.due_kind = DeadlineKind::none;
+    claim.due = {};
+    move_on(context, content.claim, claim);
+  }
   return decision.pay_due;
+}
+
+Code decide_payable(OperationContext& context, ClaimState claim, const ClaimsDecide& content,
+                    ClaimDecided& event) {
+  const auto earlier = find_payout(context.state, content.claim);
+  if (content.escrow.is_zero()) return Code::decision_form;
+  TRY_CODE(check_settlement(context, claim, content, earlier));
+  TRY_CODE(check_countersignature(context, claim, content));
+  if (earlier) {
+    take_back_payout(context, claim, *earlier);
+    end_explanation(context, {content.claim, earlier->number}, claim);
+  }
+  Movement movement;
+  TRY_CODE(check_sums(context, claim, content, movement));
+  store_sums(context, claim, content, movement);
+  if (content.settlement) event.settled = store_payout(context, claim, content, earlier);
+  event.due = store_payable(context, std::move(claim), content, event.settled);
+  return Code::applied;
 }
 
 /// The deadline of the insurer's program. While the claim waits for paper: the deadline if the
 /// paper were brought at block time.
 TimeMs decide_due(const OperationContext& context, const ClaimState& claim) {
   if (claim.due_kind == DeadlineKind::person_paper) return context.now() + claim.remaining_ms;
+  if (is_decided(claim.phase)) return context.after(ParameterId::insurer_decide_ms);
   if (claim.phase != ClaimPhase::in_review) return claim.due;
   // The deadline before a person took over the claim: the inverse of begin_review().
   const std::uint64_t review = context.parameter(ParameterId::insurer_review_ms);
@@ -252,7 +295,7 @@ TimeMs store_waiting_with_limit(OperationContext& context, ClaimState claim,
 TimeMs store_waiting(OperationContext& context, ClaimState claim, const ClaimsDecide& content) {
   ++claim.next_decision;
   if (context.rules().adjusters_handle_papers) {
-    context.state.erase(keys::question(content.claim));
+    end_question(context, content.claim);
     return store_waiting_with_limit(context, std::move(claim), content);
   }
   if (content.outcome == Outcome::needs_paper) {
@@ -292,10 +335,7 @@ Code decide_claim(OperationContext& context, const ClaimsDecide& content) {
                      .persons = count_persons(context),
                      .due = {}};
   if (content.outcome == Outcome::payable) {
-    Movement movement;
-    TRY_CODE(check_sums(context, *claim, content, movement));
-    store_sums(context, *claim, content, movement);
-    event.due = store_payable(context, std::move(*claim), content);
+    TRY_CODE(decide_payable(context, std::move(*claim), content, event));
   } else {
     if (!moves_nothing(context, content)) return Code::decision_form;
     event.due = store_waiting(context, std::move(*claim), content);

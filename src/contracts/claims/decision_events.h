@@ -10,6 +10,19 @@
 
 namespace baolian::contracts {
 
+/// How a payable decision of protocol version 3 was settled.
+struct Settled {
+  PayeeKind payee{PayeeKind::person};
+  std::uint16_t replaces = 0;
+  std::uint32_t sequence = 0;
+
+  FIELDS(Settled){
+      FIELD(payee, "who gets the difference"),
+      FIELD(replaces, "number of the decision that it replaces; 0 = none"),
+      FIELD(sequence, "payable decisions of the encounter before it"),
+  };
+};
+
 struct ClaimDecided {
   static constexpr EventKind kKind = EventKind::claim_decided;
   Version<1> version;
@@ -22,6 +35,7 @@ struct ClaimDecided {
   Countersigning countersigning{Countersigning::countersigned};
   std::uint16_t persons = 0;  ///< adjusters who signed
   TimeMs due;                 ///< of the next step: paper, review or payment
+  std::optional<Settled> settled{};
 
   FIELDS(ClaimDecided){
       FIELD(claim, "claim"),
@@ -34,6 +48,7 @@ struct ClaimDecided {
       FIELD(persons, "adjusters who signed"),
       FIELD(due, "of paper, review or payment, by outcome, ms"),
   };
+  ADDED_FIELD(settled, "of a payable decision that replaces");
 };
 
 struct ClaimSupplemented {

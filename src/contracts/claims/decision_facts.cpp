@@ -1,4 +1,5 @@
 /// Facts of the operations from the decision to the closing of a claim.
+#include "contracts/calendar.h"
 #include "contracts/facts_writer.h"
 #include "contracts/records/access_report.h"
 #include "contracts/rules.h"
@@ -79,6 +80,15 @@ void write_decide(FactWriter& facts, const ClaimsDecide& content, const ClaimDec
     facts.enforced("total_before", content.total_before.hex());
     facts.enforced("accumulators", std::to_string(content.accumulators.size()));
     decided.vouched("escrow_hash", content.escrow.hex());
+  }
+  if (content.settlement && event.settled) {
+    decided.vouched("payee", name_text(content.settlement->payee));
+    decided.vouched("kept", content.settlement->kept.hex());
+    if (event.settled->replaces > 0) {
+      facts.enforced("replaces", std::to_string(event.settled->replaces));
+    }
+    facts.enforced("earlier_decisions", std::to_string(content.settlement->sequence));
+    if (content.settlement->payee == PayeeKind::institution) return;  // no payment follows
   }
   facts.enforced("next_due", facts.time(event.due));
 }
@@ -184,6 +194,22 @@ void write_publish(FactWriter& facts, const CatalogPublish& content,
   facts.stated("map_hash", content.content.hex(), institution_text(event.publisher));
 }
 
+void write_account(FactWriter& facts, const AccountId& account) {
+  facts.enforced("insurer", account.insurer.hex());
+  facts.enforced("reporter", account.reporter.hex());
+  facts.enforced("account_month", civil_month_text(account.month));
+}
+
+void write_settle(FactWriter& facts, const AccountsSettle& content, const AccountSettled& event) {
+  write_account(facts, content.account);
+  facts.enforced("account_sum", content.sum.hex());
+  facts.enforced("confirmed_by", event.confirmed_by.hex());
+  facts.enforced("countersigned_by", event.payer.hex());
+  facts.agreed("payment_reference", content.reference.hex(),
+               institution_text(event.confirmed_by) + " and " + institution_text(event.payer));
+  facts.employee(content.employee);
+}
+
 /// Adds a line for each deadline. Its number is also that of the entries in the logs.
 void write_sweep(FactWriter& facts, const SystemSweep& content) {
   facts.enforced("swept_to", facts.time(content.up_to));
@@ -196,6 +222,13 @@ void write_sweep(FactWriter& facts, const SystemSweep& content) {
       facts.enforced("overdue", name_text(DeadlineKind::access_report));
       facts.enforced("was_due", facts.time(alarm.due));
       facts.enforced("debtor", alarm.institution.hex());
+    }
+    const AccountsOverdue unsettled = event_as<AccountsOverdue>(event).value_or(AccountsOverdue{});
+    for (const DueAccount& alarm : unsettled.alarms) {
+      facts.set_line(line++);
+      write_account(facts, alarm.account);
+      facts.enforced("overdue", name_text(DeadlineKind::account_settle));
+      facts.enforced("was_due", facts.time(alarm.due));
     }
     const auto raised = event_as<AlarmsRaised>(event);
     if (!raised) continue;
@@ -227,6 +260,7 @@ std::span<const FactHandler> decision_facts() {
       {OperationKind::claims_ask, decoded<write_ask>},
       {OperationKind::claims_not_received, decoded<write_not_received>},
       {OperationKind::claims_challenge, write_challenge},
+      {OperationKind::accounts_settle, decoded<write_settle>},
       {OperationKind::catalog_publish, decoded<write_publish>},
       {OperationKind::system_sweep, decoded<write_sweep>},
   };

@@ -12,6 +12,7 @@ namespace baolian::contracts {
 
 inline constexpr std::uint32_t kPayoutLinesMax = 64;
 inline constexpr std::uint32_t kAccumulatorsMax = 16;
+inline constexpr std::uint32_t kSettledAccumulatorsMax = 48;  ///< since protocol version 3
 inline constexpr std::uint32_t kSupplementRecordsMax = 16;
 
 /// The payout of a decision for one invoice.
@@ -64,6 +65,25 @@ constexpr auto enum_names(Countersigning) {
   return std::array<std::string_view, 2>{"countersigned", "uncountersigned"};
 }
 
+enum class PayeeKind : std::uint8_t { person = 1, institution = 2 };
+constexpr auto enum_names(PayeeKind) {
+  return std::array<std::string_view, 3>{"", "person", "institution"};
+}
+
+/// What makes a payable decision replace the earlier one of its claim. The decision's balances and
+/// total are then those without the earlier payout. Since protocol version 3.
+struct Settlement {
+  PayeeKind payee{PayeeKind::person};  ///< of the difference
+  GroupElement kept;                   ///< paid, but for no invoice; the identity in a first one
+  std::uint32_t sequence = 0;
+
+  FIELDS(Settlement){
+      FIELD(payee, "who gets the difference: the person or the reporter"),
+      FIELD(kept, "Pedersen commitment to what stays paid and belongs to no invoice"),
+      FIELD(sequence, "payable decisions of the encounter before this one"),
+  };
+};
+
 /// claims.decide, by the insurer. Cosigners: the reporter as countersigner, adjusters as
 /// second_approver. A decision is identified by claim and number.
 struct ClaimsDecide {
@@ -84,6 +104,7 @@ struct ClaimsDecide {
   Commitment decision;  ///< commit("decision", salt, canonical Decision)
   Hash escrow;          ///< H("escrow" || sealed escrow); zeros if nothing is payable
   Countersigning countersigning{Countersigning::countersigned};
+  std::optional<Settlement> settlement{};
 
   FIELDS(ClaimsDecide){
       FIELD(claim, "claim"),
@@ -96,12 +117,14 @@ struct ClaimsDecide {
       FIELD(engine, "version of the engine"),
       FIELD(lines, set_of(kPayoutLinesMax), "payouts, by invoice tag"),
       FIELD(total_before, "total paid under the policy as it stands"),
-      FIELD(accumulators, set_of(kAccumulatorsMax), "others, by id"),
+      FIELD(accumulators, set_of(kSettledAccumulatorsMax),
+            "others, by id; before protocol version 3 at most 16"),
       FIELD(withheld, "whether less than the bill is paid, and how"),
       FIELD(decision, "salted commitment to the decision"),
       FIELD(escrow, "H(\"escrow\" || sealed escrow)"),
       FIELD(countersigning, "whether the reporter signed"),
   };
+  ADDED_FIELD(settlement, "of a payable decision that replaces the earlier one");
 };
 
 /// claims.supplement: adds records to a claim that waits for paper. The sender must have registered
@@ -135,11 +158,6 @@ struct ClaimsWithdraw {
   };
   ADDED_FIELD(employee, "the member who acts for the person");
 };
-
-enum class PayeeKind : std::uint8_t { person = 1, institution = 2 };
-constexpr auto enum_names(PayeeKind) {
-  return std::array<std::string_view, 3>{"", "person", "institution"};
-}
 
 /// claims.pay, by the insurer, after its payment service confirmed the payment.
 struct ClaimsPay {

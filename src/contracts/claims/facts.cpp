@@ -12,7 +12,8 @@ void write_disclosure(FactWriter& facts, const Disclosure& disclosure) {
 }
 
 /// Adds a line for each claim. Its number is also that of the entry in the claim's log.
-void write_claims(FactWriter& facts) {
+/// Returns: the number of lines.
+std::uint16_t write_claims(FactWriter& facts) {
   std::uint16_t line = 0;
   for (const ledger::Event& event : facts.receipt().events) {
     const auto filed = event_as<Filed>(event);
@@ -25,9 +26,22 @@ void write_claims(FactWriter& facts) {
     }
   }
   facts.set_line(std::nullopt);
+  return line;
 }
 
-void write_report(FactWriter& facts, const ClaimsReport& content, const Reported& event) {
+/// Adds a line for each claim that the operation changes, from this line on.
+void write_changed_claims(FactWriter& facts, const std::vector<WithdrawnClaim>& claims,
+                          std::uint16_t line) {
+  for (const WithdrawnClaim& claim : claims) {
+    facts.set_line(line++);
+    facts.enforced("claim", claim.claim.hex());
+    facts.enforced("insurer", claim.insurer.hex());
+  }
+  facts.set_line(std::nullopt);
+}
+
+template <typename Report, typename Event>
+void write_bill(FactWriter& facts, const Report& content, const Event& event) {
   const std::string by = institution_text(event.reporter);
   facts.enforced("encounter", event.encounter.hex());
   facts.enforced("reporter", event.reporter.hex());
@@ -37,8 +51,11 @@ void write_report(FactWriter& facts, const ClaimsReport& content, const Reported
   facts.enforced("payload", record_text({content.payload.record, content.payload.version}));
   facts.stated("payload_commitment", content.payload.commitment.hex(), by);
   facts.enforced("invoices", std::to_string(content.invoices.size()));
-  facts.enforced("claims", std::to_string(event.claims));
-  facts.enforced("file_until", facts.time(event.lapses_at));
+}
+
+/// What validators found, what a bureau confirmed, and whom the bill is about.
+template <typename Report>
+void write_findings(FactWriter& facts, const Report& content) {
   if (const auto refused = find_event<NotFiled>(facts.receipt())) {
     for (const FilingRefusal& refusal : refused->filings) {
       facts.enforced("not_filed", refusal.insurer.hex() + " " + facts.code(refusal.code));
@@ -50,8 +67,26 @@ void write_report(FactWriter& facts, const ClaimsReport& content, const Reported
       facts.enforced("other_reporter", invoice.other.hex());
     }
   }
+  const ledger::Cosignature* const bureau = facts.find_cosignature(ledger::Capacity::countersigner);
+  if (bureau != nullptr && content.settlement) {
+    facts.enforced("bureau", bureau->key.hex());
+    facts.agreed("public_settlement", content.settlement->hex(), "sender and the bureau");
+  }
   if (content.disclosure) write_disclosure(facts, *content.disclosure);
+}
+
+void write_report(FactWriter& facts, const ClaimsReport& content, const Reported& event) {
+  write_bill(facts, content, event);
+  facts.enforced("claims", std::to_string(event.claims));
+  facts.enforced("file_until", facts.time(event.lapses_at));
+  write_findings(facts, content);
   write_claims(facts);
+}
+
+void write_next_bill(FactWriter& facts, const ClaimsAmend& content, const EncounterAmended& event) {
+  write_bill(facts, content, event);
+  write_findings(facts, content);
+  write_changed_claims(facts, event.claims, write_claims(facts));
 }
 
 void write_file(FactWriter& facts, const ClaimsFile& content) {
@@ -62,19 +97,12 @@ void write_file(FactWriter& facts, const ClaimsFile& content) {
   write_claims(facts);
 }
 
-/// Adds a line for each claim. Its number is also that of the entry in the claim's log.
 void write_amendment(FactWriter& facts, const ClaimsAmendDischarge& content,
                      const DischargeAmended& event) {
   facts.enforced("encounter", content.encounter.hex());
   facts.enforced("reporter", event.reporter.hex());
   facts.enforced("correction", event.taken_back ? "taken_back" : "too_late");
-  std::uint16_t line = 0;
-  for (const WithdrawnClaim& claim : event.claims) {
-    facts.set_line(line++);
-    facts.enforced("claim", claim.claim.hex());
-    facts.enforced("insurer", claim.insurer.hex());
-  }
-  facts.set_line(std::nullopt);
+  write_changed_claims(facts, event.claims, 0);
 }
 
 }  // namespace
@@ -84,6 +112,7 @@ std::span<const FactHandler> claims_facts() {
       {OperationKind::claims_report, decoded<write_report>},
       {OperationKind::claims_file, decoded<write_file>},
       {OperationKind::claims_amend_discharge, decoded<write_amendment>},
+      {OperationKind::claims_amend, decoded<write_next_bill>},
   };
   return kHandlers;
 }

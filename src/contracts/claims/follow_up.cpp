@@ -41,18 +41,10 @@ Code require_carrier(const OperationContext& context) {
 }
 
 /// Whether a decision can still be paid, explained or countersigned. This is possible during a
-/// review, and also after the claim was closed.
-bool may_settle(const ClaimState& claim) {
-  return claim.phase == ClaimPhase::decided || claim.phase == ClaimPhase::paid ||
-         claim.phase == ClaimPhase::closed || claim.phase == ClaimPhase::in_review;
-}
-
-/// Writes a claim after a payment or an explanation, without changing its deadline. A decided claim
-/// becomes paid when no payment is due, and a paid claim closed when no explanation is due.
-void move_on(OperationContext& context, const ClaimId& id, ClaimState& claim) {
-  if (claim.phase == ClaimPhase::decided && claim.unpaid == 0) claim.phase = ClaimPhase::paid;
-  if (claim.phase == ClaimPhase::paid && claim.unexplained == 0) claim.phase = ClaimPhase::closed;
-  context.state.write_as(keys::claim(id), claim);
+/// review or a correction, and also after the claim was closed.
+bool may_settle(const OperationContext& context, const ClaimId& id, const ClaimState& claim) {
+  return is_decided(claim.phase) || claim.phase == ClaimPhase::in_review ||
+         find_payout(context.state, id);
 }
 
 /// Call when a decision was opened by a countersignature: it can no longer be voided.
@@ -112,7 +104,9 @@ Code withdraw_claim(OperationContext& context, const ClaimsWithdraw& content) {
   auto claim = find_claim(context.state, content.claim);
   if (!claim) return Code::claim_unknown;
   if (!is_readable(*claim)) return Code::claim_state;
-  if (claim->reviews > 0) return Code::payable_already_decided;
+  if (claim->reviews > 0 || find_payout(context.state, content.claim)) {
+    return Code::payable_already_decided;
+  }
   const Speaker speaker = speaker_of(context, *claim);
   if (speaker.code != Code::applied) return speaker.code;
   TRY_CODE(check_employee(context, content.employee));
@@ -129,7 +123,7 @@ Code pay_claim(OperationContext& context, const ClaimsPay& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent}));
   auto claim = find_claim(context.state, content.claim);
   TRY_CODE(check_insurer(context, claim));
-  if (!may_settle(*claim)) return Code::claim_state;
+  if (!may_settle(context, content.claim, *claim)) return Code::claim_state;
   if (content.payee_kind != PayeeKind::person || content.payee) return Code::payee_reserved;
   const Bytes key = keys::decision(content.claim, content.number);
   auto decision = context.state.read_as<DecisionState>(key);
@@ -155,7 +149,7 @@ Code explain_claim(OperationContext& context, const ClaimsExplained& content) {
   TRY_CODE(require_role(context, {Role::gateway, Role::agent, Role::claims_adjuster}));
   auto claim = find_claim(context.state, content.claim);
   TRY_CODE(check_insurer(context, claim));
-  if (!may_settle(*claim)) return Code::claim_state;
+  if (!may_settle(context, content.claim, *claim)) return Code::claim_state;
   const Bytes key = keys::decision(content.claim, content.number);
   auto decision = context.state.read_as<DecisionState>(key);
   if (!decision) return Code::decision_unknown;
@@ -183,7 +177,7 @@ Code request_review(OperationContext& context, const ClaimsRequestReview& conten
   auto claim = find_claim(context.state, content.claim);
   if (!claim) return Code::claim_unknown;
   // A review needs a decision, and only one review can run at a time.
-  if (!may_settle(*claim) || claim->phase == ClaimPhase::in_review) return Code::claim_state;
+  if (!is_decided(claim->phase)) return Code::claim_state;
   const Speaker speaker = speaker_of(context, *claim);
   if (speaker.code != Code::applied) return speaker.code;
   TRY_CODE(check_employee(context, content.employee));
@@ -210,7 +204,7 @@ Code countersign_late(OperationContext& context, const ClaimsLateCountersign& co
   const bool is_regulator = context.rules().regulator_countersigns &&
                             is_escrow_agent(context.sender, context.sender_institution);
   if (claim->reporter != context.sender.institution && !is_regulator) return Code::not_the_reporter;
-  if (!may_settle(*claim)) return Code::claim_state;
+  if (!may_settle(context, content.claim, *claim)) return Code::claim_state;
   const Bytes key = keys::decision(content.claim, content.number);
   auto decision = context.state.read_as<DecisionState>(key);
   if (!decision) return Code::decision_unknown;

@@ -30,7 +30,7 @@ struct PayloadRef {
 
   FIELDS(PayloadRef){
       FIELD(record, "32 random bytes; first use wins"),
-      FIELD(version, "1 in a report"),
+      FIELD(version, "1 in a report, the next one in claims.amend"),
       FIELD(level, "confidentiality, 1..5"),
       FIELD(commitment, "salted commitment to the sealed payload"),
   };
@@ -99,6 +99,7 @@ struct ClaimsReport {
   std::optional<Disclosure> disclosure;  ///< present if and only if there are filings
   MemberId vault;
   Journal journal;
+  std::optional<Commitment> settlement{};  ///< commit_settlement(); a bureau countersigns it
 
   FIELDS(ClaimsReport){
       FIELD(kind, "what happened"),
@@ -114,6 +115,7 @@ struct ClaimsReport {
       FIELD(vault, "vault that keeps the payload"),
       FIELD(journal, "of that vault"),
   };
+  ADDED_FIELD(settlement, "salted commitment to the public settlement that a bureau confirms");
 };
 
 /// claims.file, by the reporter, for a policy or consent that was registered after the report.
@@ -142,6 +144,41 @@ struct ClaimsAmendDischarge {
   EncounterId encounter;
 
   FIELDS(ClaimsAmendDischarge){FIELD(encounter, "id of the encounter")};
+};
+
+/// claims.amend, by the reporter: the next version of a bill. Since protocol version 3.
+struct ClaimsAmend {
+  static constexpr OperationKind kKind = OperationKind::claims_amend;
+  Version<1> version;
+  ReportKind kind{ReportKind::inpatient_discharge};
+  EncounterId encounter;
+  PayloadRef payload;
+  std::vector<InvoiceLine> invoices;
+  std::uint16_t first_month = 0;
+  std::uint16_t last_month = 0;
+  Commitment subject_commitment;
+  Commitment record_list;
+  std::vector<Filing> filings;
+  std::optional<Disclosure> disclosure;
+  MemberId vault;
+  Journal journal;
+  std::optional<Commitment> settlement{};
+
+  FIELDS(ClaimsAmend){
+      FIELD(kind, "what happened"),
+      FIELD(encounter, "of an earlier report by the same reporter"),
+      FIELD(payload, "the next version of the sealed bill"),
+      FIELD(invoices, set_of(64), "all invoices of this version; none = reversed"),
+      FIELD(first_month, "civil month of admission, months since 1970-01"),
+      FIELD(last_month, "civil month of discharge"),
+      FIELD(subject_commitment, "salted commitment to the person"),
+      FIELD(record_list, "salted commitment to the list of records"),
+      FIELD(filings, set_of(32), "for policies that match only now"),
+      FIELD(disclosure, "present exactly when there is or was a filing"),
+      FIELD(vault, "vault that keeps the payload"),
+      FIELD(journal, "of that vault"),
+      FIELD(settlement, "salted commitment to the public settlement that a bureau confirms"),
+  };
 };
 
 /// commit("list", salt, canonical RecordList): the value of ClaimsReport::record_list.

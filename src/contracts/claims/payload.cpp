@@ -1,6 +1,10 @@
 #include "contracts/claims/payload.h"
 
+#include <algorithm>
+
 #include "contracts/claims/amounts.h"
+#include "crypto/commitment.h"
+#include "crypto/hash.h"
 
 namespace baolian::contracts {
 namespace {
@@ -9,27 +13,76 @@ bool name_existing(const std::vector<FurtherCode>& codes, std::size_t count) {
   return codes.empty() || codes.back().index < count;
 }
 
+Result<ClaimPayload> with_additions(ClaimPayload bill, BillAdditions additions) {
+  const bool fits = name_existing(additions.item_codes, bill.items.size()) &&
+                    name_existing(additions.diagnosis_codes, bill.diagnoses.size()) &&
+                    (additions.credits.empty() || additions.credits.back() < bill.items.size());
+  if (!fits) {
+    return fail(Errc::bad_argument,
+                "the bill adds to an item or a diagnosis that it does not have");
+  }
+  bill.additions = std::move(additions);
+  return bill;
+}
+
 }  // namespace
 
 Bytes encode_bill(const ClaimPayload& payload) {
+  std::vector<std::optional<std::uint64_t>> other_funds;
+  for (const Invoice& invoice : payload.invoices) other_funds.push_back(invoice.other_funds);
+  const auto is_stated = [](const auto& amount) { return amount.has_value(); };
+  if (payload.details != BillDetails{} || std::ranges::any_of(other_funds, is_stated)) {
+    return encode(ClaimPayload3{{}, payload, payload.additions, payload.details, other_funds});
+  }
   if (payload.additions == BillAdditions{}) return encode(payload);
   return encode(ClaimPayload2{{}, payload, payload.additions});
 }
 
 Result<ClaimPayload> decode_bill(BytesView bytes) {
-  if (bytes.empty() || bytes.front() != Version<2>::kValue) return decode<ClaimPayload>(bytes);
-  TRY(ClaimPayload2 read, decode<ClaimPayload2>(bytes));
-  ClaimPayload& out = read.bill;
-  const BillAdditions& additions = read.additions;
-  const bool fits = name_existing(additions.item_codes, out.items.size()) &&
-                    name_existing(additions.diagnosis_codes, out.diagnoses.size()) &&
-                    (additions.credits.empty() || additions.credits.back() < out.items.size());
-  if (!fits) {
-    return fail(Errc::bad_argument,
-                "the bill adds to an item or a diagnosis that it does not have");
+  const std::uint8_t version = bytes.empty() ? 0 : bytes.front();
+  if (version == Version<2>::kValue) {
+    TRY(ClaimPayload2 read, decode<ClaimPayload2>(bytes));
+    return with_additions(std::move(read.bill), std::move(read.additions));
   }
-  out.additions = std::move(read.additions);
-  return std::move(out);
+  if (version != Version<3>::kValue) return decode<ClaimPayload>(bytes);
+  TRY(ClaimPayload3 read, decode<ClaimPayload3>(bytes));
+  if (read.other_funds.size() != read.bill.invoices.size()) {
+    return fail(Errc::bad_argument, "the bill states other funds for another number of invoices");
+  }
+  for (std::size_t i = 0; i < read.other_funds.size(); ++i) {
+    read.bill.invoices[i].other_funds = read.other_funds[i];
+  }
+  read.bill.details = std::move(read.details);
+  return with_additions(std::move(read.bill), std::move(read.additions));
+}
+
+PublicSettlement public_settlement(const ClaimPayload& payload) {
+  const auto add = [](std::uint64_t& sum, const std::optional<std::uint64_t>& amount) {
+    sum += std::min(amount.value_or(0), kAmountMax - sum);
+  };
+  PublicSettlement out;
+  out.number = payload.details.settlement_number;
+  out.person = payload.person.value;
+  for (const Invoice& invoice : payload.invoices) {
+    add(out.total, invoice.total);
+    add(out.basic_pool, invoice.basic_pool);
+    add(out.serious_illness, invoice.serious_illness);
+    add(out.aid, invoice.aid);
+    add(out.other_funds, invoice.other_funds);
+  }
+  std::uint64_t returned = 0;
+  for (std::size_t i = 0; i < payload.items.size(); ++i) {
+    if (payload.items[i].catalogue_class != CatalogueClass::c) continue;
+    const auto& credits = payload.additions.credits;
+    const bool is_credit = std::binary_search(credits.begin(), credits.end(), i);
+    add(is_credit ? returned : out.class_c, payload.items[i].amount);
+  }
+  out.class_c -= std::min(out.class_c, returned);
+  return out;
+}
+
+Commitment commit_settlement(const Salt& salt, const PublicSettlement& settlement) {
+  return crypto::commit(crypto::domain::kSettlement, salt, encode(settlement));
 }
 
 std::string problem_text(const Problem& problem) {
@@ -43,6 +96,7 @@ Result<std::uint64_t> initial_balance(const Invoice& invoice) {
   TRY(std::uint64_t paid,
       add_amounts(invoice.basic_pool.value_or(0), invoice.serious_illness.value_or(0)));
   TRY(paid, add_amounts(paid, invoice.aid.value_or(0)));
+  TRY(paid, add_amounts(paid, invoice.other_funds.value_or(0)));
   if (paid > *invoice.total) {
     return fail(Errc::bad_amount,
                 "public payers' parts exceed the invoice total; correct the bill");

@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contracts/claims/operations.h"
 #include "contracts/types.h"
 #include "core/codec.h"
 #include "core/ids.h"
@@ -87,6 +88,7 @@ struct Invoice {
   std::optional<std::uint64_t> account;          ///< 个人账户: counts as paid by the person
   std::optional<std::uint64_t> cash;
   std::optional<std::uint64_t> rest;
+  std::optional<std::uint64_t> other_funds{};  ///< not encoded here: see ClaimPayload3
 
   FIELDS(Invoice){
       FIELD(code, at_most(kIdentifierBytesMax), "invoice code, may be empty"),
@@ -237,6 +239,54 @@ struct BillAdditions {
   };
 };
 
+/// The registration of a special disease (特病), which outpatient visits need.
+struct SpecialDisease {
+  std::string number;
+  std::string code;
+
+  FIELDS(SpecialDisease){
+      FIELD(number, at_most(kIdentifierBytesMax), "of the registration"),
+      FIELD(code, at_most(kIdentifierBytesMax), "of the disease"),
+  };
+};
+
+struct Prescription {
+  std::string hospital;
+  std::string number;
+  std::optional<std::uint32_t> day;
+  std::optional<std::uint16_t> days_of_supply;
+
+  FIELDS(Prescription){
+      FIELD(hospital, at_most(kNameBytesMax), "who prescribed; may be empty"),
+      FIELD(number, between(1, kIdentifierBytesMax), "of the prescription"),
+      FIELD(day, "civil date on which it was written"),
+      FIELD(days_of_supply, "of this filling"),
+  };
+};
+
+/// Data that versions 1 and 2 of the payload cannot contain. Since protocol version 3.
+struct BillDetails {
+  ReportKind kind{ReportKind::inpatient_discharge};
+  bool is_interim = false;
+  bool is_at_counter = false;  ///< set by the reporting node, like the next two
+  std::optional<std::uint64_t> refund{};
+  Salt settlement_salt{};
+  std::string settlement_number{};
+  std::optional<SpecialDisease> registration{};
+  std::optional<Prescription> prescription{};
+
+  FIELDS(BillDetails){
+      FIELD(kind, "what happened"),
+      FIELD(is_interim, "the stay goes on; its end is the last invoiced day"),
+      FIELD(is_at_counter, "the patient waited at the counter when this version was sent"),
+      FIELD(refund, "what the hospital pays back; none = the fall of the open amount"),
+      FIELD(settlement_salt, "of the commitment to the public settlement; zeros = there is none"),
+      FIELD(settlement_number, at_most(kIdentifierBytesMax), "of the public funds; may be empty"),
+      FIELD(registration, "of a special outpatient visit"),
+      FIELD(prescription, "of a pharmacy sale"),
+  };
+};
+
 struct ClaimPayload {
   Version<1> version;
   PersonId person;
@@ -253,6 +303,7 @@ struct ClaimPayload {
   std::vector<Problem> problems;
   ReportOpenings openings;  ///< set by the reporting node
   BillAdditions additions;  ///< not encoded in version 1: see encode_bill()
+  BillDetails details{};    ///< not encoded in versions 1 and 2
 
   FIELDS(ClaimPayload){
       FIELD(person, "whose stay it was"),
@@ -281,15 +332,60 @@ struct ClaimPayload2 {
   FIELDS(ClaimPayload2){FIELD(bill, "as in version 1"), FIELD(additions, "what it cannot express")};
 };
 
-/// The bytes to seal: version 2 if there are additions, else version 1, which every node can read.
+/// Version 3 of the payload.
+struct ClaimPayload3 {
+  Version<3> version;
+  ClaimPayload bill;
+  BillAdditions additions;
+  BillDetails details;
+  std::vector<std::optional<std::uint64_t>> other_funds;
+
+  FIELDS(ClaimPayload3){
+      FIELD(bill, "as in version 1"),
+      FIELD(additions, "as in version 2"),
+      FIELD(details, "what these cannot express"),
+      FIELD(other_funds, at_most(kInvoicesMax), "paid by further funds, for each invoice"),
+  };
+};
+
+/// What a bureau confirms of a bill.
+struct PublicSettlement {
+  Version<1> version;
+  std::string number;
+  std::string person;
+  std::uint64_t total = 0;
+  std::uint64_t basic_pool = 0;
+  std::uint64_t serious_illness = 0;
+  std::uint64_t aid = 0;
+  std::uint64_t other_funds = 0;
+  std::uint64_t class_c = 0;
+
+  FIELDS(PublicSettlement){
+      FIELD(number, at_most(kIdentifierBytesMax), "settlement number"),
+      FIELD(person, at_most(kIdentifierBytesMax), "person id as the bill has it"),
+      FIELD(total, "of all invoices, minor units"),
+      FIELD(basic_pool, "paid by basic insurance's pool"),
+      FIELD(serious_illness, "paid by serious-illness insurance"),
+      FIELD(aid, "paid by medical aid"),
+      FIELD(other_funds, "paid by further funds"),
+      FIELD(class_c, "items outside of the catalogue, less returns"),
+  };
+};
+
+/// Sums above kAmountMax count as kAmountMax.
+PublicSettlement public_settlement(const ClaimPayload& payload);
+/// commit("settlement", salt, canonical PublicSettlement): the value of ClaimsReport::settlement.
+Commitment commit_settlement(const Salt& salt, const PublicSettlement& settlement);
+
+/// The bytes to seal, in the lowest version that can express the bill.
 Bytes encode_bill(const ClaimPayload& payload);
 
-/// Decodes both versions. Returns: errors of decode(); Errc::bad_argument if additions name an item
+/// Decodes all versions. Returns: errors of decode(); Errc::bad_argument if additions name an item
 /// or a diagnosis that does not exist.
 Result<ClaimPayload> decode_bill(BytesView bytes);
 
-/// The initial balance B_0 of an invoice: total less basic pool, serious illness and aid. Unknown
-/// parts count as 0.
+/// The initial balance B_0 of an invoice: its open amount, the total less what public funds paid.
+/// Unknown parts count as 0.
 /// Returns: Errc::bad_amount if the total is unknown or less than these parts.
 Result<std::uint64_t> initial_balance(const Invoice& invoice);
 

@@ -4,11 +4,24 @@
 #include <optional>
 #include <vector>
 
+#include "contracts/claims/decision_events.h"
 #include "contracts/claims/decision_operations.h"
 #include "contracts/claims/operations.h"
 #include "contracts/state_keys.h"
 
 namespace baolian::contracts {
+
+/// What protocol version 3 keeps of an encounter.
+struct EncounterSettlement {
+  std::uint32_t decisions = 0;
+  std::optional<Commitment> confirmed{};
+
+  FIELDS(EncounterSettlement){
+      FIELD(decisions, "payable decisions that replace, of all its claims"),
+      FIELD(confirmed,
+            "commitment to the public settlement of the newest bill, if a bureau signed"),
+  };
+};
 
 /// A reported hospital stay, outpatient visit, pharmacy sale or course of therapy.
 struct EncounterState {
@@ -27,6 +40,7 @@ struct EncounterState {
   std::vector<RecordRef> records;         ///< set by the first filing
   std::vector<DayTag> day_tags;           ///< set by the first filing
   std::uint32_t claims = 0;               ///< number filed so far
+  EncounterSettlement settlement{};
 
   FIELDS(EncounterState){
       FIELD(kind, "what happened"),
@@ -44,6 +58,7 @@ struct EncounterState {
       FIELD(day_tags, set_of(64), "once something is filed"),
       FIELD(claims, "claims filed so far; 0 = unfiled"),
   };
+  ADDED_FIELD(settlement, "since protocol version 3");
 };
 
 /// A decision of a claim, by number.
@@ -96,6 +111,11 @@ constexpr bool is_over(ClaimPhase phase) {
 /// Whether a decision can be made in this state.
 constexpr bool is_decidable(ClaimPhase phase) {
   return phase == ClaimPhase::opened || phase == ClaimPhase::in_review;
+}
+
+/// Whether the newest bill has a payable decision, and nobody reviews it.
+constexpr bool is_decided(ClaimPhase phase) {
+  return phase == ClaimPhase::decided || phase == ClaimPhase::paid || phase == ClaimPhase::closed;
 }
 
 struct ClaimState {
@@ -163,6 +183,7 @@ struct DecisionState {
   TimeMs paid_at;       ///< 0 = not paid
   TimeMs explain_due;   ///< 0 = no explanation needed
   TimeMs explained_at;  ///< 0 = not explained
+  std::optional<Settled> settled{};
 
   bool owes_explanation() const { return explain_due != TimeMs{} && explained_at == TimeMs{}; }
   FIELDS(DecisionState){
@@ -178,6 +199,32 @@ struct DecisionState {
       FIELD(explain_due, "ms; 0 = nothing to explain"),
       FIELD(explained_at, "block time, ms; 0 = not explained"),
   };
+  ADDED_FIELD(settled, "of a decision that replaces");
+};
+
+struct InvoicePayout {
+  InvoiceTag invoice;
+  GroupElement payout;
+
+  FIELDS(InvoicePayout){FIELD(invoice, "its tag"), FIELD(payout, "Pedersen commitment")};
+};
+
+/// The payout that stands for a claim: that of its last payable decision. Since protocol version 3.
+struct PayoutState {
+  Version<1> version;
+  std::uint16_t number = 0;
+  std::uint32_t payload_version = 0;
+  std::vector<InvoicePayout> lines;
+  GroupElement kept;
+  std::uint32_t revision = 0;
+
+  FIELDS(PayoutState){
+      FIELD(number, "number of the decision"),
+      FIELD(payload_version, "version decided on"),
+      FIELD(lines, at_most(kPayoutLinesMax), "in the order of the decision's lines"),
+      FIELD(kept, "commitment to what belongs to no invoice"),
+      FIELD(revision, "of the policy's total after the decision"),
+  };
 };
 
 /// The insurer's request to the reporter to countersign a decision. Since protocol version 2.
@@ -186,12 +233,14 @@ struct QuestionState {
   std::uint16_t number = 0;
   Commitment decision;
   TimeMs asked_at;
+  TimeMs due{};
 
   FIELDS(QuestionState){
       FIELD(number, "number of the decision asked about"),
       FIELD(decision, "commitment to the decision asked about"),
       FIELD(asked_at, "block time, ms"),
   };
+  ADDED_FIELD(due, "of hospital_countersign, if the decision replaces another, ms");
 };
 
 /// A released bill whose delivery the insurer reported missing. Since protocol version 2.
@@ -216,7 +265,7 @@ struct UnopenedDecision {
 
   FIELDS(UnopenedDecision){
       FIELD(payouts, at_most(kPayoutLinesMax), "of the decision's invoices, same order"),
-      FIELD(accumulators, set_of(kAccumulatorsMax), "as the decision moved them"),
+      FIELD(accumulators, set_of(kSettledAccumulatorsMax), "as the decision moved them"),
       FIELD(open_due, "by when a challenged decision is opened, ms; 0 = not challenged"),
   };
 };
@@ -225,8 +274,10 @@ struct UnopenedDecision {
 struct PolicyTotal {
   Version<1> version;
   GroupElement total;
+  std::uint32_t revision = 0;  ///< after a change, other claims of the policy may pay more
 
   FIELDS(PolicyTotal){FIELD(total, "sum of the payouts")};
+  ADDED_FIELD(revision, "decisions of the policy that replaced an earlier one");
 };
 
 struct AccumulatorState {

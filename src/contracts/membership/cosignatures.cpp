@@ -34,7 +34,12 @@ bool takes(const OperationContext& context, Capacity capacity) {
     case OperationKind::records_list:
       return capacity == Capacity::originator;
     case OperationKind::records_deposit:
+    case OperationKind::claims_amend:
       return capacity == Capacity::countersigner;
+    case OperationKind::claims_report:
+      return capacity == Capacity::countersigner && context.rules().has_settlement;
+    case OperationKind::accounts_settle:
+      return capacity == Capacity::countersigner || capacity == Capacity::originator;
     default:
       return false;
   }

@@ -24,6 +24,11 @@ BasisAnswer judge_claim_basis(const OperationContext& context, const Reading& re
   std::optional<TimeMs> judged_at;
   if (context.rules().judges_consent_at_filing) judged_at = claim->filed_at;
   auto consent = find_consent(context.state, claim->consent);
+  // Otherwise a person could revoke the consent to keep money that is due back.
+  if (consent && reading.ref == claim->payload &&
+      find_payout(context.state, id_cast<ClaimId>(reading.basis.id))) {
+    consent->revoked_at = {};
+  }
   const Code code = check_consent(context, consent,
                                   ConsentUse{.grantee = reading.reader,
                                              .subject = claim->subject,

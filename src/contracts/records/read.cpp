@@ -15,7 +15,10 @@ Code judge_local_claim(const OperationContext& context, const Reading& reading) 
   if (!claim) return Code::claim_unknown;
   const bool is_insurer = claim->insurer() == reading.reader;
   if (!is_insurer && claim->reporter != reading.reader) return Code::not_the_claims_insurer;
-  if (!names_record(*claim, reading.ref)) return Code::record_not_in_claim;
+  // The reader holds this version, so it was the claim's bill before a correction.
+  const bool is_earlier_bill =
+      reading.ref.record == claim->payload.record && reading.ref.version < claim->payload.version;
+  if (!names_record(*claim, reading.ref) && !is_earlier_bill) return Code::record_not_in_claim;
   if (is_insurer && is_over(claim->phase)) return Code::claim_state;
   return reading.purpose == Purpose::hpaymt ? Code::applied : Code::purpose_not_allowed;
 }

@@ -22,6 +22,9 @@ void append_expected_rows(const ledger::Operation& operation, std::vector<Bytes>
 /// a claim is filed. Returns: applied or record_exists.
 Code register_payload(OperationContext& context, const PayloadRef& payload);
 
+/// Registers the next version of that record. Returns: applied or record_version_not_next.
+Code register_next_payload(OperationContext& context, const PayloadRef& payload);
+
 /// Writes a grant with a new end, so that it exists as long as a step of the delivery is due.
 void prolong_grant(OperationContext& context, const GrantId& id, GrantState& grant, TimeMs ends_at);
 

@@ -68,4 +68,15 @@ Code register_payload(OperationContext& context, const PayloadRef& payload) {
   return Code::applied;
 }
 
+Code register_next_payload(OperationContext& context, const PayloadRef& payload) {
+  auto record = find_record(context.state, payload.record);
+  if (!record || payload.version != record->newest_version + 1) {
+    return Code::record_version_not_next;
+  }
+  record->newest_version = payload.version;
+  store_version(context, {payload.record, payload.version}, *record, payload.level,
+                payload.commitment);
+  return Code::applied;
+}
+
 }  // namespace baolian::contracts

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/accounts/operations.h"
 #include "contracts/claims/claims.h"
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
@@ -45,9 +46,11 @@ InstitutionId debtor_of(const ClaimState& claim, DeadlineKind kind) {
   switch (kind) {
     case DeadlineKind::hospital_release:
     case DeadlineKind::hospital_deposit:
+    case DeadlineKind::hospital_countersign:
       return claim.reporter;
     case DeadlineKind::person_paper:
     case DeadlineKind::access_report:
+    case DeadlineKind::account_settle:
     case DeadlineKind::none:
       return {};
     case DeadlineKind::insurer_request:
@@ -70,6 +73,7 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
 
   std::vector<Alarm> alarms;
   std::vector<DueReport> reports;
+  std::vector<DueAccount> accounts;
   const Bytes prefix = keys::deadlines();
   const Bytes later = keys::deadlines_from(TimeMs{content.up_to.value + 1});
   for (const ledger::KeyValue& entry : context.state.scan({prefix, {}, later}, content.count_max)) {
@@ -80,6 +84,12 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
       const auto report = decode<DueReport>(entry.value);
       ASSERT(report.has_value());
       reports.push_back(*report);
+      continue;
+    }
+    if (due->kind == DeadlineKind::account_settle) {
+      const auto account = decode<DueAccount>(entry.value);
+      ASSERT(account.has_value());
+      accounts.push_back(*account);
       continue;
     }
     auto claim = find_claim(context.state, due->claim);
@@ -95,11 +105,12 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
       begin_review(context, due->claim, std::move(*claim), decide_due);
     }
   }
-  for (std::size_t i = 0; i < reports.size(); ++i) {
+  for (std::size_t i = 0; i < reports.size() + accounts.size(); ++i) {
     context.log(LogKind::alarms, Hash{}, alarms.size() + i);
   }
   emit_alarms<AlarmsRaised>(context, alarms);
   emit_alarms<ReportsMissed>(context, reports);
+  emit_alarms<AccountsOverdue>(context, accounts);
   return Code::applied;
 }
 

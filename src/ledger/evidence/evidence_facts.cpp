@@ -149,11 +149,23 @@ Result<std::vector<FactGroup>> window_facts(const Evidence& evidence, const Gene
 }
 
 /// Names of facts whose value is the id of an institution.
-constexpr std::array<std::string_view, 16> kInstitutionFacts = {
-    "attested_by", "brought_by", "challenger",     "countersigned_by",
-    "custodian",   "debtor",     "flag_on",        "grantee",
-    "insurer",     "keeper",     "other_reporter", "publisher",
-    "reader",      "regulator",  "reporter",       "via"};
+constexpr std::array<std::string_view, 17> kInstitutionFacts = {"attested_by",
+                                                                "brought_by",
+                                                                "challenger",
+                                                                "confirmed_by",
+                                                                "countersigned_by",
+                                                                "custodian",
+                                                                "debtor",
+                                                                "flag_on",
+                                                                "grantee",
+                                                                "insurer",
+                                                                "keeper",
+                                                                "other_reporter",
+                                                                "publisher",
+                                                                "reader",
+                                                                "regulator",
+                                                                "reporter",
+                                                                "via"};
 
 }  // namespace
 

@@ -140,7 +140,9 @@ std::string EvidenceReport::member_roles(const FactGroup& facts) const {
 
 std::string EvidenceReport::shown_value(const FactGroup& group, const Fact& fact) const {
   if (is_institution_fact(fact.name)) return institution(fact.value);
-  if (fact.name == "sender" || fact.name == "second_approver") return sender(fact.value);
+  if (fact.name == "sender" || fact.name == "second_approver" || fact.name == "bureau") {
+    return sender(fact.value);
+  }
   if (fact.name == "denied_because" || fact.name == "code_name") return reason(fact.value);
   if (fact.name == "member") {
     const std::string known = member_roles(group);
@@ -213,6 +215,10 @@ EvidenceReport::Row EvidenceReport::row_of(const Group& group) const {
 }
 
 std::string EvidenceReport::who(const FactGroup& facts) const {
+  if (value_of(facts, "overdue") == "account_settle") {
+    return institution(value_of(facts, "insurer")) + pick({" and ", "与"}) +
+           institution(value_of(facts, "reporter"));
+  }
   if (find_fact(facts, "overdue") != nullptr) {
     const std::string debtor = value_of(facts, "debtor");
     return debtor.empty() ? pick({"the insured person", "被保险人"}) : institution(debtor);

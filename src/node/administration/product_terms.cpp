@@ -98,6 +98,9 @@ struct ProductTerms {
   std::string file;
   ProductValues values;
   std::optional<std::uint64_t> person_above_fen;
+  std::uint64_t items_tolerance_fen = 0;
+  contracts::PublicSettlementRule public_settlement{};
+  std::vector<contracts::CoveredKinds> kinds;
   bool order_free = false;
   std::vector<PayoutCurve> curves;
 
@@ -105,6 +108,9 @@ struct ProductTerms {
       FIELD(file, at_most(kProductTextMax), "the text of the product's file"),
       FIELD(values, "its main values, with integers in place of decimal texts"),
       FIELD(person_above_fen, "two persons decide on a payout above it"),
+      FIELD(items_tolerance_fen, "by how much items and total of an invoice may differ"),
+      FIELD(public_settlement, "confirmed: a person decides unless a bureau signed the bill"),
+      FIELD(kinds, at_most(32), "of bills that each liability covers, in their order"),
       FIELD(order_free, "whether the year's sum is independent of the order of bills"),
       FIELD(curves, at_most(32), "of each liability"),
   };
@@ -178,8 +184,12 @@ ProductTerms terms_of(const Product& product) {
                              product.groups,
                              product.liabilities,
                              product.excluded_diagnoses};
-  return {input::write_product_json(product), values, product.additions.person_above,
-          contracts::is_order_free(product), payout_curves(product)};
+  std::vector<contracts::CoveredKinds> kinds;
+  for (const auto& liability : product.liabilities) kinds.push_back({liability.reports});
+  return {input::write_product_json(product),   values,
+          product.additions.person_above,       product.settlement.items_tolerance,
+          product.settlement.public_settlement, kinds,
+          contracts::is_order_free(product),    payout_curves(product)};
 }
 
 PublishedProduct published_product(const ApiCall& call, const ProductId& id) {
@@ -237,14 +247,17 @@ Result<ShownProduct> show_product(const ApiCall& call) {
   return out;
 }
 
-/// The policy covers the product's days, and no other insurer has paid.
-Result<void> try_bill(const ledger::Genesis& genesis, const Product& product, BytesView bill,
+/// The policy covers the product's days, and no other insurer has paid. A bill with a settlement
+/// number counts as confirmed by the bureau.
+Result<void> try_bill(const Services& services, const Product& product, BytesView bill,
                       CheckedProduct& out) {
+  const ledger::Genesis& genesis = services.genesis;
   TRY(const fhir::DischargeFile file,
       fhir::read_discharges(as_text(bill), {.person_id_systems = genesis.person_id_systems,
                                             .currency = product.currency,
                                             .minor_digits = product.minor_digits,
-                                            .utc_offset_minutes = genesis.utc_offset_minutes}));
+                                            .utc_offset_minutes = genesis.utc_offset_minutes,
+                                            .has_settlement = services.rules().has_settlement}));
   const std::size_t count = file.discharges.size() + file.skipped.size();
   if (count == 0 || count > kTrialStaysMax) {
     return api::bad_body("a sample has 1 to 100 finished stays, this one " + std::to_string(count));
@@ -261,7 +274,9 @@ Result<void> try_bill(const ledger::Genesis& genesis, const Product& product, By
                                    .payload = payload,
                                    .supplements = {},
                                    .invoices = {},
-                                   .ruling = {}};
+                                   .ruling = {},
+                                   .engine = contracts::engine_for(services.rules())};
+    facts.settlement.is_confirmed = !payload.details.settlement_number.empty();
     for (const auto& invoice : payload.invoices) {
       const auto balance = contracts::initial_balance(invoice);
       facts.invoices.push_back({balance ? *balance : 0});
@@ -296,7 +311,7 @@ Result<CheckedProduct> check_product_file(const ApiCall& call) {
   out.terms = terms_of(*product);
   if (!call.body.contains("bill_base64")) return out;
   TRY(const Bytes bill, api::base64_member(call.body, "bill_base64"));
-  if (const auto tried = try_bill(call.services.genesis, *product, bill, out); !tried) {
+  if (const auto tried = try_bill(call.services, *product, bill, out); !tried) {
     out.errors.push_back({"bill", tried.error().context});
   }
   return out;

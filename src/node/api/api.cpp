@@ -106,6 +106,12 @@ Result<void> log_token_write(const ApiRoute& route, const ApiCall& call) {
                          "from " + call.http.remote_address);
 }
 
+/// The lists of claims and cases have amounts only on request. Without them they need no quorum.
+bool waits_for_entry(const ApiRoute& route, const net::HttpRequest& request) {
+  const bool is_list = route.path == "/v1/claims" || route.path == "/v1/cases";
+  return route.records_access && (!is_list || request.query.contains("amounts"));
+}
+
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
 
 /// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
@@ -211,7 +217,8 @@ Api::Queue& Api::queue_of(const net::HttpRequest& request) {
   const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
   if (route != nullptr && route->is_frequent) return accesses_;
   if (routed_method(request) != "GET") return writes_;
-  const bool waits = route != nullptr && (route->records_access || is_person_list(request));
+  const bool waits =
+      route != nullptr && (waits_for_entry(*route, request) || is_person_list(request));
   return waits ? writes_ : questions_;
 }
 
@@ -512,7 +519,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
   };
   auto accepted = route.is_known_by_content ? parts_.monitor.accept_work() : ok();
   // An answer that waits for its entry on the chain would wait in vain.
-  if (accepted && route.method == "GET" && route.records_access) {
+  if (accepted && route.method == "GET" && waits_for_entry(route, call.http)) {
     accepted = parts_.monitor.expect_blocks();
   }
   if (accepted) accepted = log_token_write(route, call);

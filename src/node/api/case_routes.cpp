@@ -7,11 +7,14 @@
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/api/ruling_json.h"
+#include "node/base/decision_id.h"
+#include "node/claims/claim_adjudicator.h"
 #include "node/claims/claim_index.h"
 #include "node/claims/claim_work.h"
 #include "node/claims/pending_decisions.h"
 #include "node/claims/public_contents.h"
 #include "node/correspondence/corrected_cases.h"
+#include "node/records/record_access.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
 
@@ -34,18 +37,20 @@ struct Staff {
 /// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
 std::vector<claims::Step> cases_of(const Staff& staff, const claims::ClaimRows& rows) {
   return claims::staff_steps(rows,
-                             rows.is_corrected_too_late && is_case_closed(staff.services, rows.id));
+                             rows.is_corrected_too_late && is_case_closed(staff.services, rows.id),
+                             open_kept_money(staff.services, rows) > 0);
 }
 
 const char* case_name(const claims::Step& step, const ClaimState& claim) {
   if (step.kind == claims::StepKind::check_correction) return "bill_corrected";
+  if (step.kind == claims::StepKind::check_kept_money) return "money_kept";
   return claim.reviews > 0 ? "review_requested" : "decision";
 }
 
 /// What the case asks of this member now.
 const char* work_name(const Staff& staff, const claims::Step& step, const claims::ClaimRows& rows,
                       const MemberId& member) {
-  if (step.kind == claims::StepKind::check_correction) return case_name(step, rows.claim);
+  if (step.kind != claims::StepKind::review) return case_name(step, rows.claim);
   const char* signed_work = nullptr;
   for (const auto& [name, proposal] :
        open_proposals(staff.services, staff.pending, rows.id, rows.claim)) {
@@ -81,8 +86,26 @@ Result<std::optional<CaseKey>> read_case_cursor(const ApiCall& call) {
   return std::optional(out);
 }
 
+/// Adds the amounts to the cases of kept money, once the access to each claim is recorded.
+Result<void> add_kept_amounts(const ApiCall& call, const std::map<ClaimId, std::uint64_t>& kept,
+                              json& out) {
+  out["currency"] = call.services.genesis.currency;
+  if (kept.empty()) return ok();
+  std::vector<ClaimId> ids;
+  for (const auto& one : kept) ids.push_back(one.first);
+  TRY(const ClaimView view, call.services.access.view_claims(call.member, ids, "kept money"));
+  out["access_height"] = view.height.value;
+  for (json& row : out["cases"]) {
+    TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
+    if (row["case"] == "money_kept" && view.shows(id)) row["kept_fen"] = kept.at(id);
+  }
+  return ok();
+}
+
 Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
   const Services& services = staff.services;
+  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
+  std::map<ClaimId, std::uint64_t> kept;
   TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
   TRY(const std::optional<CaseKey> after, read_case_cursor(call));
   TRY(call.node.index.wait());
@@ -106,12 +129,15 @@ Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
                   {"reporter_name", institution_name(services.state(), claim.reporter)},
                   {"filed_ms", claim.filed_at.value}};
       if (step.due != claims::kNever) row["due_ms"] = step.due.value;
+      if (step.kind == claims::StepKind::check_kept_money)
+        kept[rows->id] = open_kept_money(services, *rows);
       out["cases"].push_back(std::move(row));
     }
     if (out["cases"].size() < limit) return false;
     out["next"] = std::to_string(key.first.value) + "." + key.second.hex();
     return true;
   }));
+  if (with_amounts == 1) TRY(add_kept_amounts(call, kept, out));
   return out.dump();
 }
 
@@ -121,6 +147,17 @@ Result<StaffNote> note_of(const ApiCall& call) {
     return api::bad_body("'reason' must be 1 to 1,024 bytes");
   }
   return StaffNote{{}, std::move(reason), call.member.member.id, call.services.clock()};
+}
+
+/// The case comes back with the next decision that keeps money.
+Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
+                                    const claims::ClaimRows& rows) {
+  TRY(const StaffNote note, note_of(call));
+  TRY(api::log_action(staff.services, call.member, "claim close-case",
+                      contracts::id_cast<Hash>(rows.id), "money stays kept"));
+  staff.services.store.put(kClosedKeptCases, decision_id(rows.id, rows.payout->number), note);
+  staff.work.look_at(rows.id);
+  return json{{"claim", rows.id.hex()}, {"case", "closed"}}.dump();
 }
 
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
@@ -138,8 +175,10 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
       std::ranges::count(cases_of(staff, *rows), claims::StepKind::check_correction,
                          &claims::Step::kind) > 0;
   if (!changes_answer && !is_corrected) {
+    if (open_kept_money(staff.services, *rows) > 0) return close_kept_case(staff, call, *rows);
     return fail(Errc::bad_argument,
-                "the claim has no corrected bill to look at; a claim in review ends with a "
+                "the claim has no corrected bill to look at and no kept money; a claim in review "
+                "ends with a "
                 "decision");
   }
   TRY(StaffNote note, note_of(call));
@@ -217,16 +256,18 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .path = "/v1/cases",
        .summary = "The claims that wait for an adjuster.",
        .roles = {Role::claims_adjuster, Role::compliance},
-       .parameters = {{"limit", Field::count}, {"after"}},
+       .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}},
+       .records_access = true,
        .answer = "cases:[Case={claim case state:ClaimState signed:bool work product_name "
-                 "product_name_en reporter_name filed_ms:int due_ms?:int}] next:text|null",
+                 "product_name_en reporter_name filed_ms:int due_ms?:int kept_fen?:int}] "
+                 "next:text|null currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
       {.method = "POST",
        .path = "/v1/claims/*/close-case",
-       .summary = "Ends the case of a bill that was corrected too late.",
+       .summary = "Ends the case of a bill that was corrected too late, or of kept money.",
        .roles = {Role::claims_adjuster},
        .members = {required({"reason"}), {"same_person", Field::flag}},
-       .answer = "claim case same_person:bool",
+       .answer = "claim case same_person?:bool",
        .handler = std::bind_front(close_case, staff)},
       {.method = "GET",
        .path = "/v1/manual-reviews",

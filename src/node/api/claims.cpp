@@ -19,9 +19,10 @@
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/claims/claim_index.h"
-#include "node/claims/payment_outbox.h"
 #include "node/claims/public_contents.h"
 #include "node/claims/recompute.h"
+#include "node/correspondence/letter_figures.h"
+#include "node/payments/payment_outbox.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
@@ -68,7 +69,7 @@ struct DecisionFacts {
 json facts_json(const DecisionFacts& facts) {
   json out = json::object();
   if (facts.decision) {
-    out = decision_json(*facts.decision);
+    out = decision_json(*facts.decision, facts.posted.content);
     out["explanation_zh"] = facts.kept->explanation_zh;
     out["explanation_en"] = facts.kept->explanation_en;
   }
@@ -170,7 +171,54 @@ std::vector<ClaimPhase> phases_to_read(const ClaimFilter& filter) {
   return {filter.phase};
 }
 
+/// The number of the claim's last payable decision; 0: it has none.
+std::uint16_t last_payable(const ledger::StateReader& state, const ClaimId& id,
+                           const contracts::ClaimState& claim) {
+  for (std::uint16_t number = claim.next_decision; number-- > 1;) {
+    if (contracts::find_decision(state, id, number)) return number;
+  }
+  return 0;
+}
+
+/// Adds the payouts that stand to the listed claims, once the access to each is recorded.
+Result<void> add_listed_payouts(const ApiCall& call, json& out) {
+  const Services& services = call.services;
+  if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
+    return api::bad_body(
+        "only insurers list claims with amounts; 'baolian counter show' has those of a stay");
+  }
+  TRY(check_may_view(services, call.member));
+  out["currency"] = services.genesis.currency;
+  std::vector<ClaimId> decided;
+  std::vector<std::pair<json*, json>> payouts;
+  for (json& row : out["claims"]) {
+    TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
+    TRY(const contracts::ClaimState claim, visible_claim(services, id));
+    if (claim.insurer() != services.self) continue;
+    const std::uint16_t number = last_payable(services.state(), id, claim);
+    const auto decision = contracts::find_decision(services.state(), id, number);
+    const auto amounts = services.openings.amounts(services.state(), id, number);
+    const auto whole = payable_up_to(services, id, number);
+    if (!decision || !amounts || !whole) continue;
+    decided.push_back(id);
+    json& payout =
+        payouts.emplace_back(&row, payout_change_json(*amounts, decision->payload_version)).second;
+    payout["payable_fen"] = *whole;
+    payout["decided_version"] = decision->payload_version;
+    payout.erase("bill_version");  // the row has the newest one
+  }
+  if (decided.empty()) return ok();
+  TRY(const ClaimView view,
+      services.access.view_claims(call.member, decided, "payouts of listed claims"));
+  out["access_height"] = view.height.value;
+  for (std::size_t i = 0; i < decided.size(); ++i) {
+    if (view.shows(decided[i])) payouts[i].first->update(payouts[i].second);
+  }
+  return ok();
+}
+
 Result<std::string> list_claims(const ApiCall& call) {
+  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
   TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(ClaimFilter filter, read_claim_filter(call.http));
   TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
@@ -199,7 +247,9 @@ Result<std::string> list_claims(const ApiCall& call) {
   std::sort(claims.begin(), claims.end(), [](const json& a, const json& b) {
     return a["filed_ms"].get<std::uint64_t>() < b["filed_ms"].get<std::uint64_t>();
   });
-  return json{{"claims", claims}, {"next", next}}.dump();
+  json out = {{"claims", claims}, {"next", next}};
+  if (with_amounts == 1) TRY(add_listed_payouts(call, out));
+  return out.dump();
 }
 
 Result<std::string> show_claim(const ApiCall& call) {
@@ -208,16 +258,14 @@ Result<std::string> show_claim(const ApiCall& call) {
   return claim_json(call.services.state(), id, claim).dump();
 }
 
-/// When a claim reached each step, with its newest payable decision; 0: not yet.
+/// When a claim reached each step, with its last payable decision on the newest bill; 0: not yet.
 json steps_json(const ledger::StateReader& state, const ClaimId& id,
                 const contracts::ClaimState& claim) {
   const auto encounter = contracts::find_encounter(state, claim.encounter);
-  std::optional<contracts::DecisionState> decision;
-  for (std::uint16_t n = claim.next_decision; !decision && n-- > 1;) {
-    decision = contracts::find_decision(state, id, n);
-  }
+  auto decision = contracts::find_decision(state, id, last_payable(state, id, claim));
+  if (decision && decision->payload_version != claim.payload.version) decision.reset();
   return {{"reported_ms", encounter ? encounter->reported_at.value : 0},
-          {"opened_ms", claim.opened_at.value},
+          {"opened_ms", claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value},
           {"decided_ms", decision ? decision->decided_at.value : 0},
           {"countersigned",
            decision && decision->countersigning == contracts::Countersigning::countersigned},
@@ -386,18 +434,20 @@ Result<std::string> recompute_payout(const ApiCall& call) {
     TRY(file, open_case(call.services, call.node.contents, id, &call.member));
   }
   for (const auto& [content, at, adjusters] : decided) {
-    TRY(const Recomputation result, recompute(call.services, call.node.contents, file, content));
+    TRY(const Recomputation result,
+        recompute(call.services, call.node.contents, file, content, &call.member));
     holds = holds && result.holds();
     json checks = json::array();
     for (const auto& check : result.checks) {
       checks.push_back({{"what", check.what}, {"holds", check.holds}});
     }
-    decisions.push_back({{"number", content.number},
-                         {"payable_fen", result.payable},
-                         {"recomputed_fen", result.recomputed},
-                         {"checks", checks},
-                         {"explanation_zh", result.explanation_zh},
-                         {"explanation_en", result.explanation_en}});
+    json row = payout_change_json(result.decided, content.payload_version, payee_in(content));
+    row.update({{"number", content.number},
+                {"recomputed_fen", result.recomputed},
+                {"checks", checks},
+                {"explanation_zh", result.explanation_zh},
+                {"explanation_en", result.explanation_en}});
+    decisions.push_back(std::move(row));
   }
   return json{{"claim", id.hex()},
               {"holds", holds},
@@ -406,9 +456,25 @@ Result<std::string> recompute_payout(const ApiCall& call) {
       .dump();
 }
 
+Fields claim_list_fields() {
+  return {{"state"},
+          {"limit", Field::count},
+          {"after"},
+          {"newest", Field::flag},
+          {"reporter"},
+          {"insurer"},
+          {"filed_from_ms", Field::number},
+          {"filed_to_ms", Field::number},
+          {"due_before_ms", Field::number},
+          {"amounts", Field::flag}};
+}
+
 constexpr const char* kClaimListShape =
     "claims:[Claim={claim state:ClaimState insurer insurer_name reporter reporter_name policy "
-    "product consent encounter filed_ms:int due due_ms:int record version:int}] next:text|null";
+    "product consent encounter filed_ms:int due due_ms:int record version:int bill_version:int "
+    "kind "
+    "payable_fen?:int difference_fen?:int kept_fen?:int decided_version?:int "
+    "payee?:'person'|'hospital'}] next:text|null currency? access_height?:int";
 
 constexpr const char* kExplanationShape =
     "claim state:ClaimState currency waits_for? attempts?:int access_height?:int outcome?:'denied' "
@@ -428,15 +494,8 @@ std::vector<ApiRoute> claim_routes() {
        .path = "/v1/claims",
        .summary = "The claims that this institution may see.",
        .roles = kAnyMember,
-       .parameters = {{"state"},
-                      {"limit", Field::count},
-                      {"after"},
-                      {"newest", Field::flag},
-                      {"reporter"},
-                      {"insurer"},
-                      {"filed_from_ms", Field::number},
-                      {"filed_to_ms", Field::number},
-                      {"due_before_ms", Field::number}},
+       .parameters = claim_list_fields(),
+       .records_access = true,
        .allows_token = true,
        .answer = kClaimListShape,
        .handler = list_claims},
@@ -489,7 +548,7 @@ std::vector<ApiRoute> claim_routes() {
        .summary = "Computes the payout again from the bill.",
        .roles = kAnyMember,
        .records_access = true,
-       .answer = "claim holds:bool currency decisions:[{number:int payable_fen:int "
+       .answer = "claim holds:bool currency decisions:[{number:int payable_fen:int ...PayoutChange "
                  "recomputed_fen:int checks:[Check] explanation_zh explanation_en}]",
        .handler = recompute_payout},
   };

@@ -55,11 +55,13 @@ Result<std::string> attest_consent(AttestationClient& client, const api::Consent
   return std::string();
 }
 
-/// Whether the chain accepts the revocation from this hospital without an attestor: the hospital
+/// Whether the chain accepts the revocation from this hospital or pharmacy without an attestor: it
 /// recorded the consent, and another institution is the grantee.
 bool may_revoke_alone(const Services& services, const ConsentId& id) {
   const auto consent = contracts::find_consent(services.state(), id);
-  return consent && api::is_own_kind(services, ledger::InstitutionKind::hospital) &&
+  return consent &&
+         (api::is_own_kind(services, ledger::InstitutionKind::hospital) ||
+          api::is_own_kind(services, ledger::InstitutionKind::pharmacy)) &&
          consent->submitted_by == services.self && consent->terms.grantee != services.self;
 }
 

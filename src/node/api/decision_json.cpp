@@ -8,6 +8,7 @@ using nlohmann::json;
 
 json claim_json(const ledger::StateReader& state, const ClaimId& id,
                 const contracts::ClaimState& claim) {
+  const auto stay = contracts::find_encounter(state, claim.encounter);
   return {{"claim", id.hex()},
           {"state", std::string(enum_name(claim.phase))},
           {"insurer", claim.insurer().hex()},
@@ -22,19 +23,42 @@ json claim_json(const ledger::StateReader& state, const ClaimId& id,
           {"due", std::string(enum_name(claim.due_kind))},
           {"due_ms", claim.due.value},
           {"record", claim.payload.record.hex()},
-          {"version", claim.payload.version}};
+          {"version", claim.payload.version},
+          {"bill_version", claim.payload.version},
+          {"kind", enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge)}};
 }
 
-json decision_json(const contracts::Decision& decision) {
+json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version) {
+  return {{"payable_fen", amounts.payout},
+          {"difference_fen", amounts.difference},
+          {"kept_fen", amounts.kept},
+          {"bill_version", bill_version},
+          {"payee", amounts.payee == PayeeKind::person ? "person" : "hospital"}};
+}
+
+json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
+                        PayeeKind payee) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  const auto difference = static_cast<std::int64_t>(decision.payable - before);
+  return payout_change_json({decision.payable, decision.kept(), difference, {}, payee},
+                            bill_version);
+}
+
+PayeeKind payee_in(const contracts::ClaimsDecide& content) {
+  return content.settlement ? content.settlement->payee : PayeeKind::person;
+}
+
+json decision_json(const contracts::Decision& decision, const contracts::ClaimsDecide& content) {
   json reasons = json::array();
   for (const auto& reason : decision.reasons) {
     reasons.push_back({{"code", std::string(enum_name(reason.code))}, {"detail", reason.detail}});
   }
-  return {{"outcome", std::string(enum_name(decision.outcome))},
-          {"billed_fen", decision.billed},
-          {"payable_fen", decision.payable},
-          {"withheld", std::string(enum_name(decision.withheld))},
-          {"reasons", reasons}};
+  json out = payout_change_json(decision, content.payload_version, payee_in(content));
+  out.update({{"outcome", std::string(enum_name(decision.outcome))},
+              {"billed_fen", decision.billed},
+              {"withheld", std::string(enum_name(decision.withheld))},
+              {"reasons", reasons}});
+  return out;
 }
 
 void add_deciders(json& decision, const PostedDecision& posted) {

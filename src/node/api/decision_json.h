@@ -5,13 +5,21 @@
 
 #include "contracts/adjudication/decision.h"
 #include "node/base/services.h"
-#include "node/claims/payment_outbox.h"
+#include "node/payments/payment_outbox.h"
+#include "node/store/commitment_openings.h"
 
 namespace baolian::node {
 
 nlohmann::json claim_json(const ledger::StateReader& state, const ClaimId& id,
                           const contracts::ClaimState& claim);
-nlohmann::json decision_json(const contracts::Decision& decision);
+/// The whole payout, the difference that moves, the kept part, the bill's version and the payee.
+nlohmann::json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version);
+nlohmann::json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
+                                  PayeeKind payee);
+PayeeKind payee_in(const contracts::ClaimsDecide& content);
+/// `content`: the operation that commits to the decision.
+nlohmann::json decision_json(const contracts::Decision& decision,
+                             const contracts::ClaimsDecide& content);
 
 /// Adds when the decision was posted and which adjusters signed it. None: the program decided.
 void add_deciders(nlohmann::json& decision, const PostedDecision& posted);

@@ -23,7 +23,7 @@ json letter_state(const Services& services, const ClaimId& id, const contracts::
               {"due_ms", nullptr}};
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
     const auto decision = contracts::find_decision(services.state(), id, n);
-    if (!decision) continue;
+    if (!decision || is_outdated(services.state(), id, n)) continue;
     const bool waits = decision->owes_explanation();
     out["letter"] = waits ? "waits" : "given";
     if (decision->explain_due == TimeMs{}) out["letter"] = "on_request";

@@ -7,8 +7,10 @@
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
 #include "node/base/decision_id.h"
-#include "node/claims/payment_outbox.h"
+#include "node/claims/held_payments.h"
 #include "node/records/record_access.h"
+#include "node/store/letter.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -48,6 +50,39 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, Ti
   return out;
 }
 
+/// Money that persons returned in this period, as orders with the time of their decisions. A row is
+/// written before the decision is posted, so the chain may have none, or another one. They are few.
+Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs from, TimeMs to) {
+  const Services& services = call.services;
+  TRY(const ClaimId only, api::id_or(json(call.http.query), "claim", ClaimId()));
+  TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
+  std::set<std::pair<ClaimId, std::uint16_t>> decisions;
+  for (const auto& row : rows) decisions.emplace(row.key.second, row.value.number);
+  std::vector<PaymentOrder> out;
+  for (const auto& [claim, number] : decisions) {
+    if (!only.is_zero() && claim != only) continue;
+    const auto decision = contracts::find_decision(services.state(), claim, number);
+    if (!decision || decision->decided_at < from || decision->decided_at >= to) continue;
+    const auto kept = services.openings.find(decision->decision);
+    if (!kept || !kept->file.settlement || kept->file.settlement->facts.returned == 0) continue;
+    PaymentOrder& one = out.emplace_back();
+    one.instruction.amount = kept->file.settlement->facts.returned;
+    one.instruction.currency = services.genesis.currency;
+    one.claim = claim;
+    one.number = number;
+    one.ordered_at = decision->decided_at;
+    one.answer.emplace().reference = kept->file.settlement->reference;
+  }
+  return out;
+}
+
+json returned_json(const PaymentOrder& returned, bool with_amount) {
+  json out = payment_json(returned, /*with_amount=*/false);
+  out["state"] = "returned";
+  if (with_amount) out["amount_fen"] = -static_cast<std::int64_t>(returned.instruction.amount);
+  return out;
+}
+
 Result<std::string> list_payments(const ApiCall& call) {
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
   TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
@@ -68,18 +103,33 @@ Result<std::string> list_payments(const ApiCall& call) {
     TRY(page, call.node.payments.newest(TimeMs{from_ms}, to, limit));
   }
   const json next = page.has_older ? json(page.orders.front().ordered_at.value) : json();
+  std::vector<PaymentOrder> returned;
+  if (!state) {
+    const TimeMs from = page.has_older ? page.orders.front().ordered_at : TimeMs{from_ms};
+    TRY(returned, returned_money(call, from, to));
+  }
   std::erase_if(page.orders, [&](const PaymentOrder& one) { return state && one.state != state; });
   const std::vector<PaymentOrder>& orders = page.orders;
   ClaimView view;
-  if (with_amounts == 1 && !orders.empty()) {
+  if (with_amounts == 1 && orders.size() + returned.size() > 0) {
     std::set<ClaimId> claims;
     for (const auto& order : orders) claims.insert(order.claim);
+    for (const auto& one : returned) claims.insert(one.claim);
     TRY(view, call.services.access.view_claims(call.member, {claims.begin(), claims.end()},
                                                "amounts of all payments"));
   }
   json payments = json::array();
   for (const auto& order : orders) {
     payments.push_back(payment_json(order, with_amounts == 1 && view.shows(order.claim)));
+    if (is_held(call.services, order)) {
+      payments.back()["reason"] = "held after a correction: see 'baolian claim cases'";
+    }
+  }
+  for (const auto& one : returned) {
+    const auto later = std::find_if(payments.begin(), payments.end(), [&](const json& row) {
+      return row["ordered_ms"].get<std::uint64_t>() > one.ordered_at.value;
+    });
+    payments.insert(later, returned_json(one, with_amounts == 1 && view.shows(one.claim)));
   }
   json out = {{"payments", payments}, {"older_to_ms", next}, {"next", next}};
   if (view.height.value > 0) out["access_height"] = view.height.value;

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
@@ -31,7 +32,8 @@ bool may_be_cosigned(std::uint64_t kind) {
   const auto known = static_cast<Kind>(kind);
   return known == Kind::consent_give || known == Kind::consent_confirm ||
          known == Kind::consent_revoke || known == Kind::consent_register_key ||
-         known == Kind::claims_withdraw || known == Kind::claims_request_review;
+         known == Kind::claims_withdraw || known == Kind::claims_request_review ||
+         known == Kind::accounts_settle;
 }
 
 /// Whether this is a request in the name of an employee. The node sends it only for that employee,
@@ -59,6 +61,9 @@ Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& i
   const json& body = call.body;
   TRY(const std::uint64_t kind, api::number_or(body, "kind", 0, 1, UINT16_MAX));
   if (!may_be_cosigned(kind)) return api::bad_body("'kind' is none that a person cosigns");
+  if (kind != static_cast<std::uint16_t>(contracts::AccountsSettle::kKind)) {
+    TRY(Roles({Role::clinician, Role::claims_adjuster, Role::data_officer}).require(call.member));
+  }
   ledger::Operation out;
   out.kind = static_cast<std::uint16_t>(kind);
   out.request_id = id;
@@ -68,6 +73,14 @@ Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& i
     return api::bad_body("'cosignatures' must be a list of 1 to 4");
   }
   TRY(out.cosignatures, api::read_cosignatures(list));
+  // The payer's countersignature covers the employee, and this node asks for it only after its
+  // checks of that employee's request.
+  if (const auto settle = contracts::content_of<contracts::AccountsSettle>(out)) {
+    const contracts::Originator caller{call.services.self, call.member.member.id,
+                                       contracts::SignedBy::member};
+    if (settle->employee == caller) return out;
+    return api::bad_body("'content' was not prepared for you with 'employee_signs'");
+  }
   for (const auto check :
        {&is_by_employee<contracts::ConsentRevoke>, &is_by_employee<contracts::ClaimsWithdraw>,
         &is_by_employee<contracts::ClaimsRequestReview>}) {
@@ -98,6 +111,9 @@ api::StaffAction action_of(const ApiCall& call, const ledger::Operation& operati
   }
   if (const auto one = content_of<contracts::ClaimsRequestReview>(operation)) {
     return {call, "claim request-review", one->claim.hex()};
+  }
+  if (const auto one = content_of<contracts::AccountsSettle>(operation)) {
+    return {call, "account confirm", contracts::civil_month_text(one->account.month)};
   }
   return {call, "consent confirm", ""};
 }
@@ -152,7 +168,9 @@ Result<std::string> send_cosigned(const ApiCall& call) {
   }
   if (!repeated) {
     const api::StaffAction action = action_of(call, operation);
-    TRY(action.step(call.node.attestation.attest_signature(operation, "")));
+    if (operation.kind != static_cast<std::uint16_t>(contracts::AccountsSettle::kKind)) {
+      TRY(action.step(call.node.attestation.attest_signature(operation, "")));
+    }
     TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     earlier = {std::move(outcome), ledger::Operation{}};
   }
@@ -188,7 +206,7 @@ std::vector<ApiRoute> person_key_routes() {
       {.method = "POST",
        .path = "/v1/operations",
        .summary = "Sends an operation that a person or an employee has signed.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance},
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
        .answer = "...Written consent? attestation? due_ms?:int",
        .handler = send_cosigned},

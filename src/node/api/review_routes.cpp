@@ -82,7 +82,8 @@ Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall&
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
                                     const Proposal& proposal) {
   TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
-  json out = decision_json(proposal.decision);
+  TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
+  json out = decision_json(proposal.decision, content);
   out["claim"] = id.hex();
   out["access_height"] = call.services.access.access_height(id, call.member.member.id).value;
   out["content"] = to_hex(proposal.content);
@@ -95,6 +96,7 @@ Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
   for (const BalanceOpening& one : proposal.payouts) {
     out["payouts"].push_back({{"amount_fen", one.amount}, {"blinding", one.blinding.hex()}});
   }
+  out["kept_blinding"] = proposal.kept.blinding.hex();
   out["due_ms"] = proposal.due.value;
   out["persons_needed"] = proposal.persons_needed;
   out["explanation_zh"] = proposal.explanation_zh;

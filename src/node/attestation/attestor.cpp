@@ -364,11 +364,9 @@ bool Attestor::write_confirmation(Confirmation& confirmation) {
 
 // Evidence ----------------------------------------------------------------------------------------
 
-/// Whether persons appear and sign at this institution: this node's own institution or a hospital.
+/// Whether persons appear and sign at this institution: this node's own, a hospital or a pharmacy.
 bool Attestor::has_counter(const InstitutionId& institution) const {
-  if (institution == services_.self) return true;
-  const auto found = contracts::find_institution(services_.state(), institution);
-  return found && found->is(ledger::InstitutionKind::hospital);
+  return institution == services_.self || has_patients(services_.state(), institution);
 }
 
 std::vector<AgreedListHead> Attestor::lists_of(const Line& line, const ShownForm& shown) const {

@@ -1,6 +1,7 @@
 // Requests by law: the first person signs what this node prepares; the second approves and sends
 // it.
 #include <algorithm>
+#include <set>
 
 #include "contracts/events.h"
 #include "contracts/operations.h"
@@ -31,16 +32,40 @@ Result<void> require_orders(const Services& services) {
       "basis_reserved: this chain has version 1 of the rules, which know no request by law");
 }
 
-/// The bill and its supplementary records, without those that are already here. A bill that came
-/// for another insurer's claim is requested again, so that the chain shows this claim's order.
-std::vector<contracts::RecordRef> wanted_records(const Services& services, const ClaimId& id,
-                                                 const contracts::ClaimState& claim) {
+/// The bill and its supplementary records; after a correction also those of earlier decisions.
+std::vector<contracts::RecordRef> records_of_claim(const Services& services, const ClaimId& id,
+                                                   const contracts::ClaimState& claim) {
   std::vector<contracts::RecordRef> out = {claim.payload};
   out.insert(out.end(), claim.supplements.begin(), claim.supplements.end());
+  if (claim.payload.version == 1) return out;
+  std::set<contracts::RecordRef> known(out.begin(), out.end());
+  const auto add = [&](const contracts::RecordRef& record) {
+    if (known.insert(record).second) out.push_back(record);
+  };
+  for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
+    const auto decision = contracts::find_decision(services.state(), id, number);
+    if (decision) add({claim.payload.record, decision->payload_version});
+  }
+  find_entry(services.chain, audit::log_of(ledger::LogKind::claim, id),
+             contracts::ClaimsSupplement::kKind,
+             [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+               const auto brought = contracts::content_of<contracts::ClaimsSupplement>(operation);
+               if (brought) std::ranges::for_each(brought->records, add);
+               return false;
+             });
+  return out;
+}
+
+/// Those that are not here, as many as one order takes. A bill that came for another insurer's
+/// claim is requested again, so that the chain shows this claim's order.
+std::vector<contracts::RecordRef> wanted_records(const Services& services, const ClaimId& id,
+                                                 const contracts::ClaimState& claim) {
+  std::vector<contracts::RecordRef> out = records_of_claim(services, id, claim);
   std::erase_if(out, [&](const contracts::RecordRef& record) {
     return services.records.contains(record) &&
            (record != claim.payload || order_of(services, id, claim, record).has_value());
   });
+  out.resize(std::min(out.size(), kRequestsMax));
   return out;
 }
 
@@ -72,11 +97,11 @@ Result<void> check_record(const Services& services, const ledger::Operation& ope
                           const ClaimId& id, const contracts::ClaimState& claim) {
   TRY(const RecordsRequest request, decode<RecordsRequest>(operation.content));
   const RecordId& wanted = request.record.record;
-  const bool is_paper = std::any_of(claim.supplements.begin(), claim.supplements.end(),
-                                    [&](const auto& paper) { return paper.record == wanted; });
+  const bool is_named = std::ranges::count(records_of_claim(services, id, claim), wanted,
+                                           &contracts::RecordRef::record) > 0;
   // Claims at several insurers share a bill.
   const bool is_for_claim = claim_of_order(services, request.basis.id).value_or(id) == id;
-  if (is_for_claim && (wanted == claim.payload.record || is_paper)) return ok();
+  if (is_for_claim && is_named) return ok();
   return fail(Errc::bad_argument,
               "the request is for a record of another claim than the file names; nothing was sent");
 }

@@ -53,6 +53,7 @@ json claim_facts(const Services& services, const ClaimId& id, const contracts::C
   const ledger::LogId story = audit::log_of(ledger::LogKind::claim, id);
   return {{"claim", id.hex()},
           {"record", claim.payload.record.hex()},
+          {"bill_version", claim.payload.version},
           {"papers", std::move(papers)},
           {"state", std::string(enum_name(claim.phase))},
           {"policy", claim.policy.hex()},
@@ -81,7 +82,7 @@ Result<KeptDecision> opened_by(const Services& services, const json& body, std::
 /// Recomputes a decision from the opened bill.
 Result<json> recompute_decision(const PublicContents& contents, CaseFile& file,
                                 const ClaimsDecide& content, const KeptDecision& kept,
-                                std::uint64_t paid_before) {
+                                std::uint64_t paid_before, bool is_newest) {
   file.map.reset();
   if (!content.map.is_zero()) {
     TRY(file.map, contents.code_map(content.map));
@@ -91,7 +92,10 @@ Result<json> recompute_decision(const PublicContents& contents, CaseFile& file,
   TRY(const contracts::Decision again, decide_again(file, kept, decided));
   const bool is_reported = file.differences.empty();
   const bool is_same = encode(again) == kept.file.decision;
-  out["checks"].push_back({{"what", "the bill is what was reported"}, {"holds", is_reported}});
+  // The state has the report of the newest version only.
+  if (is_newest) {
+    out["checks"].push_back({{"what", "the bill is what was reported"}, {"holds", is_reported}});
+  }
   out["checks"].push_back(
       {{"what", "the engine decides the same to the last byte"}, {"holds", is_same}});
   out["holds"] = out["holds"].get<bool>() && is_reported && is_same;
@@ -148,26 +152,36 @@ Result<std::string> recompute_ordered(const PublicContents& contents, EscrowExch
   const Services& services = call.services;
   TRY(const ClaimQuestion asked, read_question(call));
   const ClaimId& id = asked.id;
-  TRY(CaseFile file, open_ordered_case(services, contents, call.member, id));
+  TRY(const CaseFile file, open_ordered_case(services, contents, call.member, id));
   TRY(log_reader(services, call.member, id));
   json decisions = json::array();
   bool holds = true;
   std::uint64_t paid = 0;
+  json earlier_bills = json::array();
   for (const PostedDecision& posted : asked.decided) {
     const ClaimsDecide& content = posted.content;
     TRY(const Bytes sealed, escrows.fetch(file.claim, content.decision, content.escrow));
     TRY(const KeptDecision kept, opened_by(services, call.body, content.number, sealed));
-    TRY(json one, recompute_decision(contents, file, content, kept, paid));
+    TRY(CaseFile then, ordered_case_as_decided(services, contents, call.member, file, kept.file));
+    const bool is_newest = content.payload_version == file.claim.payload.version;
+    TRY(json one, recompute_decision(contents, then, content, kept, paid, is_newest));
+    if (!is_newest && (earlier_bills.empty() ||
+                       earlier_bills.back()["bill_version"] != content.payload_version)) {
+      earlier_bills.push_back(
+          {{"bill_version", content.payload_version},
+           {"bill_base64", crypto::base64_encode(contracts::encode_bill(then.payload))}});
+    }
     if (asked.with_openings) one["opening"] = opening_json(kept);
     one["number"] = content.number;
     add_deciders(one, posted);
     holds = holds && one["holds"].get<bool>();
-    paid += one["payable_fen"].get<std::uint64_t>();
+    if (!content.settlement) paid += one["payable_fen"].get<std::uint64_t>();
     decisions.push_back(std::move(one));
   }
   json out = claim_facts(services, id, file.claim);
   out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(file.payload));
   out["bill"] = show_bill(file);
+  out["earlier_bills"] = std::move(earlier_bills);
   out["holds"] = holds;
   out["decisions"] = std::move(decisions);
   return out.dump();
@@ -193,7 +207,8 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
        .members = {{"opened", Field::object}, {"openings", Field::flag}},
        .records_access = true,
-       .answer = "...AuditedClaim bill:Bill bill_base64 holds:bool decisions:[{number:int "
+       .answer = "...AuditedClaim bill:Bill bill_base64 earlier_bills:[{bill_version:int "
+                 "bill_base64}] holds:bool decisions:[{number:int "
                  "...Deciders ...OpenedEscrow recomputed_fen:int explanation_zh explanation_en}]",
        .handler =
            std::bind_front(recompute_ordered, std::ref(contents), std::ref(escrows), show_bill)},

@@ -3,6 +3,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "contracts/accounts/accounts.h"
+#include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/records/access_report.h"
 #include "node/audit/ask.h"
@@ -17,6 +19,11 @@ using nlohmann::json;
 /// Whether the missed obligation is still open.
 bool is_open(const ledger::StateReader& state, const Alarm& alarm,
              const contracts::ClaimState& claim) {
+  if (alarm.kind == DeadlineKind::hospital_countersign) {
+    const auto question =
+        ledger::read_as<contracts::QuestionState>(state, contracts::keys::question(alarm.claim));
+    return question && question->due == alarm.due;
+  }
   if (alarm.kind != DeadlineKind::insurer_pay && alarm.kind != DeadlineKind::insurer_explain) {
     return claim.due_kind == alarm.kind && claim.due == alarm.due;
   }
@@ -76,6 +83,23 @@ json missed_report_json(const ledger::StateReader& state, const contracts::DueRe
   return out;
 }
 
+/// The chain does not know which side pays, nor whether the money or its confirmation is missing.
+json missed_account_json(const ledger::StateReader& state, const contracts::DueAccount& missed,
+                         const ledger::PositionedEntry& place) {
+  const contracts::AccountId& id = missed.account;
+  const auto account = contracts::find_account(state, id);
+  json out = alarm_json(state, {{}, DeadlineKind::account_settle, missed.due, {}}, place);
+  out.update({{"claim", ""},
+              {"debtor_name", "both sides"},
+              {"month", contracts::civil_month_text(id.month)},
+              {"insurer", id.insurer.hex()},
+              {"insurer_name", institution_name(state, id.insurer)},
+              {"reporter", id.reporter.hex()},
+              {"reporter_name", institution_name(state, id.reporter)},
+              {"open", account && account->settled_at == TimeMs{}}});
+  return out;
+}
+
 /// A flag for each other reporter.
 void add_doubled(const ledger::StateReader& state, const contracts::InvoicesDoubled& doubled,
                  const ledger::PositionedEntry& place, json& flags) {
@@ -97,6 +121,7 @@ void add_doubled(const ledger::StateReader& state, const contracts::InvoicesDoub
 struct Raised {
   std::vector<Alarm> alarms;
   std::vector<contracts::DueReport> reports;
+  std::vector<contracts::DueAccount> accounts;
   std::optional<contracts::InvoicesDoubled> doubled;
   std::vector<contracts::FlagRaised> flags;
 };
@@ -113,6 +138,8 @@ Raised raised_at(const ledger::Chain& chain, const ledger::LogEntry& place) {
       out.alarms.insert(out.alarms.end(), alarms->alarms.begin(), alarms->alarms.end());
     } else if (const auto missed = contracts::event_as<contracts::ReportsMissed>(event)) {
       out.reports.insert(out.reports.end(), missed->alarms.begin(), missed->alarms.end());
+    } else if (const auto late = contracts::event_as<contracts::AccountsOverdue>(event)) {
+      out.accounts.insert(out.accounts.end(), late->alarms.begin(), late->alarms.end());
     } else if (const auto flag = contracts::event_as<contracts::FlagRaised>(event)) {
       out.flags.push_back(*flag);
     }
@@ -136,15 +163,21 @@ json missed_deadlines(const Services& services, TimeMs from, TimeMs to, std::uin
                          last->operation == place.entry.operation;
     if (!is_same) raised = raised_at(chain, place.entry);
     last = &place.entry;
+    const std::size_t first_account = raised.alarms.size() + raised.reports.size();
     if (place.entry.line < raised.alarms.size()) {
       const Alarm& alarm = raised.alarms[place.entry.line];
       if (from <= alarm.due && alarm.due < to) {
         deadlines.push_back(alarm_json(services.state(), alarm, place));
       }
-    } else if (place.entry.line < raised.alarms.size() + raised.reports.size()) {
+    } else if (place.entry.line < first_account) {
       const auto& report = raised.reports[place.entry.line - raised.alarms.size()];
       if (from <= report.due && report.due < to) {
         deadlines.push_back(missed_report_json(services.state(), report, place, services.clock()));
+      }
+    } else if (place.entry.line < first_account + raised.accounts.size()) {
+      const auto& account = raised.accounts[place.entry.line - first_account];
+      if (from <= account.due && account.due < to) {
+        deadlines.push_back(missed_account_json(services.state(), account, place));
       }
     } else if (raised.doubled) {
       if (place.entry.time < to) add_doubled(services.state(), *raised.doubled, place, flags);

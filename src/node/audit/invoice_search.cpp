@@ -30,7 +30,8 @@ Height height_at(const ledger::Chain& chain, TimeMs time) {
 }
 
 bool is_refused_report(const ledger::OperationRow& row) {
-  return row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) &&
+  return (row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) ||
+          row.kind == static_cast<std::uint16_t>(contracts::ClaimsAmend::kKind)) &&
          row.status != ledger::ReceiptStatus::applied;
 }
 
@@ -39,7 +40,23 @@ bool is_applied_report(const ledger::OperationRow& row) {
          row.status == ledger::ReceiptStatus::applied;
 }
 
-/// The report at this position, if it names one of the invoices.
+/// Whether a report names one of the invoices, or a correction names one that is not of its stay.
+bool submits_invoice(const Services& services, const ledger::Operation& operation,
+                     const std::vector<InvoiceTag>& tags) {
+  const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
+  if (const auto report = contracts::content_of<contracts::ClaimsReport>(operation)) {
+    return std::ranges::any_of(report->invoices, is_asked);
+  }
+  const auto amend = contracts::content_of<contracts::ClaimsAmend>(operation);
+  const auto stay =
+      amend ? contracts::find_encounter(services.state(), amend->encounter) : std::nullopt;
+  return stay && std::ranges::any_of(amend->invoices, [&](const contracts::InvoiceLine& line) {
+           const auto own = contracts::find_invoice(services.state(), line.tag, stay->reporter);
+           return is_asked(line) && (!own || own->encounter != amend->encounter);
+         });
+}
+
+/// The report at this position, if it submits one of the invoices.
 std::optional<json> attempt_at(const Services& services, const ledger::LogEntry& place,
                                const std::vector<InvoiceTag>& tags) {
   const auto leaves = services.chain.read_leaves(place.height);
@@ -47,10 +64,7 @@ std::optional<json> attempt_at(const Services& services, const ledger::LogEntry&
   const ledger::OperationLeaf& leaf = (*leaves)[place.operation];
   const auto operation = decode<ledger::Operation>(leaf.operation);
   const auto receipt = decode<ledger::Receipt>(leaf.receipt);
-  if (!operation || !receipt) return std::nullopt;
-  const auto report = contracts::content_of<contracts::ClaimsReport>(*operation);
-  const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
-  if (!report || std::ranges::none_of(report->invoices, is_asked)) return std::nullopt;
+  if (!operation || !receipt || !submits_invoice(services, *operation, tags)) return std::nullopt;
   const auto sender = member_of_key(services.state(), leaf.sender);
   const auto header = services.chain.header(place.height);
   return json{{"time_ms", header ? header->timestamp.value : 0},
@@ -62,19 +76,43 @@ std::optional<json> attempt_at(const Services& services, const ledger::LogEntry&
               {"code", std::string(contracts::code_name(receipt->code))}};
 }
 
+/// The first correction of the stay that has one of the invoices.
+void add_amended_report(const Services& services, const contracts::EncounterState& stay,
+                        const std::vector<InvoiceTag>& tags, json& out) {
+  const auto take = [&](const ledger::LogEntry& place, const ledger::Operation& operation) {
+    const auto amend = contracts::content_of<contracts::ClaimsAmend>(operation);
+    const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
+    if (!amend || amend->payload.record != stay.payload.record ||
+        std::ranges::none_of(amend->invoices, is_asked))
+      return false;
+    out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+    return true;
+  };
+  find_entry(services.chain,
+             {ledger::LogKind::reports_of_institution, contracts::id_cast<Hash>(stay.reporter)},
+             contracts::ClaimsAmend::kKind, take, stay.reported_at);
+}
+
 /// The operations that reported these stays with one of the invoices.
 json reports_of(const Services& services, const std::vector<contracts::EncounterState>& stays,
                 const std::vector<InvoiceTag>& tags) {
   std::set<TimeMs> times;
   for (const auto& stay : stays) times.insert(stay.reported_at);
   json out = json::array();
+  std::set<std::string> reporters;
   for (const TimeMs time : times) {
     const Height last{height_at(services.chain, time + 1).value - 1};
     for (const auto& place : find_operations(services.chain, height_at(services.chain, time), last,
                                              is_applied_report)) {
-      if (attempt_at(services, place, tags))
-        out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+      const auto report = attempt_at(services, place, tags);
+      if (!report) continue;
+      reporters.insert(report->at("reporter").get<std::string>());
+      out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
     }
+  }
+  for (const auto& stay : stays) {
+    if (stay.payload.version > 1 && !reporters.contains(stay.reporter.hex()))
+      add_amended_report(services, stay, tags, out);
   }
   return out;
 }

@@ -69,7 +69,12 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
   const auto leaf = row["leaf"].get<std::size_t>();
   if (!leaves || leaf >= leaves->size()) return std::nullopt;
   const auto receipt = decode<ledger::Receipt>((*leaves)[leaf].receipt);
-  auto paid = receipt ? contracts::find_event<contracts::ClaimPaid>(*receipt) : std::nullopt;
+  if (!receipt) return std::nullopt;
+  auto paid = contracts::find_event<contracts::ClaimPaid>(*receipt);
+  // A payout to the hospital is in this log with its decision.
+  if (const auto decided = contracts::find_event<contracts::ClaimDecided>(*receipt)) {
+    paid = contracts::ClaimPaid{{}, decided->claim, decided->insurer, decided->number, false};
+  }
   if (!paid) return std::nullopt;
   row["claim"] = paid->claim.hex();
   row["decision"] = paid->number;
@@ -78,15 +83,12 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
   return paid;
 }
 
+/// What the bank moved or the monthly account got; negative if money came back.
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
-  const auto decision = contracts::find_decision(services.state(), paid.claim, paid.number);
-  if (!decision) return;
-  const auto kept = services.openings.find(decision->decision);
-  if (!kept) return;
-  std::uint64_t amount = 0;
-  for (const BalanceOpening& payout : kept->file.payouts) amount += payout.amount;
-  row["amount_fen"] = amount;
-  row["nothing_paid"] = amount == 0;
+  const auto amounts = services.openings.amounts(services.state(), paid.claim, paid.number);
+  if (!amounts) return;
+  row["amount_fen"] = amounts->difference;
+  row["nothing_paid"] = amounts->difference == 0;
 }
 
 /// Adds payouts to the rows. Amounts come from bills, so the access is recorded first.
@@ -399,7 +401,8 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .answer =
            "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
            "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
-           "raised_ms:int height:int leaf:int insurer_name? reporter_name? system? open?:bool}] "
+           "raised_ms:int height:int leaf:int insurer_name? reporter_name? system? open?:bool "
+           "month? insurer? reporter?}] "
            "flags:[{index:int flag about raised_on raised_on_name raised_ms:int height:int "
            "leaf:int other? other_name? invoices?:int}]",
        .handler = list_overdue},

@@ -64,7 +64,7 @@ Result<json> opened_escrow_json(const PolicyId& policy, const contracts::ClaimsD
   checks.insert(checks.begin(), {"the escrow is of the decision on the chain", is_same_content});
   json told = json::array();
   for (const auto& check : checks) told.push_back({{"what", check.what}, {"holds", check.holds}});
-  json out = decision_json(decision);
+  json out = decision_json(decision, content);
   out.erase("outcome");
   out["engine"] = decision.engine;
   out["rule_set"] = decision.rule_set;

@@ -110,6 +110,8 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
   TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
   if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
+  if (services.rules().has_settlement) report.kind = file.encounter.kind;
+  report.settlement = file.encounter.settlement.confirmed;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();
 }
@@ -139,6 +141,19 @@ Result<CaseFile> open_ordered_case(const Services& services, const PublicContent
   TRY(file.product, contents.product(product.content));
   TRY(add_content(services, member, file));
   TRY(compare_with_chain(services, file));
+  return file;
+}
+
+Result<CaseFile> ordered_case_as_decided(const Services& services, const PublicContents& contents,
+                                         const contracts::MemberState& member, CaseFile file,
+                                         const DecisionFile& decided) {
+  TRY(const bool is_other_bill, take_decided_facts(contents, decided, file));
+  if (!is_other_bill) return file;
+  if (!services.records.contains(file.claim.payload)) {
+    return fail(Errc::not_found, "version " + std::to_string(file.claim.payload.version) +
+                                     " of the bill has not arrived here; request the bill again");
+  }
+  TRY(add_content(services, member, file));
   return file;
 }
 

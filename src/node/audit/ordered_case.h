@@ -13,4 +13,10 @@ namespace baolian::node {
 Result<CaseFile> open_ordered_case(const Services& services, const PublicContents& contents,
                                    const contracts::MemberState& member, const ClaimId& id);
 
+/// As case_as_decided(), under the same order. Returns: Errc::not_found if that version of the bill
+/// has not arrived; the errors above.
+Result<CaseFile> ordered_case_as_decided(const Services& services, const PublicContents& contents,
+                                         const contracts::MemberState& member, CaseFile file,
+                                         const DecisionFile& decided);
+
 }  // namespace baolian::node

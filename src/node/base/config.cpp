@@ -283,6 +283,7 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
       {"payment_program", command(config.payment_program)},
       {"payment_program_limit", span(config.payment_program_limit_ms)},
       {"letter_program", command(config.letter_program)},
+      {"settlement_program", command(config.settlement_program)},
       {"letter_program_limit", span(config.letter_program_limit_ms)},
       {"peer_addresses", addresses(config.peer_addresses)},
   };

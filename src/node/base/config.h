@@ -54,6 +54,8 @@ struct Config {
   /// Empty: letters are only handed over at counters.
   std::vector<std::string> letter_program;
   std::uint64_t letter_program_limit_ms = 60'000;  ///< per letter; then it is killed
+  /// Like `letter_program`, at a bureau: looks up a public settlement. Empty: it confirms none.
+  std::vector<std::string> settlement_program;
   /// Like `letter_program`, for each notice and each payment order. Empty: the node writes files.
   std::vector<std::string> notice_program;
   std::vector<std::string> payment_program;

@@ -25,10 +25,13 @@ struct SumOpening {
 };
 
 struct SumOpenings {
+  /// The balances of a stay, and the payouts of 64 claims on them.
+  static constexpr std::uint32_t kSumsMax = 65 * contracts::kInvoicesMax;
+
   Version<1> version;
   std::vector<SumOpening> sums;
 
-  FIELDS(SumOpenings){FIELD(sums, at_most(1024), "by commitment")};
+  FIELDS(SumOpenings){FIELD(sums, at_most(kSumsMax), "by commitment")};
 };
 
 /// Opens commit("accumulator", salt, AccumulatorAmount).
@@ -41,6 +44,28 @@ struct AccumulatorOpening {
       FIELD(id, "which accumulator"),
       FIELD(amount, "minor units"),
       FIELD(salt, "of the commitment"),
+  };
+};
+
+/// What engine 4 and a decision that replaces add to a DecisionFile. The hospital's copy has only
+/// `kept`.
+struct SettlementFile {
+  BalanceOpening kept;
+  BalanceOpening replaced_lines{};
+  BalanceOpening replaced_kept{};
+  contracts::SettlementFacts facts{};
+  std::vector<contracts::RecordRef> supplements{};
+  Hash prescription{};
+  std::string reference{};
+
+  FIELDS(SettlementFile){
+      FIELD(kept, "opens the kept part; zeros in a first decision"),
+      FIELD(replaced_lines, "opens the sum of the lines of the payout that it replaces"),
+      FIELD(replaced_kept, "opens the kept part of that payout"),
+      FIELD(facts, "as the engine got them"),
+      FIELD(supplements, at_most(64), "of the claim then"),
+      FIELD(prescription, "hash of the one that the bill fills; zeros = none"),
+      FIELD(reference, at_most(128), "of the bank, if the person returned money"),
   };
 };
 
@@ -57,6 +82,7 @@ struct DecisionFile {
   Salt decision_salt;
   std::vector<contracts::InvoiceBalance> standings;  ///< before the decision
   std::optional<contracts::Ruling> ruling;
+  std::optional<SettlementFile> settlement{};  ///< not encoded in versions 1 and 2
 
   FIELDS(DecisionFile){
       FIELD(content, at_most(64 * 1024), "canonical ClaimsDecide"),
@@ -64,7 +90,8 @@ struct DecisionFile {
       FIELD(balances, at_most(contracts::kPayoutLinesMax),
             "open the balances afterwards, line by line"),
       FIELD(total, "opens the policy's total afterwards"),
-      FIELD(accumulators, at_most(contracts::kAccumulatorsMax), "open the accumulators afterwards"),
+      FIELD(accumulators, at_most(contracts::kSettledAccumulatorsMax),
+            "open the accumulators afterwards"),
       FIELD(decision, at_most(4 * 1024 * 1024), "canonical Decision"),
       FIELD(decision_salt, "opens the decision's commitment"),
       FIELD(standings, at_most(contracts::kInvoicesMax), "what remained of the payload's invoices"),
@@ -81,9 +108,22 @@ struct DecisionFile2 {
   FIELDS(DecisionFile2){FIELD(file, "as in version 1"), FIELD(entries, "of its ruling")};
 };
 
-/// Content of the escrow before sealing: version 2 if the ruling has entries, else version 1.
+struct DecisionFile3 {
+  Version<3> version;
+  DecisionFile file;
+  contracts::RulingEntries entries;
+  SettlementFile settlement;
+
+  FIELDS(DecisionFile3){
+      FIELD(file, "as in version 1"),
+      FIELD(entries, "as in version 2; empty without a ruling"),
+      FIELD(settlement, "since protocol version 3"),
+  };
+};
+
+/// Content of the escrow before sealing, in the lowest version that can express it.
 Bytes encode_decision_file(const DecisionFile& file);
-/// Reads both versions. Returns: the errors of decode().
+/// Reads all versions. Returns: the errors of decode().
 Result<DecisionFile> decode_decision_file(BytesView bytes);
 
 /// A decision file and its escrow, whose hash is part of the decision's content.
@@ -95,7 +135,7 @@ struct KeptDecision {
   std::string explanation_en;
 
   Bytes stored() const;
-  /// Reads both versions.
+  /// Reads all versions.
   static Result<KeptDecision> from_stored(BytesView bytes);
   FIELDS(KeptDecision){
       FIELD(file, "what opens it"),
@@ -112,6 +152,19 @@ struct KeptDecision2 {
   contracts::RulingEntries entries;
 
   FIELDS(KeptDecision2){FIELD(kept, "as in version 1"), FIELD(entries, "of its ruling")};
+};
+
+struct KeptDecision3 {
+  Version<3> version;
+  KeptDecision kept;
+  contracts::RulingEntries entries;
+  SettlementFile settlement;
+
+  FIELDS(KeptDecision3){
+      FIELD(kept, "as in version 1"),
+      FIELD(entries, "as in version 2; empty without a ruling"),
+      FIELD(settlement, "since protocol version 3"),
+  };
 };
 
 /// H("escrow" || sealed bytes): ClaimsDecide::escrow.

@@ -62,6 +62,8 @@ Result<void> check_against_chain(const Services& services, CaseFile& file) {
   TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
   if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
+  if (services.rules().has_settlement) report.kind = file.encounter.kind;
+  report.settlement = file.encounter.settlement.confirmed;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();
 }
@@ -124,16 +126,18 @@ bool is_paper(const contracts::BillSupplement& supplement) {
 contracts::DecisionInput CaseFile::input(std::vector<contracts::InvoiceBalance> standings,
                                          contracts::Accumulators accumulators,
                                          std::optional<contracts::Ruling> ruling,
-                                         std::uint16_t engine) const {
+                                         std::optional<std::uint16_t> of_engine) const {
+  const std::uint16_t used = of_engine.value_or(engine);
   return {product,
           policy,
           std::move(accumulators),
           payload,
-          engine < 3 ? facts_of_all : supplements,
+          used < 3 ? facts_of_all : supplements,
           std::move(standings),
           map ? &*map : nullptr,
           std::move(ruling),
-          engine};
+          used,
+          settlement};
 }
 
 bool states_facts(const Services& services, const contracts::ClaimState& claim,
@@ -159,7 +163,8 @@ std::pair<std::string, std::string> explanations(const Services& services, const
   std::uint64_t paid_before = 0;  // as far as this node has the openings
   for (std::uint16_t earlier = 1; earlier < number; ++earlier) {
     const auto state = contracts::find_decision(services.state(), file.id, earlier);
-    if (state) paid_before += services.openings.payout(state->decision).value_or(0);
+    if (state && !state->settled)
+      paid_before += services.openings.payout(state->decision).value_or(0);
   }
   const std::string reason = contracts::said_by_person(ruling, file.payload);
   const auto explain = [&](contracts::Language language) {
@@ -215,6 +220,7 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
   CaseFile file;
   file.id = id;
   file.height = services.chain.height();
+  file.engine = contracts::engine_for(services.rules());
   TRY(file.claim, require(contracts::find_claim(state, id), "the claim"));
   const contracts::ClaimState& claim = file.claim;
   TRY(file.encounter, require(contracts::find_encounter(state, claim.encounter), "the encounter"));
@@ -227,6 +233,10 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
     return fail(Errc::not_authorized, "the product has no content: its claims are not decided");
   }
   TRY(file.product, contents.product(product.content));
+  if (file.product.needs_version_3() && file.engine < 4) {
+    return fail(Errc::unknown_version, "the product needs protocol version 3");
+  }
+  file.settlement.is_confirmed = file.encounter.settlement.confirmed.has_value();
   for (const InvoiceTag& tag : file.encounter.invoices) {
     TRY(const auto invoice,
         require(contracts::find_invoice(state, tag, claim.reporter), "an invoice"));
@@ -236,6 +246,34 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
   TRY(check_against_chain(services, file));
   // An insurer learns the number only from the bill, which no index may open unrecorded.
   index_stay_number(services, file.payload.encounter_number, claim.encounter);
+  return file;
+}
+
+Result<bool> take_decided_facts(const PublicContents& contents, const DecisionFile& decided,
+                                CaseFile& file) {
+  file.settlement = decided.settlement ? decided.settlement->facts : contracts::SettlementFacts{};
+  for (contracts::EarlierPayer& payer : file.settlement.earlier) {
+    if (payer.content.is_zero()) continue;
+    TRY(payer.product, contents.product(payer.content));
+  }
+  TRY(const auto content, decode<contracts::ClaimsDecide>(decided.content));
+  if (!decided.settlement || (content.payload_version == file.claim.payload.version &&
+                              decided.settlement->supplements == file.claim.supplements)) {
+    return false;
+  }
+  file.claim.payload.version = content.payload_version;
+  file.claim.supplements = decided.settlement->supplements;
+  file.supplements.clear();
+  file.facts_of_all.clear();
+  file.differences.clear();
+  return true;
+}
+
+Result<CaseFile> case_as_decided(const Services& services, const PublicContents& contents,
+                                 CaseFile file, const DecisionFile& decided,
+                                 const contracts::MemberState* person) {
+  TRY(const bool is_other_bill, take_decided_facts(contents, decided, file));
+  if (is_other_bill) TRY(add_bill(services, person, {}, file));
   return file;
 }
 

@@ -30,12 +30,14 @@ struct CaseFile {
   std::vector<contracts::BillSupplement> facts_of_all;  ///< as engines 1 and 2 used them
   std::vector<contracts::InvoiceLine> reported;         ///< invoices with their first balances
   std::vector<contracts::ReportDifference> differences;
-  Height height;  ///< height of the state that was read
+  Height height;                                     ///< height of the state that was read
+  std::uint16_t engine = contracts::kEngineVersion;  ///< for a new decision on this chain
+  contracts::SettlementFacts settlement;
 
   contracts::DecisionInput input(std::vector<contracts::InvoiceBalance> standings,
                                  contracts::Accumulators accumulators,
                                  std::optional<contracts::Ruling> ruling,
-                                 std::uint16_t engine = contracts::kEngineVersion) const;
+                                 std::optional<std::uint16_t> of_engine = std::nullopt) const;
   void add_supplement(const Services& services, std::size_t place, contracts::BillSupplement facts);
 };
 
@@ -56,6 +58,19 @@ bool is_paper(const contracts::BillSupplement& supplement);
 Result<CaseFile> open_case(const Services& services, const PublicContents& contents,
                            const ClaimId& id, const contracts::MemberState* person = nullptr,
                            Height look = {});
+
+/// Gives the case the facts of one of its decisions. Returns true if that had another version of
+/// the bill or other supplements: `file.claim` then names them, and the caller must open them.
+/// Returns: Errc::not_found without the product of an earlier payer.
+Result<bool> take_decided_facts(const PublicContents& contents, const DecisionFile& decided,
+                                CaseFile& file);
+
+/// The same case with the bill, the supplements and the facts of one of its decisions.
+/// Opens an earlier version as open_case() does; it is not compared with the chain. Returns: the
+/// errors of RecordAccess::open_claim(); Errc::not_found without the product of an earlier payer.
+Result<CaseFile> case_as_decided(const Services& services, const PublicContents& contents,
+                                 CaseFile file, const DecisionFile& decided,
+                                 const contracts::MemberState* person = nullptr);
 
 /// Larger supplements have no facts for the engine, which 10,000 lines do not fill. They are
 /// documents for persons, and any institution may bring 64 of them, of up to 64 MB each.

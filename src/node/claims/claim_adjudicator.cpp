@@ -78,7 +78,9 @@ bool is_stale(const Error& error) {
   using contracts::Code;
   const auto code = refusal_code(error);
   return code == Code::stale_payload || code == Code::stale_balance || code == Code::stale_total ||
-         code == Code::stale_accumulator || code == Code::invoice_doubled;
+         code == Code::stale_accumulator || code == Code::invoice_doubled ||
+         code == Code::stale_sequence || code == Code::payee_wrong ||
+         code == Code::cosignature_expired;
 }
 
 /// Replaces a decision by one that passes the claim to a person and pays nothing.
@@ -89,6 +91,7 @@ void leave_to_person(contracts::Decision& decision,
   decision.payable = 0;
   decision.withheld = contracts::Withheld::none;
   decision.lines.clear();
+  decision.replacement.reset();
   std::fill(decision.invoice_payouts.begin(), decision.invoice_payouts.end(), 0);
   decision.after = decision.before;
 }
@@ -141,13 +144,18 @@ bool is_stay_held(const Services& services, const ClaimId& id, const contracts::
 }
 
 /// Passes claims to persons that the program may not decide, whatever the engine's result is.
+/// `has_ruling`: an adjuster's earlier ruling still holds for this bill.
 void keep_from_program(const Services& services, const CaseFile& file,
-                       contracts::Decision& decision) {
+                       contracts::Decision& decision, bool has_ruling = false) {
   using contracts::ReasonCode;
   const contracts::ClaimState& claim = file.claim;
   const auto is_doubled = [&](const InvoiceTag& tag) {
     return contracts::find_paid_double(services.state(), tag, claim.reporter).has_value();
   };
+  if (claim.reviews > 0 && claim.phase == ClaimPhase::opened) {
+    return leave_to_person(decision, ReasonCode::review_continues);
+  }
+  if (file.payload.invoices.empty()) return;  // a reversed bill pays nothing in any case
   // First, because an adjuster who signs for another reason would pay the invoice twice unawares.
   if (services.rules().keeps_invoices_by_reporter &&
       std::ranges::any_of(file.encounter.invoices, is_doubled)) {
@@ -160,6 +168,13 @@ void keep_from_program(const Services& services, const CaseFile& file,
   if (is_corrected_too_late(services.state(), claim.encounter)) {
     return leave_to_person(decision, ReasonCode::corrected_too_late);
   }
+  if (has_ruling) {
+    const bool rises = decision.replacement && decision.payable > decision.replacement->paid_before;
+    const auto& above = file.product.additions.person_above;
+    if (rises && above && decision.payable > *above)
+      leave_to_person(decision, ReasonCode::payout_large);
+    return;
+  }
   if (was_reported_before_enrolment(services.chain, file)) {
     return leave_to_person(decision, ReasonCode::stay_before_enrolment);
   }
@@ -170,8 +185,55 @@ void keep_from_program(const Services& services, const CaseFile& file,
   if (is_stay_held(services, file.id, claim)) return leave_to_person(decision);
   // The program asks for papers only once. A person reviews the answer.
   const bool asks_again = services.rules().adjusters_handle_papers &&
-                          decision.outcome == Outcome::needs_paper && !claim.supplements.empty();
+                          decision.outcome == Outcome::needs_paper &&
+                          (!claim.supplements.empty() || contracts::is_decided(claim.phase));
   if (asks_again) leave_to_person(decision);
+}
+
+/// Asks for the paper that only the hospital can bring: a bill that agrees with its report.
+contracts::Decision dispute(const CaseFile& file) {
+  contracts::Decision out;
+  const bool may_ask = file.claim.supplements.empty() && file.claim.reviews == 0;
+  out.outcome = may_ask ? Outcome::needs_paper : Outcome::needs_person;
+  for (const contracts::ReportDifference one : file.differences) {
+    out.reasons.push_back({contracts::ReasonCode::report_differs, static_cast<std::uint32_t>(one)});
+  }
+  return out;
+}
+
+/// Opens the total and the accumulators of a policy, and notes their commitments.
+Result<contracts::Accumulators> open_policy(const Services& services, const PolicyId& policy,
+                                            const contracts::Product& product,
+                                            claims::SumsBefore& before) {
+  contracts::Accumulators out;
+  before.policy = policy;
+  before.total.sum = claims::total_of(services.state(), policy);
+  auto paid = services.openings.sum(before.total.sum);
+  if (!paid) {
+    paid = open_policy_total(services, policy, before.total.sum);
+    if (!paid) return fail(Errc::vault_corrupt, kNotOpened);
+    leave_to_staff(services, policy);
+  }
+  before.total.opening = *paid;
+  out.total_paid = paid->amount;
+  std::vector<std::uint16_t> ids;
+  for (const auto& group : product.groups) {
+    ids.push_back(contracts::group_accumulator(group.id));
+    ids.push_back(contracts::granted_accumulator(group.id));
+  }
+  for (const auto& liability : product.liabilities) {
+    ids.push_back(contracts::liability_accumulator(liability.id));
+  }
+  for (const std::uint16_t id : ids) {
+    const auto stands = ledger::read_as<contracts::AccumulatorState>(services.state(),
+                                                                     keys::accumulator(policy, id));
+    if (!stands) continue;
+    before.accumulators.emplace(id, stands->amount);
+    const auto opening = services.openings.accumulator(stands->amount);
+    if (!opening) return fail(Errc::vault_corrupt, kNotOpened);
+    out.set(id, opening->amount);
+  }
+  return out;
 }
 
 }  // namespace
@@ -291,14 +353,27 @@ void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& resul
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& id, int attempt) {
   // The claim may have waited long for a thread.
   const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
-  if (!rows || rows->claim.phase != ClaimPhase::opened ||
-      services_.clock() < rows->earlier_payer_until) {
-    return Progress::done;
-  }
+  if (!rows || services_.clock() < rows->earlier_payer_until) return Progress::done;
+  const bool is_again = may_pay_otherwise(services_, *rows);
+  if (rows->claim.phase != ClaimPhase::opened && !is_again) return Progress::done;
   std::shared_ptr<PolicyTurn> turn = PolicyTurn::if_free(*this, rows->claim.policy, id);
   if (!turn) return Progress::waits;
+  const Hash grounds = is_again ? grounds_of_payout(services_, *rows) : Hash{};
+  if (is_again) {
+    TRY(const bool is_needed, needs_replacement(*rows));
+    if (!is_needed) {
+      keep_checked(id, grounds);
+      return Progress::done;
+    }
+  }
   TRY(Draft drafted, draft(id, std::nullopt));
-  TRY(check_reported(drafted.file));
+  if (drafted.content.claim.is_zero()) TRY(check_reported(drafted.file));
+  const auto& change = drafted.decision.replacement;
+  if (change && !change->is_corrected && drafted.decision.payable == change->paid_before) {
+    forget_unposted(services_, drafted.content);
+    keep_checked(id, grounds);
+    return Progress::done;
+  }
   if (drafted.content.outcome == Outcome::payable) {
     return request_signature(std::move(drafted), std::move(turn), attempt);
   }
@@ -388,6 +463,14 @@ void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
 Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
     Unsigned& decision, std::optional<CountersignReply> reply) {
   Draft& drafted = decision.draft;
+  // The patient may have left since the hospital named the payee. One that refuses again is silent.
+  if (reply && decision.attempt < 2 && !reply->cosignature) {
+    const Error refusal = fail(Errc::not_authorized, reply->reason);
+    if (refusal_code(refusal) == contracts::Code::payee_wrong) {
+      forget_unposted(services_, drafted.content);
+      return refusal;
+    }
+  }
   const auto signature = signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
                                               Countersignatures::answer_of(std::move(reply)));
   if (!signature || !*signature) forget_unposted(services_, drafted.content);
@@ -425,9 +508,16 @@ Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
       opening = services_.openings.sum(invoice->balance);
     }
     if (!opening) return fail(Errc::busy, "the reporter opened balances that are not current");
-    draft.before.invoices.push_back({tags[i], {invoice->balance, *opening}});
+    const claims::ClaimOfStay own{file.id, file.claim};
+    const auto balance = claims::balance_before(services_.state(), own, tags[i]);
+    opening = without_own_payout(services_, own, tags[i], *opening);
+    if (!balance || !opening || !claims::opens(*balance, *opening)) {
+      return refuse(Errc::busy, contracts::Code::stale_balance, "the balance has just changed");
+    }
+    draft.before.invoices.push_back({tags[i], {*balance, *opening}});
     draft.kept.file.standings.push_back({opening->amount});
   }
+  if (file.engine >= 4) add_earlier_payers(draft, tags);
   return ok();
 }
 
@@ -446,61 +536,77 @@ void ClaimAdjudicator::on_voided(const contracts::DecisionVoided& event) {
   }
 }
 
+Result<contracts::Accumulators> open_year_sums(const Services& services, const PolicyId& policy,
+                                               const contracts::Product& product) {
+  claims::SumsBefore unused;
+  return open_policy(services, policy, product, unused);
+}
+
+/// Without what the payout that is replaced has added to them.
 Result<contracts::Accumulators> ClaimAdjudicator::open_accumulators(Draft& draft) const {
   const CaseFile& file = draft.file;
-  claims::SumsBefore& before = draft.before;
-  contracts::Accumulators out;
-  const PolicyId& policy = before.policy = file.claim.policy;
-  before.total.sum = claims::total_of(services_.state(), policy);
-  auto paid = services_.openings.sum(before.total.sum);
-  if (!paid) {
-    paid = open_policy_total(services_, policy, before.total.sum);
-    if (!paid) return fail(Errc::vault_corrupt, kNotOpened);
-    leave_to_staff(services_, policy);
+  TRY(contracts::Accumulators out,
+      open_policy(services_, file.claim.policy, file.product, draft.before));
+  if (!draft.standing) return out;
+  const SettlementFile& own = *draft.kept.file.settlement;
+  claims::OpenedSum& total = draft.before.total;
+  total = {claims::total_before(services_.state(), {file.id, file.claim}),
+           claims::minus(total.opening, claims::plus(own.replaced_lines, own.replaced_kept))};
+  if (!claims::opens(total.sum, total.opening)) {
+    return refuse(Errc::busy, contracts::Code::stale_total, "the total has just changed");
   }
-  before.total.opening = *paid;
-  out.total_paid = paid->amount;
-  std::vector<std::uint16_t> ids;
-  for (const auto& group : file.product.groups)
-    ids.push_back(contracts::group_accumulator(group.id));
-  for (const auto& liability : file.product.liabilities) {
-    ids.push_back(contracts::liability_accumulator(liability.id));
-  }
-  for (const std::uint16_t id : ids) {
-    const auto stands = ledger::read_as<contracts::AccumulatorState>(services_.state(),
-                                                                     keys::accumulator(policy, id));
-    if (!stands) continue;
-    before.accumulators.emplace(id, stands->amount);
-    const auto opening = services_.openings.accumulator(stands->amount);
-    if (!opening) return fail(Errc::vault_corrupt, kNotOpened);
-    out.values.push_back({id, opening->amount});
-  }
-  std::sort(out.values.begin(), out.values.end());
-  return out;
+  return contracts::without(std::move(out), *file.settlement.standing);
+}
+
+/// Opens all that the decision builds on. Returns the sums of the year.
+Result<contracts::Accumulators> ClaimAdjudicator::open_all(Draft& draft) {
+  if (draft.file.engine >= 4) TRY(open_settlement(draft));
+  TRY(open_balances(draft));
+  return open_accumulators(draft);
 }
 
 Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
     const contracts::MemberState* person, Height look) {
+  using contracts::ReasonCode;
   Draft out;
   const auto claim = contracts::find_claim(services_.state(), id);
   TRY(check_maps(services_, contents_, claim ? claim->opened_at : TimeMs{}));
   TRY(out.file, open_case(services_, contents_, id, person, look));
   choose_map(services_, contents_, out.file);
-  if (!out.file.differences.empty()) return out;
+  if (!out.file.differences.empty()) {
+    // Only the next version of the bill can settle it, and earlier chains have none.
+    if (ruling || !services_.rules().has_settlement || contracts::is_decided(out.file.claim.phase))
+      return out;
+    out.decision = dispute(out.file);
+    TRY(complete(out));
+    return out;
+  }
   claimants_.keep(id, out.file.payload.person.value);
-  TRY(open_balances(out));
-  TRY(contracts::Accumulators accumulators, open_accumulators(out));
+  TRY(contracts::Accumulators accumulators, open_all(out));
   out.kept.file.ruling = ruling;
+  TRY(const bool is_outdated, ruling ? Result<bool>(false) : carry_ruling(out, accumulators));
   const contracts::DecisionInput input =
-      out.file.input(out.kept.file.standings, std::move(accumulators), ruling);
+      out.file.input(out.kept.file.standings, std::move(accumulators), out.kept.file.ruling);
   TRY(contracts::check_ruling(input));
   out.decision = contracts::decide(input);
-  if (!ruling) keep_from_program(services_, out.file, out.decision);
-  fill_content(out);
-  if (out.content.outcome == Outcome::payable) TRY(add_sums(out));
-  TRY(seal_escrow(out));
+  if (is_outdated) {
+    leave_to_person(out.decision, ReasonCode::ruling_outdated);
+  } else if (!ruling && is_prescription_filled(out)) {
+    leave_to_person(out.decision, ReasonCode::prescription_filled);
+  } else if (!ruling) {
+    keep_from_program(services_, out.file, out.decision, out.kept.file.ruling.has_value());
+  }
+  TRY(complete(out));
   return out;
+}
+
+/// Makes the operation for the draft's decision, and stores its openings.
+Result<void> ClaimAdjudicator::complete(Draft& draft) const {
+  fill_content(draft);
+  if (draft.kept.file.settlement) settle(draft);
+  if (draft.content.outcome == Outcome::payable) TRY(add_sums(draft));
+  return seal_escrow(draft);
 }
 
 Result<void> ClaimAdjudicator::open_sums(CaseLook& look) {
@@ -509,14 +615,21 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look) {
   choose_map(services_, contents_, look.file);
   Draft drafted;
   drafted.file = look.file;
-  TRY(open_balances(drafted));
-  TRY(look.accumulators, open_accumulators(drafted));
+  TRY(look.accumulators, open_all(drafted));
+  look.file.settlement = drafted.file.settlement;
+  look.is_at_counter = drafted.is_at_counter;
+  look.is_hospital_silent = drafted.is_hospital_silent;
   look.standings = drafted.kept.file.standings;
   contracts::Decision decision =
       contracts::decide(look.file.input(look.standings, look.accumulators, std::nullopt));
   look.doubts = decision.reasons;
   keep_from_program(services_, look.file, decision);
   look.doubts.insert(look.doubts.end(), decision.reasons.begin(), decision.reasons.end());
+  if (is_prescription_filled(drafted))
+    look.doubts.push_back({contracts::ReasonCode::prescription_filled, 0});
+  if (drafted.standing && drafted.standing->ruling && look.file.settlement.is_corrected) {
+    look.doubts.push_back({contracts::ReasonCode::ruling_outdated, 0});
+  }
   return ok();
 }
 
@@ -557,6 +670,7 @@ Result<void> ClaimAdjudicator::add_sums(Draft& draft) {
   file.payouts = std::move(after.payouts);
   file.balances = std::move(after.balances);
   file.total = after.total;
+  if (file.settlement) file.settlement->kept = after.kept;
   for (const auto& value : draft.decision.after.values) {
     file.accumulators.push_back(
         {value.id, value.amount, after.accumulator_salts[file.accumulators.size()]});
@@ -568,6 +682,7 @@ Result<void> ClaimAdjudicator::add_sums(Draft& draft) {
 /// the two must have different commitments.
 Result<void> ClaimAdjudicator::leave_uncountersigned(Draft& draft) const {
   draft.content.countersigning = Countersigning::uncountersigned;
+  if (draft.content.settlement) draft.content.settlement->payee = contracts::PayeeKind::person;
   commit_decision(draft);
   return seal_escrow(draft);
 }

@@ -20,6 +20,7 @@
 #include <set>
 #include <string>
 
+#include "claims/claim_rows.h"
 #include "claims/decision_sums.h"
 #include "node/claims/case_file.h"
 #include "node/claims/claim_queue.h"
@@ -49,6 +50,7 @@ struct Proposal {
   std::string explanation_en;
   std::uint16_t persons_needed = 1;
   std::vector<BalanceOpening> payouts;  ///< open the content's lines, so a signer can check the sum
+  BalanceOpening kept;                  ///< opens its kept part
 };
 
 /// A claim as an adjuster sees it, with all that is needed to try rulings.
@@ -59,11 +61,28 @@ struct CaseLook {
   std::vector<contracts::DecisionReason> doubts;    ///< why the program does not decide
   std::vector<contracts::ReviewDecision> verdicts;  ///< what this adjuster can rule now
   std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
+  bool is_at_counter = false;
+  bool is_hospital_silent = false;
 };
+
+/// Who gets the difference if this decision is made now.
+contracts::PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& decision,
+                                       bool is_at_counter, bool is_hospital_silent);
 
 /// Whether the claim and its sums are as when this decision was computed.
 bool is_current(const Services& services, const contracts::ClaimState& claim,
                 const contracts::ClaimsDecide& content);
+/// Whether a decided claim's payout may differ now: another decision of its policy was replaced, or
+/// it has a kept part, for which money may have become available.
+bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows);
+
+/// What is kept of the claim's payout; 0 after an adjuster has closed that case.
+std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows);
+
+/// The sums of a policy year. Returns: Errc::vault_corrupt if this node lacks an opening.
+Result<contracts::Accumulators> open_year_sums(const Services& services, const PolicyId& policy,
+                                               const contracts::Product& product);
+
 /// How many adjusters must sign this decision.
 std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision);
 
@@ -125,6 +144,13 @@ class ClaimAdjudicator {
   Result<OperationOutcome> pass_to_person(const ClaimId& id,
                                           const contracts::MemberState& adjuster);
 
+  /// Posts a decision that lowers the kept part by what the person returned. The same reference
+  /// again changes nothing. Returns the number of the decision. Returns: Errc::bad_argument if less
+  /// is kept; the errors of open_case(), the hospital and the chain.
+  Result<std::uint16_t> book_money_back(const ClaimId& id, std::uint64_t amount,
+                                        const std::string& reference,
+                                        const contracts::MemberState& adjuster);
+
   void on_countersign_reply(const InstitutionId& from, BytesView message);
   void on_balance_reply(const InstitutionId& from, BytesView message) {
     signatures_.on_balance_reply(from, message);
@@ -144,6 +170,9 @@ class ClaimAdjudicator {
     contracts::Decision decision;
     contracts::ClaimsDecide content;
     KeptDecision kept;
+    std::optional<DecisionFile> standing;  ///< of the payout that it replaces
+    bool is_at_counter = false;
+    bool is_hospital_silent = false;
   };
   /// Serializes decisions of a policy. Parallel ones would change the same total and be refused.
   class PolicyTurn {
@@ -184,6 +213,8 @@ class ClaimAdjudicator {
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
                       const contracts::MemberState* person = nullptr, Height look = {});
+  Result<contracts::Accumulators> open_all(Draft& draft);
+  Result<void> complete(Draft& draft) const;
   Result<void> open_sums(CaseLook& look);
   Result<void> open_balances(Draft& draft);
   Result<contracts::Accumulators> open_accumulators(Draft& draft) const;
@@ -201,6 +232,18 @@ class ClaimAdjudicator {
   Result<OperationOutcome> post(const contracts::ClaimsDecide& content,
                                 std::vector<ledger::Cosignature> cosignatures);
   void end_attempt(const StepId& step, const Result<void>& result);
+
+  // settlement_decisions.cpp
+  Result<void> open_settlement(Draft& draft);
+  void add_earlier_payers(Draft& draft, const std::vector<InvoiceTag>& tags) const;
+  Result<bool> carry_ruling(Draft& draft, const contracts::Accumulators& sums) const;
+  static void settle(Draft& draft);
+  bool is_prescription_filled(const Draft& draft) const;
+  Result<bool> pays_more(const claims::ClaimOfStay& claim) const;
+  Result<bool> needs_replacement(const claims::ClaimRows& rows);
+  static Hash grounds_of_payout(const Services& services, const claims::ClaimRows& rows);
+  void keep_checked(const ClaimId& id, const Hash& grounds) const;
+  friend bool may_pay_otherwise(const Services&, const claims::ClaimRows&);
 
   // review_decisions.cpp
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);

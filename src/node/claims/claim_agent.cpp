@@ -75,7 +75,19 @@ void ClaimAgent::on_event(const ledger::Event& event) {
     }
     advance(*look);
     for (const ClaimId& other : look->rows.other_claims) parts_.work.look_at(other);
+    const auto decided = contracts::event_as<contracts::ClaimDecided>(event);
+    if (decided && decided->insurer == services_.self && decided->settled &&
+        decided->settled->replaces != 0) {
+      look_at_policy(claim.policy);
+    }
   }
+}
+
+/// A payout that was replaced may have released a part of a limit for the policy's other claims.
+void ClaimAgent::look_at_policy(const PolicyId& policy) {
+  const auto rows = services_.store.scan_of(kClaimsOfPolicies, policy);
+  if (!rows) return spdlog::error("local/ {}: {}", kClaimsOfPolicies.name, rows.error().context);
+  for (const auto& row : *rows) parts_.work.look_at(row.key.second);
 }
 
 void ClaimAgent::work_on_payments() {

@@ -13,8 +13,8 @@
 #include "node/claims/claim_index.h"
 #include "node/claims/claim_work.h"
 #include "node/claims/openings_recovery.h"
-#include "node/claims/payment_outbox.h"
 #include "node/correspondence/letter_outbox.h"
+#include "node/payments/payment_outbox.h"
 #include "replica/work_queue.h"
 
 namespace baolian::node {
@@ -53,6 +53,7 @@ class ClaimAgent {
   std::optional<Look> update(const ClaimId& id) const;
   void advance(const Look& look);
   void work_on_payments();
+  void look_at_policy(const PolicyId& policy);
   bool go_round(std::chrono::steady_clock::time_point end);
 
   // claim_steps.cpp

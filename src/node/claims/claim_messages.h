@@ -6,6 +6,7 @@
 #include <functional>
 #include <string>
 
+#include "claims/stay_money.h"
 #include "contracts/claims/state.h"
 #include "node/base/decision_file.h"
 #include "node/mesh/institution_messages.h"
@@ -28,12 +29,14 @@ struct CountersignBody {
   Bytes content;                        ///< canonical ClaimsDecide
   std::vector<BalanceOpening> payouts;  ///< one per line
   Bytes escrow;
+  BalanceOpening kept{};
 
   FIELDS(CountersignBody){
       FIELD(content, at_most(64 * 1024), "canonical ClaimsDecide"),
       FIELD(payouts, at_most(contracts::kPayoutLinesMax), "open the payouts, line by line"),
       FIELD(escrow, at_most(5 * 1024 * 1024), "sealed escrow"),
   };
+  ADDED_FIELD(kept, "opens the kept part of a decision that replaces another");
 };
 
 struct CountersignRequest {
@@ -76,6 +79,19 @@ struct BalanceRequest {
   };
 };
 
+/// What the hospital seals in a BalanceReply on a chain of protocol version 3. A regulator, and a
+/// hospital before that version, seals the SumOpenings alone.
+struct StayOpenings {
+  Version<2> version;
+  SumOpenings sums;
+  claims::PayoutTerms terms;
+
+  FIELDS(StayOpenings){
+      FIELD(sums, "of the balances, and of the payouts of earlier payers"),
+      FIELD(terms, "for the next decision"),
+  };
+};
+
 struct BalanceReply {
   Version<kBalanceReply> version;
   RequestId request;
@@ -84,7 +100,7 @@ struct BalanceReply {
 
   FIELDS(BalanceReply){
       FIELD(request, "of the request"),
-      FIELD(sealed, at_most(256 * 1024), "SumOpenings for the insurer's vault; empty = refused"),
+      FIELD(sealed, at_most(512 * 1024), "SumOpenings for the insurer's vault; empty = refused"),
       FIELD(reason, at_most(512), "of a refusal"),
   };
 };

@@ -3,6 +3,7 @@
 #include <spdlog/spdlog.h>
 
 #include "contracts/consent/consent.h"
+#include "fhir/money.h"
 #include "node/attestation/attestation_client.h"
 #include "node/correspondence/service_counters.h"
 #include "node/store/commitment_openings.h"
@@ -19,6 +20,18 @@ using contracts::id_cast;
 constexpr std::uint32_t kPapersOverdue = 0x2'0000;
 constexpr std::uint32_t kReviewRequested = 0x1000'0000;
 
+/// "800.00 元", or "230.00 元，比此前减少 400.00 元".
+std::string settled_amount(const ledger::Genesis& genesis, const DecisionAmounts& amounts) {
+  const auto money = [&](std::uint64_t minor) {
+    return fhir::format_money(minor, genesis.minor_digits,
+                              genesis.currency == "CNY" ? "元" : genesis.currency);
+  };
+  const auto difference = static_cast<std::uint64_t>(amounts.difference);
+  if (difference == amounts.payout) return money(amounts.payout);
+  return money(amounts.payout) + (amounts.difference > 0 ? "，比此前增加 " + money(difference)
+                                                         : "，比此前减少 " + money(0 - difference));
+}
+
 }  // namespace
 
 void ClaimNotices::on_event(const ledger::Event& event, Height height) {
@@ -28,9 +41,9 @@ void ClaimNotices::on_event(const ledger::Event& event, Height height) {
     if (decided->insurer == services_.self) on_decided(*decided);
   } else if (const auto paid = event_as<contracts::ClaimPaid>(event)) {
     // A payout of 0 is posted as paid too, but the person gets no money.
-    if (paid->insurer == services_.self && payout_of(paid->claim, paid->number) > 0) {
-      as_insurer(NoticeKind::paid, paid->claim, paid->number);
-    }
+    if (paid->insurer != services_.self) return;
+    const auto amounts = services_.openings.amounts(services_.state(), paid->claim, paid->number);
+    if (amounts && amounts->by_bank() > 0) as_insurer(NoticeKind::paid, paid->claim, paid->number);
   } else if (const auto review = event_as<contracts::ReviewRequested>(event)) {
     // The request's height tells the reviews of one claim apart: blocks can have equal times.
     as_insurer(NoticeKind::in_review, review->claim,
@@ -59,9 +72,14 @@ void ClaimNotices::on_decided(const contracts::ClaimDecided& event) {
     as_insurer(NoticeKind::needs_paper, event.claim, event.number);
   } else if (event.outcome == contracts::Outcome::needs_person) {
     as_insurer(NoticeKind::in_review, event.claim, event.number);
-  } else if (const auto payout = payout_of(event.claim, event.number)) {
-    as_insurer(*payout > 0 ? NoticeKind::decided : NoticeKind::decided_in_letter, event.claim,
-               event.number);
+  } else if (const auto amounts =
+                 services_.openings.amounts(services_.state(), event.claim, event.number)) {
+    if (amounts->payee == contracts::PayeeKind::institution && amounts->difference != 0) {
+      return as_insurer(NoticeKind::settled, event.claim, event.number,
+                        settled_amount(services_.genesis, *amounts));
+    }
+    as_insurer(amounts->by_bank() > 0 ? NoticeKind::decided : NoticeKind::decided_in_letter,
+               event.claim, event.number);
   }
 }
 
@@ -98,32 +116,29 @@ void ClaimNotices::on_alarm(const contracts::Alarm& alarm) {
   }
 }
 
-/// nullopt if the decision is void, or if this node has lost its openings.
-std::optional<std::uint64_t> ClaimNotices::payout_of(const ClaimId& claim,
-                                                     std::uint16_t number) const {
-  const auto decision = contracts::find_decision(services_.state(), claim, number);
-  return decision ? services_.openings.payout(decision->decision) : std::nullopt;
-}
-
 void ClaimNotices::as_hospital(NoticeKind kind, const EncounterId& stay, std::uint32_t number) {
   const auto reported = contracts::find_encounter(services_.state(), stay);
   if (reported && reported->reporter != services_.self) return;
   if (const auto person = claimants_.find(stay)) post(kind, id_cast<Hash>(stay), number, *person);
 }
 
-void ClaimNotices::as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t number) {
+void ClaimNotices::as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t number,
+                              const std::string& amount) {
   const auto claim = find_claim(services_.state(), id);
   if (!claim || claim->insurer() != services_.self) return;
   if (const auto person = claimants_.find(id))
-    post(kind, id_cast<Hash>(id), number, *person, &*claim);
+    post(kind, id_cast<Hash>(id), number, *person, &*claim, amount);
 }
 
 void ClaimNotices::post(NoticeKind kind, const Hash& about, std::uint32_t number,
-                        const std::string& person, const contracts::ClaimState* claim) {
+                        const std::string& person, const contracts::ClaimState* claim,
+                        const std::string& amount) {
   const auto counters = claim ? service_counters(services_, claim->reporter, claim->insurer())
                               : service_counters(services_, services_.self, InstitutionId{});
-  const std::string text = notice_text(kind, institution_name(services_.state(), services_.self),
-                                       notice_places(counters));
+  NoticePlaces places = notice_places(counters);
+  places.amount = amount;
+  const std::string text =
+      notice_text(kind, institution_name(services_.state(), services_.self), places);
   const auto posted = notices_.post({{}, notice_id(kind, about, number), kind, person, text});
   if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }

@@ -26,12 +26,12 @@ class ClaimNotices {
   void on_withdrawn(const contracts::ClaimWithdrawn& event, Height height);
   void on_revoked(const contracts::ConsentRevoked& event);
   void on_alarm(const contracts::Alarm& alarm);
-  std::optional<std::uint64_t> payout_of(const ClaimId& claim, std::uint16_t number) const;
   void as_hospital(NoticeKind kind, const EncounterId& stay, std::uint32_t number);
-  void as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t number);
+  void as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t number,
+                  const std::string& amount = {});
   /// `claim`: the notice names the counters of its parties; null: those of this hospital.
   void post(NoticeKind kind, const Hash& about, std::uint32_t number, const std::string& person,
-            const contracts::ClaimState* claim = nullptr);
+            const contracts::ClaimState* claim = nullptr, const std::string& amount = {});
 
   const Services& services_;
   const ClaimantIndex& claimants_;

@@ -91,6 +91,8 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
   facts.has_signed_decision = !parts_.pending.approved_for(id).empty();
   facts.is_unanswered = store.has(kUnanswered, decision_id(id, rows.claim.next_decision));
   facts.is_case_closed = rows.is_corrected_too_late && is_case_closed(services_, id);
+  facts.may_pay_otherwise = may_pay_otherwise(services_, rows);
+  facts.has_kept_money = open_kept_money(services_, rows) > 0;
   for (const claims::RecordRow& one : rows.records) {
     facts.records.push_back(record_fact(services_, rows, one.record));
   }
@@ -104,7 +106,9 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
     claims::DecisionFacts& known = facts.decisions[one.number];
     known.letter = letter_fact(parts_.letters.letters(), decision);
     if (!one.payable) continue;
-    known.payout = services_.openings.payout(one.payable->decision);
+    if (const auto amounts = services_.openings.amounts(services_.state(), id, one.number)) {
+      known.payout = amounts->by_bank();
+    }
     known.payment = payment_fact(parts_.payments.state_of(decision));
     known.is_confirmed = store.has(kConfirmedDecisions, decision);
     if (known.payout && facts.has_person) continue;  // finding the regulator takes long
@@ -165,6 +169,7 @@ void ClaimAgent::perform(const Look& look, const claims::Step& step) {
       return submitted(challenge(services_, "challenge_void", id));
     case StepKind::review:
     case StepKind::check_correction:
+    case StepKind::check_kept_money:
       return;  // GET /v1/cases shows them
   }
 }

@@ -3,12 +3,15 @@
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/base/decision_id.h"
+#include "node/base/refusal.h"
+#include "node/claims/standing_decisions.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
 #include "node/submit/readiness.h"
@@ -77,7 +80,8 @@ std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
 Result<Bytes> Countersignatures::message_to(const InstitutionId& whom, const RequestId& id,
                                             const KeptDecision& decision, Height height) const {
   if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
-  const CountersignBody body{{}, decision.file.content, decision.file.payouts, decision.escrow};
+  CountersignBody body{{}, decision.file.content, decision.file.payouts, decision.escrow};
+  if (decision.file.settlement) body.kept = decision.file.settlement->kept;
   const auto vault = vault_key_of(services_.members(), whom);
   if (!vault) return fail(Errc::not_found, "it has no vault to seal to");
   TRY(Bytes sealed, crypto::seal(*vault, encode(body)));
@@ -112,21 +116,29 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::ask(const ClaimId&
                                                                   Height height) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
-  return conclude(id, decision, height, ask_one(claim->reporter, decision, height));
+  const auto answer = ask_one(claim->reporter, decision, height);
+  // The patient may have left since the adjusters signed. The question on the chain keeps a
+  // hospital from answering so for ever.
+  TRY(const ClaimsDecide content, decode<ClaimsDecide>(decision.file.content));
+  if (!answer && refusal_code(answer.error()) == contracts::Code::payee_wrong) {
+    ask_on_chain(id, *claim, content.decision);
+    if (!is_silence_over(id, *claim)) return answer.error();
+  }
+  return conclude(id, decision, height, answer);
 }
 
 /// Whether the chain here would accept the decision now.
 bool Countersignatures::is_current(const ClaimState& claim, const ClaimsDecide& content) const {
-  if (!contracts::is_decidable(claim.phase) || content.number != claim.next_decision ||
-      content.payload_version != claim.payload.version) {
+  if (!contracts::takes_decision(services_.state(), content.claim, claim) ||
+      content.number != claim.next_decision ||
+      !claims::builds_on_stay(services_.state(), claim, content)) {
     return false;
   }
   return std::ranges::all_of(content.lines, [&](const auto& line) {
     const auto invoice =
         line.invoice ? contracts::find_invoice(services_.state(), *line.invoice, claim.reporter)
                      : std::nullopt;
-    return invoice && invoice->balance == line.balance_before &&
-           (!invoice->frozen || invoice->frozen->claim == content.claim);
+    return invoice && (!invoice->frozen || invoice->frozen->claim == content.claim);
   });
 }
 
@@ -175,18 +187,34 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
   const std::optional<TimeMs> asked = ask_on_chain(id, *claim, content.decision);
   if (!asked) return waits;
   const Silence silence = silence_from(*asked, *claim);
-  if (silence.regulator_from && *silence.regulator_from <= now()) {
+  const bool pays_person =
+      !content.settlement || content.settlement->payee == contracts::PayeeKind::person;
+  if (pays_person && silence.regulator_from && *silence.regulator_from <= now()) {
     if (const auto regulator = escrow_institution_of(services_.members())) {
       const auto replaced = usable(*regulator, decision, ask_one(*regulator, decision, height));
       if (replaced) return std::optional(*replaced);
     }
   }
-  if (silence.alone_from <= now()) return std::optional<ledger::Cosignature>{};
+  const bool replaces = contracts::find_payout(services_.state(), id).has_value();
+  if (!replaces && silence.alone_from <= now()) return std::optional<ledger::Cosignature>{};
   return waits;
 }
 
-Result<void> Countersignatures::ask_balances_of(const InstitutionId& whom, const ClaimId& id,
-                                                Height height) {
+bool Countersignatures::is_silence_over(const ClaimId& id, const ClaimState& claim) const {
+  const auto asked = asked_at(id, claim);
+  const auto end = asked ? silence_from(*asked, claim).regulator_from : std::nullopt;
+  return end && *end <= now();
+}
+
+Result<claims::PayoutTerms> Countersignatures::ask_terms(const ClaimId& id, const ClaimState& claim,
+                                                         Height height) {
+  TRY(const auto terms, ask_balances_of(claim.reporter, id, height));
+  if (!terms) return fail(Errc::not_authorized, "the hospital named no payee");
+  return *terms;
+}
+
+Result<std::optional<claims::PayoutTerms>> Countersignatures::ask_balances_of(
+    const InstitutionId& whom, const ClaimId& id, Height height) {
   if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
   const BalanceRequest question{{}, crypto::random_id<RequestId>(), height, id};
   balances_.expect(question.request, whom);
@@ -196,28 +224,45 @@ Result<void> Countersignatures::ask_balances_of(const InstitutionId& whom, const
   if (reply->sealed.empty()) return fail(Errc::not_authorized, reply->reason);
   TRY(const crypto::Secret opened,
       crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
-  TRY(const SumOpenings sums, decode<SumOpenings>(opened.view()));
+  std::optional<claims::PayoutTerms> terms;
+  SumOpenings sums;
+  if (!opened.view().empty() && opened.view().front() == Version<2>::kValue) {
+    TRY(StayOpenings all, decode<StayOpenings>(opened.view()));
+    sums = std::move(all.sums);
+    terms = all.terms;
+  } else {
+    TRY(sums, decode<SumOpenings>(opened.view()));
+  }
+  std::erase_if(sums.sums,
+                [&](const SumOpening& one) { return services_.openings.sum(one.sum).has_value(); });
   for (const SumOpening& one : sums.sums) {
     TRY(const GroupElement sum, crypto::pedersen_commit(one.opening.amount, one.opening.blinding));
     if (sum != one.sum) return fail(Errc::bad_commitment, "a balance was opened wrongly");
   }
-  services_.openings.keep(sums);
-  return ok();
+  if (!sums.sums.empty()) services_.openings.keep(sums);
+  return terms;
 }
 
-bool Countersignatures::has_balances(const ClaimState& claim) const {
-  const auto encounter = contracts::find_encounter(services_.state(), claim.encounter);
-  return encounter && std::ranges::all_of(encounter->invoices, [&](const InvoiceTag& tag) {
-           const auto invoice = contracts::find_invoice(services_.state(), tag, claim.reporter);
-           return invoice && (invoice->balance == invoice->reported ||
-                              services_.openings.sum(invoice->balance));
-         });
+bool Countersignatures::has_balances(const ClaimId& id, const ClaimState& claim) const {
+  const ledger::StateReader& state = services_.state();
+  const auto is_opened = [&](const InvoiceTag& tag) {
+    const auto invoice = contracts::find_invoice(state, tag, claim.reporter);
+    return invoice &&
+           (invoice->balance == invoice->reported || services_.openings.sum(invoice->balance));
+  };
+  const auto is_known = [&](const claims::ClaimOfStay& payer) {
+    const auto payout = claims::current_payout(state, payer);
+    return !payout || open_payout(services_, payer.id, *payout);
+  };
+  const auto encounter = contracts::find_encounter(state, claim.encounter);
+  return encounter && std::ranges::all_of(encounter->invoices, is_opened) &&
+         std::ranges::all_of(claims::earlier_payers(state, {id, claim}), is_known);
 }
 
 Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState& claim,
                                              Height height) {
   auto answer = ask_balances_of(claim.reporter, id, height);
-  if (answer && has_balances(claim)) return ok();
+  if (answer && has_balances(id, claim)) return ok();
   if (answer) answer = fail(Errc::busy, "what it opened is not current");
   // A regulator's node has them from its own countersignature, or from the escrow.
   const auto regulator = services_.rules().regulator_countersigns

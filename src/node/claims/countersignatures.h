@@ -41,9 +41,26 @@ class Countersignatures {
   Result<std::optional<ledger::Cosignature>> conclude(const ClaimId& id,
                                                       const KeptDecision& decision, Height height,
                                                       const Result<ledger::Cosignature>& answer);
-  /// Requests the openings of the current balances of the claim's invoices, checks and stores them.
-  /// Returns: Errc::timed_out, Errc::not_authorized, Errc::bad_commitment.
+  /// Requests the openings of the invoices' balances and of earlier payers' payouts, and stores
+  /// them. Returns: Errc::timed_out, Errc::not_authorized, Errc::bad_commitment.
   Result<void> ask_balances(const ClaimId& id, const contracts::ClaimState& claim, Height height);
+
+  /// Whether this node has all of these.
+  bool has_balances(const ClaimId& id, const contracts::ClaimState& claim) const;
+
+  /// Requests the hospital's terms for the next decision, and stores the openings that come with
+  /// them. Returns: as ask_balances().
+  Result<claims::PayoutTerms> ask_terms(const ClaimId& id, const contracts::ClaimState& claim,
+                                        Height height);
+
+  /// Asks the hospital once, for a person who waits. Its silence has no consequence.
+  Result<ledger::Cosignature> ask_once(const InstitutionId& reporter, const KeptDecision& decision,
+                                       Height height) {
+    return usable(reporter, decision, ask_one(reporter, decision, height));
+  }
+
+  /// Whether the hospital was asked about the next decision, and its time has passed.
+  bool is_silence_over(const ClaimId& id, const contracts::ClaimState& claim) const;
 
   /// The next time at which a regulator may sign, or at which no signature is needed; nullopt if
   /// both times have passed.
@@ -62,7 +79,6 @@ class Countersignatures {
   bool is_current(const contracts::ClaimState& claim, const contracts::ClaimsDecide& content) const;
   Result<ledger::Cosignature> usable(const InstitutionId& signer, const KeptDecision& decision,
                                      const Result<ledger::Cosignature>& answer) const;
-  bool has_balances(const contracts::ClaimState& claim) const;
   /// Times from which on the hospital's signature can be replaced.
   struct Silence {
     std::optional<TimeMs> regulator_from;  ///< a regulator may sign; nullopt: never
@@ -74,7 +90,9 @@ class Countersignatures {
                                      const Commitment& decision);
   Result<ledger::Cosignature> ask_one(const InstitutionId& whom, const KeptDecision& decision,
                                       Height height);
-  Result<void> ask_balances_of(const InstitutionId& whom, const ClaimId& id, Height height);
+  /// Only a hospital on a chain of protocol version 3 sends terms.
+  Result<std::optional<claims::PayoutTerms>> ask_balances_of(const InstitutionId& whom,
+                                                             const ClaimId& id, Height height);
   Result<Bytes> message_to(const InstitutionId& whom, const RequestId& id,
                            const KeptDecision& decision, Height height) const;
   TimeMs now() const;

@@ -6,6 +6,8 @@
 
 #include "claims/claim_rows.h"
 #include "claims/decision_sums.h"
+#include "contracts/claims/amounts.h"
+#include "contracts/claims/claims.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "crypto/hash.h"
@@ -70,7 +72,8 @@ Result<contracts::ClaimState> claim_to_sign(const Services& services, const Inst
   if (content.outcome != contracts::Outcome::payable) {
     return fail(Errc::bad_argument, "only payable decisions are countersigned");
   }
-  if (content.payload_version != claim->payload.version) {
+  // The openings of a decision on the chain may arrive after a correction.
+  if (content.payload_version != claim->payload.version && content.number >= claim->next_decision) {
     return refuse(Errc::bad_argument, contracts::Code::stale_payload,
                   "there is a newer version of the bill");
   }
@@ -82,13 +85,24 @@ InstitutionId reporter_of(const ledger::StateReader& state, const ClaimsDecide& 
   return claim ? claim->reporter : InstitutionId{};
 }
 
+std::optional<BalanceOpening> open_balance_before(const Services& services,
+                                                  const claims::ClaimOfStay& claim,
+                                                  const InvoiceTag& tag) {
+  const InstitutionId& reporter = claim.claim.reporter;
+  const auto invoice = contracts::find_invoice(services.state(), tag, reporter);
+  if (!invoice) return std::nullopt;
+  auto out = services.openings.sum(invoice->balance);
+  if (!out) out = open_balance(services, tag, reporter, invoice->balance);
+  return out ? without_own_payout(services, claim, tag, *out) : std::nullopt;
+}
+
 /// Checks a payout, and opens the balance that it leaves.
-Result<BalanceOpening> check_line(const Services& services, const InstitutionId& reporter,
+Result<BalanceOpening> check_line(const Services& services, const claims::ClaimOfStay& claim,
                                   const contracts::PayoutLine& line, const BalanceOpening& payout) {
   if (!line.invoice) return fail(Errc::bad_argument, "a line names no invoice");
   auto before = services.openings.sum(line.balance_before);
-  if (!before) before = open_balance(services, *line.invoice, reporter, line.balance_before);
-  if (!before) {
+  if (!before) before = open_balance_before(services, claim, *line.invoice);
+  if (!before || !claims::opens(line.balance_before, *before)) {
     return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                   "that balance is not known here");
   }
@@ -107,15 +121,23 @@ Result<BalanceOpening> check_line(const Services& services, const InstitutionId&
 }
 
 /// Used by the hospital, which knows the balances of its invoices before the decision.
-Result<DecisionFile> open_by_balances(const Services& services, const ClaimsDecide& content,
-                                      const CountersignBody& body) {
+Result<DecisionFile> open_by_balances(const Services& services, const contracts::ClaimState& claim,
+                                      const ClaimsDecide& content, const CountersignBody& body) {
   DecisionFile out;
   out.content = body.content;
   out.payouts = body.payouts;
-  const InstitutionId reporter = reporter_of(services.state(), content);
+  if (content.settlement) out.settlement = SettlementFile{body.kept};
+  // A regulator has checked such a decision, and later ones may have changed the balances.
+  const auto decided = contracts::find_decision(services.state(), content.claim, content.number);
+  if (content.settlement && decided && decided->countersigning == Countersigning::countersigned) {
+    const auto opens = [](const auto& line, const auto& one) {
+      return claims::opens(line.payout, one);
+    };
+    if (std::ranges::equal(content.lines, body.payouts, opens)) return out;
+  }
   for (std::size_t i = 0; i < content.lines.size(); ++i) {
     TRY(const BalanceOpening after,
-        check_line(services, reporter, content.lines[i], body.payouts[i]));
+        check_line(services, {content.claim, claim}, content.lines[i], body.payouts[i]));
     out.balances.push_back(after);
   }
   return out;
@@ -129,8 +151,10 @@ Result<DecisionFile> open_from_escrow(const Services& services, const ClaimsDeci
   TRY(DecisionFile file, read_escrow(services, body.escrow));
   ClaimsDecide before = content;
   before.escrow = Hash{};  // the escrow was sealed before its hash was known
-  const bool is_whole = file.content == encode(before) && file.payouts == body.payouts &&
-                        file.balances.size() == content.lines.size();
+  const bool is_whole =
+      file.content == encode(before) && file.payouts == body.payouts &&
+      file.balances.size() == content.lines.size() &&
+      (!content.settlement || (file.settlement && file.settlement->kept == body.kept));
   if (!is_whole) return fail(Errc::bad_argument, "the escrow holds another decision");
   for (std::size_t i = 0; i < content.lines.size(); ++i) {
     const auto& line = content.lines[i];
@@ -149,6 +173,45 @@ Result<DecisionFile> open_from_escrow(const Services& services, const ClaimsDeci
   return file;
 }
 
+claims::StayPayout proposed_payout(const ClaimsDecide& content, const DecisionFile& file) {
+  claims::StayPayout out{content.claim, content.payload_version, content.settlement->payee};
+  out.payout = out.kept = file.settlement->kept.amount;
+  for (const BalanceOpening& one : file.payouts) {
+    out.payout += std::min(one.amount, contracts::kAmountMax - out.payout);
+  }
+  return out;
+}
+
+/// A regulator does not know the hospital's money. So it signs only payouts to the person, and a
+/// replacement only if it pays at least as much for the same bill.
+Result<void> check_in_place_of_hospital(const Services& services, const ClaimsDecide& content,
+                                        const DecisionFile& file) {
+  const Error refused = fail(Errc::not_authorized, "only the hospital can countersign this payout");
+  if (content.settlement->payee != contracts::PayeeKind::person) return refused;
+  const auto earlier = contracts::find_payout(services.state(), content.claim);
+  if (!earlier) return ok();
+  GroupElement lines;
+  for (const contracts::InvoicePayout& line : earlier->lines) {
+    TRY(lines, crypto::add(lines, line.payout));
+  }
+  const SettlementFile& stated = *file.settlement;
+  const claims::StayPayout proposed = proposed_payout(content, file);
+  const bool holds = earlier->payload_version == content.payload_version &&
+                     claims::opens(lines, stated.replaced_lines) &&
+                     claims::opens(earlier->kept, stated.replaced_kept) &&
+                     proposed.kept <= stated.replaced_kept.amount &&
+                     proposed.payout - proposed.kept >= stated.replaced_lines.amount &&
+                     proposed.payout >= stated.replaced_lines.amount + stated.replaced_kept.amount;
+  return holds ? ok() : refused;
+}
+
+Result<void> check_order_of_payers(const Services& services, const ClaimsDecide& content) {
+  constexpr std::uint64_t kClocksDifferMs = 60'000;
+  const auto rows = claims::read_claim(services.state(), services.epoch(), content.claim);
+  if (!rows || rows->earlier_payer_until <= services.clock() + kClocksDifferMs) return ok();
+  return fail(Errc::busy, "an earlier payer of this stay is undecided and still has time");
+}
+
 /// Whether the chain would take this decision now.
 Result<void> check_awaited(const Services& services, const contracts::ClaimState& claim,
                            const ClaimsDecide& content) {
@@ -161,7 +224,9 @@ Result<void> check_awaited(const Services& services, const contracts::ClaimState
       return refuse(Errc::not_authorized, contracts::Code::invoice_not_in_claim,
                     "an invoice belongs to another stay");
     }
-    if (!invoice || invoice->balance != line.balance_before ||
+    const auto balance =
+        claims::balance_before(services.state(), {content.claim, claim}, *line.invoice);
+    if (!invoice || balance != line.balance_before ||
         (invoice->frozen && invoice->frozen->claim != content.claim)) {
       return refuse(Errc::bad_argument, contracts::Code::stale_balance,
                     "the invoice's balance has changed");
@@ -170,10 +235,16 @@ Result<void> check_awaited(const Services& services, const contracts::ClaimState
   if (claim.reporter != services.self && !is_silent(services, content.claim, content.number)) {
     return fail(Errc::not_authorized, "the reporter still has time to countersign");
   }
-  if (!contracts::is_decidable(claim.phase) || content.number != claim.next_decision) {
+  if (!contracts::takes_decision(services.state(), content.claim, claim) ||
+      content.number != claim.next_decision) {
     return refuse(Errc::bad_argument, contracts::Code::claim_state,
                   "the claim does not wait for this decision");
   }
+  if (!claims::builds_on_stay(services.state(), claim, content)) {
+    return refuse(Errc::bad_argument, contracts::Code::stale_sequence,
+                  "another claim of the stay was decided");
+  }
+  if (content.settlement) TRY(check_order_of_payers(services, content));
   // Each draft has a new commitment. Its openings are found by it.
   const auto known = services.openings.find(content.decision);
   if (known && known->file.content != encode(content)) {
@@ -251,22 +322,59 @@ Result<SumOpenings> known_balances(const Services& services,
       return fail(Errc::not_found, "the openings of a balance are not here");
     }
   }
-  if (out.sums.empty()) return fail(Errc::not_found, "no balance of the claim is known here");
+  if (out.sums.empty() && !encounter.invoices.empty())
+    return fail(Errc::not_found, "no balance of the claim is known here");
   return out;
 }
 
-Result<Bytes> seal_balances(const Services& services, const InstitutionId& from,
+/// A regulator reads from the escrow what it has not countersigned.
+void add_earlier_payouts(const Services& services, const claims::ClaimOfStay& own,
+                         const FetchEscrow& fetch, SumOpenings& out) {
+  for (const claims::ClaimOfStay& payer : claims::earlier_payers(services.state(), own)) {
+    const auto payout = claims::current_payout(services.state(), payer);
+    if (!payout) continue;
+    auto lines = open_payout(services, payer.id, *payout);
+    const auto decided = contracts::find_decision(services.state(), payer.id, payout->number);
+    if (!lines && decided && reads_escrows(services)) {
+      const auto escrow = fetch(payer.claim, decided->decision, decided->escrow);
+      const auto file = escrow ? read_escrow(services, *escrow) : escrow.error();
+      if (file) lines = file->payouts;
+    }
+    SumOpenings found;
+    for (std::size_t i = 0; lines && i < std::min(lines->size(), payout->lines.size()); ++i) {
+      const GroupElement& sum = payout->lines[i].payout;
+      if (!claims::opens(sum, (*lines)[i]) || out.sums.size() == SumOpenings::kSumsMax) continue;
+      out.sums.push_back({sum, (*lines)[i]});
+      if (!services.openings.sum(sum) && reads_escrows(services))
+        found.sums.push_back(out.sums.back());
+    }
+    if (!found.sums.empty()) services.openings.keep(found);  // the insurer may have to ask again
+  }
+}
+
+Result<Bytes> seal_balances(const Services& services, StayLedger& stays, const InstitutionId& from,
                             const ClaimId& claim, const FetchEscrow& fetch) {
   const auto state = contracts::find_claim(services.state(), claim);
   const bool may_ask = state && (state->reporter == services.self || reads_escrows(services)) &&
-                       state->insurer() == from && contracts::is_decidable(state->phase);
+                       state->insurer() == from &&
+                       contracts::takes_decision(services.state(), claim, *state);
   if (!may_ask) return fail(Errc::not_authorized, "the claim is not open for that insurer");
   const auto encounter = contracts::find_encounter(services.state(), state->encounter);
   if (!encounter) return fail(Errc::not_found, "the encounter is not on the chain");
-  TRY(const SumOpenings out, known_balances(services, *encounter, fetch));
+  TRY(SumOpenings out, known_balances(services, *encounter, fetch));
+  add_earlier_payouts(services, {claim, *state}, fetch, out);
   const auto vault = vault_key_of(services.members(), from);
   if (!vault) return fail(Errc::not_found, "that insurer has no vault");
-  return crypto::seal(*vault, encode(out));
+  if (!services.rules().has_settlement || state->reporter != services.self) {
+    return crypto::seal(*vault, encode(out));
+  }
+  TRY(claims::PayoutTerms terms, stays.terms(state->encounter));
+  // More than its own payout would tell the insurer about those of others.
+  const auto own = contracts::find_payout(services.state(), claim);
+  const auto amounts =
+      own ? services.openings.amounts(services.state(), claim, own->number) : std::nullopt;
+  terms.available = std::min(terms.available, amounts ? amounts->payout : 0);
+  return crypto::seal(*vault, encode(StayOpenings{{}, std::move(out), terms}));
 }
 
 }  // namespace
@@ -353,9 +461,13 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(body.content));
   TRY(const contracts::ClaimState claim, claim_to_sign(services_, from, content));
   const bool has_lines =
-      !content.lines.empty() && body.payouts.size() == content.lines.size() &&
+      (!content.lines.empty() || content.settlement) &&
+      body.payouts.size() == content.lines.size() &&
       std::ranges::all_of(content.lines, [](const auto& line) { return line.invoice.has_value(); });
   if (!has_lines) return fail(Errc::bad_argument, "the payouts opened are not those of the lines");
+  if (content.settlement && !claims::opens(content.settlement->kept, body.kept)) {
+    return fail(Errc::bad_commitment, "the kept part does not match its opening");
+  }
   if (escrow_hash(body.escrow) != content.escrow) {
     return fail(Errc::bad_argument, "the escrow is not the one that the decision names");
   }
@@ -373,8 +485,9 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   // shown that the insurer may know these balances.
   KeptDecision kept;
   kept.escrow = body.escrow;
-  TRY(kept.file, claim.reporter == services_.self ? open_by_balances(services_, content, body)
-                                                  : open_from_escrow(services_, content, body));
+  TRY(kept.file, claim.reporter == services_.self
+                     ? open_by_balances(services_, claim, content, body)
+                     : open_from_escrow(services_, content, body));
   if (is_on_chain) {
     Changes changes;
     put_openings(changes, kept);  // later decisions on these invoices need them
@@ -383,13 +496,27 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
     if (on_checked_) on_checked_(content.claim);
     return fail(Errc::already_exists, std::string(kOpeningsKept));
   }
-  const TimeMs not_after = expiry_base(services_.chain, services_.clock()) + kCosignatureLifeMs;
+  TRY(const TimeMs not_after, admit(claim, content, kept.file));
   const std::size_t bytes = body.escrow.size() + body.content.size();
   TRY(keep({not_after, crypto::sha256(body.content)},
            {{}, from, content.claim, content.number, content.decision, bytes}, kept));
   return ledger::cosign(contracts::make_operation(content, RequestId{}),
                         ledger::Capacity::countersigner, from, Nonce{}, not_after,
                         services_.chain.chain_id(), services_.agent_key());
+}
+
+/// Checks payee and amount. Returns the end of the signature.
+Result<TimeMs> DecisionCountersigner::admit(const contracts::ClaimState& claim,
+                                            const ClaimsDecide& content, const DecisionFile& file) {
+  const TimeMs now = expiry_base(services_.chain, services_.clock());
+  bool is_at_counter = false;
+  if (content.settlement && claim.reporter == services_.self) {
+    TRY(is_at_counter,
+        stays_.admit(claim.encounter, proposed_payout(content, file), content.number, now));
+  } else if (content.settlement) {
+    TRY(check_in_place_of_hospital(services_, content, file));
+  }
+  return now + (is_at_counter ? StayLedger::kCounterSignatureMs : kCosignatureLifeMs);
 }
 
 Result<void> DecisionCountersigner::keep(const SignedKey& key,
@@ -433,13 +560,13 @@ void DecisionCountersigner::forget_unused() {
 
 std::optional<Height> DecisionCountersigner::on_balance_request(const InstitutionId& from,
                                                                 BytesView message,
-                                                                const FetchEscrow& fetch) const {
+                                                                const FetchEscrow& fetch) {
   const auto request = decode<BalanceRequest>(message);
   if (!request) return std::nullopt;
   if (request->height > services_.chain.certified_height()) return request->height;
   BalanceReply reply;
   reply.request = request->request;
-  auto sealed = seal_balances(services_, from, request->claim, fetch);
+  auto sealed = seal_balances(services_, stays_, from, request->claim, fetch);
   if (sealed) {
     reply.sealed = std::move(*sealed);
   } else {

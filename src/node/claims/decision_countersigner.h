@@ -14,6 +14,7 @@
 
 #include "node/base/services.h"
 #include "node/claims/claim_messages.h"
+#include "node/claims/stay_ledger.h"
 #include "node/store/local_store.h"
 
 namespace baolian::node {
@@ -50,10 +51,14 @@ class DecisionCountersigner {
   // insurer asks again if no answer comes.
   std::optional<Height> on_countersign_request(const InstitutionId& from, BytesView message);
   std::optional<Height> on_balance_request(const InstitutionId& from, BytesView message,
-                                           const FetchEscrow& fetch) const;
+                                           const FetchEscrow& fetch);
+
+  StayLedger& stays() { return stays_; }
 
  private:
   Result<ledger::Cosignature> judge(const InstitutionId& from, const CountersignRequest& request);
+  Result<TimeMs> admit(const contracts::ClaimState& claim, const contracts::ClaimsDecide& content,
+                       const DecisionFile& file);
 
   /// By the end of the countersignature, and the hash of the decision's content.
   using SignedKey = std::pair<TimeMs, Hash>;
@@ -64,6 +69,7 @@ class DecisionCountersigner {
 
   const Services& services_;
   const OnChecked on_checked_;
+  StayLedger stays_{services_};
   std::mutex mutex_;
   std::map<SignedKey, CountersignedDecision> signed_;
   std::map<std::pair<Commitment, ClaimId>, std::size_t> signatures_;  ///< entries of signed_

@@ -10,6 +10,8 @@
 #include "fhir/money.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
+#include "node/store/letter.h"
+#include "node/store/tables.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -90,8 +92,12 @@ Result<void> OpeningsRecovery::fetch_openings(const ClaimId& id, const contracts
   const ledger::Genesis& genesis = services_.genesis;
   const std::string amount =
       fhir::format_money(decided.payable, genesis.minor_digits, genesis.currency);
-  kept.explanation_zh = "本次赔付金额为 " + amount + "。\n";
+  kept.explanation_zh =
+      (decided.replacement ? "本案赔付合计 " : "本次赔付金额为 ") + amount + "。\n";
   kept.explanation_en = "This claim pays " + amount + ".\n";
+  if (decided.replacement && decided.replacement->returned > 0) {
+    services_.store.put(kMoneyBack, {newest_first(services_.clock()), id}, {content.number});
+  }
   services_.openings.keep(kept);
   return ok();
 }
@@ -102,7 +108,8 @@ Result<void> OpeningsRecovery::fetch_openings(const ClaimId& id, const contracts
 Result<void> OpeningsRecovery::find_person(const ClaimId& id, const contracts::ClaimState& claim,
                                            const contracts::ClaimsDecide& content) {
   if (services_.records.contains(claim.payload)) {
-    if (const auto file = open_case(services_, contents_, id)) {
+    // A corrected bill that contradicts its report may name another person.
+    if (const auto file = open_case(services_, contents_, id); file && file->differences.empty()) {
       claimants_.keep(id, file->payload.person.value);
       return write_explanation(*file, content);
     }

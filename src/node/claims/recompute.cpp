@@ -22,13 +22,8 @@ bool opens_balance(const contracts::PayoutLine& line, const BalanceOpening& open
 }
 
 bool total_opens(const ClaimsDecide& content, const DecisionFile& file) {
-  GroupElement total = content.total_before;
-  for (const auto& line : content.lines) {
-    const auto more = crypto::add(total, line.payout);
-    if (!more) return false;
-    total = *more;
-  }
-  return file.total && claims::opens(total, *file.total);
+  const auto total = claims::total_after(content);
+  return total && file.total && claims::opens(*total, *file.total);
 }
 
 std::uint64_t sum(const std::vector<BalanceOpening>& openings) {
@@ -47,10 +42,15 @@ std::vector<Recomputation::Check> check_openings(const PolicyId& policy,
   const auto opens_accumulator = [&](const auto& line, const AccumulatorOpening& opening) {
     return line.id == opening.id && line.after == accumulator_commitment(policy, opening);
   };
+  const BalanceOpening part = file.settlement ? file.settlement->kept : BalanceOpening{};
+  const bool opens_kept =
+      claims::opens(content.settlement ? content.settlement->kept : GroupElement{}, part);
   return {{"the decision opens its commitment",
            decision_commitment(file.decision_salt, file.decision) == content.decision},
-          {"the payouts open", std::ranges::equal(content.lines, file.payouts, opens_payout)},
-          {"their sum is what was decided", decided && sum(file.payouts) == decided->payable},
+          {"the payouts open",
+           opens_kept && std::ranges::equal(content.lines, file.payouts, opens_payout)},
+          {"their sum is what was decided",
+           decided && sum(file.payouts) + part.amount == decided->payable},
           {"the balances afterwards open",
            std::ranges::equal(content.lines, file.balances, opens_balance)},
           {"the policy's total afterwards opens", total_opens(content, file)},
@@ -73,31 +73,44 @@ Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecisio
                                         std::to_string(file.payload.invoices.size()) +
                                         ": it is not the decision about this bill");
   }
-  return contracts::decide(
-      file.input(kept.file.standings, decided.before, kept.file.ruling, decided.engine));
+  const contracts::DecisionInput input =
+      file.input(kept.file.standings, decided.before, kept.file.ruling, decided.engine);
+  // The insurer wrote these, and the engine relies on them.
+  TRY(contracts::check_ruling(input));
+  for (const contracts::EarlierPayer& payer : input.settlement.earlier) {
+    if (payer.payouts.size() == file.payload.invoices.size()) continue;
+    return fail(Errc::bad_argument, "the payouts of an earlier payer are not those for this bill");
+  }
+  return contracts::decide(input);
 }
 
 bool Recomputation::holds() const {
-  return payable == recomputed && std::ranges::all_of(checks, &Check::holds);
+  return decided.payable == recomputed && std::ranges::all_of(checks, &Check::holds);
 }
 
 Result<Recomputation> recompute(const Services& services, const PublicContents& contents,
-                                CaseFile file, const ClaimsDecide& content) {
+                                CaseFile file, const ClaimsDecide& content,
+                                const contracts::MemberState* person) {
   TRY(const KeptDecision kept, services.openings.find(content.decision));
   TRY(const contracts::Decision decided, decode<contracts::Decision>(kept.file.decision));
+  const bool is_newest = content.payload_version == file.claim.payload.version;
+  TRY(file, case_as_decided(services, contents, std::move(file), kept.file, person));
   // Use the code map of the decision, not the newest one.
   if (!content.map.is_zero()) {
     TRY(file.map, contents.code_map(content.map));
   }
   Recomputation out;
   TRY(const contracts::Decision again, decide_again(file, kept, decided));
-  out.payable = decided.payable;
+  out.decided = decided;
   out.recomputed = again.payable;
   out.checks = check_openings(file.claim.policy, content, kept);
-  out.checks.insert(
-      out.checks.begin(),
-      {{"the bill is what was reported", file.differences.empty()},
-       {"the engine decides the same to the last byte", encode(again) == kept.file.decision}});
+  out.checks.insert(out.checks.begin(), {"the engine decides the same to the last byte",
+                                         encode(again) == kept.file.decision});
+  // The state has the report of the newest version only.
+  if (is_newest) {
+    out.checks.insert(out.checks.begin(),
+                      {"the bill is what was reported", file.differences.empty()});
+  }
   std::tie(out.explanation_zh, out.explanation_en) =
       explanations(services, file, content.number, again, kept.file.ruling);
   return out;

@@ -14,7 +14,7 @@ struct Recomputation {
     std::string what;
     bool holds = false;
   };
-  std::uint64_t payable = 0;     ///< of the original decision
+  contracts::Decision decided;
   std::uint64_t recomputed = 0;  ///< by the engine now
   std::vector<Check> checks;
   std::string explanation_zh;
@@ -33,9 +33,11 @@ std::vector<Recomputation::Check> check_openings(const PolicyId& policy,
 Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecision& kept,
                                          const contracts::Decision& decided);
 
-/// Recomputes a payable decision of an opened claim. Returns: Errc::not_found if this node does not
-/// have the openings or a public content.
+/// Recomputes a payable decision of an opened claim. An earlier version of the bill is opened for
+/// `person`, as in open_case(). Returns: Errc::not_found if this node does not have the openings,
+/// that version or a public content.
 Result<Recomputation> recompute(const Services& services, const PublicContents& contents,
-                                CaseFile file, const contracts::ClaimsDecide& content);
+                                CaseFile file, const contracts::ClaimsDecide& content,
+                                const contracts::MemberState* person = nullptr);
 
 }  // namespace baolian::node

@@ -5,6 +5,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
+#include "fhir/dates.h"
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/store/commitment_openings.h"
@@ -71,6 +72,7 @@ Proposal shown_proposal(const Hash& name, const SignedProposal& proposal, const 
   out.explanation_en = kept.explanation_en;
   out.persons_needed = proposal.persons_needed;
   out.payouts = kept.file.payouts;
+  if (kept.file.settlement) out.kept = kept.file.settlement->kept;
   return out;
 }
 
@@ -103,10 +105,11 @@ bool will_pass(const Error& error) {
          code == contracts::Code::uncountersigned_too_early;
 }
 
-/// Refuses a ruling that would count a bill a second time in the sums of its policy year. Adding to
-/// a decision that has counted it is not supported.
+/// Refuses a ruling that would count a bill a second time in the sums of its policy year. Only
+/// since protocol version 3 can a decision replace one that has counted it.
 Result<void> check_undecided(const Services& services, const ClaimId& id,
                              const contracts::ClaimState& claim) {
+  if (contracts::find_payout(services.state(), id)) return ok();  // the new decision replaces it
   for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
     const auto state = contracts::find_decision(services.state(), id, number);
     if (!state) continue;
@@ -134,13 +137,8 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
     return fail(Errc::request_conflict, std::move(what) + std::string(kChanged));
   };
   if (claim.payload.version != content.payload_version) return changed("the bill");
-  for (const auto& line : content.lines) {
-    const auto invoice = contracts::find_invoice(state, *line.invoice, claim.reporter);
-    if (!invoice || invoice->balance != line.balance_before) {
-      return changed("what remains of an invoice");
-    }
-  }
-  if (claims::total_of(state, claim.policy) != content.total_before) {
+  if (!claims::builds_on_stay(state, claim, content)) return changed("what remains of an invoice");
+  if (claims::total_before(state, {content.claim, claim}) != content.total_before) {
     return changed("the total of the policy");
   }
   for (const auto& line : content.accumulators) {
@@ -149,6 +147,30 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
     }
   }
   return ok();
+}
+
+/// The hospital would not countersign, and the payout depends on the earlier one.
+Result<void> check_turn(const Services& services, const ClaimId& id) {
+  const auto rows = claims::read_claim(services.state(), services.epoch(), id);
+  if (!rows || rows->earlier_payer_until <= services.clock()) return ok();
+  return fail(
+      Errc::busy,
+      "an earlier payer of this stay has not decided yet; decide after it, or from " +
+          fhir::format_time(rows->earlier_payer_until, services.genesis.utc_offset_minutes) +
+          " on");
+}
+
+/// `decline` confirms a payout that a person contests, but it declines a corrected bill. A person
+/// must not lose the payout because a correction came during the review.
+Result<void> check_declinable(const CaseFile& file) {
+  const contracts::SettlementFacts& facts = file.settlement;
+  if (file.claim.reviews == 0 || !facts.is_corrected || file.payload.invoices.empty() ||
+      !facts.standing || facts.standing->payable == facts.standing->kept()) {
+    return ok();
+  }
+  return fail(Errc::bad_argument,
+              "the bill was corrected during the review, so no decision is there to confirm; "
+              "decide the new bill with the verdict accept, and refuse the items that are not due");
 }
 
 /// An adjuster who enrolled a person may know that person, or may have been paid for it.
@@ -187,6 +209,7 @@ Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
   const contracts::ClaimState& claim = out.file.claim;
   if (claim.phase != ClaimPhase::in_review) return out;
   Result<void> ready = check_decider(services_, claim, adjuster.member.signing_key);
+  if (ready) ready = check_turn(services_, id);
   if (ready) ready = open_sums(out);
   if (!ready) {
     out.obstacle = ready.error();
@@ -196,7 +219,7 @@ Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
   if (check_expressible(services_, claim, {ReviewDecision::ask_paper, ""})) {
     out.verdicts.push_back(ReviewDecision::ask_paper);
   }
-  out.verdicts.push_back(ReviewDecision::decline);
+  if (check_declinable(out.file)) out.verdicts.push_back(ReviewDecision::decline);
   return out;
 }
 
@@ -214,11 +237,13 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   if (ruling.verdict == contracts::ReviewDecision::accept) {
     TRY(check_undecided(services_, id, *claim));
   }
+  if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
   const PolicyTurn turn(*this, claim->policy);
   TRY(Draft drafted, draft(id, ruling, &adjuster, look));
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
     return fail(Errc::request_conflict, "the claim was decided meanwhile");
   }
+  if (ruling.verdict == contracts::ReviewDecision::decline) TRY(check_declinable(drafted.file));
   if (!drafted.file.differences.empty()) {
     return fail(Errc::request_conflict, "dispute: the bill is not what was reported");
   }
@@ -343,8 +368,11 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   TRY(check_current(services_, *claim, content));
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
-  TRY(const std::optional<ledger::Cosignature> signature,
-      signatures_.ask(content.claim, kept, proposal.height));
+  const auto answer = signatures_.ask(content.claim, kept, proposal.height);
+  if (!answer && refusal_code(answer.error()) == contracts::Code::payee_wrong) {
+    return fail(Errc::request_conflict, "the payee" + std::string(kChanged));
+  }
+  TRY(const std::optional<ledger::Cosignature> signature, answer);
   if (!pending_.find(name)) {
     return fail(Errc::request_conflict, "another verdict was signed since");
   }

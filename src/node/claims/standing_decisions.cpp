@@ -13,19 +13,24 @@ namespace {
 
 namespace keys = contracts::keys;
 
-using VisitPayout = std::function<void(const InvoiceTag&, const BalanceOpening&)>;
+/// The invoice is null for what counts only in the policy's total: a kept part, and a payout on an
+/// earlier version of the bill.
+using VisitPayout = std::function<void(const InvoiceTag*, const BalanceOpening&)>;
 
 /// Visits the payouts of the claim's decisions that stand. Returns false if one is not known here.
 bool for_each_payout(const Services& services, const ClaimId& id,
                      const contracts::ClaimState& claim, const VisitPayout& visit) {
-  for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
+  const auto payout = contracts::find_payout(services.state(), id);
+  for (std::uint16_t number = payout ? payout->number : 1; number < claim.next_decision; ++number) {
     const auto decision = contracts::find_decision(services.state(), id, number);
-    if (!decision || decision->invoices.empty()) continue;
+    if (!decision) continue;
     const auto kept = services.openings.find(decision->decision);
     if (!kept || kept->file.payouts.size() != decision->invoices.size()) return false;
+    const bool is_current = decision->payload_version == claim.payload.version;
     for (std::size_t i = 0; i < decision->invoices.size(); ++i) {
-      visit(decision->invoices[i], kept->file.payouts[i]);
+      visit(is_current ? &decision->invoices[i] : nullptr, kept->file.payouts[i]);
     }
+    if (kept->file.settlement) visit(nullptr, kept->file.settlement->kept);
   }
   return true;
 }
@@ -43,7 +48,7 @@ std::optional<BalanceOpening> keep(const Services& services, const GroupElement&
 std::optional<BalanceOpening> open_policy_total(const Services& services, const PolicyId& policy,
                                                 const GroupElement& total) {
   BalanceOpening out;
-  const auto add = [&](const InvoiceTag&, const BalanceOpening& payout) {
+  const auto add = [&](const InvoiceTag*, const BalanceOpening& payout) {
     out.amount += payout.amount;
     out.blinding = crypto::add(out.blinding, payout.blinding);
   };
@@ -66,8 +71,8 @@ std::optional<BalanceOpening> open_balance(const Services& services, const Invoi
   if (!stands || stands->balance != balance) return std::nullopt;
   auto out = services.openings.sum(stands->reported);
   if (!out) return std::nullopt;
-  const auto subtract = [&](const InvoiceTag& of, const BalanceOpening& payout) {
-    if (of != invoice) return;
+  const auto subtract = [&](const InvoiceTag* of, const BalanceOpening& payout) {
+    if (of == nullptr || *of != invoice) return;
     out->amount -= std::min(out->amount, payout.amount);
     out->blinding = crypto::subtract(out->blinding, payout.blinding);
   };
@@ -75,6 +80,36 @@ std::optional<BalanceOpening> open_balance(const Services& services, const Invoi
     if (!for_each_payout(services, id, claim, subtract)) return std::nullopt;
   }
   return keep(services, balance, *out);
+}
+
+std::optional<std::vector<BalanceOpening>> open_payout(const Services& services,
+                                                       const ClaimId& claim,
+                                                       const contracts::PayoutState& payout) {
+  if (const auto decision = contracts::find_decision(services.state(), claim, payout.number)) {
+    auto kept = services.openings.find(decision->decision);
+    if (kept && kept->file.payouts.size() == payout.lines.size()) return kept->file.payouts;
+  }
+  std::vector<BalanceOpening> out;
+  for (const contracts::InvoicePayout& line : payout.lines) {
+    const auto opening = services.openings.sum(line.payout);
+    if (!opening) return std::nullopt;
+    out.push_back(*opening);
+  }
+  return out;
+}
+
+std::optional<BalanceOpening> without_own_payout(const Services& services,
+                                                 const claims::ClaimOfStay& claim,
+                                                 const InvoiceTag& invoice,
+                                                 BalanceOpening balance) {
+  const auto own = claims::current_payout(services.state(), claim);
+  if (!own) return balance;
+  const auto lines = open_payout(services, claim.id, *own);
+  if (!lines) return std::nullopt;
+  for (std::size_t i = 0; i < lines->size(); ++i) {
+    if (own->lines[i].invoice == invoice) balance = claims::plus(balance, (*lines)[i]);
+  }
+  return balance;
 }
 
 }  // namespace baolian::node

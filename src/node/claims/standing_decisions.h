@@ -6,6 +6,7 @@
 
 #include <optional>
 
+#include "claims/claim_rows.h"
 #include "node/base/decision_file.h"
 #include "node/base/services.h"
 
@@ -20,5 +21,16 @@ std::optional<BalanceOpening> open_policy_total(const Services& services, const 
 std::optional<BalanceOpening> open_balance(const Services& services, const InvoiceTag& invoice,
                                            const InstitutionId& reporter,
                                            const GroupElement& balance);
+
+/// Opens the lines of the payout that stands for a claim, as far as this node decided,
+/// countersigned or was told them.
+std::optional<std::vector<BalanceOpening>> open_payout(const Services& services,
+                                                       const ClaimId& claim,
+                                                       const contracts::PayoutState& payout);
+
+/// Opens claims::balance_before() from the opening of the invoice's balance.
+std::optional<BalanceOpening> without_own_payout(const Services& services,
+                                                 const claims::ClaimOfStay& claim,
+                                                 const InvoiceTag& invoice, BalanceOpening balance);
 
 }  // namespace baolian::node

@@ -137,10 +137,11 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .roles = kAnyMember,
        .parameters = {{"after"}, {"kinds"}, {"limit", Field::count}, {"wait_ms", Field::number}},
        .allows_token = true,
-       .answer = "events:[FeedEvent={id type time_ms:int claim? stay? record? consent? proposal? "
-                 "reporter? reporter_name? insurer? insurer_name? reader? reader_name? custodian? "
-                 "custodian_name? grantee? grantee_name? reported_ms?:int code? roles?:[Role] "
-                 "read_by?:'person'|'program' purpose?:Purpose basis? basis_id?}] next more:bool",
+       .answer =
+           "events:[FeedEvent={id type time_ms:int claim? stay? record? consent? proposal? "
+           "reporter? reporter_name? insurer? insurer_name? reader? reader_name? custodian? "
+           "custodian_name? grantee? grantee_name? reported_ms?:int code? roles?:[Role] "
+           "read_by?:'person'|'program' purpose?:Purpose basis? basis_id? month?}] next more:bool",
        .handler = [&feed](const ApiCall& call) { return list_feed(feed, call); }},
       {.method = "GET",
        .path = "/v1/overview",

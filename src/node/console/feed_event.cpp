@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "node/api/api_json.h"
 
@@ -24,6 +25,7 @@ class FeedTranslator {
     take_stay(event);
     take_claim(event);
     take_access(event);
+    take_account(event);
     take_other(event);
   }
 
@@ -44,7 +46,8 @@ class FeedTranslator {
     return &out_.emplace_back(event);
   }
 
-  void add_claim(FeedType type, const ClaimId& id, std::string_view code = {}) {
+  void add_claim(FeedType type, const ClaimId& id, std::string_view code = {},
+                 bool is_repeated = false) {
     const auto claim =
         contracts::find_claim(services_.state(), id).value_or(contracts::ClaimState{});
     add({.type = type,
@@ -52,7 +55,19 @@ class FeedTranslator {
          .stay = claim.encounter,
          .reporter = claim.reporter,
          .insurer = claim.insurer(),
-         .code = code});
+         .code = code,
+         .is_repeated = is_repeated});
+  }
+
+  bool replaces(const ClaimId& id, std::uint16_t number) const {
+    const auto decision = contracts::find_decision(services_.state(), id, number);
+    return decision && decision->settled && decision->settled->replaces != 0;
+  }
+
+  void add_correction(const auto& amended) {
+    add({.type = FeedType::stay_corrected, .stay = amended.encounter, .reporter = amended.reporter},
+        std::ranges::count(amended.claims, services_.self, &contracts::WithdrawnClaim::insurer) >
+            0);
   }
 
   void add_consent(FeedType type, const ConsentId& id, const InstitutionId& grantee) {
@@ -95,12 +110,10 @@ class FeedTranslator {
            .reporter = report->reporter});
     } else if (const auto filed = event_as<contracts::Filed>(event)) {
       for (const auto& one : filed->claims) add_claim(FeedType::claim_filed, one.claim);
+    } else if (const auto next_bill = event_as<contracts::EncounterAmended>(event)) {
+      add_correction(*next_bill);
     } else if (const auto amended = event_as<contracts::DischargeAmended>(event)) {
-      add({.type = FeedType::stay_corrected,
-           .stay = amended->encounter,
-           .reporter = amended->reporter},
-          std::ranges::count(amended->claims, services_.self, &contracts::WithdrawnClaim::insurer) >
-              0);
+      add_correction(*amended);
       if (!amended->taken_back) return;
       for (const auto& one : amended->claims) add_claim(FeedType::claim_void, one.claim);
     }
@@ -111,15 +124,23 @@ class FeedTranslator {
       return add_claim(FeedType::claim_needs_person, decided.claim);
     }
     const bool needs_paper = decided.outcome == contracts::Outcome::needs_paper;
-    add_claim(needs_paper ? FeedType::claim_needs_paper : FeedType::claim_decided, decided.claim);
+    const bool is_repeated = decided.settled && decided.settled->replaces != 0;
+    add_claim(needs_paper ? FeedType::claim_needs_paper : FeedType::claim_decided, decided.claim,
+              {}, is_repeated);
     if (needs_paper || decided.withheld != contracts::Withheld::none) {
       add_claim(FeedType::letter_waits, decided.claim);
+    }
+    // The monthly account has the money, and no claims.pay follows.
+    if (!decided.settled || decided.settled->payee != contracts::PayeeKind::institution) return;
+    add_claim(FeedType::claim_paid, decided.claim, {}, is_repeated);
+    if (decided.withheld != contracts::Withheld::provisional) {
+      add_claim(FeedType::claim_closed, decided.claim);
     }
   }
 
   void take_claim(const ledger::Event& event) {
     if (const auto opened = event_as<contracts::ClaimOpened>(event)) {
-      add_claim(FeedType::claim_received, opened->claim);
+      add_claim(FeedType::claim_received, opened->claim, {}, opened->payload_version > 1);
     } else if (const auto decided = event_as<contracts::ClaimDecided>(event)) {
       take_decision(*decided);
     } else if (const auto review = event_as<contracts::ReviewRequested>(event)) {
@@ -127,7 +148,7 @@ class FeedTranslator {
     } else if (const auto voided = event_as<contracts::DecisionVoided>(event)) {
       add_claim(FeedType::claim_needs_person, voided->claim);
     } else if (const auto paid = event_as<contracts::ClaimPaid>(event)) {
-      add_claim(FeedType::claim_paid, paid->claim);
+      add_claim(FeedType::claim_paid, paid->claim, {}, replaces(paid->claim, paid->number));
       if (paid->closed) add_claim(FeedType::claim_closed, paid->claim);
     } else if (const auto explained = event_as<contracts::ClaimExplained>(event)) {
       if (explained->closed) add_claim(FeedType::claim_closed, explained->claim);
@@ -153,6 +174,17 @@ class FeedTranslator {
       FeedEvent* added = add_access(FeedType::record_denied, *denied,
                                     record ? record->custodian : InstitutionId{});
       if (added != nullptr) added->code = contracts::code_name(denied->code);
+    }
+  }
+
+  void take_account(const ledger::Event& event) {
+    const auto add_account = [this](FeedType type, const contracts::AccountId& id) {
+      add({.type = type, .reporter = id.reporter, .insurer = id.insurer, .month = id.month});
+    };
+    if (const auto settled = event_as<contracts::AccountSettled>(event)) {
+      add_account(FeedType::account_settled, settled->account);
+    } else if (const auto missed = event_as<contracts::AccountsOverdue>(event)) {
+      for (const auto& one : missed->alarms) add_account(FeedType::account_overdue, one.account);
     }
   }
 
@@ -248,6 +280,7 @@ nlohmann::json feed_event_json(const ledger::StateReader& state, const FeedEvent
   put_institution("custodian", event.custodian);
   put_institution("grantee", event.grantee);
   if (event.reported != TimeMs{}) out["reported_ms"] = event.reported.value;
+  if (event.month) out["month"] = contracts::civil_month_text(*event.month);
   if (!event.code.empty()) out["code"] = event.code;
   if (!event.request) return out;
   const auto member = member_by_id(state, event.reader, event.request->member);

@@ -35,6 +35,8 @@ enum class FeedType : std::uint8_t {
   deadline_missed,
   proposal_opened,
   proposal_applied,
+  account_settled,
+  account_overdue,
 };
 constexpr auto enum_names(FeedType) {
   return std::to_array<std::string_view>(
@@ -42,7 +44,8 @@ constexpr auto enum_names(FeedType) {
        "claim.needs_paper", "claim.needs_person", "claim.decided",   "claim.paid",
        "claim.closed",      "claim.withdrawn",    "claim.void",      "record.read",
        "record.received",   "record.denied",      "consent.given",   "consent.revoked",
-       "letter.waits",      "deadline.missed",    "proposal.opened", "proposal.applied"});
+       "letter.waits",      "deadline.missed",    "proposal.opened", "proposal.applied",
+       "account.settled",   "account.overdue"});
 }
 
 /// "1284.3.0": block, operation, event. "1284" is the end of that block.
@@ -76,9 +79,11 @@ struct FeedEvent {
   ConsentId consent = {};
   InstitutionId grantee = {};
   Hash proposal = {};
-  std::string_view code = {};           ///< of a refusal, or the kind of a missed deadline
+  std::optional<std::uint16_t> month = {};  ///< of an account
+  std::string_view code = {};               ///< of a refusal, or the kind of a missed deadline
   std::optional<Request> request = {};  ///< of an access; the state forgets that of an old delivery
   TimeMs reported = {};                 ///< of the stay; the state forgets a void report
+  bool is_repeated = false;             ///< the claim has taken this step on an earlier occasion
   FeedPlace place = {};
   TimeMs time = {};
 };

@@ -41,8 +41,9 @@ std::optional<std::uint64_t> EventCount::median_ms() const {
 
 void Overview::Sums::add(const FeedEvent& event) {
   EventCount& of_type = counts[event.type];
-  ++of_type.count;
-  if (event.reported != TimeMs{}) {
+  // Otherwise corrections would count as claims, and their days as the time that a claim takes.
+  if (!event.is_repeated) ++of_type.count;
+  if (!event.is_repeated && event.reported != TimeMs{}) {
     ++of_type.by_duration_ms[two_digits(event.time.value - event.reported.value)];
   }
   if (!event.stay.is_zero()) steps.push_back(event);

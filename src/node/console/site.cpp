@@ -132,6 +132,7 @@ std::string ConsoleSite::config_json(bool is_demonstration) const {
                    {"currency", genesis.currency},
                    {"minor_digits", genesis.minor_digits},
                    {"version", version_number()},
+                   {"protocol_version", services_.rules().version},
                    {"lock_minutes", services_.config.console_lock_minutes}};
   if (is_demonstration) out["demo"] = api::json::parse(demonstration_);
   return out.dump();

@@ -33,4 +33,12 @@ bool are_letters_held(const Services& services, const ClaimId& id) {
          !(services.store.has(kSamePersons, id) && is_case_closed(services, id));
 }
 
+bool is_outdated(const ledger::StateReader& state, const ClaimId& id, std::uint16_t number) {
+  const auto payout = contracts::find_payout(state, id);
+  const auto claim = contracts::find_claim(state, id);
+  return payout && claim &&
+         (number < payout->number ||
+          (number == payout->number && payout->payload_version != claim->payload.version));
+}
+
 }  // namespace baolian::node

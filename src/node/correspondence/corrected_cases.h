@@ -1,4 +1,4 @@
-/// The case that an insurer has when a hospital corrects a stay after a payable decision.
+/// What follows for cases and letters when a hospital corrects a stay after a payable decision.
 #pragma once
 
 #include "node/base/services.h"
@@ -12,5 +12,9 @@ bool is_case_closed(const Services& services, const ClaimId& id);
 /// since. A letter has days, amounts and treatments of the stay, and the chain does not show
 /// whether the correction named another person.
 bool are_letters_held(const Services& services, const ClaimId& id);
+
+/// Whether this payable decision was replaced, or is about an earlier version of the bill. Its
+/// letter is then void, and that bill may even have been another person's.
+bool is_outdated(const ledger::StateReader& state, const ClaimId& id, std::uint16_t number);
 
 }  // namespace baolian::node

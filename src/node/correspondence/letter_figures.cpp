@@ -16,6 +16,7 @@ std::optional<std::uint64_t> payable_up_to(const Services& services, const Claim
     const auto payout = services.openings.payout(posted->decision);
     if (!payout) return std::nullopt;
     out = out.value_or(0) + *payout;
+    if (posted->settled) break;  // it replaces all earlier ones
   }
   return out;
 }
@@ -27,6 +28,7 @@ Result<LetterFigures> figures_of(const Services& services, const ClaimId& claim,
   if (!posted || !payable) return fail(Errc::not_found, "this letter has no payout");
   TRY(const KeptDecision kept, services.openings.find(posted->decision));
   TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  if (decision.kept() > 0) return fail(Errc::not_found, "a kept part is no share of the bill");
   LetterFigures out;
   out.billed = decision.billed;
   out.payable = *payable;

@@ -35,7 +35,7 @@ struct LetterFigures {
 };
 
 /// At the insurer. Requires: the access is recorded. Returns: Errc::not_found unless the decision
-/// is payable.
+/// is payable and keeps nothing.
 Result<LetterFigures> figures_of(const Services& services, const ClaimId& claim,
                                  std::uint16_t number);
 /// What the decisions up to this one pay together; nullopt if there is none, or if this node lacks

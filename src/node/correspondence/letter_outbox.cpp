@@ -52,6 +52,20 @@ Result<void> check_person_stands(const Services& services, const ClaimId& id) {
               "the insurer has asked it and run 'baolian claim close-case --same-person'");
 }
 
+/// A request for papers that is over may be about an earlier version of the bill too.
+Result<void> check_letter_stands(const Services& services, const ClaimId& id,
+                                 const ClaimState& claim, std::uint16_t number) {
+  const bool is_old_question = claim.payload.version > 1 && number < claim.next_decision &&
+                               !find_decision(services.state(), id, number) &&
+                               !waits_for_papers(claim, number);
+  if (!is_old_question && !is_outdated(services.state(), id, number)) return ok();
+  return fail(Errc::request_conflict,
+              contracts::is_decided(claim.phase)
+                  ? "a later decision has replaced this one; ask for the claim's newest letter"
+                  : "this letter no longer holds: the claim waits for a new decision, which will "
+                    "have its own letter");
+}
+
 /// A decision that asks for papers is not in the state; it is read from the claim's log.
 struct Question {
   Commitment decision;
@@ -125,6 +139,11 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   facts.review_ms =
       contracts::parameter(services_.epoch(), contracts::ParameterId::second_review_ms);
   facts.counters = service_counters(services_, claim.reporter, services_.self);
+  if (decision && decision->settled && kept.file.settlement) {
+    TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
+    facts.money = way_of_money(decided, decision->settled->payee, kept.file.settlement->facts,
+                               decision->payload_version);
+  }
   Letter out;
   out.claim = id;
   out.number = number;
@@ -144,7 +163,8 @@ Result<Letter> LetterOutbox::letter_of(const ClaimId& claim, std::uint16_t numbe
 
 Result<std::uint16_t> LetterOutbox::choose(const ClaimId& id, const ClaimState& claim) const {
   for (std::uint16_t n = 1; n < claim.next_decision; ++n) {
-    if (letters_.is_waiting(decision_id(id, n))) return n;
+    if (letters_.is_waiting(decision_id(id, n)) && check_letter_stands(services_, id, claim, n))
+      return n;
   }
   for (std::uint16_t n = claim.next_decision; n-- > 1;) {
     if (find_decision(services_.state(), id, n) || waits_for_papers(claim, n)) return n;
@@ -161,7 +181,10 @@ Result<void> LetterOutbox::keep(const ClaimId& claim, std::uint16_t number) {
 Result<void> LetterOutbox::close(const ClaimId& claim, std::uint16_t number) {
   const Hash decision = decision_id(claim, number);
   TRY(const Letter letter, letters_.find(decision));
-  const bool was_given = letter.is_sent() || find_decision(services_.state(), claim, number);
+  const auto state = find_decision(services_.state(), claim, number);
+  const bool was_given =
+      letter.is_sent() || (state && (state->explained_at != TimeMs{} ||
+                                     !is_outdated(services_.state(), claim, number)));
   was_given ? letters_.give(decision, letter) : letters_.drop(decision, letter);
   return ok();
 }
@@ -211,6 +234,7 @@ Result<LetterAnswer> LetterOutbox::open(const ClaimId& id, std::uint16_t number,
     TRY(number, choose(id, claim));
   }
   TRY(check_person_stands(services_, id));
+  TRY(check_letter_stands(services_, id, claim, number));
   TRY(const Letter letter, letter_of(id, number));
   if (reader.log) TRY(reader.log());
   LetterAnswer out;
@@ -234,7 +258,8 @@ contracts::ClaimsExplained LetterOutbox::explained(const Letter& letter, Languag
 }
 
 Result<Height> LetterOutbox::give(const LetterGiven& given) {
-  TRY(claim_here(services_, given.claim));
+  TRY(const ClaimState claim, claim_here(services_, given.claim));
+  TRY(check_letter_stands(services_, given.claim, claim, given.number));
   TRY(Letter letter, letter_of(given.claim, given.number));
   if (crypto::sha256(as_bytes(letter.text(given.language))) != given.receipt.text) {
     return fail(Errc::request_conflict, "the letter has changed meanwhile; ask for it again");
@@ -298,6 +323,7 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
   if (!find_decision(services_.state(), id, number) && !waits_for_papers(claim, number)) {
     return ok();
   }
+  if (is_outdated(services_.state(), id, number)) return ok();
   TRY(check_person_stands(services_, letter.claim));
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");

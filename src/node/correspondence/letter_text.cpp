@@ -30,7 +30,33 @@ std::string span_text(std::uint64_t ms, Language language) {
   return text({"{} 分钟", "{} minutes"}, (ms + kMinute - 1) / kMinute);
 }
 
+Words money_words(MoneyWay way) {
+  if (way == MoneyWay::bank) {
+    return {"本次应付的赔款将转入您的银行账户。",
+            "What this decision adds goes to your bank account."};
+  }
+  if (way == MoneyWay::counter) {
+    return {"赔款由医院或药店在结算时从您应付的费用中直接抵扣，不再转入您的银行账户。",
+            "The hospital or pharmacy deducts the payout from what you pay at its counter. It does "
+            "not go to your bank account."};
+  }
+  return {"本次差额由保险公司与医院或药店结算，不经过您的银行账户；由其据此向您退款或补收费用。",
+          "The difference is settled with the hospital or pharmacy, which pays or charges you "
+          "accordingly. It does not go through your bank account."};
+}
+
 }  // namespace
+
+MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
+                      const contracts::SettlementFacts& facts, std::uint32_t bill_version) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  if (decision.payable == before) return MoneyWay::none;
+  if (payee == contracts::PayeeKind::person) {
+    return decision.payable > before ? MoneyWay::bank : MoneyWay::none;
+  }
+  const bool is_at_counter = facts.standing ? !facts.available : bill_version == 1;
+  return is_at_counter && decision.payable > 0 ? MoneyWay::counter : MoneyWay::hospital;
+}
 
 std::vector<std::uint16_t> decisions_before(const ledger::StateReader& state, const ClaimId& claim,
                                             std::uint16_t number) {
@@ -61,6 +87,7 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
   out += '\n';
   out += explanation;
   out += '\n';
+  if (facts.money && facts.money != MoneyWay::none) line(money_words(*facts.money), {});
   if (facts.paper_day) {
     line({"请在 {} 之前把材料交到{}。", "Bring the papers before {} to {}."},
          {contracts::civil_date_text(*facts.paper_day), facts.counters.papers.text(language)});
@@ -71,6 +98,12 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
           "by people. You can ask at any time; there is no last day. Two members of the insurer's "
           "staff then decide within {}."},
          {facts.counters.requests.text(language), span_text(facts.review_ms, language)});
+  }
+  if (facts.money) {
+    line({"复核可以追加赔付。如医院或药店更正账单，保险公司将重新决定并另行通知。",
+          "A review can raise the payout. If the hospital or pharmacy corrects the bill, the claim "
+          "is decided again and you get a new letter."},
+         {});
   }
   line({"如有疑问，请联系{}。", "If you have questions, ask {}."}, {facts.insurer});
   return out;

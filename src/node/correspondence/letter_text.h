@@ -7,10 +7,16 @@
 #include <vector>
 
 #include "contracts/adjudication/explain.h"
+#include "contracts/claims/decision_operations.h"
 #include "core/ids.h"
 #include "node/correspondence/service_counters.h"
 
 namespace baolian::node {
+
+/// How the difference of a decision reaches the person.
+enum class MoneyWay : std::uint8_t { none, bank, counter, hospital };
+MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
+                      const contracts::SettlementFacts& facts, std::uint32_t bill_version);
 
 struct LetterFacts {
   ClaimId claim;
@@ -21,6 +27,7 @@ struct LetterFacts {
   std::size_t earlier_decisions = 0;
   std::uint64_t review_ms = 0;  ///< time limit of a review by persons
   ServiceCounters counters;
+  std::optional<MoneyWay> money;  ///< nullopt: no other decision can replace this one
 };
 
 /// The numbers below `number` whose decisions are final. The others were questions.

@@ -43,10 +43,17 @@ std::string_view words_of(NoticeKind kind) {
     case NoticeKind::paid:
       return "您好：{}已安排支付您的理赔款，款项正在划转途中，到账时间以收款账户的银行为准。"
              "如果一段时间后仍未到账，或对款项有疑问，请联系{}。\n";
+    case NoticeKind::settled:
+      return "您好：{}已对您的理赔申请作出决定。[本案赔款合计 {amount}。]"
+             "本次款项由保险公司与医院或药店直接结算，不经过您的银行账户，请与结算单核对。"
+             "[决定内容和理由写在给您的信中，请携带有效证件到{letters}领取。]"
+             "[如果金额不符或不认同，请携带结算单到{requests}反映，也可以要求人工复核。]\n";
     case NoticeKind::invited:
       return "您好：您近期的一笔费用可以申请保险理赔。"
              "[如果您同意保险公司为理赔调阅本次账单，请携带有效证件到{requests}办理授权，"
-             "授权后系统会自动为您提交申请。]是否授权由您决定。\n";
+             "授权后系统会自动为您提交申请。]"
+             "授权后，预结算时保险公司会得知您在哪家机构结算、费用有多少；"
+             "已赔付的账单如有更正，保险公司有权调阅更正后的账单。是否授权由您决定。\n";
     case NoticeKind::in_review:
       return "您好：您的理赔申请已转由{}的工作人员人工审核，您无需操作，有结果后会通知您。\n";
     case NoticeKind::enrolled:
@@ -73,6 +80,7 @@ std::string_view value_of(std::string_view gap, std::string_view institution,
   if (gap == "{letters}") return places.letters;
   if (gap == "{requests}") return places.requests;
   if (gap == "{papers}") return places.papers;
+  if (gap == "{amount}") return places.amount;
   return institution;
 }
 

@@ -3,7 +3,8 @@
 /// The text of a kind is the same for every person. It says what happened, where the letter with
 /// the details is, and what the person can do next. It has no medical content, amount, date,
 /// reason, name or number. Others who read it, for example an SMS, learn only that there is a
-/// claim.
+/// claim. The one exception is a payout to the hospital: its notice names the amount, so that the
+/// person can check what the hospital deducted.
 #pragma once
 
 #include <array>
@@ -29,11 +30,12 @@ enum class NoticeKind : std::uint8_t {
   decided_in_letter = 9,  ///< a decision without payment; the letter explains it
   revoked = 10,
   withdrawn = 11,
+  settled = 12,  ///< a payout to the hospital
 };
 constexpr auto enum_names(NoticeKind) {
-  return std::array<std::string_view, 12>{
-      "",        "filed",     "released", "needs_paper",       "decided", "paid",
-      "invited", "in_review", "enrolled", "decided_in_letter", "revoked", "withdrawn"};
+  return std::array<std::string_view, 13>{
+      "",          "filed",    "released",          "needs_paper", "decided",   "paid",   "invited",
+      "in_review", "enrolled", "decided_in_letter", "revoked",     "withdrawn", "settled"};
 }
 
 /// Places to which a notice refers, in words (service_counters.h). If one is empty, the notice
@@ -42,6 +44,7 @@ struct NoticePlaces {
   std::string letters;   ///< hands over the person's letter
   std::string requests;  ///< withdraws claims, takes consents and revocations, requests reviews
   std::string papers;    ///< accepts papers for a claim
+  std::string amount{};  ///< only for NoticeKind::settled
 };
 
 /// The text of a kind, in Chinese, ending with a line break. `institution_name` is the public name

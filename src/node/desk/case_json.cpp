@@ -8,6 +8,7 @@
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "node/api/decision_json.h"
 #include "node/desk/claim_questions.h"
 
 namespace baolian::node::desk {
@@ -15,19 +16,22 @@ namespace {
 
 using nlohmann::json;
 
-json amount_or_null(const std::optional<std::uint64_t>& amount) {
-  return amount ? json(*amount) : json();
-}
-
-/// What basic insurance, serious-illness insurance and aid paid.
-std::uint64_t paid_by_basic(const contracts::ClaimPayload& bill) {
-  std::uint64_t out = 0;
-  for (const contracts::Invoice& one : bill.invoices) {
-    for (const auto& part : {one.basic_pool, one.serious_illness, one.aid}) {
-      out = contracts::add_limited(out, std::min(part.value_or(0), contracts::kExpenseMax));
-    }
+/// Adds what only bills of protocol version 3 state.
+void add_bill_details(const contracts::ClaimPayload& bill, json& out) {
+  const contracts::BillDetails& details = bill.details;
+  out["kind"] = enum_name(details.kind);
+  out["interim"] = details.is_interim;
+  out["other_funds_fen"] = contracts::public_settlement(bill).other_funds;
+  if (const auto& one = details.registration) {
+    out["registration"] = {{"number", one->number}, {"code", one->code}};
   }
-  return out;
+  if (const auto& one = details.prescription) {
+    out["prescription"] = {
+        {"hospital", one->hospital},
+        {"number", one->number},
+        {"day", one->day ? json(contracts::civil_date_text(*one->day)) : json()},
+        {"days_of_supply", one->days_of_supply ? json(*one->days_of_supply) : json()}};
+  }
 }
 
 /// The parts add up to the bill.
@@ -42,17 +46,19 @@ json shares_json(const contracts::DecisionInput& input, const contracts::Decisio
   };
   std::uint64_t balance = 0;
   for (const contracts::InvoiceBalance& one : input.invoices) balance += one.balance;
-  const std::uint64_t basic = paid_by_basic(input.payload);
-  add("insurer", decision.payable);
+  const std::uint64_t basic = paid_by_public_funds(input.payload);
+  add("insurer", decision.payable - decision.kept());
   add("basic_insurance", basic);
   add("paid_earlier", decision.billed - std::min(decision.billed, basic + balance));
   std::map<std::string_view, std::uint64_t> own;
   for (const contracts::Shortfall& one : contracts::shortfalls(input.product, decision)) {
     if (one.kind == ShortfallKind::not_covered) continue;
     const char* term = one.kind == ShortfallKind::share ? "own_share" : "deductible";
+    if (one.kind == ShortfallKind::set_off) term = "set_off";
     own[contracts::is_limit(one.kind) ? "above_limit" : term] += one.amount;
   }
-  for (const char* bearer : {"own_share", "deductible", "above_limit"}) add(bearer, own[bearer]);
+  for (const char* bearer : {"own_share", "deductible", "set_off", "above_limit"})
+    add(bearer, own[bearer]);
   add("not_covered", rest);
   return out;
 }
@@ -77,6 +83,20 @@ std::vector<std::string> diagnosis_names(const CaseFile& file) {
 
 }  // namespace
 
+json amount_or_null(const std::optional<std::uint64_t>& amount) {
+  return amount ? json(*amount) : json();
+}
+
+std::uint64_t paid_by_public_funds(const contracts::ClaimPayload& bill) {
+  std::uint64_t out = 0;
+  for (const contracts::Invoice& one : bill.invoices) {
+    for (const auto& part : {one.basic_pool, one.serious_illness, one.aid, one.other_funds}) {
+      out = contracts::add_limited(out, std::min(part.value_or(0), contracts::kExpenseMax));
+    }
+  }
+  return out;
+}
+
 json bill_json(const CaseFile& file) {
   const contracts::ClaimPayload& bill = file.payload;
   const contracts::DecisionInput input = file.input({}, {}, std::nullopt);
@@ -98,18 +118,22 @@ json bill_json(const CaseFile& file) {
   }
   json diagnoses = json::array();
   for (const contracts::Diagnosis& one : bill.diagnoses) diagnoses.push_back(one.code);
-  return {{"person", bill.person.value},
-          {"encounter", bill.encounter_number},
-          {"admitted", contracts::civil_date_text(bill.admitted_day)},
-          {"discharged", contracts::civil_date_text(bill.discharged_day)},
-          {"department", bill.department},
-          {"diagnoses", diagnoses},
-          {"diagnosis_names", diagnosis_names(file)},
-          {"invoices", invoices},
-          {"items", items},
-          {"total_fen", contracts::billed_total(bill)},
-          {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
-          {"basic_insurance_fen", paid_by_basic(bill)}};
+  json out = {
+      {"person", bill.person.value},
+      {"encounter", bill.encounter_number},
+      {"admitted", contracts::civil_date_text(bill.admitted_day)},
+      {"discharged", contracts::civil_date_text(bill.discharged_day)},
+      {"department", bill.department},
+      {"diagnoses", diagnoses},
+      {"diagnosis_names", diagnosis_names(file)},
+      {"invoices", invoices},
+      {"items", items},
+      {"total_fen", contracts::billed_total(bill)},
+      {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
+      {"basic_insurance_fen", paid_by_public_funds(bill)},
+      {"bill_version", file.claim.payload.version}};
+  add_bill_details(bill, out);
+  return out;
 }
 
 json terms_json(const contracts::Product& product) {
@@ -157,15 +181,19 @@ json lines_json(const contracts::Decision& decision) {
   return out;
 }
 
-json payout_json(const contracts::DecisionInput& input, const contracts::Decision& decision) {
-  const bool pays = decision.outcome == contracts::Outcome::payable;
-  return {{"outcome", enum_name(decision.outcome)},
-          {"ruling", input.ruling ? ruling_json(*input.ruling) : json()},
-          {"payable_fen", decision.payable},
-          {"paid_before_fen", decision.before.total_paid},
-          {"lines", lines_json(decision)},
-          {"shares", pays ? shares_json(input, decision) : json::array()},
-          {"item_liabilities", pays ? json(liabilities_of_items(input)) : json::array()}};
+json payout_json(const CaseFile& file, const contracts::DecisionInput& input,
+                 const contracts::Decision& decision, std::uint32_t bill_version,
+                 contracts::PayeeKind payee) {
+  const bool pays =
+      decision.outcome == contracts::Outcome::payable && bill_version == file.claim.payload.version;
+  json out = payout_change_json(decision, bill_version, payee);
+  out.update({{"outcome", enum_name(decision.outcome)},
+              {"ruling", input.ruling ? ruling_json(*input.ruling) : json()},
+              {"paid_before_fen", decision.before.total_paid},
+              {"lines", lines_json(decision)},
+              {"shares", pays ? shares_json(input, decision) : json::array()},
+              {"item_liabilities", pays ? json(liabilities_of_items(input)) : json::array()}});
+  return out;
 }
 
 }  // namespace baolian::node::desk

@@ -13,6 +13,8 @@ class PendingDecisions;
 
 /// One look at a claim with the payouts of its options; proposals that wait for a signature.
 std::vector<ApiRoute> option_routes(const PendingDecisions& pending);
+/// The versions of a bill, and money that the person returns.
+std::vector<ApiRoute> correction_routes();
 /// Letters by deadline, and many letters in one step.
 std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& counter);
 

@@ -2,6 +2,7 @@
 #include <set>
 
 #include "contracts/calendar.h"
+#include "contracts/claims/claims.h"
 #include "contracts/parameters.h"
 #include "ledger/field_limits.h"
 #include "node/api/api_json.h"
@@ -33,6 +34,10 @@ DecisionInput input_of(const CaseLook& look, std::optional<Ruling> ruling = std:
   return look.file.input(look.standings, look.accumulators, std::move(ruling));
 }
 
+PayeeKind payee_now(const CaseLook& look, const contracts::Decision& decision) {
+  return payee_of_decision(look.file, decision, look.is_at_counter, look.is_hospital_silent);
+}
+
 Result<contracts::Decision> try_ruling(const DecisionInput& input) {
   TRY(ledger::check_field_limits(input.ruling->entries));
   TRY(contracts::check_ruling(input));
@@ -44,7 +49,7 @@ Result<contracts::Decision> try_ruling(const DecisionInput& input) {
 /// The letter that the person gets if the decision is made now.
 void add_letter_preview(const Services& services, const CaseFile& file,
                         const contracts::Decision& decision, const std::optional<Ruling>& ruling,
-                        json& out) {
+                        PayeeKind payee, json& out) {
   using contracts::ParameterId;
   const auto day_after = [&](std::uint64_t ms) {
     return contracts::civil_day(services.clock() + ms, services.genesis.utc_offset_minutes);
@@ -62,6 +67,11 @@ void add_letter_preview(const Services& services, const CaseFile& file,
       decisions_before(services.state(), file.id, file.claim.next_decision).size();
   facts.review_ms = contracts::parameter(services.epoch(), ParameterId::second_review_ms);
   facts.counters = service_counters(services, file.claim.reporter, services.self);
+  const bool is_replaceable = services.rules().has_settlement &&
+                              !contracts::has_final_payout(services.state(), file.id, file.claim);
+  if (is_replaceable && decision.outcome == contracts::Outcome::payable) {
+    facts.money = way_of_money(decision, payee, file.settlement, file.claim.payload.version);
+  }
   const auto [zh, en] = explanations(services, file, file.claim.next_decision, decision, ruling);
   out["letter_zh"] = letter_text(facts, zh, Language::zh);
   out["letter_en"] = letter_text(facts, en, Language::en);
@@ -95,10 +105,12 @@ json question_json(const CaseLook& look, const Ruling& entered,
     const Ruling ruling = desk::with_answers(input_of(look), entered, questions, answers);
     const auto decision = try_ruling(input_of(look, ruling));
     if (!decision) continue;
-    choices.push_back({{"choice", enum_name(choice)},
-                       {"ruling", desk::ruling_json(ruling)},
-                       {"payable_fen", decision->payable},
-                       {"lines", desk::lines_json(*decision)}});
+    json row =
+        payout_change_json(*decision, look.file.claim.payload.version, payee_now(look, *decision));
+    row.update({{"choice", enum_name(choice)},
+                {"ruling", desk::ruling_json(ruling)},
+                {"lines", desk::lines_json(*decision)}});
+    choices.push_back(std::move(row));
   }
   return {{"what", enum_name(question.topic)},
           {"items", question.items},
@@ -132,8 +144,10 @@ Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruli
   if (!is_complete) return ok();
   const DecisionInput input = input_of(look, selected);
   TRY(const contracts::Decision decision, try_ruling(input));
-  out["selected"] = desk::payout_json(input, decision);
-  add_letter_preview(call.services, look.file, decision, selected, out["selected"]);
+  const PayeeKind payee = payee_now(look, decision);
+  out["selected"] =
+      desk::payout_json(look.file, input, decision, look.file.claim.payload.version, payee);
+  add_letter_preview(call.services, look.file, decision, selected, payee, out["selected"]);
   return ok();
 }
 
@@ -164,7 +178,8 @@ json earlier_decisions(const ApiCall& call, const CaseFile& file) {
     const auto decision = decode<contracts::Decision>(kept->file.decision);
     if (!decision) continue;
     json row = desk::payout_json(
-        file.input(kept->file.standings, {}, kept->file.ruling, decision->engine), *decision);
+        file, file.input(kept->file.standings, {}, kept->file.ruling, decision->engine), *decision,
+        one.content.payload_version, payee_in(one.content));
     add_deciders(row, one);
     if (const auto order = call.node.payments.find(decision_id(file.id, one.content.number))) {
       row["payment"] = payment_json(*order, /*with_amount=*/true);
@@ -198,8 +213,9 @@ Result<json> signed_proposals(const Services& services, const PendingDecisions& 
     TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
     TRY(const KeptDecision kept, services.openings.find(content.decision));
     TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
-    json row = desk::payout_json(file.input(kept.file.standings, {}, kept.file.ruling), decision);
-    add_letter_preview(services, file, decision, kept.file.ruling, row);
+    json row = desk::payout_json(file, file.input(kept.file.standings, {}, kept.file.ruling),
+                                 decision, content.payload_version, payee_in(content));
+    add_letter_preview(services, file, decision, kept.file.ruling, payee_in(content), row);
     row.update(signatures_json(services, name, proposal));
     out.push_back(std::move(row));
   }
@@ -299,23 +315,27 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
        .roles = {Role::claims_adjuster},
        .members = ruling_fields() + Fields{{"answers", Field::texts}, {"access", Field::number}},
        .records_access = true,
-       .answer = "claim state:ClaimState access_height:int review_requested:bool product:{name_zh "
-                 "name_en liabilities:[{liability:int name_zh name_en deductible_fen:int}]} "
-                 "person_above_fen:int|null bill:Bill={person encounter admitted discharged "
-                 "department diagnoses:[text] diagnosis_names:[text] "
-                 "invoices:[{number total_fen:int|null}] items:[{name "
-                 "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
-                 "total_fen:int has_payment_split:bool basic_insurance_fen:int} doubts:[{code "
-                 "text_zh text_en}] "
-                 "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
-                 "liability:int choices:[{choice payable_fen:int lines:[PayoutLine={liability:int "
-                 "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "
-                 "item_classes:[{item:int class}] refused_items:[{item:int reason}] "
-                 "expenses:[{liability:int amount_fen:int}]}}]}] selected?:Preview={...Payout "
-                 "letter_zh letter_en persons_needed:int} decisions:[{...Payout ...Deciders "
-                 "number:int payment?:Payment explanation_zh explanation_en}] "
-                 "proposals:[{...Preview ...Signatures}] obstacle?:{code message} papers:[text] "
-                 "policy_note? correction?:'open'|'letters_held'|'same_person'",
+       .answer =
+           "claim state:ClaimState access_height:int review_requested:bool product:{name_zh "
+           "name_en liabilities:[{liability:int name_zh name_en deductible_fen:int}]} "
+           "person_above_fen:int|null bill:Bill={person encounter admitted discharged "
+           "department diagnoses:[text] diagnosis_names:[text] "
+           "invoices:[{number total_fen:int|null}] items:[{name "
+           "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
+           "total_fen:int has_payment_split:bool basic_insurance_fen:int other_funds_fen:int "
+           "bill_version:int kind interim:bool registration?:{number code} prescription?:{hospital "
+           "number day:text|null days_of_supply:int|null}} doubts:[{code "
+           "text_zh text_en}] "
+           "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
+           "liability:int choices:[{choice payable_fen:int ...PayoutChange "
+           "lines:[PayoutLine={liability:int "
+           "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "
+           "item_classes:[{item:int class}] refused_items:[{item:int reason}] "
+           "expenses:[{liability:int amount_fen:int}]}}]}] selected?:Preview={...Payout "
+           "letter_zh letter_en persons_needed:int} decisions:[{...Payout ...Deciders "
+           "number:int payment?:Payment explanation_zh explanation_en}] "
+           "proposals:[{...Preview ...Signatures}] obstacle?:{code message} papers:[text] "
+           "policy_note? correction?:'open'|'letters_held'|'same_person'",
        .handler = std::bind_front(show_options, std::cref(pending))},
       {.method = "GET",
        .path = "/v1/proposals",

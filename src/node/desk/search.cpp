@@ -232,7 +232,8 @@ Result<SearchHits> find_hits(const Services& services, const SearchTerms& terms)
 /// Refuses a term that this node cannot know: "no claim" would be a wrong answer.
 Result<void> check_searchable(const Services& services, SearchTerms& terms) {
   const bool is_party = api::is_own_kind(services, ledger::InstitutionKind::insurer) ||
-                        api::is_own_kind(services, ledger::InstitutionKind::hospital);
+                        api::is_own_kind(services, ledger::InstitutionKind::hospital) ||
+                        api::is_own_kind(services, ledger::InstitutionKind::pharmacy);
   std::string unknown;
   if (!is_party && std::exchange(terms.amount, 0) > 0) unknown = "payouts";
   if (!is_party && !services.pseudonyms.can_tag() && !std::exchange(terms.stay, {}).empty()) {

@@ -65,7 +65,7 @@ TimeMs refused_until(const ledger::Receipt& refusal, TimeMs now) {
 
 /// Policies of one insurer that cover a day of the stay and have no claim for it.
 struct UnfiledPolicies {
-  std::size_t policies = 0;
+  std::vector<PolicyId> policies;
   bool is_per_claim = false;           ///< one of them needs a consent for this very stay
   std::optional<TimeMs> withdrawn_at;  ///< the last withdrawal of a claim for this stay
 };
@@ -73,6 +73,7 @@ struct UnfiledPolicies {
 struct CoveringConsent {
   ConsentId id;
   bool is_of_stay = false;  ///< given for this very stay
+  bool may_program_read = false;
 };
 
 /// Time of the claim's withdrawal, which is the last entry of its log.
@@ -115,7 +116,7 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
             std::max(out.withdrawn_at.value_or(TimeMs{}), withdrawal_time(services, filed->claim));
       }
     }
-    ++out.policies;
+    out.policies.push_back(id);
     const auto product = contracts::find_product(state, policy->product, policy->product_version);
     out.is_per_claim |=
         product && product->authorization == contracts::ClaimAuthorization::per_claim;
@@ -132,30 +133,22 @@ std::optional<CoveringConsent> consent_for(const Services& services, const Unfil
                                            const SubjectId& subject,
                                            std::optional<TimeMs> withdrawn_at) {
   const TimeMs now = services.chain.header(services.chain.height())->timestamp;
-  contracts::ConsentUse use;
-  use.custodian = services.self;
-  use.record_class = contracts::RecordClass::bill;
-  use.purpose = contracts::Purpose::hpaymt;
   std::optional<CoveringConsent> best;
   int rank_of_best = -1;
   services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
     const auto& terms = consent.terms;
     const bool is_of_stay = terms.encounter == stay.encounter;
     const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
-    const bool covers = is_effective(consent, now) && is_wanted &&
-                        terms.grantee == subject.audience &&
-                        std::ranges::binary_search(terms.purposes, use.purpose) &&
-                        std::ranges::binary_search(terms.classes, use.record_class) &&
-                        terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
+    const bool covers = is_wanted && covers_bills(consent, services.self, now);
     if (!covers || (terms.encounter && !is_of_stay)) return;
     const auto attestor = contracts::find_institution(services.state(), consent.attested_by);
     const bool is_known_here =
         consent.attested_by == services.self ||
         (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
-    const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) +
-                     (terms.automatic != contracts::AutomaticReading::refused ? 1 : 0);
+    const bool may_program_read = terms.automatic != contracts::AutomaticReading::refused;
+    const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) + (may_program_read ? 1 : 0);
     if (rank <= rank_of_best) return;
-    best = CoveringConsent{terms.id, is_of_stay};
+    best = CoveringConsent{terms.id, is_of_stay, may_program_read};
     rank_of_best = rank;
   });
   return best;
@@ -170,6 +163,42 @@ Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
 
 Subjects subjects_of_stay(const Services& services, const UnfiledEncounter& stay) {
   return services.pseudonyms.known(stay.person).lasting();
+}
+
+bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& hospital,
+                  TimeMs block_time) {
+  contracts::ConsentUse use;
+  use.custodian = hospital;
+  use.record_class = contracts::RecordClass::bill;
+  use.purpose = contracts::Purpose::hpaymt;
+  const auto& terms = consent.terms;
+  return is_effective(consent, block_time) && terms.grantee == terms.subject.audience &&
+         std::ranges::binary_search(terms.purposes, use.purpose) &&
+         std::ranges::binary_search(terms.classes, use.record_class) &&
+         terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
+}
+
+std::vector<CoveringPolicy> covering_policies(const Services& services,
+                                              const UnfiledEncounter& stay) {
+  const ledger::StateReader& state = services.state();
+  std::vector<CoveringPolicy> out;
+  for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
+    if (subject.audience.is_zero()) continue;
+    const UnfiledPolicies found = find_unfiled(services, stay, subject, /*is_correction=*/true);
+    if (found.policies.empty()) continue;
+    const auto consent = consent_for(services, stay, subject, found.withdrawn_at);
+    for (const PolicyId& id : found.policies) {
+      const auto policy = contracts::find_policy(state, id);
+      const auto product =
+          policy ? contracts::find_product(state, policy->product, policy->product_version)
+                 : std::nullopt;
+      if (!product) continue;
+      const bool is_per_claim = product->authorization == contracts::ClaimAuthorization::per_claim;
+      const bool has_consent = consent && (consent->is_of_stay || !is_per_claim);
+      out.push_back({id, *policy, has_consent, has_consent && consent->may_program_read});
+    }
+  }
+  return out;
 }
 
 ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
@@ -206,15 +235,15 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_corr
     const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
     const UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
-    if (unfiled.policies == 0) continue;
+    if (unfiled.policies.empty()) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
     if (!contracts::may_act(standing)) {
       // A suspended insurer can come back. So the stay waits.
-      if (standing == contracts::Standing::suspended) out.policies += unfiled.policies;
+      if (standing == contracts::Standing::suspended) out.policies += unfiled.policies.size();
       out.gone.push_back(audience);
       continue;
     }
-    out.policies += unfiled.policies;
+    out.policies += unfiled.policies.size();
     if (const auto consent = consent_for(services_, stay, subject, unfiled.withdrawn_at)) {
       out.filings.push_back({subject, consent->id});
       out.lacks_consent |= unfiled.is_per_claim && !consent->is_of_stay;
@@ -261,6 +290,7 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   const TimeMs now = services_.chain.header(services_.chain.height())->timestamp;
   // Another report of the stay was accepted, or this one has lapsed.
   if (encounter->record_list != list || encounter->lapses_at < now) return forget(stay);
+  if (encounter->invoices.empty()) return forget(stay);  // reversed; its next version files again
   if (is_of_other_person(stay)) return;  // it waits, because the hospital may take that back
   const Fileable fileable = find(stay);
   // A policy with an insurer whose key is missing cannot be seen.
@@ -270,8 +300,11 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   if (fileable.filings.empty()) return;
   auto disclosure = disclose(stay);
   if (!disclosure) return;
-  // Some day tags are random, so those that were disclosed first must be used again.
-  if (encounter->care_subject) disclosure->day_tags = encounter->day_tags;
+  // Some day tags are random, and a stay keeps its pseudonym when its days are corrected.
+  if (encounter->care_subject) {
+    disclosure->care_subject = *encounter->care_subject;
+    disclosure->day_tags = encounter->day_tags;
+  }
   std::vector<ledger::Operation> operations = registrations(stay);
   for (const auto& filing : fileable.filings) {
     const contracts::ClaimsFile content{{}, stay.encounter, filing, *disclosure};

@@ -28,6 +28,22 @@ inline constexpr auto kPayloadLevel = contracts::Level::three;
 std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
                                                    const UnfiledEncounter& stay);
 
+/// Whether the consent lets its insurer read the bills of this hospital, to pay them. It may still
+/// be for one stay only.
+bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& hospital,
+                  TimeMs block_time);
+
+/// A policy that covers a day of a stay.
+struct CoveringPolicy {
+  PolicyId id;
+  contracts::PolicyState policy;
+  bool has_consent = false;  ///< with which its claim would be filed
+  bool may_program_read = false;
+};
+/// By the rules of ClaimFiler::find(), but also those that have a claim for the stay.
+std::vector<CoveringPolicy> covering_policies(const Services& services,
+                                              const UnfiledEncounter& stay);
+
 class ClaimFiler {
  public:
   /// All arguments outlive this object. Writes missing pseudonym keys into the log.

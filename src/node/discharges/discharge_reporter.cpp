@@ -1,7 +1,5 @@
 #include "node/discharges/discharge_reporter.h"
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 #include <chrono>
 #include <future>
@@ -12,44 +10,28 @@
 #include "contracts/events.h"
 #include "core/clock.h"
 #include "core/normalized_text.h"
-#include "crypto/commitment.h"
 #include "crypto/hash.h"
-#include "crypto/pedersen.h"
 #include "crypto/random.h"
-#include "fhir/dates.h"
 #include "fhir/person_number.h"
+#include "node/claims/stay_ledger.h"
 #include "node/discharges/old_reports.h"
+#include "node/discharges/prepared_report.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/discharges/stay_persons.h"
 #include "node/discharges/tag_scope.h"
 #include "node/pseudonyms/pseudonyms.h"
-#include "node/store/commitment_openings.h"
-#include "vault/envelope.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
 
-using contracts::RecordRef;
-
 /// While an earlier call reports the same stay.
 constexpr auto kTurnMax = std::chrono::seconds(10);
-constexpr std::uint64_t kUnsentEveryMs = 5'000;
-constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// Of one file. Operations of other institutions wait for the block that has them.
 constexpr std::size_t kReportsInFlight = 2;
 /// On a slow network more are in flight, so that all are sent this long before the client needs
 /// the answer.
 constexpr std::uint64_t kLastReportMs = 10'000;
-
-/// Whether the network may have taken nothing: no block came in time.
-bool is_unanswered(const Error& error) {
-  return error.code == Errc::not_certified || error.code == Errc::timed_out;
-}
-
-bool is_duplicate(const std::string& code) {
-  return code == contracts::code_name(contracts::Code::invoice_already_reported) ||
-         code == contracts::code_name(contracts::Code::encounter_already_reported);
-}
 
 void reject(DischargeOutcome& outcome, contracts::Code code, std::string message) {
   outcome.outcome = "rejected";
@@ -74,46 +56,10 @@ fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base
   out.utc_offset_minutes = genesis.utc_offset_minutes;
   out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes);
   out.base_cost_item = base_cost_item;
+  out.has_settlement = services.rules().has_settlement;
+  const auto own = contracts::find_institution(services.state(), services.self);
+  out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
   return out;
-}
-
-Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& services,
-                                                          const std::vector<InvoiceTag>& tags,
-                                                          contracts::ClaimPayload& payload) {
-  std::vector<contracts::InvoiceLine> lines;
-  SumOpenings balances;
-  for (std::size_t i = 0; i < payload.invoices.size(); ++i) {
-    // If the total of a bill is unknown or inconsistent, the payable balance is 0. The problems of
-    // the report name the reason.
-    auto balance = contracts::initial_balance(payload.invoices[i]);
-    const contracts::BalanceOpening opening{balance ? *balance : 0, crypto::new_blinding()};
-    TRY(const GroupElement commitment, crypto::pedersen_commit(opening.amount, opening.blinding));
-    lines.push_back({tags[i], commitment});
-    balances.sums.push_back({commitment, opening});
-    payload.openings.balances.push_back(opening);
-  }
-  std::sort(lines.begin(), lines.end());
-  // This node countersigns payouts later and then needs the openings of these balances.
-  services.openings.keep(balances);
-  return lines;
-}
-
-/// Logs the results of a kept file, because its client has already disconnected. Encounter numbers
-/// do not belong in the log.
-void log_kept(const DischargeReport& report, TimeMs arrived) {
-  std::map<std::string, std::size_t> refused;
-  std::size_t reported = 0;
-  for (const DischargeOutcome& one : report.outcomes) {
-    ++(one.outcome == "rejected" ? refused[one.code] : reported);
-  }
-  if (reported > 0)
-    spdlog::info("{} discharges that waited for the network were reported", reported);
-  for (const auto& [code, count] : refused) {
-    spdlog::warn(
-        "{} discharges that waited for the network were refused with {}; send the newest version "
-        "of the stays in the file of {} again",
-        count, code, fhir::format_time(arrived, 0));
-  }
 }
 
 /// Whether the stay has a report that no bill can replace.
@@ -138,16 +84,6 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
   return out;
 }
 
-/// The stay of a bill, without its records.
-UnfiledEncounter stay_without_records(const EncounterId& id, const contracts::ClaimPayload& bill) {
-  UnfiledEncounter out;
-  out.encounter = id;
-  out.person = vault::normalize_person_id(bill.person.value);
-  out.admitted_day = bill.admitted_day;
-  out.discharged_day = bill.discharged_day;
-  return out;
-}
-
 }  // namespace
 
 /// The tags of the bill's invoices, in their order.
@@ -166,9 +102,11 @@ std::vector<InvoiceTag> DischargeReporter::invoice_tags(const fhir::Discharge& d
 }
 
 /// Refuses stays that cannot be reported at all. Other defects become problems of the bill.
-Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payload,
+Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge,
                                                  const fhir::NamedCodes& named) const {
-  if (payload.invoices.empty()) {
+  contracts::ClaimPayload& payload = discharge.payload;
+  // Cancelled invoices reverse a stay. A file without any may only lack them.
+  if (payload.invoices.empty() && !discharge.is_reversed) {
     return fail(
         Errc::fhir_invalid,
         "the stay has no invoice: no active Claim of use claim and type institutional names "
@@ -183,90 +121,6 @@ Result<void> DischargeReporter::check_reportable(contracts::ClaimPayload& payloa
   // A copy: the hashes by which a report is recognised are those of the bill as it came.
   contracts::ClaimPayload fitted = payload;
   return fhir::fit_version1(fitted, named, version1_.products_of(payload));
-}
-
-/// A discharge that is sealed and ready to be sent.
-struct DischargeReporter::Prepared {
-  UnfiledEncounter stay;
-  contracts::ClaimsReport report;
-  std::vector<ledger::Operation> operations;  // registrations first, the report last
-  std::vector<std::string> problems;
-  std::optional<EarlierReport> corrects;  ///< the report that this one replaces
-  BillHashes hashes;
-  bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
-
-  /// Puts the operation that takes back the earlier report before all others.
-  void amend(const EarlierReport& earlier) {
-    corrects = earlier;
-    const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
-    operations.insert(operations.begin(),
-                      contracts::make_operation(amendment, crypto::random_id<RequestId>()));
-  }
-};
-
-Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
-                                                               const ReportedStays::Place& place,
-                                                               const BillHashes& hashes,
-                                                               const std::vector<InvoiceTag>& tags,
-                                                               TimeMs arrived) {
-  contracts::ClaimPayload& payload = discharge.payload;
-  const std::optional<EarlierReport>& earlier = place.earlier;
-  Prepared out;
-  out.hashes = hashes;
-  for (const auto& problem : payload.problems)
-    out.problems.push_back(contracts::problem_text(problem));
-
-  // The source bundle and the bill are two records. The report registers the bill.
-  const RecordRef bundle{crypto::random_id<RecordId>(), 1};
-  TRY(const vault::SealedRecord sealed_bundle,
-      vault::seal_record(bundle, as_bytes(discharge.source_bundle)));
-  TRY(services_.records.put(sealed_bundle));
-
-  out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
-  out.stay.list_salt = crypto::new_salt();
-  out.stay.records = {bundle};
-  out.stay.record_commitments = {sealed_bundle.commitment};
-
-  contracts::ClaimsReport& report = out.report;
-  report.encounter = place.tag;
-  report.first_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.admitted_day));
-  report.last_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.discharged_day));
-  TRY(report.invoices, invoice_lines(services_, tags, payload));
-  TRY(const contracts::SubjectId care,
-      services_.pseudonyms.known(out.stay.person).visit(out.stay.admitted_day));
-  services_.pseudonyms.remember(care, out.stay.person, /*is_synced=*/false);
-  payload.openings.subject = {care, crypto::new_salt()};
-  payload.openings.record_list_salt = out.stay.list_salt;
-  payload.records = out.stay.records;
-  report.subject_commitment =
-      crypto::commit(crypto::domain::kSubject, payload.openings.subject.salt, encode(care));
-  report.record_list = out.stay.list();
-
-  Bytes plain = contracts::encode_bill(payload);
-  const RecordRef payload_record{crypto::random_id<RecordId>(), 1};
-  auto sealed = vault::seal_record(payload_record, plain);
-  crypto::wipe(plain);
-  if (!sealed) return std::move(sealed).error();
-  TRY(services_.records.put(*sealed));
-  report.payload = {payload_record.record, 1, kPayloadLevel, sealed->commitment};
-  report.vault = services_.vault_member;
-
-  const bool is_correction = earlier && takes_corrections(services_, *earlier);
-  report.filings = filings_.find(out.stay, is_correction).filings;
-  if (!report.filings.empty()) {
-    TRY(report.disclosure, filings_.disclose(out.stay));
-    out.operations = filings_.registrations(out.stay);
-  }
-  if (is_correction) out.amend(*earlier);
-  out.operations.push_back(contracts::make_operation(report, crypto::random_id<RequestId>()));
-  stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, arrived);
-  stores_.stays.keep(out.stay);
-  if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
-  // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
-  if (!earlier || is_correction || !stores_.claimants.find(out.stay.encounter)) {
-    stores_.claimants.keep(out.stay.encounter, out.stay.person);
-  }
-  return out;
 }
 
 bool DischargeReporter::can_report() const {
@@ -316,6 +170,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
                                                     : "unfiled";
   if (out.outcome == "unfiled") out.message = wait_for_keys();
   out.encounter_number = payload.encounter_number;
+  out.encounter = earlier.encounter;
   out.payload = earlier.state.payload.record;
   if (const auto place = stores_.reported.position_of(earlier)) {
     out.height = place->height;
@@ -323,6 +178,21 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   }
   out.is_repeated = true;
   return out;
+}
+
+/// A clerk who sends the bill again to change its refund must learn that nothing changed.
+Result<void> DischargeReporter::check_repeated(const EarlierReport& earlier,
+                                               const Source& source) const {
+  const auto totals = services_.store.find(kBillTotals, earlier.state.record_list);
+  if (!source.counter.refund || !totals) return ok();
+  const std::vector<claims::BillVersion>& versions = totals->versions;
+  const std::uint64_t before =
+      versions[versions.size() - std::min<std::size_t>(versions.size(), 2)].open;
+  const std::uint64_t fall = before - std::min(before, versions.back().open);
+  if (versions.back().refund.value_or(fall) == source.counter.refund) return ok();
+  return fail(
+      Errc::request_conflict,
+      "this version of the bill was reported with another refund, and insurers have counted on it");
 }
 
 /// Why this bill is one that was reported as another stay than `stay`; empty if it is none.
@@ -344,7 +214,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
     const EarlierReport& earlier, const contracts::ClaimPayload& bill, const Hash& hash) const {
   Prepared out;
   out.hashes.bill = hash;
-  out.amend(earlier);
+  out.take_back(earlier);
   TRY(keep_earlier(earlier, vault::normalize_person_id(bill.person.value)));
   return out;
 }
@@ -361,6 +231,11 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   Open out;
   out.outcome.encounter_number = number;
   out.is_settled = true;
+  if (bill.invoices.empty() && !earlier) {
+    reject(out.outcome, contracts::Code::encounter_unknown,
+           "all invoices of the stay are cancelled, and no report of it is there to reverse");
+    return out;
+  }
   if (place.is_ambiguous) {
     reject(out.outcome, contracts::Code::encounter_already_reported,
            "the bill may correct either of two stays with this number; check its person, days and "
@@ -369,12 +244,13 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
   const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
-  if (earlier && (earlier->bill == hashes.bill || is_newer)) {
+  const bool is_same = earlier && is_repetition(*earlier, bill);
+  if (is_same || is_newer) {
     // Yet older files may share more with this version than with the newest one.
-    if (earlier->bill != hashes.bill)
-      stores_.reported.keep_version(place, bill, source.arrived + 1);
+    if (!is_same) stores_.reported.keep_version(place, bill, source.arrived + 1);
     stores_.reported.keep_repeated(*earlier, source.arrived);
     if (!is_newer) TRY(confirm_report(*earlier, bill));
+    TRY(check_repeated(*earlier, source));
     out.outcome = first_result(*earlier, bill);
     return out;
   }
@@ -388,20 +264,33 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     if (out.is_settled) refuse_late(out.outcome);
     return out;
   }
+  const bool amends = can_correct && services_.rules().has_settlement;
   const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   // The chain refuses a known invoice by itself, and auditors find that there.
   const bool is_known = stores_.reported.has_invoice_of_another(invoices, stay, others);
   if (can_correct) others.corrected.insert(stay);
-  if (!is_known || others.bills.contains(hashes.stripped)) {
-    if (const auto why = copy_message(bill, hashes, stay, others); !why.empty()) {
-      reject(out.outcome, contracts::Code::encounter_already_reported, why);
-      if (!can_correct) return out;
-      TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
-      out.prepared.is_copy = true;
-      out.is_settled = false;
-      return out;
-    }
+  const bool may_be_copy =
+      !invoices.empty() && (!is_known || others.bills.contains(hashes.stripped));
+  if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
+    reject(out.outcome, contracts::Code::encounter_already_reported, why);
+    if (!can_correct || (amends && earlier->state.invoices.empty())) return out;
+    TRY(out.prepared,
+        amends ? reverse(bill, place, source) : take_back(*earlier, bill, hashes.bill));
+    out.prepared.is_copy = true;
+    out.is_settled = false;
+    return out;
+  }
+  out.is_settled = false;
+  if (const auto first = stores_.claimants.find(stay);
+      amends && first && *first != vault::normalize_person_id(bill.person.value)) {
+    Source of_other = source;
+    of_other.counter.is_of_other_person = true;
+    TRY(out.prepared, reverse(bill, place, of_other));
+    out.prepared.is_of_other_person = !invoices.empty();
+    if (!invoices.empty())
+      TRY(keep_earlier(*earlier, vault::normalize_person_id(bill.person.value)));
+    return out;
   }
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
@@ -409,8 +298,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   if (!services_.rules().has_second_formats) {
     TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
   }
-  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source.arrived));
-  out.is_settled = false;
+  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source));
   out.is_new = !earlier && !is_known;
   return out;
 }
@@ -431,7 +319,7 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
   out.passed_over = std::move(file.passed_over);
   std::vector<fhir::Discharge> valid =
       skip_refused(std::move(file.discharges), out,
-                   [&](fhir::Discharge& one) { return check_reportable(one.payload, named); });
+                   [&](fhir::Discharge& one) { return check_reportable(one, named); });
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
   const std::set<std::size_t> versions = find_versions(services_, valid);
   const std::set<std::size_t> unread = find_unread_versions(valid, out.skipped);
@@ -523,49 +411,23 @@ class DischargeReporter::Turn {
 };
 
 DischargeReporter::DischargeReporter(const Services& services, const Stores& stores,
-                                     ClaimFiler& filings)
+                                     ClaimFiler& filings, Confirm confirm)
     : services_(services),
       stores_(stores),
       filings_(filings),
+      confirm_(std::move(confirm)),
       version1_(services, stores.contents),
       sender_("discharges", 1) {
   if (!stores_.unsent.files().empty()) send_unsent_later();
 }
 
-/// Another report can overtake one of this file: another hospital's with the same invoice number
-/// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
-Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
-  auto out = report_once(source);
-  if (!out || std::ranges::none_of(out->outcomes, &DischargeOutcome::was_overtaken)) return out;
-  TRY(DischargeReport again, report_once(source));
-  if (again.outcomes.size() != out->outcomes.size()) return out;
-  for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
-    if (out->outcomes[i].was_overtaken) out->outcomes[i] = std::move(again.outcomes[i]);
-  }
-  return out;
-}
-
-Result<DischargeReport> DischargeReporter::report(std::string_view file,
-                                                  fhir::BaseCostItem base_cost_item,
-                                                  const Result<void>& network,
-                                                  std::uint64_t wait_ms) {
-  const TimeMs arrived = services_.clock();
-  auto out =
-      report_file({file, base_cost_item, arrived, false, network, std::max(wait_ms, kWaitMs)});
-  if (out || !is_unanswered(out.error())) return out;
-  if (!stores_.unsent.keep(file, base_cost_item, arrived)) return out;
-  send_unsent_later();
-  return fail(Errc::not_certified,
-              "the network has not answered in time. This node keeps the file and reports it as "
-              "soon as the network answers; the same file sent again shows the result (" +
-                  out.error().context + ")");
-}
-
 Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
                                                      fhir::BaseCostItem base_cost_item,
-                                                     TagScope& tags) {
+                                                     TagScope& tags, std::uint32_t days_ahead) {
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
-  TRY(auto read, fhir::read_discharges(file, fhir_options(services_, base_cost_item)));
+  fhir::FhirOptions options = fhir_options(services_, base_cost_item);
+  *options.today += days_ahead;
+  TRY(auto read, fhir::read_discharges(file, options));
   TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;
   const auto named =
@@ -575,51 +437,9 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
 }
 
-void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
-
-void DischargeReporter::work(TimeMs now) {
-  if (sending_.take_due(now)) sender_.post([this] { send_unsent(); });
-}
-
-/// Each attempt seals the bills again. So it waits until there are new blocks, or until the node
-/// knows no reason why the network should not answer.
-void DischargeReporter::send_unsent() {
-  const Height height = services_.chain.certified_height();
-  const bool may_succeed = height > failed_at_ || services_.submitter.warnings().empty() ||
-                           services_.clock() >= next_attempt_;
-  if (!may_succeed) return send_unsent_later();
-  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
-  const std::size_t count = files.size();
-  for (std::size_t i = 0; i < files.size(); ++i) {
-    const UnsentDischarges::File file = files[i];
-    const auto content = stores_.unsent.content(file);
-    if (!content) {
-      spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
-                    errc_name(content.error().code));
-      continue;
-    }
-    const auto report =
-        report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
-    if (!report && (is_unanswered(report.error()) || report.error().code == Errc::busy)) {
-      failed_at_ = services_.chain.certified_height();
-      next_attempt_ = services_.clock() + kUnsentPauseMs;
-      return send_unsent_later();
-    }
-    // An older file may correct the stay that has an invoice of this one by mistake. So this file
-    // has a second turn after all older ones.
-    const auto is_taken = [](const DischargeOutcome& one) { return is_duplicate(one.code); };
-    if (report && i + 1 < count && std::ranges::any_of(report->outcomes, is_taken)) {
-      files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
-      continue;
-    }
-    if (report) {
-      log_kept(*report, file.arrived);
-    } else {
-      spdlog::warn("discharges that waited for the network were refused: {}",
-                   report.error().context);
-    }
-    stores_.unsent.forget(file);
-  }
+Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
+  if (source.reversal != nullptr) return fhir::DischargeFile{{*source.reversal}, {}, {}};
+  return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
 }
 
 Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
@@ -631,8 +451,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
         "this node cannot report discharges: it lacks the care, invoice or day key; `baolian "
         "node status` says how a hospital gets them");
   }
-  TRY(fhir::DischargeFile read,
-      fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
+  TRY(fhir::DischargeFile read, read_source(source));
   TagScope tags(services_);
   TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;
@@ -665,13 +484,14 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
       const auto outcomes =
           i < sent ? next.answer.get() : Result<std::vector<OperationOutcome>>(network.error());
       if (outcomes) {
-        settle(next.prepared, *outcomes, next.outcome);
+        conclude(next.prepared, *outcomes, next.outcome);
         next.outcome.was_overtaken = next.is_new && is_duplicate(next.outcome.code);
       } else {
         // What was not sent or timed out does not execute. After other errors the outcome is open.
         if (outcomes.error().code == Errc::timed_out || i >= sent) {
           stores_.stays.forget(next.prepared.stay);
         }
+        close_counter(next.prepared);
         if (is_unanswered(outcomes.error())) network = outcomes.error();
         if (!first_error) first_error = outcomes.error();
       }
@@ -684,10 +504,30 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   return out;
 }
 
-void DischargeReporter::settle(const Prepared& prepared,
-                               const std::vector<OperationOutcome>& outcomes,
-                               DischargeOutcome& result) {
+/// What differs for the next version of a bill.
+void DischargeReporter::conclude_amendment(const Prepared& prepared, const ledger::Receipt& receipt,
+                                           DischargeOutcome& result) {
+  const auto amended = contracts::find_event<contracts::EncounterAmended>(receipt);
+  if (contracts::Code{receipt.code} == contracts::Code::invoice_frozen) {
+    result.message =
+        "an insurer decided while this node was away, and has not sent the amounts yet; send the "
+        "correction again later";
+  }
+  if (!amended) return;
+  place_bill(services_, {prepared.report.payload.record, amended->payload_version});
+  stores_.stays.keep(prepared.stay);  // it may have been taken for the stay of a refused report
+  watch_stay(services_, prepared.stay.encounter);
+  result.is_corrected = true;
+  if (prepared.is_of_other_person) result.reversed = prepared.amends->state.invoices;
+  if (prepared.is_copy) return;
+  for (const auto& claim : amended->claims) result.claims.push_back({claim.claim, claim.insurer});
+}
+
+void DischargeReporter::conclude(const Prepared& prepared,
+                                 const std::vector<OperationOutcome>& outcomes,
+                                 DischargeOutcome& result) {
   const OperationOutcome& reported = outcomes.back();
+  result.encounter = prepared.stay.encounter;
   result.payload = prepared.report.payload.record;
   result.problems = prepared.problems;
   result.height = reported.height;
@@ -707,8 +547,12 @@ void DischargeReporter::settle(const Prepared& prepared,
     return;
   }
   result.is_corrected = amended.has_value();
+  if (prepared.amends) conclude_amendment(prepared, reported.receipt, result);
   if (prepared.is_copy) {
-    if (amended) result.message += "; the earlier report of this stay and its claims are void";
+    if (result.is_corrected) {
+      result.message += amended ? "; the earlier report of this stay and its claims are void"
+                                : "; the earlier bill of this stay is reversed";
+    }
     return;
   }
   if (reported.receipt.status != ledger::ReceiptStatus::applied) {
@@ -735,7 +579,8 @@ void DischargeReporter::settle(const Prepared& prepared,
   }
   const ClaimFiler::Fileable left = filings_.find(prepared.stay);
   result.outcome = !result.claims.empty() ? "filed" : left.lacks_consent ? "invited" : "unfiled";
-  if (result.outcome == "unfiled") result.message = wait_for_keys();
+  result.message = prepared.note;
+  if (result.outcome == "unfiled" && result.message.empty()) result.message = wait_for_keys();
   for (const InstitutionId& insurer : left.gone) {
     result.message += (result.message.empty() ? "" : "; ") +
                       institution_name(services_.state(), insurer) +

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "node/base/services.h"
 #include "node/claims/public_contents.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/discharges/bill_versions.h"
 #include "node/discharges/claim_filer.h"
 #include "node/discharges/reported_stays.h"
 #include "node/discharges/unsent_discharges.h"
@@ -38,8 +40,11 @@ struct DischargeOutcome {
   std::string code;     ///< of a rejection
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
   bool is_repeated = false;    ///< same content as an earlier report, whose result this is
-  bool is_corrected = false;   ///< replaces an earlier report, whose claims are void
+  bool is_corrected = false;   ///< replaces an earlier report
   bool was_overtaken = false;  ///< it was new when it was sent, and refused as known
+  /// The stay was reversed because the bill names another person. These were its invoices.
+  std::optional<std::vector<InvoiceTag>> reversed;
+  EncounterId encounter;
   RecordId payload;
   std::vector<ReportedClaim> claims;
   std::vector<std::string> problems;
@@ -67,7 +72,12 @@ class DischargeReporter {
     const ReportedStays& reported;
     const UnsentDischarges& unsent;
   };
-  DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings);
+  /// Gets a bureau's signature over an operation that has the commitment to this settlement.
+  using Confirm = std::function<Result<ledger::Cosignature>(
+      const ledger::Operation&, const contracts::PublicSettlement&, const Salt&)>;
+
+  DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings,
+                    Confirm confirm = nullptr);
   ~DischargeReporter() { stop(); }
   void stop() { sender_.close(); }
   /// Reports the files that were kept, if that is due. It does not wait for them.
@@ -76,21 +86,33 @@ class DischargeReporter {
   /// Reports every valid discharge of a file and waits for the receipts, which takes some block
   /// times. Several threads may call it; a stay that another call is reporting waits for it.
   ///
-  /// A stay that was reported before is corrected if its content differs and none of its claims is
-  /// decided. The same content returns the first result. If the network does not answer in time,
-  /// the file is kept and reported again until it is accepted. If `network` says that it does not
-  /// answer now, the call does not wait for it. `wait_ms`: when the client needs the answer; the
-  /// later that is, the less a large file delays others.
-  /// Returns: the error of the first stay if no stay is valid; the errors of
-  /// fhir::read_discharges; Errc::not_authorized if this node has no keys for tags; Errc::busy if
-  /// another call takes too long; Errc::not_certified if the file was kept.
+  /// A stay that was reported before is corrected if its content differs and no claim of it has a
+  /// final payout. The same content returns the first result. If the network does not answer in
+  /// time, the file is kept and reported again until it is accepted. If `network` says that it does
+  /// not answer now, the call does not wait for it. `wait_ms`: when the client needs the answer;
+  /// the later that is, the less a large file delays others. Returns: the error of the first stay
+  /// if no stay is valid; the errors of fhir::read_discharges; Errc::not_authorized if this node
+  /// has no keys for tags; Errc::busy if another call takes too long; Errc::not_certified if the
+  /// file was kept.
   Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
                                  const Result<void>& network = ok(),
                                  std::uint64_t wait_ms = kWaitMs);
   static constexpr std::uint64_t kWaitMs = 65'000;
+  /// As report(), for a patient at the counter. A file that the network does not take is kept only
+  /// without a refund, and reported later as if the patient had left.
+  Result<DischargeReport> settle(std::string_view file, fhir::BaseCostItem base_cost_item,
+                                 const Result<void>& network, std::optional<std::uint64_t> refund);
+
+  /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as
+  /// report(), but nothing is kept for later.
+  Result<DischargeReport> reverse_stay(const EncounterId& stay, const contracts::ClaimPayload& bill,
+                                       const Result<void>& network,
+                                       std::optional<std::uint64_t> refund);
+
   /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
+  /// `days_ahead`: how far a discharge may lie in the future, for a draft.
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                    TagScope& tags);
+                                    TagScope& tags, std::uint32_t days_ahead = 0);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -100,8 +122,7 @@ class DischargeReporter {
 
  private:
   struct Prepared;
-  Result<void> check_reportable(contracts::ClaimPayload& payload,
-                                const fhir::NamedCodes& named) const;
+  Result<void> check_reportable(fhir::Discharge& discharge, const fhir::NamedCodes& named) const;
   struct Open;
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
@@ -114,10 +135,15 @@ class DischargeReporter {
     bool was_kept = false;
     Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
     std::uint64_t wait_ms = kWaitMs;
+    CounterOptions counter{};
+    const fhir::Discharge* reversal = nullptr;  ///< in place of the content
   };
 
+  Result<DischargeReport> report_or_keep(const Source& source);
   Result<DischargeReport> report_file(const Source& source);
+  Result<fhir::DischargeFile> read_source(const Source& source) const;
   Result<DischargeReport> report_once(const Source& source);
+  void wait_for_invoices(const DischargeReport& report) const;
   void send_unsent();
   void send_unsent_later();
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
@@ -133,7 +159,15 @@ class DischargeReporter {
                         const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
-                           TimeMs arrived);
+                           const Source& source);
+  Result<void> seal(fhir::Discharge& discharge, const contracts::EncounterState* amended,
+                    Prepared& out) const;
+  Result<void> add_filings(const contracts::EncounterState* amended, Prepared& out) const;
+  void add_report(const contracts::ClaimPayload& bill, bool is_amendment, Prepared& out) const;
+  Result<Prepared> reverse(const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
+                           const Source& source);
+  Result<void> check_repeated(const EarlierReport& earlier, const Source& source) const;
+  void close_counter(const Prepared& prepared) const;
   std::vector<InvoiceTag> invoice_tags(const fhir::Discharge& discharge, const EncounterTag& stay,
                                        const StaysOfFile& others) const;
   void send(Open& open);
@@ -142,13 +176,16 @@ class DischargeReporter {
   Result<void> keep_earlier(const EarlierReport& earlier, const std::string& person) const;
   DischargeOutcome first_result(const EarlierReport& earlier,
                                 const contracts::ClaimPayload& payload) const;
-  void settle(const Prepared& prepared, const std::vector<OperationOutcome>& outcomes,
-              DischargeOutcome& result);
+  void conclude(const Prepared& prepared, const std::vector<OperationOutcome>& outcomes,
+                DischargeOutcome& result);
+  void conclude_amendment(const Prepared& prepared, const ledger::Receipt& receipt,
+                          DischargeOutcome& result);
   std::string wait_for_keys() const;
 
   const Services& services_;
   const Stores stores_;
   ClaimFiler& filings_;
+  const Confirm confirm_;
   Version1Bills version1_;
   std::mutex mutex_;  // guards under_way_
   std::condition_variable ended_;

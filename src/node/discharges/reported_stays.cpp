@@ -171,6 +171,7 @@ bool is_version(const Services& services, const Hash& stripped, const EncounterI
 
 std::string stay_number(const Services& services, const EncounterId& id,
                         const Commitment& record_list) {
+  if (const auto totals = services.store.find(kBillTotals, record_list)) return totals->number;
   const auto bill = services.store.find(kBills, record_list);
   if (!bill) return "";
   const auto kept = services.store.find(kStaysOfBills, copy_name(services, bill->stripped));
@@ -193,6 +194,11 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
     if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
   }
   return newest.second;
+}
+
+bool is_repetition(const EarlierReport& report, const contracts::ClaimPayload& bill) {
+  return report.bill == hashes_of(bill).bill ||
+         (report.has_decision && report.bill == hashes_of(without_format_3(bill)).bill);
 }
 
 bool takes_corrections(const Services& services, const EarlierReport& report) {
@@ -334,8 +340,8 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   out.claims = claims_of(services_, out.encounter);
   std::erase_if(out.claims,
                 [](const auto& claim) { return contracts::is_over(claim.state.phase); });
-  out.has_decision = std::ranges::any_of(out.claims, [](const auto& claim) {
-    return !contracts::is_readable(claim.state) || claim.state.reviews > 0;
+  out.has_decision = std::ranges::any_of(out.claims, [&](const auto& claim) {
+    return contracts::has_final_payout(services_.state(), claim.id, claim.state);
   });
   if (const auto kept = services_.store.find(kBills, out.state.record_list)) out.bill = kept->bill;
   out.arrived =
@@ -381,6 +387,11 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
                                     const contracts::ClaimPayload& bill, const StayFacts& facts,
                                     TimeMs arrived) const {
   const StayFacts present = facts_of_report(report.encounter, report.state);
+  // Nothing is left of a reversed stay that could have named the wrong person.
+  if (services_.rules().has_settlement && report.state.invoices.empty() &&
+      !present.person.empty() && facts.person != present.person) {
+    return Likeness::none;
+  }
   Likeness out = likeness(bill, facts, present);
   if (!present.bill && facts.person != present.person &&
       has_same_amounts(services_, report.state, bill)) {

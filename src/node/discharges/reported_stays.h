@@ -37,12 +37,16 @@ struct EarlierReport {
   std::vector<Claim> claims;  ///< without those that ended undecided
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
   TimeMs arrived;  ///< the last file with this bill; the time of the report if that is not kept
-  bool has_decision = false;  ///< a claim has a payable decision; corrections are refused
+  bool has_decision = false;  ///< a claim has a payout that cannot be replaced
 };
 
 /// Whether this node sends a correction of the report. Protocol version 1 has none. Without the
 /// hash of the first bill, the node cannot tell a correction from the same bill.
 bool takes_corrections(const Services& services, const EarlierReport& report);
+
+/// Whether the bill is the reported one. A stay that was decided before protocol version 3 was read
+/// without the fields of format 3.
+bool is_repetition(const EarlierReport& report, const contracts::ClaimPayload& bill);
 
 /// The stays and invoices of a file that are to be reported before the next one.
 struct StaysOfFile {

@@ -88,8 +88,17 @@ bool has_same_time(const StayFacts& a, const StayFacts& b) {
   return a.person == b.person && !follows(a, b) && !follows(b, a);
 }
 
+contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill) {
+  bill.details = {};
+  for (contracts::Invoice& invoice : bill.invoices) {
+    if (invoice.other_funds) invoice.aid = invoice.aid.value_or(0) + *invoice.other_funds;
+    invoice.other_funds.reset();
+  }
+  return bill;
+}
+
 BillHashes hashes_of(const contracts::ClaimPayload& bill) {
-  contracts::ClaimPayload stripped = bill;
+  contracts::ClaimPayload stripped = without_format_3(bill);
   stripped.encounter_number.clear();
   stripped.admitted = TimeMs{bill.admitted_day};
   stripped.discharged = TimeMs{bill.discharged_day};

@@ -14,6 +14,8 @@
 
 namespace baolian::node {
 
+/// The bill as it is read below protocol version 3.
+contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill);
 BillHashes hashes_of(const contracts::ClaimPayload& bill);
 
 /// The invoice numbers without codes and leading zeros. They prove little, but a readmission does

@@ -65,7 +65,8 @@ void add_persons(InstitutionKeys& keys) {
   add("system", {Role::system_admin});
   add("compliance", {Role::audit_admin, Role::compliance, Role::auditor});
   if (is(InstitutionKind::hospital)) add("doctor", {Role::clinician});
-  if (is(InstitutionKind::hospital) || is(InstitutionKind::insurer)) {
+  if (is(InstitutionKind::hospital) || is(InstitutionKind::pharmacy) ||
+      is(InstitutionKind::insurer)) {
     add("registrar", {Role::data_officer});
   }
   if (is(InstitutionKind::insurer)) {

@@ -9,11 +9,11 @@
 #include "node/api/resources.h"
 #include "node/base/decision_id.h"
 #include "node/claims/case_file.h"
-#include "node/claims/payment_outbox.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/desk/search.h"
 #include "node/interfaces/fhir_elements.h"
 #include "node/interfaces/fhir_routes.h"
+#include "node/payments/payment_outbox.h"
 #include "node/store/commitment_openings.h"
 
 namespace baolian::node::r4 {
@@ -22,12 +22,15 @@ namespace {
 using claims::ClaimOfStay;
 using contracts::ClaimPhase;
 
-/// The payable decisions of a claim that stand. A later one adds to the earlier ones.
+/// The payable decisions of a claim that stand. Before protocol version 3 a later one adds to the
+/// earlier ones; since then it replaces them.
 struct Settlement {
   std::vector<KeptDecision> kept;
   bool is_known = true;  ///< this node can open all of them
   std::uint64_t payable = 0;
-  std::uint64_t paid = 0;
+  std::int64_t paid = 0;         ///< by bank and through accounts, less what came back
+  bool is_for_hospital = false;  ///< the last money that moved
+  bool is_outdated = false;      ///< the bill was corrected since
   TimeMs decided_at;
   TimeMs paid_at;
   std::string reference;  ///< of the last payment
@@ -39,17 +42,19 @@ Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
     const auto decision = contracts::find_decision(call.services.state(), one.id, number);
     if (!decision) continue;
     out.decided_at = decision->decided_at;
+    out.is_outdated = decision->payload_version != one.claim.payload.version;
     auto kept = call.services.openings.find(decision->decision);
-    if (!kept) {
-      out.is_known = out.is_known && decision->invoices.empty();
+    const auto amounts = call.services.openings.amounts(call.services.state(), one.id, number);
+    if (!kept || !amounts) {
+      out.is_known = false;
       continue;
     }
-    std::uint64_t payout = 0;
-    for (const BalanceOpening& line : kept->file.payouts) payout += line.amount;
+    if (decision->settled) out.kept.clear();
     out.kept.push_back(*std::move(kept));
-    out.payable += payout;
-    if (decision->paid_at == TimeMs{} || payout == 0) continue;
-    out.paid += payout;
+    out.payable = amounts->payout + (decision->settled ? 0 : out.payable);
+    if (decision->paid_at == TimeMs{} || amounts->difference == 0) continue;
+    out.paid += amounts->difference;
+    out.is_for_hospital = amounts->payee == PayeeKind::institution;
     out.paid_at = std::max(out.paid_at, decision->paid_at);
     const auto order = call.node.payments.find(decision_id(one.id, number));
     if (order && order->answer) out.reference = order->answer->reference;
@@ -79,11 +84,13 @@ std::string disposition(ClaimPhase phase, const Settlement& settled) {
 json claim_resource(const Services& services, const char* type, const ClaimOfStay& one,
                     const Settlement& settled) {
   const contracts::ClaimState& claim = one.claim;
+  const auto stay = contracts::find_encounter(services.state(), claim.encounter);
+  const bool is_sale = stay && stay->kind == contracts::ReportKind::pharmacy_sale;
   json out = {{"resourceType", type},
               {"id", one.id.hex()},
               {"identifier", json::array({identifier("claim", one.id.hex())})},
               {"status", contracts::is_over(claim.phase) ? "cancelled" : "active"},
-              {"type", coded(hl7_system("claim-type"), "institutional")},
+              {"type", coded(hl7_system("claim-type"), is_sale ? "pharmacy" : "institutional")},
               {"use", "claim"},
               {"created", instant(services, std::max(claim.filed_at, settled.decided_at))},
               {"insurer", organization(services, claim.insurer())},
@@ -97,19 +104,22 @@ json claim_resource(const Services& services, const char* type, const ClaimOfSta
   }
   if (settled.decided_at == TimeMs{}) return out;
   out["total"].push_back(adjudication("benefit", money(services, settled.payable)));
-  if (settled.paid == 0) return out;
-  const char* const extent = settled.paid == settled.payable ? "complete" : "partial";
+  if (settled.paid <= 0) return out;
+  const auto paid = static_cast<std::uint64_t>(settled.paid);
+  const char* const extent = paid == settled.payable ? "complete" : "partial";
   out["payment"] = {{"type", coded(hl7_system("ex-paymenttype"), extent)},
                     {"date", instant(services, settled.paid_at).substr(0, 10)},
-                    {"amount", money(services, settled.paid)},
-                    {"identifier", {{"value", settled.reference}}}};
+                    {"amount", money(services, paid)}};
+  if (!settled.reference.empty()) out["payment"]["identifier"]["value"] = settled.reference;
   return out;
 }
 
 json claim_response(const ApiCall& call, const ClaimOfStay& one) {
   const Services& services = call.services;
   const contracts::ClaimState& claim = one.claim;
-  json out = claim_resource(services, "ClaimResponse", one, settlement_of(call, one));
+  const Settlement settled = settlement_of(call, one);
+  json out = claim_resource(services, "ClaimResponse", one, settled);
+  if (settled.is_for_hospital) out["payeeType"] = coded(hl7_system("payeetype"), "provider");
   const ClaimantIndex claimants(services.store);
   auto person = claimants.find(one.id);
   if (!person) person = claimants.find(claim.payload.record);  // of a bill that was corrected
@@ -147,6 +157,8 @@ void add_liabilities(const Services& services, const CaseFile& file, const Settl
     const auto decision = decode<contracts::Decision>(kept.file.decision);
     if (!decision) continue;
     for (const contracts::DecisionLine& line : decision->lines) paid[line.liability] += line.paid;
+    if (!decision->replacement) continue;
+    for (const auto& part : decision->replacement->kept) paid[part.liability] += part.amount;
   }
   for (const contracts::Liability& liability : file.product.liabilities) {
     if (!paid.contains(liability.id)) continue;
@@ -180,14 +192,16 @@ void add_reasons(const Services& services, const CaseFile& file, const KeptDecis
   }
 }
 
-/// The newest decision: one that asks for a paper or a person, else the last payable one.
-std::optional<KeptDecision> last_decision(const Services& services, const ClaimId& id,
+/// The newest decision on this bill: one that asks for a paper or a person, else a payable one.
+std::optional<KeptDecision> last_decision(const Services& services, const CaseFile& file,
                                           const Settlement& settled) {
-  const auto posted = decisions_of(services.chain, id);
-  if (posted && !posted->empty() && posted->back().content.outcome != contracts::Outcome::payable) {
+  const auto posted = decisions_of(services.chain, file.id);
+  if (posted && !posted->empty() && posted->back().content.outcome != contracts::Outcome::payable &&
+      posted->back().content.payload_version == file.claim.payload.version) {
     if (auto kept = services.openings.find(posted->back().content.decision)) return *kept;
   }
-  return settled.kept.empty() ? std::nullopt : std::optional(settled.kept.back());
+  return settled.kept.empty() || settled.is_outdated ? std::nullopt
+                                                     : std::optional(settled.kept.back());
 }
 
 json explanation_of_benefit(const ApiCall& call, const CaseFile& file) {
@@ -198,6 +212,7 @@ json explanation_of_benefit(const ApiCall& call, const CaseFile& file) {
   json out = claim_resource(services, "ExplanationOfBenefit", one, settled);
   out["patient"] = patient(services, vault::normalize_person_id(bill.person.value));
   out["provider"] = organization(services, file.claim.reporter);
+  if (settled.is_for_hospital) out["payee"]["type"] = coded(hl7_system("payeetype"), "provider");
   out["claim"] = reference("Claim", "claim", file.id.hex());
   out["billablePeriod"] = {{"start", contracts::civil_date_text(bill.admitted_day)},
                            {"end", contracts::civil_date_text(bill.discharged_day)}};
@@ -211,7 +226,7 @@ json explanation_of_benefit(const ApiCall& call, const CaseFile& file) {
     out["item"].push_back(bill_item(services, bill, i));
   }
   if (settled.is_known) add_liabilities(services, file, settled, out);
-  if (const auto last = last_decision(services, file.id, settled)) {
+  if (const auto last = last_decision(services, file, settled)) {
     add_reasons(services, file, *last, out);
   }
   return out;
@@ -224,7 +239,8 @@ std::string next_page(const ApiCall& call, const FoundClaims& found) {
 Result<std::string> search_responses(const ApiCall& call) {
   const Services& services = call.services;
   if (!api::is_own_kind(services, ledger::InstitutionKind::insurer) &&
-      !api::is_own_kind(services, ledger::InstitutionKind::hospital)) {
+      !api::is_own_kind(services, ledger::InstitutionKind::hospital) &&
+      !api::is_own_kind(services, ledger::InstitutionKind::pharmacy)) {
     return fail(Errc::not_authorized, "only a claim's insurer and hospital have its payouts");
   }
   TRY(const ClaimId after, api::query_after<ClaimId>(call.http));

@@ -105,8 +105,9 @@ json openapi_request_body(const ApiRoute& route) {
 /// The name of a star in a path follows from the segment before it.
 std::string name_of_star(const std::string& before) {
   static const std::map<std::string, std::string> kNames = {
-      {"headers", "height"}, {"accesses", "system"}, {"questions", "height"},
-      {"height", "leaf"},    {"person-keys", "key"}, {"phones", "key"}};
+      {"headers", "height"},       {"accesses", "system"},  {"questions", "height"},
+      {"height", "leaf"},          {"person-keys", "key"},  {"phones", "key"},
+      {"accounts", "institution"}, {"institution", "month"}};
   return kNames.contains(before) ? kNames.at(before) : "id";
 }
 

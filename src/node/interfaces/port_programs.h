@@ -11,8 +11,8 @@
 #include <string>
 
 #include "node/base/config.h"
-#include "node/claims/payment_service.h"
 #include "node/correspondence/notice_channel.h"
+#include "node/payments/payment_service.h"
 #include "replica/work_queue.h"
 
 namespace baolian::node {

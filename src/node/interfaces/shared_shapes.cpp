@@ -18,14 +18,17 @@ constexpr const char* kSharedObjects[] = {
     "WrittenOrToSign={...Written? request_id to_sign?:ToSign nonce? due_ms?:int}",
     // note_state()
     "EnrolmentLine={policy state reason?}",
+    // payout_change_json(), without payable_fen
+    "PayoutChange={difference_fen:int kept_fen:int bill_version:int payee:'person'|'hospital'}",
     // decision_json()
-    "Amounts={billed_fen:int payable_fen:int withheld reasons:[{code detail:int}]}",
+    "Amounts={billed_fen:int payable_fen:int ...PayoutChange withheld reasons:[{code detail:int}]}",
     // proposal_answer()
     "ProposedDecision={claim outcome ...Amounts access_height:int content content_hash kind:int "
     "content_alone? due_ms:int persons_needed:int explanation_zh explanation_en policy_note? "
-    "bill_base64? papers?:[text] payouts:[{amount_fen:int blinding}]}",
+    "bill_base64? papers?:[text] payouts:[{amount_fen:int blinding}] kept_blinding}",
     // payout_json()
-    "Payout={outcome ruling:Ruling|null payable_fen:int paid_before_fen:int lines:[PayoutLine] "
+    "Payout={outcome ruling:Ruling|null payable_fen:int ...PayoutChange paid_before_fen:int "
+    "lines:[PayoutLine] "
     "shares:[{bearer amount_fen:int}] item_liabilities:[int]}",
     // signatures_json()
     "Signatures={content_hash signed_by:[text] signer_names:[text] signed_ms:int|null}",
@@ -66,7 +69,8 @@ constexpr const char* kSharedObjects[] = {
     "LogPage={...ChainList first_index_here:int entries:[LogEntry] left_out:[{what}] "
     "next:int|null}",
     // claim_facts()
-    "AuditedClaim={claim record papers:[text] state:ClaimState policy insurer_name reporter_name "
+    "AuditedClaim={claim record bill_version:int papers:[text] state:ClaimState policy "
+    "insurer_name reporter_name "
     "filed_ms:int currency lists:[ChainList]}",
     // opened_escrow_json(), opening_json()
     "OpenedEscrow={...Amounts engine:int rule_set:int checks:[Check] holds:bool "

@@ -221,7 +221,7 @@ class RequiredCheck {
       add(persons_, id, {}, has_row(kPersons, keys::last_id<Hash>(key), "recipients/" + id));
       const bool has_bill = has_row(kBills, encounter.record_list, "reported/" + list);
       add(bills_, list, at, has_bill);
-      add(balances_, id, at, has_balances(encounter));
+      if (!encounter.invoices.empty()) add(balances_, id, at, has_balances(encounter));
       if (encounter.lapses_at <= now + kLapseMarginMs) return;
       const bool waits = has_row(kStays, encounter.record_list, "pending/" + list);
       if (encounter.claims == 0) return add(unfiled_, list, at, waits);
@@ -238,13 +238,17 @@ class RequiredCheck {
     each<contracts::ClaimState>("claim/", [&](BytesView key, const auto& claim) {
       if (claim.insurer() != self_ || claim.next_decision < 2) return;
       const auto id = keys::last_id<ClaimId>(key);
-      add(payees_, id.hex(), {},
-          has_row(kPersons, contracts::id_cast<Hash>(id), "recipients/" + id.hex()));
+      bool is_payable = false;
       for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
         const auto decision =
             state_value<contracts::DecisionState>(&chain_, keys::decision(id, number));
         if (decision) check_decision(id, number, *decision);
+        is_payable = is_payable || decision;
       }
+      // The person of a bill that contradicts its report is not stored.
+      const bool is_here =
+          has_row(kPersons, contracts::id_cast<Hash>(id), "recipients/" + id.hex());
+      if (is_here || is_payable) add(payees_, id.hex(), {}, is_here);
     });
   }
 

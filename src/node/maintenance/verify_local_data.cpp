@@ -64,8 +64,17 @@ void note_decision(BytesView plain, LocalData& out) {
   if (!kept) return;
   const auto content = decode<contracts::ClaimsDecide>(kept->file.content);
   if (!content) return;
-  out.decisions[content->decision] = std::ranges::any_of(
-      kept->file.payouts, [](const BalanceOpening& payout) { return payout.amount > 0; });
+  // Only what a decision adds for the person has a payment order.
+  std::uint64_t payout = 0;
+  std::uint64_t before = 0;
+  for (const BalanceOpening& line : kept->file.payouts) payout += line.amount;
+  if (const auto& own = kept->file.settlement) {
+    payout += own->kept.amount;
+    before = own->replaced_lines.amount + own->replaced_kept.amount;
+  }
+  out.decisions[content->decision] =
+      payout > before &&
+      (!content->settlement || content->settlement->payee == contracts::PayeeKind::person);
 }
 
 void note_forms(BytesView plain, LocalData& out) {

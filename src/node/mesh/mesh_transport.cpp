@@ -69,6 +69,13 @@ net::PeerConfig peer_config(const NetworkNode& of,
 /// Larger messages let all others pass.
 constexpr std::size_t kBulkBytes = 64 * 1024;
 
+/// Consensus, the pool and snapshots have the lower numbers, except for two.
+bool is_for_replica(BytesView message) {
+  return message.empty() ||
+         (message.front() < kDeliveryPart && message.front() != kReasonsRequest &&
+          message.front() != kReasonsReply);
+}
+
 /// Large messages between institutions and parts of snapshots. Blocks for the consensus engine stay
 /// in their order.
 bool is_bulk(BytesView message) {
@@ -259,7 +266,7 @@ void MeshTransport::on_frame(ReplicaId peer, net::MessageClass message_class, By
                                message_class == net::MessageClass::transactions;
     if (!link->second.ignored_because.empty() && !always_passes) return;
   }
-  if (bytes.empty() || bytes.front() < kDeliveryPart) {
+  if (is_for_replica(bytes)) {
     if (message_class == net::MessageClass::votes) {
       memory_.votes().note((*known())[peer].key, bytes);
     }

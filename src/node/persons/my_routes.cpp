@@ -8,6 +8,7 @@
 #include "node/api/letter_routes.h"
 #include "node/audit/person_accesses.h"
 #include "node/base/audit_log_page.h"
+#include "node/correspondence/corrected_cases.h"
 #include "node/correspondence/letter_counter.h"
 #include "node/correspondence/letter_text.h"
 #include "node/correspondence/notice_channel.h"
@@ -169,7 +170,10 @@ Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
     json row = letter_state(services, id, claim);
     row["in_doubt"] = is_in_doubt;
     row["letter_here"] = is_bureau || claim.reporter == services.self;
-    row["decisions"] = decisions_before(services.state(), id, claim.next_decision);
+    row["decisions"] = json::array();
+    for (const std::uint16_t number : decisions_before(services.state(), id, claim.next_decision)) {
+      if (!is_outdated(services.state(), id, number)) row["decisions"].push_back(number);
+    }
     row["steps"] = is_in_doubt ? json::array() : steps_of_claim(services, id);
     if (is_in_doubt) {
       row.erase("reporter_name");
@@ -233,7 +237,12 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
       if (decision && decision->owes_explanation()) {
         add("letter_waits", claim.insurer(), decision->explain_due)["claim"] = id.hex();
       }
-      if (decision && now < decision->paid_at + kReminderMs) {
+      // The chain does not show whether a decision that replaces sent money to the bank.
+      const bool is_by_bank =
+          decision &&
+          (!decision->settled || (decision->settled->replaces == 0 &&
+                                  decision->settled->payee == contracts::PayeeKind::person));
+      if (is_by_bank && now < decision->paid_at + kReminderMs) {
         add("paid", claim.insurer(), decision->paid_at)["claim"] = id.hex();
       }
     }

@@ -10,12 +10,13 @@
 namespace baolian::node {
 
 class ClaimFiler;
+class Counter;
 class LetterCounter;
 class ReportedStays;
 class UnfiledEncounters;
 
 std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
-                                  const ClaimFiler& filer);
+                                  const ClaimFiler& filer, Counter& counter);
 /// Registration and removal of phones, and what a phone signs.
 std::vector<ApiRoute> phone_routes(Phones& phones);
 /// What a person reads.

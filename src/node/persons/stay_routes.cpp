@@ -12,6 +12,7 @@
 #include "node/base/refusal.h"
 #include "node/claims/claim_index.h"
 #include "node/correspondence/letter_figures.h"
+#include "node/counter/counter_routes.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/discharges/tag_scope.h"
@@ -20,6 +21,7 @@
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/records/record_index.h"
+#include "node/records/search_words.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -31,6 +33,7 @@ struct StayParts {
   const ReportedStays& reported;
   const UnfiledEncounters& unfiled;
   const ClaimFiler& filer;
+  Counter& counter;
 };
 
 json stay_row(const StayParts& parts, const Services& services, const EarlierReport& report) {
@@ -78,9 +81,21 @@ Result<std::string> list_waiting_stays(const StayParts& parts, const ApiCall& ca
   return out.dump();
 }
 
+Result<std::string> list_open_stays(const StayParts& parts, const ApiCall& call) {
+  TRY(json out, parts.counter.list_open(call));
+  for (json& split : out["stays"]) {
+    TRY(const EncounterId stay, api::id_member<EncounterId>(split, "stay"));
+    const auto report = parts.reported.report_of(stay);
+    if (report) split.update(stay_row(parts, call.services, *report));
+  }
+  return out.dump();
+}
+
 Result<std::string> list_stays(const StayParts& parts, const ApiCall& call) {
   if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
-    if (state->second != "waiting") return api::bad_body("'state' must be waiting, or left out");
+    if (state->second == "open") return list_open_stays(parts, call);
+    if (state->second != "waiting")
+      return api::bad_body("'state' must be waiting or open, or left out");
     return list_waiting_stays(parts, call);
   }
   const Services& services = call.services;
@@ -106,7 +121,7 @@ Result<std::string> list_stays(const StayParts& parts, const ApiCall& call) {
     if (!sent) continue;
     const auto report =
         parts.reported.report_of(contracts::encounter_id(services.self, sent->encounter));
-    if (report && report->state.record_list == sent->record_list)
+    if (report && report->state.payload.record == sent->payload.record)
       stays.push_back(stay_row(parts, services, *report));
   }
   return json{{"stays", stays}, {"next", begin > first ? json(std::to_string(begin)) : json()}}
@@ -141,6 +156,14 @@ Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
     TRY(tags.ask());
     const auto tag = reported_stay(services, number);
     if (tag) found.push_back(contracts::encounter_id(services.self, *tag));
+    TRY(const bool wants_all, api::flag_or(call.body, "all", false));
+    TRY(const std::vector<Hash> further, stays_with_number(services, number));
+    for (const Hash& one : further) {
+      const auto id = contracts::id_cast<EncounterId>(one);
+      const auto stay = contracts::find_encounter(services.state(), id);
+      if (wants_all && stay && stay->reporter == services.self && !std::ranges::count(found, id))
+        found.push_back(id);
+    }
   }
   json stays = json::array();
   for (const EncounterId& id : found) {
@@ -166,15 +189,23 @@ Result<EarlierReport> stay_in_path(const StayParts& parts, const ApiCall& call) 
 
 Result<std::string> show_stay(const StayParts& parts, const ApiCall& call) {
   TRY(const EarlierReport report, stay_in_path(parts, call));
-  return stay_row(parts, call.services, report).dump();
+  json out = stay_row(parts, call.services, report);
+  TRY(const std::uint64_t amounts, api::query_number(call.http, "amounts", 1));
+  if (amounts == 1 && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
+    TRY(const json split, parts.counter.show(call, report.encounter));
+    out.update(split);
+  }
+  return out.dump();
 }
 
 /// What a cashier needs of a bill: no diagnoses, and only the items that lack something.
 json bill_summary(const contracts::ClaimPayload& bill) {
   using contracts::Invoice;
+  // aid_fen includes other funds on all chains.
+  const std::vector<Invoice> invoices = without_format_3(bill).invoices;
   const auto sum = [&](std::optional<std::uint64_t> Invoice::*part) {
     std::uint64_t out = 0;
-    for (const Invoice& invoice : bill.invoices)
+    for (const Invoice& invoice : invoices)
       out += std::min((invoice.*part).value_or(0), UINT64_MAX - out);
     return out;
   };
@@ -191,6 +222,9 @@ json bill_summary(const contracts::ClaimPayload& bill) {
           {"person", vault::normalize_person_id(bill.person.value)},
           {"admitted", contracts::civil_date_text(bill.admitted_day)},
           {"discharged", contracts::civil_date_text(bill.discharged_day)},
+          {"kind", enum_name(bill.details.kind)},
+          {"interim", bill.details.is_interim},
+          {"reversed", bill.invoices.empty()},
           {"total_fen", sum(&Invoice::total)},
           {"basic_pool_fen", sum(&Invoice::basic_pool)},
           {"serious_illness_fen", sum(&Invoice::serious_illness)},
@@ -205,23 +239,11 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   const Services& services = call.services;
   TRY(const EarlierReport asked, stay_in_path(parts, call));
   TRY(call.node.monitor.expect_blocks());
-  contracts::RecordsRead reading;
-  reading.record = {asked.state.payload.record, asked.state.payload.version};
-  // A data officer reads for administration. A clinician reads at the patient's request.
-  reading.purpose = call.member.has(Role::data_officer) ? contracts::Purpose::hoperat
-                                                        : contracts::Purpose::patrqt;
-  reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(asked.encounter)};
-  reading.vault = services.vault_member;
-  reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
-  reading.mode = call.member.member.kind == ledger::MemberKind::system
-                     ? contracts::ReadMode::automatic
-                     : contracts::ReadMode::human;
-  TRY(const RecordReading read, services.access.read(reading, crypto::random_id<RequestId>()));
-  if (read.denied) {
-    return refuse(Errc::rejected, contracts::Code{read.denied->code},
-                  "the chain denied the access to this bill");
-  }
-  TRY(const crypto::Secret plain, services.access.open_read(reading.record, read.outcome));
+  TRY(const RecordReading read, read_own_bill(call, asked.encounter, asked.state));
+  parts.counter.note_look(call, asked.encounter, true);
+  TRY(const crypto::Secret plain,
+      services.access.open_read({asked.state.payload.record, asked.state.payload.version},
+                                read.outcome));
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
   json out = stay_row(parts, services, asked);
   for (std::size_t i = 0; i < asked.claims.size(); ++i) {
@@ -249,8 +271,8 @@ Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call
   for (const fhir::Discharge& one : file.discharges) {
     const auto earlier = parts.reported.place_of(one.payload, {}, call.services.clock()).earlier;
     json bill = bill_summary(one.payload);
-    bill["report"] = !earlier                                       ? "new"
-                     : earlier->bill == hashes_of(one.payload).bill ? "repeated"
+    bill["report"] = !earlier                               ? "new"
+                     : is_repetition(*earlier, one.payload) ? "repeated"
                      : earlier->has_decision || !takes_corrections(call.services, *earlier)
                          ? "too_late"
                          : "correction";
@@ -267,8 +289,8 @@ Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call
 }  // namespace
 
 std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
-                                  const ClaimFiler& filer) {
-  const StayParts parts{reported, unfiled, filer};
+                                  const ClaimFiler& filer, Counter& counter) {
+  const StayParts parts{reported, unfiled, filer, counter};
   return {
       {.method = "POST",
        .path = "/v1/discharges/check",
@@ -289,20 +311,21 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .answer =
            "stays:[Stay={id number reported_ms:int lapses_ms:int "
            "outcome:'filed'|'invited'|'unfiled' waits_for:'nothing'|'consent'|'policy'|'insurer' "
-           "withdrawn_from:[text] claims:[{claim insurer_name state payable_fen?:int}]}] "
-           "next:text|null",
+           "withdrawn_from:[text] claims:[{claim insurer_name state payable_fen?:int}] " +
+           Counter::split_shape(true) + "}] next:text|null",
        .handler = std::bind_front(list_stays, parts)},
       {.method = "POST",
        .path = "/v1/stays/query",
        .summary = "The stays of a person, or the stay with a number.",
        .roles = {Role::clinician, Role::data_officer},
-       .members = {api::person_field(), {"number"}},
+       .members = {api::person_field(), {"number"}, {"all", Field::flag}},
        .answer = "stays:[Stay] next:null",
        .handler = std::bind_front(find_stays, parts)},
       {.method = "GET",
        .path = "/v1/stays/*",
-       .summary = "One stay with the states of its claims.",
+       .summary = "One stay with the states of its claims; for a data officer, who pays what.",
        .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"amounts", Field::flag}},
        .allows_token = true,
        .answer = "...Stay",
        .handler = std::bind_front(show_stay, parts)},
@@ -313,6 +336,8 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .records_access = true,
        .answer = "...Stay currency corrected_too_late:bool access_height:int "
                  "bill:BillSummary={number person admitted discharged total_fen:int "
+                 "kind:'inpatient_discharge'|'special_outpatient'|'pharmacy_sale'|'therapy_course' "
+                 "interim:bool reversed:bool "
                  "basic_pool_fen:int serious_illness_fen:int aid_fen:int has_payment_split:bool "
                  "items:int problems:[text] "
                  "items_without_class:[{item:int name amount_fen:int}]}",

@@ -47,7 +47,9 @@ std::optional<contracts::Basis> find_order(const Services& services,
   if (!orders) return std::nullopt;
   for (const auto& [key, order] : *orders) {
     const auto claim = contracts::find_claim(services.state(), order.claim);
-    if (!claim || !contracts::names_record(*claim, record)) continue;
+    if (!claim) continue;
+    if (record.record != claim->payload.record && !contracts::names_record(*claim, record))
+      continue;
     if (const auto basis = order_of(services, order.claim, *claim, record)) return *basis;
   }
   return std::nullopt;

@@ -371,6 +371,36 @@ Result<ClaimView> RecordAccess::view_claims(const contracts::MemberState& person
     records.push_back({id, claim->payload});
   }
   TRY(const Outcomes outcomes, record_readings(&person, is_overseer(person), records, question));
+  return view_of(records, outcomes);
+}
+
+Result<ClaimView> RecordAccess::view_payouts(const contracts::MemberState& person,
+                                             const std::map<ClaimId, RecordRef>& bills) const {
+  std::vector<ClaimRecord> records;
+  std::vector<ledger::Operation> own_bills;
+  contracts::RecordsRead reading;
+  reading.purpose = contracts::Purpose::hoperat;
+  reading.vault = parts_.vault_member;
+  reading.originator = {parts_.self, person.member.id, contracts::SignedBy::institution};
+  reading.mode = mode_of(person);
+  const bool is_adjuster = person.has(Role::claims_adjuster);
+  for (const auto& [id, bill] : bills) {
+    const auto claim = contracts::find_claim(parts_.chain.state(), id);
+    if (!claim) return fail(Errc::not_found, "a claim is not on the chain");
+    records.push_back({id, bill});
+    if (claim->reporter != parts_.self || is_adjuster) continue;
+    reading.record = bill;
+    reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(claim->encounter)};
+    own_bills.push_back(contracts::make_operation(reading, crypto::random_id<RequestId>()));
+  }
+  // Only an adjuster's role serves the purpose of a claim. For others the node's program reads.
+  TRY(const Outcomes outcomes,
+      own_bills.empty() ? record_readings(&person, !is_adjuster, records, "payouts of an account")
+                        : record(key_name::kGateway, std::move(own_bills)));
+  return view_of(records, outcomes);
+}
+
+ClaimView RecordAccess::view_of(const std::vector<ClaimRecord>& records, const Outcomes& outcomes) {
   const std::size_t begin = outcomes.size() - records.size();
   ClaimView out;
   if (!outcomes.empty()) out.height = outcomes.back().height;

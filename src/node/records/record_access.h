@@ -93,6 +93,11 @@ class RecordAccess {
                                 const std::vector<ClaimId>& claims,
                                 std::string_view question) const;
 
+  /// The same for the payouts of an account, at its insurer or its hospital. `bills`: the version
+  /// on which each claim was decided. Requires: this institution has the same side in all claims.
+  Result<ClaimView> view_payouts(const contracts::MemberState& person,
+                                 const std::map<ClaimId, contracts::RecordRef>& bills) const;
+
   /// Records that a member asks about persons, before the answer. The chain records auditing roles
   /// (records.list, from protocol version 2 on), the staff log all others. From version 3 on the
   /// chain records clinicians, adjusters and gateways too. `question`: the command, such as
@@ -140,6 +145,7 @@ class RecordAccess {
   Result<Outcomes> record_readings(const contracts::MemberState* person, bool by_program,
                                    const std::vector<ClaimRecord>& records,
                                    std::string_view question) const;
+  static ClaimView view_of(const std::vector<ClaimRecord>& records, const Outcomes& outcomes);
   Result<Outcomes> record(std::string_view sender, std::vector<ledger::Operation> entries) const;
   Result<void> record_claim(const ClaimId& claim, const std::vector<contracts::RecordRef>& records,
                             const contracts::MemberState* person, Accesses& accesses) const;

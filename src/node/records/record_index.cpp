@@ -127,7 +127,8 @@ void index_records(const Services& services, const ledger::Event& event) {
     const auto claim = contracts::find_claim(services.state(), id);
     if (!claim) continue;
     if (is_filing) add_record(services, claim->payload.record, changes);  // has a person now
-    if (is_filing || kind == contracts::ClaimSupplemented::kKind || is_irregular(*claim)) {
+    if (is_filing || kind == contracts::ClaimSupplemented::kKind ||
+        kind == contracts::EncounterAmended::kKind || is_irregular(*claim)) {
       add_claim(id, *claim, changes);
     }
   }

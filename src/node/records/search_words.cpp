@@ -2,6 +2,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include <cstdlib>
+
 #include "contracts/claims/claims.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
@@ -46,6 +48,11 @@ std::vector<std::uint64_t> known_payouts(const Services& services, const ClaimId
     const auto decision = contracts::find_decision(services.state(), id, number);
     const auto payout = decision ? services.openings.payout(decision->decision) : std::nullopt;
     if (payout) out.push_back(*payout);
+    if (!payout || !decision->settled || decision->settled->replaces == 0) continue;
+    // Bank statements and accounts have the difference.
+    if (const auto amounts = services.openings.amounts(services.state(), id, number)) {
+      out.push_back(static_cast<std::uint64_t>(std::abs(amounts->difference)));
+    }
   }
   return out;
 }

@@ -2,6 +2,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include "claims/decision_sums.h"
+#include "contracts/state.h"
 #include "core/assert.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
@@ -21,12 +23,8 @@ void for_each_opening(const KeptDecision& kept, const contracts::ClaimsDecide& c
     const auto after = crypto::subtract(line.balance_before, line.payout);
     if (after) visit(kSums, std::pair(*after, of), file.balances[i]);
   }
-  if (file.total) {
-    GroupElement total = content.total_before;
-    for (const auto& line : content.lines) {
-      if (const auto more = crypto::add(total, line.payout)) total = *more;
-    }
-    visit(kSums, std::pair(total, of), *file.total);
+  if (const auto total = claims::total_after(content); total && file.total) {
+    visit(kSums, std::pair(*total, of), *file.total);
   }
   for (std::size_t i = 0; i < content.accumulators.size() && i < file.accumulators.size(); ++i) {
     visit(kAccumulators, std::pair(content.accumulators[i].after, of), file.accumulators[i]);
@@ -41,6 +39,12 @@ std::optional<Value> first_of(const LocalStore& store,
   if (!rows) spdlog::error("local/ {}: {}", table.name, rows.error().context);
   if (!rows || rows->empty()) return std::nullopt;
   return rows->front().value;
+}
+
+BalanceOpening whole_payout(const DecisionFile& file) {
+  BalanceOpening out = file.settlement ? file.settlement->kept : BalanceOpening{};
+  for (const BalanceOpening& one : file.payouts) out = claims::plus(out, one);
+  return out;
 }
 
 }  // namespace
@@ -93,9 +97,30 @@ std::optional<AccumulatorOpening> CommitmentOpenings::accumulator(
 std::optional<std::uint64_t> CommitmentOpenings::payout(const Commitment& decision) const {
   const auto kept = find(decision);
   if (!kept) return std::nullopt;
-  std::uint64_t out = 0;
-  for (const BalanceOpening& one : kept->file.payouts) out += one.amount;
-  return out;
+  return whole_payout(kept->file).amount;
+}
+
+std::optional<DecisionAmounts> CommitmentOpenings::amounts(const ledger::StateReader& state,
+                                                           const ClaimId& claim,
+                                                           std::uint16_t number) const {
+  const auto decision = contracts::find_decision(state, claim, number);
+  if (!decision) return std::nullopt;
+  const auto kept = find(decision->decision);
+  if (!kept) return std::nullopt;
+  BalanceOpening before;
+  if (decision->settled && decision->settled->replaces != 0) {
+    const auto replaced = contracts::find_decision(state, claim, decision->settled->replaces);
+    if (!replaced) return std::nullopt;
+    const auto earlier = find(replaced->decision);
+    if (!earlier) return std::nullopt;
+    before = whole_payout(earlier->file);
+  }
+  const BalanceOpening now = whole_payout(kept->file);
+  return DecisionAmounts{
+      now.amount, kept->file.settlement ? kept->file.settlement->kept.amount : 0,
+      static_cast<std::int64_t>(now.amount - before.amount),
+      crypto::subtract(now.blinding, before.blinding),
+      decision->settled ? decision->settled->payee : contracts::PayeeKind::person};
 }
 
 Result<KeptDecision> CommitmentOpenings::find(const Commitment& decision) const {

@@ -10,6 +10,7 @@
 
 #include <optional>
 
+#include "ledger/storage/state_view.h"
 #include "node/base/decision_file.h"
 #include "node/store/local_store.h"
 
@@ -18,6 +19,23 @@ namespace baolian::node {
 /// Adds what the decision opens. Requires: a canonical ClaimsDecide as its content.
 void put_openings(Changes& changes, const KeptDecision& decision);
 void put_openings(Changes& changes, const SumOpenings& sums);
+
+/// The amounts of a payable decision.
+struct DecisionAmounts {
+  /// Of the claim in all, with the kept part. Before protocol version 3: what the decision adds.
+  std::uint64_t payout = 0;
+  std::uint64_t kept = 0;
+  std::int64_t difference = 0;  ///< to the decision that it replaces
+  crypto::Scalar difference_blinding;
+  contracts::PayeeKind payee{contracts::PayeeKind::person};
+
+  /// What the insurer sends to the person's bank.
+  std::uint64_t by_bank() const {
+    return payee == contracts::PayeeKind::person && difference > 0
+               ? static_cast<std::uint64_t>(difference)
+               : 0;
+  }
+};
 
 class CommitmentOpenings {
  public:
@@ -38,8 +56,12 @@ class CommitmentOpenings {
   std::optional<BalanceOpening> sum(const GroupElement& commitment) const;
   /// A commitment of zeros opens to 0. nullopt: this store has no opening for it.
   std::optional<AccumulatorOpening> accumulator(const Commitment& commitment) const;
-  /// The sum of a decision's payouts; nullopt if find() fails.
+  /// The sum of a decision's payouts and its kept part; nullopt if find() fails.
   std::optional<std::uint64_t> payout(const Commitment& decision) const;
+  /// nullopt if the chain has no such payable decision, or if this store lacks its openings or
+  /// those of the decision that it replaces.
+  std::optional<DecisionAmounts> amounts(const ledger::StateReader& state, const ClaimId& claim,
+                                         std::uint16_t number) const;
   /// Finds a decision by its commitment on the chain. Returns: Errc::not_found; the errors of
   /// LocalStore::get().
   Result<KeptDecision> find(const Commitment& decision) const;

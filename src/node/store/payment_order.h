@@ -1,4 +1,4 @@
-/// What an insurer's node keeps of a payment (claims/payment_outbox.h).
+/// What an insurer's node keeps of a payment (payments/payment_outbox.h).
 #pragma once
 
 #include <array>

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "claims/stay_money.h"
 #include "contracts/claims/payload.h"
 #include "core/codec.h"
 
@@ -61,6 +62,59 @@ struct KeptStay {
   FIELDS(KeptStay){
       FIELD(encounter, "id of the encounter"),
       FIELD(number, at_most(contracts::kIdentifierBytesMax), "of the stay, as written"),
+  };
+};
+
+struct BillTotals {
+  Version<1> version;
+  std::vector<claims::BillVersion> versions;
+  std::string number;
+  bool is_interim = false;
+  bool was_at_counter = false;
+  std::int64_t never_paid = 0;
+  std::vector<Hash> bills;
+  std::vector<std::string> interim_invoices;
+
+  FIELDS(BillTotals){
+      FIELD(versions, between(1, 1U << 16U), "this one last"),
+      FIELD(number, at_most(contracts::kIdentifierBytesMax), "of the stay, as written"),
+      FIELD(is_interim, "the stay goes on"),
+      FIELD(was_at_counter, "the patient waited for this version or an earlier one"),
+      FIELD(never_paid, "of what the receipt has, the part that stated refunds deny, minor units"),
+      FIELD(bills, at_most(1U << 16U), "BillHashes::bill of all versions"),
+      FIELD(interim_invoices,
+            list_of_bytes(contracts::kInvoicesMax, contracts::kIdentifierBytesMax),
+            "numbers, if the stay goes on"),
+  };
+};
+
+struct CounterReceipt {
+  Version<1> version;
+  std::optional<claims::Departure> departure;
+  std::int64_t paid = 0;
+  Salt unanswered_in{};
+  bool is_assumed = false;
+
+  FIELDS(CounterReceipt){
+      FIELD(departure, "none: the patient never waited at the counter"),
+      FIELD(paid, "by the patient in all, less what the hospital paid back, minor units"),
+      FIELD(unanswered_in,
+            "the run of the node in which the clerk waits; it counts after that run"),
+      FIELD(is_assumed, "no clerk has recorded the payment"),
+  };
+};
+
+/// A sealed bill outside of the vault.
+struct UnplacedBill {
+  Version<1> version;
+  std::uint32_t number = 0;
+  Bytes ciphertext;
+  Bytes wrap_content;
+
+  FIELDS(UnplacedBill){
+      FIELD(number, "version of the record"),
+      FIELD(ciphertext, at_most(128U << 20U), "as in the vault"),
+      FIELD(wrap_content, at_most(1024), "its key and salt"),
   };
 };
 

@@ -19,7 +19,12 @@ namespace baolian::node {
 
 struct AccumulatorOpening;
 struct Authorization;
+struct AccountReceipt;
 struct BillHashes;
+struct BillTotals;
+struct CounterReceipt;
+struct KeptPreview;
+struct UnplacedBill;
 struct ConsentSubjects;
 struct CountersignedDecision;
 struct IndexKeys;
@@ -217,6 +222,26 @@ inline constexpr Table<LogPartKey, std::uint64_t> kQueuedLogParts{137, "queued_l
 inline constexpr Table<std::pair<SystemId, ReportNumber>, contracts::RecordsReport> kOpenReports{
     138, "open_reports"};
 
+/// The hospital's side of a settlement (claims/stay_ledger.h): the amounts of a bill and its
+/// earlier versions, by the commitment to the record list; what the patient paid; the stays that
+/// may have open points.
+inline constexpr Table<Commitment, BillTotals> kBillTotals{140, "bill_totals"};
+inline constexpr Table<EncounterId, CounterReceipt> kCounterReceipts{141, "counter_receipts"};
+inline constexpr Table<EncounterId, Mark> kCounterStays{142, "counter_stays"};
+/// Next versions of bills that the chain may not have yet, by record and commitment.
+inline constexpr Table<std::pair<RecordId, Commitment>, UnplacedBill> kUnplacedBills{
+    143, "unplaced_bills"};
+/// The last preview of a stay, by a hash under a key of this node.
+inline constexpr Table<Salt, KeptPreview> kPreviews{144, "previews"};
+/// The insurer's side: for which sums a claim's payout was found unchanged; cases of kept money
+/// that an adjuster closed, by decision_id(); decisions that book returned money, by
+/// newest_first().
+inline constexpr Table<ClaimId, Hash> kCheckedPayouts{145, "checked_payouts"};
+inline constexpr Table<Hash, StaffNote> kClosedKeptCases{146, "closed_kept_cases"};
+inline constexpr Table<std::pair<TimeMs, ClaimId>, LetterNumber> kMoneyBack{147, "money_back"};
+/// The bank's reference of a monthly account, by the hash of its id.
+inline constexpr Table<Hash, AccountReceipt> kAccountReceipts{148, "account_receipts"};
+
 /// When a member was enrolled. The node computes these rows from its blocks.
 inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,
                                                                                  "members_since"};
@@ -344,6 +369,14 @@ inline constexpr std::array kTables = {
     info_of(kUnanswered, "", false),
     info_of(kConfirmedDecisions, "", false),
     info_of(kCheckedDecisions, "", false),
+    info_of(kBillTotals, "", true),
+    info_of(kCounterReceipts, "", false),
+    info_of(kCounterStays, "", false),
+    info_of(kUnplacedBills, "", false),
+    info_of(kPreviews, "", false),
+    info_of(kClosedKeptCases, "", true),
+    info_of(kMoneyBack, "", true),
+    info_of(kAccountReceipts, "", true),
 };
 
 }  // namespace baolian::node

@@ -147,7 +147,7 @@ ClaimPayload bill_of(std::uint64_t amount, CatalogueClass catalogue_class) {
   return bill({item("C1", amount, catalogue_class)});
 }
 
-Decision Case::decide() const {
+DecisionInput Case::input() const {
   std::vector<InvoiceBalance> standing = invoices;
   if (standing.empty()) {
     for (const Invoice& one : payload.invoices) {
@@ -155,8 +155,16 @@ Decision Case::decide() const {
       standing.push_back({balance ? *balance : 0});
     }
   }
-  return contracts::decide(
-      {product, policy, accumulators, payload, supplements, standing, map, ruling, engine});
+  return {product,  policy, accumulators, payload, supplements,
+          standing, map,    ruling,       engine,  settlement};
+}
+
+Decision Case::decide() const { return contracts::decide(input()); }
+
+Case in_engine_4(Product product, ClaimPayload payload) {
+  Case out(std::move(product), std::move(payload));
+  out.engine = 4;
+  return out;
 }
 
 std::vector<ReasonCode> codes(const Decision& decision) {

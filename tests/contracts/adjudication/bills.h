@@ -47,10 +47,14 @@ struct Case {
   std::vector<InvoiceBalance> invoices;  ///< empty: the initial balances, 0 without total
   const CodeMap* map = nullptr;
   std::optional<Ruling> ruling;
-  std::uint16_t engine = kEngineVersion;
+  std::uint16_t engine = 3;
+  SettlementFacts settlement;
 
+  DecisionInput input() const;
   Decision decide() const;
 };
+
+Case in_engine_4(Product product, ClaimPayload payload);
 
 /// The reasons' codes, in order.
 std::vector<ReasonCode> codes(const Decision& decision);

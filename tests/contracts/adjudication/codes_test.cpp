@@ -188,7 +188,7 @@ TEST_CASE("bills: a return belongs to a line that is large enough for it", "[adj
   CHECK(one.decide().payable == 600 * kYuan);  // 20 % of 6,000 to 9,000
   one.engine = 2;
   CHECK(one.decide().payable == 0);
-  one.engine = kEngineVersion;
+  one.engine = 3;
   // If lines of several classes are large enough, the class of the return is asked for.
   one.payload.items[0].amount = 4'500 * kYuan;
   one.payload.invoices[0].total = 14'500 * kYuan;
@@ -258,7 +258,7 @@ TEST_CASE("bills: a total may differ from its items by rounding", "[adjudication
   Case one(full_indemnity(), bill({item("C1", 100 * kYuan, CatalogueClass::a),
                                    item("C2", 200 * kYuan, CatalogueClass::a)}));
   for (const std::uint64_t total : {300 * kYuan - 1, 300 * kYuan + 1}) {
-    one.engine = kEngineVersion;
+    one.engine = 3;
     one.payload.invoices[0].total = total;
     const Decision decision = one.decide();
     CHECK(decision.payable == total);
@@ -266,7 +266,7 @@ TEST_CASE("bills: a total may differ from its items by rounding", "[adjudication
     one.engine = 2;
     CHECK(codes(one.decide()) == std::vector{ReasonCode::items_total_mismatch});
   }
-  one.engine = kEngineVersion;
+  one.engine = 3;
   one.payload.invoices[0].total = 300 * kYuan + 2;  // more than half a fen for each line
   CHECK(codes(one.decide()) == std::vector{ReasonCode::items_total_mismatch});
 }
@@ -284,7 +284,7 @@ TEST_CASE("bills: what nobody is named for waits if the person's cash is stated"
   }
   one.engine = 2;
   CHECK(one.decide().outcome == Outcome::payable);
-  one.engine = kEngineVersion;
+  one.engine = 3;
   invoice.rest = 0;
   invoice.aid = 25'000 * kYuan;
   CHECK(one.decide().outcome == Outcome::payable);

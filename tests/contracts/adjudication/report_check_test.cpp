@@ -187,3 +187,18 @@ TEST_CASE("product: a policy has at most 16 accumulators", "[adjudication]") {
   product.liabilities.back().decider = Decider::person;
   CHECK(check_product(product).has_value());
 }
+
+TEST_CASE("rule 0: the kind, and what a bureau confirmed", "[adjudication]") {
+  Report report = sound();
+  BillDetails& details = report.payload.details;
+  details.settlement_salt = filled<Salt>(4);
+  report.chain.kind = ReportKind::inpatient_discharge;
+  report.chain.settlement =
+      commit_settlement(details.settlement_salt, public_settlement(report.payload));
+  CHECK(compare_report(report.chain, report.payload).empty());
+  details.kind = ReportKind::therapy_course;
+  CHECK(compare_report(report.chain, report.payload) == Differences{ReportDifference::kind});
+  report.chain.kind.reset();
+  report.payload.items[0].catalogue_class = CatalogueClass::c;
+  CHECK(compare_report(report.chain, report.payload) == Differences{ReportDifference::settlement});
+}

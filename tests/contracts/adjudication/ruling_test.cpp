@@ -33,8 +33,8 @@ std::string error_of(const Case& one) {
   std::vector<InvoiceBalance> balances;
   for (const Invoice& invoice : one.payload.invoices)
     balances.push_back({invoice.total.value_or(0)});
-  const DecisionInput input{one.product,     one.policy, one.accumulators, one.payload,
-                            one.supplements, balances,   one.map,          one.ruling};
+  const DecisionInput input{one.product, one.policy, one.accumulators, one.payload, one.supplements,
+                            balances,    one.map,    one.ruling,       one.engine};
   const auto checked = check_ruling(input);
   return checked ? "" : checked.error().context;
 }

@@ -14,9 +14,13 @@ export type Config = {
   currency: string;
   minor_digits: number;
   version: string;
+  protocol_version: number;
   lock_minutes: number;
   demo?: { logins: DemoLogin[]; nodes: { name: string; institution: string; url: string }[] };
 };
 
 /** /console/config.json. It is filled before the first page is shown. */
 export const config = {} as Config;
+
+/** Whether the chain settles at the counter, and decisions replace each other. */
+export const hasSettlement = () => config.protocol_version >= 3;

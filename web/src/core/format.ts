@@ -17,6 +17,12 @@ export function amount(fen: number | bigint): string {
   return `${fen < 0 ? '−' : ''}${count(size / unit)}${fraction}`;
 }
 
+/** +640.00 or −400.00 */
+export const signed = (fen: number) => `${fen > 0 ? '+' : ''}${amount(fen)}`;
+
+/** For spreadsheets: -59430.00 */
+export const plainAmount = (fen: number) => amount(fen).replaceAll(',', '').replace('−', '-');
+
 /** 元 or CNY */
 export const currency = () => (language.value === 'zh' && config.currency === 'CNY' ? '元' : config.currency);
 

@@ -1,11 +1,12 @@
 import { Fragment } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { count, countsChanged, GROUPS, hasRole, isKind, link, type Page, useLoad, useReloadOn } from '../core';
+import { config, count, countsChanged, GROUPS, hasRole, isKind, link, type Page, useLoad, useReloadOn } from '../core';
 import * as areas from '../pages';
 import { groupWords, words } from './words';
 
 export const allPages = Object.values<Page[]>(areas).flat();
-export const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
+export const isForMember = ({ roles, kinds, protocol = 0 }: Page) =>
+  (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds)) && config.protocol_version >= protocol;
 const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
 
 /** The first entry of the menu. A demonstration begins with the network. */
@@ -13,7 +14,7 @@ export const firstPage = (isDemonstration: boolean) => (isDemonstration ? pagesO
 
 function Count({ ask }: { ask: () => Promise<number | string> }) {
   const { data, reload } = useLoad(ask, []);
-  useReloadOn(['stay.', 'claim.', 'letter.', 'deadline.', 'proposal.'], reload);
+  useReloadOn(['stay.', 'claim.', 'letter.', 'deadline.', 'proposal.', 'account.'], reload);
   useEffect(() => countsChanged.subscribe(reload), []);
   return <span class="count">{typeof data === 'number' ? count(data) : data}</span>;
 }

@@ -1,5 +1,7 @@
 // Each area exports one list of pages. Within a group of the menu, the lists appear in the order of their names.
 
+// Monthly accounts
+export { monthlyPages } from './accounts';
 // Administrator, products and enrolment
 export { administrationPages } from './administration';
 // Auditor

@@ -10,6 +10,7 @@ import { advice, briefLimits, words } from './words';
 const ROWS_SHOWN = 50;
 const COLUMNS = ['time', 'who', 'what', 'purpose', 'basis', 'outcome'] as const;
 const ACCESS_COLUMNS = ['time', 'who', 'purpose', 'basis', 'record', 'outcome'] as const;
+const REPLACING = 2;
 const ZONE = /[+-]\d\d:\d\d$/;
 /** Numbers of limits that hold for every file or repeat the summary. The others are never folded away. */
 const GENERAL_LIMITS = [60, 61, 62, 63, 64, 65, 66, 67, 68, 71, 75];
@@ -64,11 +65,12 @@ function About(props: Props) {
             </div>
           );
         })}
-      {result.opened.map(({ number, payable, billed, reasons }) => (
+      {result.opened.map(({ version, number, payable, billed, reasons }) => (
         <div key={number}>
           <dt>{words.decision(number)[language]}</dt>
           <dd>
             <b>{words.paid(money(payable, genesis), money(billed, genesis))[language]}</b>
+            {version === REPLACING && <p>{words.replaces[language]}</p>}
             {reasons.map(({ code }) => (
               <p key={code}>{words.reason[language] + reasonTexts(code)[language]}</p>
             ))}

@@ -20,7 +20,7 @@ const SHORT_ID = 12;
 const BRIEF_ID = 8;
 const OBJECTS = 'record claim claim_filed claim_withdrawn consent product policy catalog encounter subject'.split(' ');
 const INSTITUTION_FACTS =
-  'attested_by brought_by challenger countersigned_by custodian debtor flag_on grantee insurer keeper other_reporter publisher reader regulator reporter via'.split(
+  'attested_by brought_by challenger confirmed_by countersigned_by custodian debtor flag_on grantee insurer keeper other_reporter publisher reader regulator reporter via'.split(
     ' ',
   );
 const TEMPLATE_OF_LABEL = { enforced: 40, agreed: 41, stated: 42, recomputed: 43 };
@@ -146,7 +146,7 @@ export class Rows {
 
   private shown(group: FactGroup, { name, value }: Fact) {
     if (INSTITUTION_FACTS.includes(name)) return this.institution(value);
-    if (name === 'sender' || name === 'second_approver') return this.sender(value);
+    if (name === 'sender' || name === 'second_approver' || name === 'bureau') return this.sender(value);
     if (name === 'denied_because' || name === 'code_name') return this.word(group, name, 'reason');
     const roles = name === 'member' && this.roles(this.reader(group));
     return roles ? `${roles} (${value.slice(0, SHORT_ID)})` : this.name(`${name}=${value}`, quotedUnlessPlain(value));
@@ -159,6 +159,9 @@ export class Rows {
   }
 
   private who(group: FactGroup) {
+    if (fact(group, 'overdue') === 'account_settle') {
+      return this.by(`institution ${fact(group, 'insurer')} and institution ${fact(group, 'reporter')}`);
+    }
     if (fact(group, 'overdue')) return this.institution(fact(group, 'debtor')) || this.say('insured');
     if (!fact(group, 'reader')) return this.sender(fact(group, 'sender'));
     const parts = [

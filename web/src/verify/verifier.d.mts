@@ -59,6 +59,8 @@ export interface State {
   facts: FactGroup[];
 }
 export interface OpenedDecision {
+  /** 2: it replaces the claim's earlier payout. */
+  version: number;
   number: number;
   billed: bigint;
   payable: bigint;

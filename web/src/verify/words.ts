@@ -98,6 +98,10 @@ export const words = {
   ),
   decision: (number: number) => both(`决定 ${number}`, `Decision ${number}`),
   paid: (paid: string, billed: string) => both(`账单 ${billed}，赔付 ${paid}。`, `${paid} of ${billed} paid.`),
+  replaces: both(
+    '这是赔付总额，取代此前的决定，不与其相加。',
+    'This is the whole payout. It replaces the earlier decisions and does not add to them.',
+  ),
   reason: both('原因：', 'Reason: '),
   sealed: both(
     '本文件缺少该决定：链上有该决定，其金额可能不同。',

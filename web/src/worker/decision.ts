@@ -9,7 +9,7 @@ const CLAIMS_DECIDE = 403;
 
 type Opening = { amount_fen: number; blinding: string };
 type SelectedDecision = {
-  proposal: { content: string; content_alone?: string; payouts: Opening[] };
+  proposal: { content: string; content_alone?: string; payouts: Opening[]; kept_fen: number; kept_blinding: string };
   claim: string;
   asksForPaper: boolean;
   payableFen: number;
@@ -21,7 +21,10 @@ type SelectedDecision = {
 function commitment({ amount_fen, blinding }: Opening): string {
   mustAgree(Number.isSafeInteger(amount_fen) && amount_fen >= 0, 'sum');
   const generator = sodium.crypto_core_ristretto255_from_hash(sodium.crypto_hash_sha512('baolian pedersen second generator v1'));
-  const blinded = sodium.crypto_scalarmult_ristretto255(fromHex(blinding), generator);
+  // libsodium refuses to compute the identity, which is the kept part of a first decision.
+  const blinded = /^0+$/.test(blinding)
+    ? new Uint8Array(32)
+    : sodium.crypto_scalarmult_ristretto255(fromHex(blinding), generator);
   if (amount_fen === 0) return toHex(blinded);
   const scalar = Buffer.concat([encode(u64, BigInt(amount_fen)), Buffer.alloc(24)]);
   return toHex(sodium.crypto_core_ristretto255_add(blinded, sodium.crypto_scalarmult_ristretto255_base(scalar)));
@@ -31,14 +34,16 @@ function commitment({ amount_fen, blinding }: Opening): string {
 export function decision(key: Key, { proposal, claim, asksForPaper, payableFen, contentHash, notAfterMs }: SelectedDecision) {
   const content_hash = toHex(sha256(fromHex(proposal.content)));
   mustAgree((contentHash ?? content_hash) === content_hash, 'proposal');
-  mustAgree(proposal.payouts.reduce((sum, one) => sum + one.amount_fen, 0) === payableFen, 'sum');
+  mustAgree(proposal.payouts.reduce((sum, one) => sum + one.amount_fen, proposal.kept_fen) === payableFen, 'sum');
   const payouts = proposal.payouts.map(commitment).join();
+  const kept = commitment({ amount_fen: proposal.kept_fen, blinding: proposal.kept_blinding });
   const { number } = decode(ClaimsDecide, fromHex(proposal.content));
   const cosign = (content: string) => {
     const decided = decode(ClaimsDecide, fromHex(content));
     mustAgree(decided.claim === claim && decided.number === number, 'claim');
     mustAgree(decided.outcome === (asksForPaper ? 'needs_paper' : 'payable'), 'outcome');
     mustAgree(decided.lines.map((line: { payout: string }) => line.payout).join() === payouts, 'sum');
+    mustAgree(decided.settlement ? decided.settlement.kept === kept : proposal.kept_fen === 0, 'sum');
     return key.cosign({ kind: CLAIMS_DECIDE, content }, 'second_approver', notAfterMs);
   };
   return {

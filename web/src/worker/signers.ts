@@ -1,6 +1,8 @@
 // Everything that a page can have signed. Each signer is a function (key, input). One that signs an operation first
 // decodes it and compares it with what the user selected.
 
+// Monthly accounts
+export * from './accounts';
 // Decisions
 export * from './decision';
 // Members and votes

@@ -2,36 +2,38 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import sodium from 'libsodium-wrappers-sumo';
 import { encode } from '../../../tests/verifier/codec.mjs';
-import { ClaimsDecide } from '../../../tests/verifier/operations.mjs';
+import { AccountsSettle, ClaimsDecide } from '../../../tests/verifier/operations.mjs';
 import { differences, monthAfter } from '../../src/pages/desk/month_end';
+import { accountConfirmation } from '../../src/worker/accounts';
 import { decision } from '../../src/worker/decision';
-import { Key, toHex } from '../../src/worker/key';
+import { fromHex, Key, toHex } from '../../src/worker/key';
 
 await sodium.ready;
 
+const [zeros, claim] = ['00'.repeat(32), 'aa'.repeat(32)];
+const key = new Key(new Uint8Array(32), { chain_id: zeros, fingerprint: zeros, institution: zeros });
+const fields = {
+  version: 1,
+  claim,
+  number: 2,
+  payload_version: 1,
+  outcome: 'needs_paper',
+  product_version: 1,
+  map: zeros,
+  rule_set: 1,
+  engine: 3,
+  lines: [],
+  total_before: zeros,
+  accumulators: [],
+  withheld: 'none',
+  decision: zeros,
+  escrow: zeros,
+  countersigning: 'countersigned',
+};
+const content = (changes = {}) => toHex(encode(ClaimsDecide, { ...fields, ...changes }));
+
 test('the worker signs a decision only as it was selected', () => {
-  const [zeros, claim] = ['00'.repeat(32), 'aa'.repeat(32)];
-  const key = new Key(new Uint8Array(32), { chain_id: zeros, fingerprint: zeros, institution: zeros });
-  const fields = {
-    version: 1,
-    claim,
-    number: 2,
-    payload_version: 1,
-    outcome: 'needs_paper',
-    product_version: 1,
-    map: zeros,
-    rule_set: 1,
-    engine: 3,
-    lines: [],
-    total_before: zeros,
-    accumulators: [],
-    withheld: 'none',
-    decision: zeros,
-    escrow: zeros,
-    countersigning: 'countersigned',
-  };
-  const content = (changes = {}) => toHex(encode(ClaimsDecide, { ...fields, ...changes }));
-  const proposal = { content: content(), payouts: [] };
+  const proposal = { content: content(), payouts: [], kept_fen: 0, kept_blinding: zeros };
   const selected = { proposal, claim, asksForPaper: true, payableFen: 0, notAfterMs: 1 };
   assert.ok(decision(key, selected).cosignature);
   const lines = [{ invoice: claim, payout: claim, balance_before: claim }];
@@ -44,6 +46,40 @@ test('the worker signs a decision only as it was selected', () => {
     { proposal: { ...proposal, content_alone: content({ number: 3 }) } },
   ]) {
     assert.throws(() => decision(key, { ...selected, ...change }), { code: 'not_as_selected' });
+  }
+});
+
+test('the worker signs a kept part only if it opens', () => {
+  const blinding = `01${'00'.repeat(31)}`;
+  const generator = sodium.crypto_core_ristretto255_from_hash(sodium.crypto_hash_sha512('baolian pedersen second generator v1'));
+  const seven = toHex(
+    sodium.crypto_core_ristretto255_add(generator, sodium.crypto_scalarmult_ristretto255_base(fromHex(`07${'00'.repeat(31)}`))),
+  );
+  const sign = (kept: string | null, kept_fen: number, kept_blinding: string, payableFen = kept_fen) => {
+    const changes = { outcome: 'payable', ...(kept && { version: 2, settlement: { payee: 'person', kept, sequence: 1 } }) };
+    const proposal = { content: content(changes), payouts: [], kept_fen, kept_blinding };
+    return decision(key, { proposal, claim, asksForPaper: false, payableFen, notAfterMs: 1 });
+  };
+  assert.ok(sign(zeros, 0, zeros).cosignature);
+  assert.ok(sign(seven, 7, blinding).cosignature);
+  for (const wrong of [
+    () => sign(seven, 0, zeros),
+    () => sign(seven, 8, blinding),
+    () => sign(seven, 7, blinding, 0),
+    () => sign(null, 7, blinding),
+  ]) {
+    assert.throws(wrong, { code: 'not_as_selected' });
+  }
+});
+
+test('the worker confirms only the account that was selected', () => {
+  const account = { insurer: claim, reporter: zeros, month: 56 * 12 + 2 };
+  const settle = { version: 1, account, sum: zeros, reference: zeros, employee: null };
+  const operation = { kind: 501, content: toHex(encode(AccountsSettle, settle)) };
+  const selected = { operation, sides: [zeros, claim], month: '2026-03', nonce: '1', notAfterMs: 1 };
+  assert.ok(accountConfirmation(key, selected));
+  for (const change of [{ month: '2026-04' }, { sides: [claim, claim] }, { operation: { ...operation, kind: 403 } }]) {
+    assert.throws(() => accountConfirmation(key, { ...selected, ...change }), { code: 'not_as_selected' });
   }
 });
 

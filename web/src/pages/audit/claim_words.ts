@@ -22,6 +22,12 @@ export const claimWords = defineWords({
     `决定 ${n}：账单 ${billed}，赔付 ${paid}`,
     `Decision ${n}: ${paid} of ${billed} paid`,
   ],
+  replaces: (change: string, version: number) => [
+    `这是按第 ${version} 版账单的赔付总额，取代此前的决定，差额 ${change}。`,
+    `This is the whole payout, on version ${version} of the bill. It replaces the earlier decision; the difference is ${change}.`,
+  ],
+  kept: (sum: string) => [`其中 ${sum}为多付未退。`, `${sum} of it are kept, though no longer due.`],
+  toHospital: ['与医院按月结算。', 'It is settled with the hospital, by the monthly account.'],
   byProgram: ['程序自动核定', 'by the program'],
   byAdjusters: (ids: string) => [`理赔员 ${ids}`, `signed by ${ids}`],
   invoice: ['票据', 'Invoice'],

@@ -1,6 +1,6 @@
 // Decisions as the regulator opens them from the escrow.
 
-import { amount, dayTime, language, listed, money, type PostAnswer, shortId, wordFor } from '../../core';
+import { amount, dayTime, language, listed, money, type PostAnswer, shortId, signed, wordFor } from '../../core';
 import { Notice, Panel, Table } from '../../ui';
 import { reasonTexts } from '../../verify/reasons';
 import { checkText, claimWords, rulingWords } from './claim_words';
@@ -27,6 +27,7 @@ export function openedClaimText(opened: Opened, evidence: string): string {
 function OneDecision({ decision }: { decision: Decision }) {
   const { number, payable_fen: paid, billed_fen: billed, adjusters, ruling, holds, withheld, checks = [], lines = [] } = decision;
   if (paid === undefined || billed === undefined) return <Notice tone="warn">{claimWords.sealedToPerson(number)}</Notice>;
+  const difference = decision.difference_fen;
   const explanation = decision[`explanation_${language.value}`];
   return (
     <Panel
@@ -48,6 +49,9 @@ function OneDecision({ decision }: { decision: Decision }) {
         />
       )}
       <div class="audit-card">
+        {difference !== paid && <p class="strong">{claimWords.replaces(signed(difference ?? 0), decision.bill_version ?? 1)}</p>}
+        {Boolean(decision.kept_fen) && <p>{claimWords.kept(money(decision.kept_fen ?? 0))}</p>}
+        {decision.payee === 'hospital' && <p>{claimWords.toHospital}</p>}
         {withheld && withheld !== 'none' && <p>{wordFor(rulingWords, withheld)}</p>}
         {ruling && (
           <p>

@@ -41,6 +41,10 @@ export const payoutWords = defineWords({
     `${name}结算了 ${count(n)} 笔${total && `，合计 ${total}`}。`,
     `${name} settled ${plural(n, 'decision')}${total && `, ${total} in all`}.`,
   ],
+  onlyBank: [
+    '这里是与本人之间的银行收付。付给医院和药店的赔款见月度对账。',
+    'These are payments by bank, to and from persons. Payouts to hospitals and pharmacies are in the monthly accounts.',
+  ],
   decision: ['决定序号', 'Decision'],
   amount: ['金额', 'Amount'],
   sealed: ['已密封', 'sealed'],

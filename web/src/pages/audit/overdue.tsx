@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks';
 import { api, dayTime, listed, useLoad, useReloadOn, wordFor } from '../../core';
 import { Head, Id, Loaded, Panel, Table } from '../../ui';
+import { words as accountWords } from '../accounts/words';
 import { chainWord, gapWords } from './access_words';
 import { useClaimFilter } from './claim_search';
 import { TakeEvidence } from './evidence';
@@ -101,14 +102,17 @@ function Missed({ answer }: { answer: Answer }) {
             empty={filter.isOn ? words.noMatch : overdueWords.empty}
             columns={[
               { title: overdueWords.due, class: 'nowrap', cell: (row) => dayTime(row.due_ms) },
-              { title: overdueWords.debtor, cell: (row) => (row.debtor ? row.debtor_name : overdueWords.person) },
+              {
+                title: overdueWords.debtor,
+                cell: (row) => (row.month ? accountWords.bothSides : row.debtor ? row.debtor_name : overdueWords.person),
+              },
               { title: overdueWords.owed, cell: (row) => chainWord('overdue', row.deadline) },
               {
                 title: words.claim,
                 cell: (row) =>
                   row.system ?? (
                     <>
-                      <ClaimLink id={row.claim} />
+                      {row.month ? accountWords.accountOf(row.month) : <ClaimLink id={row.claim} />}
                       <p class="small soft">
                         {row.reporter_name} → {row.insurer_name}
                       </p>
@@ -134,7 +138,7 @@ export function Overdue() {
   const [days, setDays] = useState(ALL_DAYS);
   const [asked, setAsked] = useState(days);
   const load = useLoad(() => askNode(asked), [asked]);
-  useReloadOn(['deadline.'], load.reload);
+  useReloadOn(['deadline.', 'account.'], load.reload);
   return (
     <div class="stack">
       <Question onAsk={() => setAsked({ ...days })}>

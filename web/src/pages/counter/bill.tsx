@@ -1,17 +1,20 @@
 // Parts of the screens before and after a report.
 
 import type { ComponentChildren } from 'preact';
-import { amount, dayRange, type PostAnswer, wordFor } from '../../core';
+import { amount, dayRange, inLanguage, type PostAnswer, wordFor } from '../../core';
 import { Head, Notice, Panel } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { masked, NextPerson } from './visit';
 import { problemWords, words } from './words';
 
 export type Bill = PostAnswer<'/v1/stays/{id}/payers'>['bill'];
+type Fault = PostAnswer<'/v1/counter/preview'>['faults'][number];
 export type Step = { name: string; note?: string; state?: 'done' | 'open' };
 
 /** docs/fhir-profile.md, Problems. */
 const WAITING = ['items_total_mismatch', 'invoice_without_total', 'payment_parts_mismatch'];
+/** The faults of a preview that the check of a file names too. */
+const NAMED = [...WAITING, 'class_unknown', 'payment_split_missing'];
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
@@ -42,7 +45,8 @@ export const Lines = ({ of }: { of: Line[] }) => (
   </tbody>
 );
 
-export function faultsOf(bill: Bill, isDecided = false) {
+/** `found`: by a preview, which also knows the products. */
+export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []) {
   const ofItems = bill.items_without_class.map(({ item, name, amount_fen }) => ({
     where: words.item(item + 1, name),
     what: `${words.hasNoClass}\n${isDecided ? words.classNotNeeded : words.classMayBeAsked}`,
@@ -59,12 +63,15 @@ export function faultsOf(bill: Bill, isDecided = false) {
     };
   });
   const ofSplit = bill.has_payment_split ? [] : [{ where: words.funds, what: words.hasNoSplit, waits: true, fen: undefined }];
-  return [...ofSplit, ...ofBill, ...ofItems];
+  const further = found
+    .filter(({ code }) => !NAMED.includes(code))
+    .map((one) => ({ where: words.bill, what: inLanguage([one.text_zh, one.text]), waits: true, fen: undefined }));
+  return [...ofSplit, ...ofBill, ...ofItems, ...further];
 }
 
-export function Faults({ bill, isDecided }: { bill: Bill; isDecided?: boolean }) {
+export function Faults({ bill, isDecided, found }: { bill: Bill; isDecided?: boolean; found?: Fault[] }) {
   const delay = isDecided ? { state: words.cleared } : { state: words.mayWait, tone: 'warn' };
-  const faults = faultsOf(bill, isDecided).map(({ where, what, waits, fen }) => ({
+  const faults = faultsOf(bill, isDecided, found).map(({ where, what, waits, fen }) => ({
     name: where,
     why: what,
     sum: fen === undefined ? '' : amount(fen),
@@ -83,6 +90,16 @@ export function Faults({ bill, isDecided }: { bill: Bill; isDecided?: boolean })
   );
 }
 
+export const BillNames = ({ bill }: { bill: Bill }) => (
+  <p class="soft">
+    {masked(bill.person)} ·{' '}
+    <span class="nowrap">
+      {words.stayNumber} <span class="mono">{bill.number}</span>
+    </span>{' '}
+    · <span class="nowrap">{bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)}</span>
+  </p>
+);
+
 export function BillHead({ title, bill, steps }: { title: ComponentChildren; bill?: Bill; steps: Step[] }) {
   return (
     <>
@@ -90,18 +107,7 @@ export function BillHead({ title, bill, steps }: { title: ComponentChildren; bil
         <Head title={title}>
           <NextPerson />
         </Head>
-        {bill && (
-          <p class="soft">
-            {masked(bill.person)} ·{' '}
-            <span class="nowrap">
-              {words.stayNumber} <span class="mono">{bill.number}</span>
-            </span>{' '}
-            ·{' '}
-            <span class="nowrap">
-              {bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)}
-            </span>
-          </p>
-        )}
+        {bill && <BillNames bill={bill} />}
       </div>
       <ol class="counter-steps no-print">
         {steps.map(({ name, note, state }) => (
@@ -114,3 +120,9 @@ export function BillHead({ title, bill, steps }: { title: ComponentChildren; bil
     </>
   );
 }
+
+export const NoStay = () => (
+  <Head title={words.stays}>
+    <NextPerson />
+  </Head>
+);

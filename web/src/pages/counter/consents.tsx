@@ -8,6 +8,7 @@ import {
   day,
   dayTime,
   hasRole,
+  isKind,
   listed,
   normalized,
   now,
@@ -37,6 +38,7 @@ import {
 import { type Consent, canRevoke, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
 import { sendForPerson } from './requests';
+import { settleWords } from './settle_words';
 import { FormAction, type ForPerson, formNumber, hasWrongCheckDigit } from './visit';
 import { codeWords, words } from './words';
 
@@ -44,13 +46,21 @@ type RecordClass = keyof typeof classWords;
 type Terms = { grantee: string; purposes: ('HPAYMT' | 'TREAT')[]; classes: RecordClass[]; to: string; guardian: string };
 const CLASSES = Object.keys(classWords) as RecordClass[];
 
-const useTerms = () => useState<Terms>({ grantee: '', purposes: [], classes: [], to: day(now() + 365 * DAY_MS), guardian: '' });
-
 /** For an insurer, what its enrolment asks for: until two years after a cover that may begin in some months. */
 const usualTerms = (isInsurer: boolean): Partial<Terms> =>
   isInsurer
     ? { purposes: ['HPAYMT'], classes: ['bill', 'clinical_summary', 'document'], to: day(now() + 1200 * DAY_MS) }
     : { purposes: ['TREAT'], classes: ['clinical_summary', 'document', 'image'], to: day(now() + 365 * DAY_MS) };
+
+const useTerms = (insurer = '') =>
+  useState<Terms>({
+    grantee: insurer,
+    purposes: [],
+    classes: [],
+    to: day(now() + 365 * DAY_MS),
+    guardian: '',
+    ...(insurer && usualTerms(true)),
+  });
 
 function checked(terms: Terms) {
   if (!terms.grantee || terms.classes.length === 0) throw badInput(words.termsMissing);
@@ -121,13 +131,15 @@ function TermsFields({
   );
 }
 
-function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; onGiven: (reason?: string) => void }) {
-  const [terms, setTerms] = useTerms();
+type NewConsentProps = ForPerson & { insurer?: string; given: Consent[]; onGiven: (reason?: string) => void };
+
+export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps) {
+  const [terms, setTerms] = useTerms(insurer);
   const [evidence, setEvidence] = useState('');
   const [stay, setStay] = useState('');
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
-  const isForClaims = terms.purposes.includes('HPAYMT') && config.institution_kinds.includes('hospital');
+  const isForClaims = terms.purposes.includes('HPAYMT') && isKind('hospital', 'pharmacy');
   const [confirmed, setConfirmed] = useState('');
   const equal = given.find(
     ({ state, grantee, purposes, classes }) =>
@@ -159,7 +171,9 @@ function NewConsent({ person, given, onGiven }: ForPerson & { given: Consent[]; 
         hint={isToSelf ? words.codeFromElsewhere : words.formHint}
         value={evidence}
         onChange={setEvidence}
+        focus={Boolean(insurer)}
       />
+      {terms.purposes.includes('HPAYMT') && <p class="small soft">{settleWords.previewTold}</p>}
       <WriteState write={write} />
       <WriteButton write={write} onClick={() => write.run(give)}>
         {words.recordConsent}
@@ -181,6 +195,7 @@ function NewCode({ person }: ForPerson) {
           {codeWords[use]} · {issued.grantee_name}
           {use === 'consent' && ` · ${scopeText(terms)} · ${personWords.until(terms.to)}`}
         </p>
+        {use === 'consent' && terms.purposes.includes('HPAYMT') && <p>{personWords.insurerLearns}</p>}
         <p class="soft">{words.codeValid(dayTime(issued.expires_ms))}</p>
       </div>
     );

@@ -1,13 +1,15 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
-import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
+import { route as address, api, config, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
 import { causeOf, Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { useReported } from '../audit/reported';
 import { Consents } from './consents';
+import { askCover, Cover } from './cover';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
+import { settleWords } from './settle_words';
 import { StayOnce } from './stay';
 import { StaysOf } from './stays';
 import { type ForPerson, hasWrongCheckDigit, masked, NextPerson, Visit } from './visit';
@@ -16,10 +18,18 @@ import { taskHints, taskWords, words } from './words';
 const CLEAR_MS = 120_000;
 
 type Task = keyof typeof taskWords;
-const tasksHere = () =>
-  (Object.keys(taskWords) as Task[]).filter(
-    (task) => (task !== 'stays' || isKind('hospital')) && (task !== 'accesses' || hasRole('data_officer')),
-  );
+const treats = () => isKind('hospital', 'pharmacy');
+const attests = () => isKind('hospital', 'medical_insurance');
+const IS_HERE: Record<Task, () => boolean> = {
+  cover: () => treats() && hasRole('data_officer') && config.protocol_version >= 2,
+  letters: () => true,
+  consents: () => true,
+  stays: treats,
+  accesses: () => attests() && hasRole('data_officer'),
+  phone: attests,
+};
+const tasksHere = () => (Object.keys(taskWords) as Task[]).filter((task) => IS_HERE[task]());
+const isCoverPage = () => address.value.page === 'cover';
 
 function AccessList({ answer }: { answer: PersonAnswer }) {
   const { rows, note } = useReported(answer);
@@ -40,14 +50,12 @@ function Accesses({ person }: ForPerson) {
 }
 
 function Tasks({ person }: ForPerson) {
-  const [task, setTask] = useState<Task>('letters');
-  const letters = useLoad(() => api.post('/v1/letters/query', { body: { person } }), []);
-  // A consent can file a claim, so the list is asked for again on the way back.
-  const open = (next: Task) => {
-    if (next === 'letters' && task !== next) letters.reload();
-    setTask(next);
-  };
-  if (letters.error?.status === 400) return <NumberField typed={person.value} fault={letters.error.message} />;
+  const [task, setTask] = useState<Task>(isCoverPage() ? 'cover' : 'letters');
+  // A consent changes both, so they are asked for again on the way back.
+  const letters = useLoad(task === 'letters' ? () => api.post('/v1/letters/query', { body: { person } }) : null, []);
+  const cover = useLoad(task === 'cover' ? () => askCover(person) : null, []);
+  const error = letters.error ?? cover.error;
+  if (error?.status === 400) return <NumberField typed={person.value} fault={error.message} />;
   return (
     <>
       <Head title={masked(person.value)} note={<span class="no-print">{words.clearsItself}</span>}>
@@ -55,8 +63,9 @@ function Tasks({ person }: ForPerson) {
       </Head>
       {hasWrongCheckDigit(person.value) && <Notice tone="warn">{words.wrongCheckDigit}</Notice>}
       <div class="no-print">
-        <Tabs value={task} onChange={open} options={tasksHere().map((one) => [one, taskWords[one]])} />
+        <Tabs value={task} onChange={setTask} options={tasksHere().map((one) => [one, taskWords[one]])} />
       </div>
+      {task === 'cover' && <Cover person={person} of={cover} />}
       {task === 'letters' && <Letters of={letters} />}
       {task === 'consents' && <Consents person={person} />}
       {task === 'stays' && <StaysOf person={person} />}
@@ -71,7 +80,7 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
   const { serve } = useContext(Visit);
   return (
     <>
-      <Head title={words.counter} note={words.checkCard} />
+      <Head title={isCoverPage() ? settleWords.cover : words.counter} note={words.checkCard} />
       <Panel padded>
         <Form class="fields counter-number" onSubmit={() => serve(normalized(number))}>
           <TextField
@@ -126,7 +135,8 @@ function useClearing(clear: () => void) {
       if ((event as KeyboardEvent).key !== '/') return;
       const target = event.target as Element;
       if (target.matches('.counter-number :placeholder-shown')) return event.preventDefault();
-      if (target.closest('input, select, dialog') || isWriting() || document.querySelector('[type="search"]')) return;
+      if (target.closest('input:not([type=file]), select, dialog') || isWriting() || document.querySelector('[type="search"]'))
+        return;
       event.preventDefault();
       clear();
     };

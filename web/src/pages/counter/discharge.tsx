@@ -1,21 +1,39 @@
 // Files of a hospital system: checked first, then reported.
 
 import { useState } from 'preact/hooks';
-import { amount, api, asProblem, type Client, type PostAnswer, Problem, readBytes, useLoad, useWrite, wordFor } from '../../core';
+import {
+  amount,
+  api,
+  asProblem,
+  type Client,
+  config,
+  hasRole,
+  hasSettlement,
+  isKind,
+  type Load,
+  type PostAnswer,
+  Problem,
+  readBytes,
+  useLoad,
+  useWrite,
+  wordFor,
+} from '../../core';
 import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
-import { AmountDue, BillHead, Faults, faultsOf, fundsOf, type Step } from './bill';
+import { BillHead, Faults, faultsOf, type Step } from './bill';
 import { FILE_MIB_MAX } from './papers';
-import { Stay } from './stay';
+import { PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
+import { settleWords } from './settle_words';
+import { Settlement } from './settlement';
+import { Bar, PayerTable } from './shares';
+import { type Preview, previewShares } from './split';
+import { maySettle, Stay } from './stay';
 import { Outcome } from './stays';
-import { masked, NextPerson } from './visit';
+import { masked, NextPerson, useFocusOnMain } from './visit';
 import { refusalWords, reportWords, words } from './words';
 
 type Checked = PostAnswer<'/v1/discharges/check'> & { name: string; content?: Uint8Array };
 type Report = PostAnswer<'/v1/discharges'>;
 type OnFiles = { onFiles: (files: File[]) => void };
-
-const sendFile = async (client: Client, target: string, body?: Uint8Array) =>
-  JSON.parse(await client.send({ method: 'POST', target, body }));
 
 /** The files of a Bulk Data export refer to each other, so they are one text. */
 function joinExport(files: File[]): File[] {
@@ -96,7 +114,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
             title: words.remark,
             cell: (row) => (
               <>
-                {wordFor(reportWords, row.report)}
+                {reportText(row.report)}
                 {bills.some((one) => one !== row && one.number === row.number) && <p class="warn small">{words.numberTwice}</p>}
                 {faultsOf(row).map((one) => (
                   <p class="warn small">
@@ -118,7 +136,7 @@ function Reported({ discharges }: Pick<Report, 'discharges'>) {
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
   const remark = (row: Report['discharges'][number]) =>
     [
-      row.corrected && (row.outcome === 'filed' ? words.claimedAnew : words.corrected),
+      row.corrected && (hasSettlement() ? settleWords.corrected : row.outcome === 'filed' ? words.claimedAnew : words.corrected),
       row.repeated && reportWords.repeated,
       row.message,
     ]
@@ -164,38 +182,80 @@ function Reported({ discharges }: Pick<Report, 'discharges'>) {
   );
 }
 
-function stepsBefore(faults: number): Step[] {
+function stepsBefore(faults: number, preview: Load<Preview>, settles: boolean): Step[] {
+  const [next = '', ...later] = settles
+    ? [settleWords.settle, settleWords.insurers, settleWords.payment]
+    : [words.stepReport, words.stepClaim, words.stepDecision, words.stepPayment];
+  const previewed: Step = preview.data
+    ? { name: settleWords.preview, note: settleWords.about(amount(preview.data.patient_pays_fen)), state: 'done' }
+    : { name: settleWords.preview, note: preview.loading ? settleWords.asking : '' };
   return [
     { name: words.billCheck, note: words.faultCount(faults), state: faults ? 'open' : 'done' },
-    { name: words.stepReport, note: words.notYet, state: faults ? undefined : 'open' },
-    ...[words.stepClaim, words.stepDecision, words.stepPayment].map((name) => ({ name })),
+    ...(settles ? [previewed] : []),
+    { name: next, note: words.notYet, state: faults ? undefined : 'open' },
+    ...later.map((name) => ({ name })),
   ];
 }
 
-/** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
-function PatientsShare({ bill }: { bill: Checked['bills'][number] }) {
+const reportText = (report: string) =>
+  report === 'correction' && hasSettlement() ? settleWords.isCorrection : wordFor(reportWords, report);
+
+function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['bills'][number]; preview: Load<Preview> }) {
+  const bills = files.flatMap((file) => file.bills);
+  const previewed = only?.has_payment_split && preview.data;
+  const shares = previewed && { total: previewed.total, funds: previewed.public, shares: previewShares(previewed) };
   return (
-    <div>
-      <AmountDue bill={bill} />
-      <dl class="counter-sums">
-        <dt>{words.total}</dt>
-        <dd>{amount(bill.total_fen)}</dd>
-        <dt>{words.funds}</dt>
-        <dd>{bill.has_payment_split ? `− ${amount(fundsOf(bill))}` : words.notStated}</dd>
-      </dl>
-    </div>
+    <>
+      {shares && <Bar {...shares} aside={settleWords.preview} />}
+      <div class="stack">
+        <Skipped files={files} />
+        {only && only.report !== 'new' && <Notice tone="warn">{reportText(only.report)}</Notice>}
+        {only ? <Faults bill={only} found={preview.data?.faults} /> : bills.length > 0 && <Bills bills={bills} />}
+        {only && shares && <PayerTable bill={only} {...shares} />}
+        {only && <PreviewNote bill={only} preview={preview} />}
+        {files.flatMap(({ name, passed_over }) =>
+          passed_over.map((note) => (
+            <p class="small soft">
+              {name}: {note}
+            </p>
+          )),
+        )}
+      </div>
+    </>
   );
 }
 
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   // Kept across attempts: a file that is sent again would undo the correction in a later one.
   const [reports] = useState(new Map<Checked, Report>());
+  const [settled, setSettled] = useState<Settled>();
   const write = useWrite();
+  const bills = files.flatMap((file) => file.bills);
+  const skipped = files.flatMap((file) => file.skipped).length;
+  const only = bills.length === 1 ? bills[0] : undefined;
+  const content = only && skipped === 0 ? files.find((file) => file.bills.length)?.content : undefined;
+  const isCorrection = only?.report === 'correction';
+  const asks = content && (only?.report === 'new' || isCorrection) && hasRole('data_officer') && config.protocol_version >= 2;
+  const preview = useLoad<Preview>(asks ? () => sendFile(api, '/v1/counter/preview', content) : null, []);
+  const settles = Boolean(content) && maySettle() && only?.report !== 'too_late';
+  const found = bills.flatMap((bill) => faultsOf(bill, false, preview.data?.faults));
+  const faults = found.length + skipped;
+  const waits = preview.data ? preview.data.faults.length > 0 : found.some((one) => one.waits);
+  useFocusOnMain(settles && !preview.loading && !waits);
   const report = async (client: Client) => {
     for (const file of files) {
       if (file.bills.length && !reports.has(file)) reports.set(file, await sendFile(client, '/v1/discharges', file.content));
     }
   };
+  if (settled)
+    return (
+      <Settlement
+        id={settled.stay}
+        bill={only}
+        preview={preview.data}
+        remark={settled.repeated ? reportWords.repeated : settled.message}
+      />
+    );
   if (write.state === 'done')
     return (
       <>
@@ -203,51 +263,51 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         <Reported discharges={[...reports.values()].flatMap((one) => one.discharges)} />
       </>
     );
-  const bills = files.flatMap((file) => file.bills);
-  const only = bills.length === 1 ? bills[0] : undefined;
-  const faults = bills.flatMap((bill) => faultsOf(bill)).length + files.flatMap((file) => file.skipped).length;
-  const checked = faults ? words.hasFaults(faults) : words.readyToReport;
+  const checked = faults ? words.hasFaults(faults) : settles ? settleWords.ready : words.readyToReport;
+  const previewed = only?.has_payment_split ? preview.data : undefined;
+  const estimate = isCorrection ? settleWords.previewBears : settleWords.previewPays;
+  const due = hasSettlement() ? (previewed ? estimate : words.openAmount) : words.afterFunds;
   return (
     <>
-      <BillHead title={write.state === 'idle' ? checked : words.discharge} bill={only} steps={stepsBefore(faults)} />
+      <BillHead
+        title={write.state === 'idle' ? checked : dischargeTitle()}
+        bill={only}
+        steps={stepsBefore(faults, preview, settles)}
+      />
       <div class="counter-columns">
-        <div class="stack">
-          <Skipped files={files} />
-          {only && only.report !== 'new' && <Notice tone="warn">{wordFor(reportWords, only.report)}</Notice>}
-          {only ? <Faults bill={only} /> : bills.length > 0 && <Bills bills={bills} />}
-          {files.flatMap(({ name, passed_over }) =>
-            passed_over.map((note) => (
-              <p class="small soft">
-                {name}: {note}
-              </p>
-            )),
+        <Findings files={files} only={only} preview={preview} />
+        <Panel title={only && due} padded>
+          {only && <PatientsShare bill={only} preview={previewed} />}
+          <WriteState write={write} />
+          {settles && (
+            <Settle content={content} isCorrection={isCorrection} hasFaults={waits} write={write} onSettled={setSettled} />
           )}
-        </div>
-        <Panel title={only ? words.afterFunds : undefined} padded>
-          {bills.length > 0 && (
-            <>
-              {only && <PatientsShare bill={only} />}
-              <WriteState write={write} />
-              <WriteButton write={write} onClick={() => write.run(report)}>
-                {words.report(bills.length)}
-              </WriteButton>
-              {faults > 0 && <p class="small soft">{words.reportAnyway}</p>}
-            </>
+          {bills.length > 0 && !(settles && only?.report !== 'new') && (
+            <WriteButton write={write} class={settles ? '' : 'main'} onClick={() => write.run(report)}>
+              {settles ? settleWords.reportOnly : words.report(bills.length)}
+            </WriteButton>
           )}
-          {!write.busy && <SelectFiles label={words.otherFile} onFiles={onFiles} />}
+          {bills.length > 0 && faults > 0 && !settles && <p class="small soft">{words.reportAnyway}</p>}
+          {!write.busy && <SelectFiles label={words.otherFile} class={settles && waits ? 'main' : ''} onFiles={onFiles} />}
         </Panel>
       </div>
     </>
   );
 }
 
+export function dischargeTitle() {
+  if (!isKind('hospital')) return settleWords.sale;
+  return maySettle() ? settleWords.discharge : words.discharge;
+}
+
 export function Discharge() {
   const [files, setFiles] = useState<File[]>();
   const checked = useLoad(files ? () => checkAll(files) : null, [files]);
+  useFocusOnMain(!files);
   if (checked.data) return <Review files={checked.data} onFiles={setFiles} />;
   return (
     <>
-      <Head title={words.discharge} note={words.checkedFirst} />
+      <Head title={dischargeTitle()} note={words.checkedFirst} />
       <SelectFiles label={words.selectFiles} class="counter-drop" onFiles={setFiles} />
       <p class="soft">{words.fileAdvice}</p>
       <Loaded of={checked}>{() => null}</Loaded>

@@ -1,12 +1,13 @@
 import type { Page } from '../../core';
 import { atCounter, FindPerson } from './counter';
-import { Discharge } from './discharge';
+import { Discharge, dischargeTitle } from './discharge';
 import { UnprovenKeys } from './keys';
-import { Stays } from './stays';
+import { settleWords } from './settle_words';
+import { Stays, staysTitle } from './stays';
 import { words } from './words';
 import './counter.css';
 
-const forClerks: Partial<Page> = { group: 'work', roles: ['clinician', 'data_officer'], kinds: ['hospital'] };
+const forClerks: Partial<Page> = { group: 'work', roles: ['clinician', 'data_officer'], kinds: ['hospital', 'pharmacy'] };
 
 export const counterPages: Page[] = [
   {
@@ -14,10 +15,18 @@ export const counterPages: Page[] = [
     path: 'counter',
     title: () => words.counter,
     component: atCounter(FindPerson),
-    kinds: ['hospital', 'medical_insurance'],
+    kinds: ['hospital', 'pharmacy', 'medical_insurance'],
   },
-  { ...forClerks, path: 'discharge', title: () => words.discharge, component: atCounter(Discharge) },
-  { ...forClerks, path: 'stays', title: () => words.stays, component: atCounter(Stays) },
+  {
+    ...forClerks,
+    path: 'cover',
+    title: () => settleWords.cover,
+    component: atCounter(FindPerson),
+    roles: ['data_officer'],
+    protocol: 2,
+  },
+  { ...forClerks, path: 'discharge', title: dischargeTitle, component: atCounter(Discharge) },
+  { ...forClerks, path: 'stays', title: staysTitle, component: atCounter(Stays) },
   {
     path: 'person-keys',
     title: () => words.unprovenKeys,

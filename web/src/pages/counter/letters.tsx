@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { api, config, dayTime, type Load, language, type PostAnswer, useLoad, wordFor } from '../../core';
 import { claimStateWords, common, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
-import { canReview, canWithdraw, LetterText } from '../person/parts';
+import { canReview, canWithdraw, LetterText, reviewEffect } from '../person/parts';
 import { words as personWords } from '../person/words';
 import { TakePaper } from './papers';
 import { sendForPerson } from './requests';
@@ -16,7 +16,10 @@ type Claim = Found['letters'][number];
 /** Only the hospital of a stay knows its number, and a void claim may be of a stay that was replaced. */
 function StayOf({ claim }: { claim: Claim }) {
   const isHere = claim.reporter_name === config.institution_name && claim.state !== 'void';
-  const { data } = useLoad(isHere ? () => api.get('/v1/stays/{id}', { path: { id: claim.claim } }) : null, [claim.claim]);
+  const { data } = useLoad(
+    isHere ? () => api.get('/v1/stays/{id}', { path: { id: claim.claim }, query: { amounts: 0 } }) : null,
+    [claim.claim],
+  );
   return (
     <>
       {[data?.number && `${words.stayNumber} ${data.number}`, claim.reporter_name, dayTime(claim.filed_ms)]
@@ -68,7 +71,7 @@ function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) =>
           act={(client, form) => sendForPerson(client, 'review', claim.claim, form).then(done)}
         >
           {which}
-          <p>{personWords.reviewEffect}</p>
+          <p>{reviewEffect()}</p>
         </FormAction>
       )}
       {canWithdraw(claim) && (

@@ -7,10 +7,11 @@ import {
   day,
   dayTime,
   type GetAnswer,
+  hasRole,
+  hasSettlement,
   language,
   link,
   listed,
-  money,
   type PostAnswer,
   pause,
   route,
@@ -19,12 +20,14 @@ import {
   useReloadOn,
   wordFor,
 } from '../../core';
-import { claimStateWords, Head, Loaded, Notice, Panel, PrintButton } from '../../ui';
+import { claimStateWords, Loaded, Notice, Panel, PrintButton } from '../../ui';
 import { useCurrent } from '../person/current';
 import { progressWords } from '../person/words';
-import { AmountDue, BillHead, Faults, faultsOf, fundsOf, type Line, Lines, type Step } from './bill';
+import { AmountDue, BillHead, Faults, faultsOf, fundsOf, NoStay, type Step } from './bill';
 import { EnterClasses } from './papers';
-import { NextPerson, Visit } from './visit';
+import { Settlement } from './settlement';
+import { Bar, PayerTable, type Share, sumsOf, unbroken } from './shares';
+import { Visit } from './visit';
 import { outcomeWords, waitWords, words } from './words';
 
 type Progress = GetAnswer<'/v1/stays/{id}'>;
@@ -32,7 +35,6 @@ type Details = Awaited<ReturnType<typeof detailsOf>>;
 type Answer = PostAnswer<'/v1/stays/{id}/payers'>;
 type Claim = Answer['claims'][number] & Partial<Details>;
 type Payers = Omit<Answer, 'claims'> & { claims: Claim[] };
-type Share = Line & { fen?: number };
 
 const PROGRAM_LOOKS = 8;
 const LOOK_EVERY_MS = 200;
@@ -41,7 +43,6 @@ const isSettled = ({ state }: { state: string }) => state === 'paid' || state ==
 const isDecided = (claim: { state: string }) => claim.state === 'decided' || isSettled(claim);
 const insuredFen = ({ claims }: Payers) => claims.reduce((sum, one) => sum + (one.payable_fen ?? 0), 0);
 const ownFen = (stay: Payers) => Math.max(0, stay.bill.total_fen - fundsOf(stay.bill) - insuredFen(stay));
-const unbroken = (fen: number) => money(fen).replace(' ', '\u00A0');
 
 export function waitText(stay: Progress) {
   if (stay.waits_for !== 'consent') return wordFor(waitWords, stay.waits_for);
@@ -92,7 +93,11 @@ function insurersShare(claim: Claim, at: number): Share {
   const { insurer_name: name, payable_fen: fen, state } = claim;
   const isPaid = isSettled(claim) && Boolean(fen);
   const paysNothing = isDecided(claim) && fen === 0;
-  const progress = paysNothing ? words.reasonInLetter : isPaid ? words.paidToPerson : wordFor(progressWords, state);
+  const progress = paysNothing
+    ? words.reasonInLetter
+    : isPaid && !hasSettlement()
+      ? words.paidToPerson
+      : wordFor(progressWords, state);
   return {
     name,
     fen,
@@ -108,72 +113,6 @@ function privateShares(stay: Payers): Share[] {
   const fen = ownFen(stay);
   const sum = stay.bill.has_payment_split ? amount(fen) : words.notKnown;
   return [...stay.claims.map(insurersShare), { name: words.patient, part: 'own', fen, sum, why: words.theRest }];
-}
-
-function Bar({ stay }: { stay: Payers }) {
-  const total = stay.bill.total_fen;
-  const shares = [{ name: words.funds, part: 'fund', fen: fundsOf(stay.bill) }, ...privateShares(stay)].filter(({ fen }) => fen);
-  if (total === 0 || !stay.bill.has_payment_split) return null;
-  return (
-    <Panel title={words.whoBears(unbroken(total))} aside={<PrintButton />}>
-      <div class="counter-bar">
-        {shares.map(({ part, fen }) => (
-          <i data-part={part} style={{ flexGrow: fen }} />
-        ))}
-      </div>
-      <ul class="counter-legend">
-        {shares.map(({ name, part, fen = 0 }) => (
-          <li style={{ flexGrow: fen }}>
-            <span class="counter-key" data-part={part}>
-              {name}
-            </span>
-            <b>{amount(fen)}</b>
-            <span class="small soft">{((100 * fen) / total).toFixed(1)}%</span>
-          </li>
-        ))}
-      </ul>
-    </Panel>
-  );
-}
-
-function PayerTable({ stay }: { stay: Payers }) {
-  const funds = [
-    { name: words.basicPool, fen: stay.bill.basic_pool_fen },
-    { name: words.seriousIllness, fen: stay.bill.serious_illness_fen },
-    { name: words.aid, fen: stay.bill.aid_fen },
-  ]
-    .filter(({ fen }) => fen)
-    .map(
-      ({ name, fen }, at): Line => ({
-        name,
-        sum: amount(fen),
-        part: 'fund',
-        why: at ? '' : words.asBilled,
-        state: words.settled,
-      }),
-    );
-  if (!stay.bill.has_payment_split) funds.push({ name: words.funds, sum: words.notStated, part: 'fund', why: words.addSplit });
-  return (
-    <Panel>
-      <table class="counter-payers">
-        <thead>
-          <tr>
-            <th>{words.payer}</th>
-            <th>{words.remark}</th>
-            <th>{words.state}</th>
-            <th class="num">{words.amount()}</th>
-          </tr>
-        </thead>
-        <Lines of={[...funds, ...privateShares(stay)]} />
-        <tfoot>
-          <tr>
-            <td colSpan={3}>{words.total}</td>
-            <td class="num strong">{amount(stay.bill.total_fen)}</td>
-          </tr>
-        </tfoot>
-      </table>
-    </Panel>
-  );
 }
 
 function Result({ stay, remark }: { stay: Payers; remark?: string }) {
@@ -193,20 +132,20 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
       )}
       {remark && <Notice>{remark}</Notice>}
       <div class="counter-columns">
-        <Bar stay={stay} />
+        {bill.has_payment_split && <Bar {...sumsOf(bill)} shares={privateShares(stay)} aside={<PrintButton />} />}
         <div class="stack">
-          <PayerTable stay={stay} />
+          <PayerTable bill={bill} {...sumsOf(bill)} shares={privateShares(stay)} />
           {waiting.length > 0 && bill.items_without_class.length > 0 && (
             <EnterClasses items={bill.items_without_class} claims={waiting} />
           )}
           <Faults bill={bill} isDecided={isFinal && claims.length > 0} />
         </div>
-        <Panel title={words.afterFunds} padded>
+        <Panel title={hasSettlement() ? words.openAmount : words.afterFunds} padded>
           <div>
             <AmountDue bill={bill} />
             <dl class="counter-sums">
               <dt class="counter-key" data-part="insurer-0">
-                {words.backFromInsurers}
+                {hasSettlement() ? words.insurersShare : words.backFromInsurers}
               </dt>
               <dd>{isFinal || insuredFen(stay) ? amount(insuredFen(stay)) : words.notKnown}</dd>
               <dt class="counter-key" data-part="own">
@@ -216,7 +155,7 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
             </dl>
           </div>
           <p class="small soft">
-            {words.noSettlement} {!isFinal && words.updatesItself}
+            {hasSettlement() ? words.askDataOfficer : words.noSettlement} {!isFinal && words.updatesItself}
           </p>
           <button type="button" class="button main" onClick={() => serve(bill.person)}>
             {words.serve}
@@ -269,18 +208,19 @@ export function StayOnce({ id }: { id: string }) {
   return wasShown ? null : <Stay id={id} />;
 }
 
-/** `id`: of the stay, its bill or one of its claims. */
-export function Stay({ id, remark }: { id: string; remark?: string }) {
+function Reported({ id, remark }: { id: string; remark?: string }) {
   const progress = useLoad(() => afterPrograms(id), [id]);
   useReloadOn(['stay.', 'claim.'], progress.reload);
   return (
     <>
-      {progress.error && !progress.data && (
-        <Head title={words.stays}>
-          <NextPerson />
-        </Head>
-      )}
+      {progress.error && !progress.data && <NoStay />}
       <Loaded of={progress}>{(found) => <Opened remark={remark} progress={found} />}</Loaded>
     </>
   );
 }
+
+export const maySettle = () => hasSettlement() && hasRole('data_officer');
+
+/** `id`: of the stay, its bill or one of its claims. */
+export const Stay = (props: { id: string; remark?: string }) =>
+  maySettle() ? <Settlement {...props} /> : <Reported {...props} />;

@@ -1,9 +1,11 @@
 import { useState } from 'preact/hooks';
 import {
+  amount,
   api,
   dayTime,
   type GetAnswer,
   go,
+  isKind,
   type Load,
   listed,
   type PageProps,
@@ -14,7 +16,9 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
-import { StayOnce, waitText, withdrawnFrom } from './stay';
+import { payerWords, settleWords } from './settle_words';
+import { isAgreed } from './split';
+import { maySettle, StayOnce, waitText, withdrawnFrom } from './stay';
 import type { ForPerson } from './visit';
 import { outcomeWords, words } from './words';
 
@@ -50,6 +54,36 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
   );
 }
 
+export const staysTitle = () => (isKind('hospital') ? words.stays : settleWords.sales);
+
+function openPoints({ at_counter, consent_missing, payers = [], due_now_fen: due = 0 }: Row) {
+  return [
+    at_counter && settleWords.stillHere,
+    ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
+    consent_missing && settleWords.lacksConsent,
+    !at_counter && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
+  ].map((point) => point && <p>{point}</p>);
+}
+
+function OpenStays({ rows }: { rows: Load<Row[]> }) {
+  return (
+    <Panel>
+      <Table
+        rows={rows}
+        rowKey={(row) => row.id}
+        empty={settleWords.noOpen}
+        onOpen={(row) => go(`stays/${row.id}`)}
+        columns={[
+          { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
+          { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
+          { title: settleWords.openPoints, cell: openPoints },
+          { title: settleWords.dueNow, class: 'num strong', cell: (row) => amount(row.due_now_fen ?? 0) },
+        ]}
+      />
+    </Panel>
+  );
+}
+
 export function StaysOf({ person }: ForPerson) {
   return (
     <StayTable
@@ -70,12 +104,14 @@ async function search(text: string): Promise<Row[]> {
   // A claim keeps its person when the stay is corrected to another one, so it must not lead to that stay.
   if (found?.searched_by.includes('person')) return [];
   const ids = [...new Set(found?.claims.map((one) => one.encounter))];
-  const stays = await Promise.all(ids.map((id) => api.get('/v1/stays/{id}', { path: { id } }).catch(unlessUnfit)));
+  const stays = await Promise.all(
+    ids.map((id) => api.get('/v1/stays/{id}', { path: { id }, query: { amounts: 0 } }).catch(unlessUnfit)),
+  );
   return stays.filter((one) => one !== null);
 }
 
 function List() {
-  const [state, setState] = useState<'' | 'waiting'>('');
+  const [state, setState] = useState<'' | 'waiting' | 'open'>('');
   const [text, setText] = useState('');
   const rows = usePages(
     async (page) => {
@@ -85,10 +121,11 @@ function List() {
     },
     [state, text],
   );
-  useReloadOn(['stay.', 'claim.'], () => text || rows.reload());
+  // Searches and the list of open points are recorded.
+  useReloadOn(['stay.', 'claim.'], () => text || state === 'open' || rows.reload());
   return (
     <>
-      <Head title={words.stays} note={words.openingIsRecorded}>
+      <Head title={staysTitle()} note={words.openingIsRecorded}>
         <SearchField label={words.searchStays} value={text} onSearch={setText} />
       </Head>
       {!text && (
@@ -98,10 +135,15 @@ function List() {
           options={[
             ['', common.all],
             ['waiting', words.waiting],
+            ...(maySettle() ? [['open', settleWords.openPoints] as const] : []),
           ]}
         />
       )}
-      <StayTable rows={rows} empty={text ? words.noStayFound : words.noStays} />
+      {state === 'open' && !text ? (
+        <OpenStays rows={rows} />
+      ) : (
+        <StayTable rows={rows} empty={text ? words.noStayFound : words.noStays} />
+      )}
     </>
   );
 }

@@ -1,7 +1,7 @@
 // What all tasks of the counter share.
 
 import { type ComponentChildren, createContext } from 'preact';
-import { useContext, useState } from 'preact/hooks';
+import { useContext, useEffect, useState } from 'preact/hooks';
 import { badInput, type Client, normalized, useWrite } from '../../core';
 import { Dialog, Form, TextField, WriteButton, WriteState } from '../../ui';
 import { words } from './words';
@@ -27,6 +27,15 @@ export const NextPerson = () => (
     {words.nextPerson} <kbd class="optional">/</kbd>
   </button>
 );
+
+/** Enter then does the next step. It acts whenever `step` changes to a true value, unless the clerk is typing. */
+export function useFocusOnMain(step: unknown) {
+  useEffect(() => {
+    if (!step || document.activeElement?.matches('input:not([type=file]), select, dialog *')) return;
+    const main = document.querySelector<HTMLElement>('.counter .button.main, .counter-drop');
+    (main?.querySelector('input') ?? main)?.focus({ preventScroll: true });
+  }, [step]);
+}
 
 export function formNumber(typed: string): string {
   if (!/\d/.test(normalized(typed))) throw badInput(words.formMissing);

@@ -239,12 +239,16 @@ export const words = defineWords({
   afterFunds: ['患者应付（含个人账户支付）', 'Patient pays, in cash or from the account'],
   backFromInsurers: ['商保赔给患者', 'Insurers pay the patient'],
   noSettlement: ['赔款直接付给患者，收费时请勿抵扣。', 'Payouts go to the patient. Do not deduct them.'],
+  openAmount: ['基金支付后的金额', 'Open after public funds'],
+  insurersShare: ['商保赔付', 'Insurers pay'],
+  askDataOfficer: ['窗口应收多少，以数据专员的结算页为准。', "What the patient pays at the counter is on a data officer's page."],
   updatesItself: ['一有结果，本页自动更新。', 'The page updates by itself.'],
   serve: ['为这位患者办理信函、同意书', 'Letters and consents of this patient'],
   recordedIn: (height: number) => [`本次查看已记入区块 ${height}。`, `Your access is recorded in block ${height}.`],
 });
 
 export const taskWords = defineWords({
+  cover: ['保险核验', 'Cover'],
   letters: ['信函与材料', 'Letters, papers'],
   consents: ['同意书', 'Consents'],
   stays: ['本院住院', 'Stays here'],
@@ -253,6 +257,7 @@ export const taskWords = defineWords({
 });
 
 export const taskHints = defineWords({
+  cover: ['哪些保险能直赔，是否缺同意书', 'Which insurers pay here, and which lack a consent'],
   letters: ['领取信函、补交材料、申请复核、撤回理赔', 'Hand over, take in, ask for a review, withdraw'],
   consents: ['签署、撤回，领取一次性授权码', 'Give, revoke, or issue a one-time code'],
   stays: ['理赔进度，费用由谁承担', 'What came of them, and who bears the bill'],

@@ -6,6 +6,7 @@ import { amount, count, currency, dayRange, listed, money, wordFor } from '../..
 import { Panel } from '../../ui';
 import { Button } from './claim_list';
 import { bearerWords, classWords, words } from './claim_words';
+import { correctionWords, kindWords } from './correction_words';
 import { listWords } from './list_words';
 import { type Look, liabilityMark, type Payout } from './model';
 
@@ -100,7 +101,18 @@ export function Bill({ look, payout }: Props) {
   const shown = itemsOf(look).filter(({ index }) => index < most || doubted.has(index));
   return (
     <Panel title={words.bill} aside={`${words.stay} ${bill.encounter} · ${days}`}>
-      <Dotted class="soft small" of={[bill.department, diagnoses && `${words.diagnoses} ${diagnoses}`]} />
+      <Dotted
+        class="soft small"
+        of={[
+          bill.bill_version > 1 && correctionWords.version(bill.bill_version),
+          kindWords[bill.kind as keyof typeof kindWords],
+          bill.interim && correctionWords.interim,
+          bill.department,
+          diagnoses && `${words.diagnoses} ${diagnoses}`,
+          bill.registration && correctionWords.registration(bill.registration.number),
+          bill.prescription && correctionWords.prescription(bill.prescription.number),
+        ]}
+      />
       <table class="desk-bill">
         <thead>
           <tr>

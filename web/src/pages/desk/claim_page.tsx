@@ -5,11 +5,12 @@ import { Correction, OtherActions, Papers, WaitingActions } from './actions';
 import { Bill, Dotted, Shares } from './bill';
 import { Button } from './claim_list';
 import { signedWords, words } from './claim_words';
+import { KeptMoney, Versions } from './corrections';
 import { Decide, type OnSigned, proposalWork, SignedProposal, useTrial } from './decide';
 import { Decisions, Explanations, Verdict } from './decisions';
 import { maySend } from './letters';
 import { workWords } from './list_words';
-import { type Claim, type Look, liabilityMark, nameOf, otherDoubts, type Timeline } from './model';
+import { type Claim, type Look, liabilityMark, nameOf, onNewestBill, otherDoubts, type Timeline } from './model';
 import { Steps } from './steps';
 
 const DOUBTS_SHOWN = 20;
@@ -39,7 +40,7 @@ function Heading({ claim, timeline, letterWaits, look, signed }: Facts & { look?
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => title.current?.focus(), [signed]);
   const payouts = [...(look?.decisions ?? []), ...(signed ? [signed.payout] : [])].filter((one) => one.outcome === 'payable');
-  const paysNothing = payouts.length > 0 && payouts.every((one) => one.payable_fen === 0);
+  const paysNothing = payouts.length > 0 && payouts.reduce((sum, one) => sum + one.difference_fen, 0) === 0;
   // The chain closes a claim without waiting for every letter.
   const state = letterWaits ? claimStateWords.paid : titleOf(claim, look, signed);
   const text = isSettled(claim) && paysNothing ? words.nothingPaid : state;
@@ -106,17 +107,21 @@ function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Lo
   const [signed, setSigned] = useState<Signed>();
   const [differs, setDiffers] = useState(false);
   const proposals = differs ? [] : opened.proposals;
-  const decided = look.decisions.filter((one) => one.outcome === 'payable');
+  const decided = onNewestBill(look);
   const counted = decided.filter((one) => one.lines.length > 0).at(-1);
-  const payout = counted ?? signed?.payout ?? proposals[0] ?? look.selected ?? decided.at(-1);
+  const pending = signed?.payout ?? proposals[0] ?? look.selected;
+  const payout = (pending?.ruling?.verdict === 'accept' ? pending : counted) ?? pending ?? decided.at(-1);
+  const keptFen = (opened.state !== 'in_review' && decided.at(-1)?.kept_fen) || 0;
+  const version = opened.bill.bill_version;
   const shown = { look, payout: payout?.outcome === 'payable' ? payout : undefined };
   const expected = signed?.payout.outcome === 'needs_paper' ? 'waiting_paper' : opened.state;
-  const hasChanged = signed?.payout.outcome !== 'payable' && claim.state !== expected;
+  const hasChanged = claim.bill_version > version || (signed?.payout.outcome !== 'payable' && claim.state !== expected);
   return (
     <>
       <Heading {...facts} look={opened} signed={signed} />
       <div class="desk-columns">
         <div class="stack">
+          {version > 1 && <Versions id={claim.claim} newest={version} isOpen />}
           <Bill {...shown} />
           <Shares {...shown} />
         </div>
@@ -130,6 +135,7 @@ function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Lo
             </Notice>
           )}
           {look.correction && <Correction look={look} />}
+          {keptFen > 0 && <KeptMoney claim={claim} fen={keptFen} reopen={reopen} />}
           {!signed && <Doubts look={look} />}
           {look.papers.length > 0 && <Papers look={look} />}
           {signed ? (
@@ -190,6 +196,9 @@ export function ClaimPage({ id, next }: { id: string; next?: string }) {
       <Heading {...known} />
       <Loaded of={look}>{() => null}</Loaded>
       {!isAdjuster && hasRole('compliance', 'auditor') && <Explanations id={id} />}
+      {!isAdjuster && hasRole('compliance', 'auditor') && known.claim.bill_version > 1 && (
+        <Versions id={id} newest={known.claim.bill_version} />
+      )}
       {!look.loading && <WaitingActions claim={known.claim} reopen={reopen} />}
       {!look.loading && <OtherActions claim={known.claim} />}
     </>

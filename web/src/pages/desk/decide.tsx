@@ -1,12 +1,22 @@
 // The first and the second signature on a decision.
 
 import { useRef, useState } from 'preact/hooks';
-import { api, badInput, type Client, dayTime, inLanguage, money, session, useLoad, useWrite } from '../../core';
+import { api, badInput, type Client, dayTime, inLanguage, money, session, signed, useLoad, useWrite } from '../../core';
 import { Dialog, ErrorNote, Loaded, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { signedWords, words } from './claim_words';
+import { correctionWords } from './correction_words';
 import { Verdict } from './decisions';
-import { checkedReason, type Look, NOTHING_SELECTED, type Payout, type Signable, signDecision } from './model';
+import {
+  checkedReason,
+  declineConfirms,
+  type Look,
+  NOTHING_SELECTED,
+  type Payout,
+  replaces,
+  type Signable,
+  signDecision,
+} from './model';
 import { More } from './more';
 import { Questions } from './questions';
 
@@ -33,9 +43,11 @@ type Trial = ReturnType<typeof useTrial>;
 
 function signText(look: Look, payout?: Payout) {
   if (!payout) return words.sign;
+  if (replaces(payout) && payout.outcome === 'payable' && (payout.ruling?.verdict === 'accept' || !declineConfirms(look)))
+    return correctionWords.signWhole(money(payout.payable_fen), signed(payout.difference_fen));
   if (payout.ruling?.verdict === 'accept') return words.signPay(money(payout.payable_fen));
   if (payout.ruling?.verdict === 'ask_paper') return words.signPaper;
-  return look.verdicts.includes('accept') ? words.signDecline : words.signConfirm;
+  return declineConfirms(look) ? words.signConfirm : words.signDecline;
 }
 
 function LetterPreview({ ask }: { ask?: () => Promise<Signable | undefined> }) {

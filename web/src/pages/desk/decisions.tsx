@@ -1,18 +1,40 @@
 // What was decided.
 
 import { useState } from 'preact/hooks';
-import { api, count, dayTime, inLanguage, money, useLoad, wordFor } from '../../core';
-import { Loaded, Notice, Panel } from '../../ui';
+import { amount, api, count, dayTime, hasSettlement, inLanguage, money, signed, useLoad, wordFor } from '../../core';
+import { Facts, Loaded, Notice, Panel } from '../../ui';
 import { Button } from './claim_list';
 import { choiceWords, words } from './claim_words';
+import { correctionWords } from './correction_words';
 import { listWords, paymentWords } from './list_words';
-import { type Look, liabilityName, type Payout } from './model';
+import { type Look, liabilityName, type Payout, replaces } from './model';
 import { Lines } from './questions';
+
+/** Where the money of a decision goes. */
+function Movement({ payout }: { payout: Payout }) {
+  const isDifference = replaces(payout);
+  return (
+    <Facts
+      rows={[
+        [correctionWords.billVersion, payout.bill_version > 1 && payout.bill_version],
+        [correctionWords.difference, isDifference && <b>{signed(payout.difference_fen)}</b>],
+        [correctionWords.kept, payout.kept_fen > 0 && <b class="warn">{amount(payout.kept_fen)}</b>],
+        [
+          isDifference ? correctionWords.differenceWith : correctionWords.payee,
+          payout.difference_fen !== 0 && correctionWords[payout.payee],
+        ],
+      ]}
+    />
+  );
+}
 
 export function Verdict({ look, payout }: { look: Look; payout: Payout & { number?: number } }) {
   const { ruling } = payout;
-  const itemName = (item: number) => look.bill.items[item]?.name;
-  const confirms = look.decisions.some((one) => one.lines.length > 0 && one.number < (payout.number ?? Infinity));
+  const itemName = (item: number) =>
+    payout.bill_version === look.bill.bill_version ? look.bill.items[item]?.name : correctionWords.itemNumber(item + 1);
+  const isEarlier = (one: Look['decisions'][number]) =>
+    one.bill_version === payout.bill_version && one.number < (payout.number ?? Infinity);
+  const confirms = ruling?.verdict === 'decline' && look.decisions.some((one) => one.lines.length > 0 && isEarlier(one));
   let title = payout.outcome === 'payable' ? choiceWords.accept : words.askPaper;
   if (ruling?.verdict === 'decline') title = confirms ? words.confirm : words.decline;
   return (
@@ -35,8 +57,11 @@ export function Verdict({ look, payout }: { look: Look; payout: Payout & { numbe
             </span>
           ))}
         </span>
-        {payout.outcome === 'payable' && !confirms && <span class="desk-sum">{money(payout.payable_fen)}</span>}
+        {payout.outcome === 'payable' && (!confirms || replaces(payout)) && (
+          <span class="desk-sum">{money(payout.payable_fen)}</span>
+        )}
       </div>
+      {hasSettlement() && payout.outcome === 'payable' && <Movement payout={payout} />}
       {ruling && (
         <dl>
           <dt class="small soft">{words.reasonGiven}</dt>
@@ -60,10 +85,18 @@ function titleOf({ number, outcome }: Numbered, all: Numbered[]) {
 
 export function Decisions({ look }: { look: Look }) {
   const decisions = look.decisions.filter((one) => one.outcome !== 'needs_person').reverse();
+  const isReplaced = ({ number, outcome }: Numbered) =>
+    outcome === 'payable' && decisions.some((one) => one.number > number && one.outcome === 'payable' && replaces(one));
+  const title = (one: Numbered) => (
+    <>
+      {titleOf(one, decisions)}
+      {isReplaced(one) && [' ', <span class="chip">{correctionWords.replaced}</span>]}
+    </>
+  );
   return (
     <>
       {decisions.map((one, index) => (
-        <Panel key={one.number} title={titleOf(one, decisions)} aside={decidedBy(one)} padded>
+        <Panel key={one.number} title={title(one)} aside={decidedBy(one)} padded>
           <Verdict look={look} payout={one} />
           {one.payment && (
             <p class="small">

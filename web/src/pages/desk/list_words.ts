@@ -143,6 +143,7 @@ export const workWords = defineWords({
   waits_for_hospital: ['已签字，等医院会签', 'Signed; waits for the hospital'],
   paper_arrived: ['材料已补齐', 'The paper has arrived'],
   bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
+  money_kept: ['多付的赔款未退回', 'Money was kept'],
 });
 
 export const paymentWords = defineWords({
@@ -150,4 +151,5 @@ export const paymentWords = defineWords({
   refused: ['被退回', 'Refused'],
   paid: ['已支付，待上链', 'Paid, not posted yet'],
   posted: ['已支付', 'Paid'],
+  returned: ['本人退回', 'Returned by the person'],
 });

@@ -25,6 +25,17 @@ export type Selection = Entries & { verdict: string; answers: string[] };
 
 export const NOTHING_SELECTED: Selection = { verdict: 'accept', answers: [], item_classes: [], refused_items: [], expenses: [] };
 
+/** Whether the payout takes the place of an earlier one. Before protocol version 3 decisions add up. */
+export const replaces = (payout: Payout) => payout.difference_fen !== payout.payable_fen;
+
+/** The payable decisions on the bill as it is now. */
+export const onNewestBill = ({ decisions, bill }: Look) =>
+  decisions.filter((one) => one.outcome === 'payable' && one.bill_version === bill.bill_version);
+
+/** Whether declining leaves an earlier payout as it is. */
+export const declineConfirms = (look: Look) =>
+  !look.verdicts.includes('accept') || onNewestBill(look).some((one) => one.lines.length > 0);
+
 export const nameOf = (named: { name_zh: string; name_en: string }) => inLanguage([named.name_zh, named.name_en]);
 
 export function liabilityName(look: Look, id: number): string {

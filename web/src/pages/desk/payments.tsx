@@ -12,6 +12,7 @@ import {
   hasRole,
   money,
   type Pages,
+  plainAmount,
   Store,
   startOfDay,
   today,
@@ -29,7 +30,7 @@ import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
 
 const MONTHS_OFFERED = 60;
-const TONES: Record<string, string> = { refused: 'bad', posted: 'ok' };
+const TONES: Record<string, string> = { refused: 'bad', posted: 'ok', returned: 'accent' };
 
 type Payment = GetAnswer<'/v1/payments'>['payments'][number];
 
@@ -78,7 +79,7 @@ async function saveCsv(month: string, rows: Payment[]) {
     wordFor(paymentWords, row.state),
     row.reference,
     row.reason,
-    amountOrDash(row.amount_fen).replaceAll(',', ''),
+    row.amount_fen === undefined ? '–' : plainAmount(row.amount_fen),
   ]);
   download(`payments-${month}.csv`, csvText([heading, ...cells]), 'text/csv');
 }
@@ -227,7 +228,11 @@ export function Payments() {
       <WriteState write={write} done={listWords.paymentsSent(sent)} />
       <div class="fields">
         <Select label={listWords.month} {...field('month')} options={months.map((one) => [one, one])} />
-        <Select label={listWords.state} {...field('state')} options={[['', common.all], ...Object.entries(paymentWords)]} />
+        <Select
+          label={listWords.state}
+          {...field('state')}
+          options={[['', common.all], ...Object.entries(paymentWords).filter(([one]) => one !== 'returned')]}
+        />
         {!hasAmounts && (
           <div class="row no-print">
             <Button class="main" onClick={() => amounts.set(true)}>

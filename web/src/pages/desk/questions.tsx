@@ -3,7 +3,8 @@
 import type { ComponentChildren } from 'preact';
 import { amount, currency, wordFor } from '../../core';
 import { choiceWords, words } from './claim_words';
-import { type Look, liabilityMark, liabilityName, type Payout, type Question, type Selection } from './model';
+import { correctionWords } from './correction_words';
+import { declineConfirms, type Look, liabilityMark, liabilityName, type Payout, type Question, type Selection } from './model';
 
 export function Lines({ look, lines }: { look: Look; lines: Payout['lines'] }) {
   return (
@@ -61,7 +62,9 @@ function OtherVerdicts({ look, selection, select, group }: Props & { group: numb
     checked: selection.verdict === verdict,
     onSelect: () => select({ ...selection, verdict }),
   });
-  const confirms = !look.verdicts.includes('accept');
+  const confirms = declineConfirms(look);
+  // What is left of an earlier payout shows once this is selected.
+  const hasPaid = look.decisions.some((one) => one.payable_fen > 0);
   return (
     <>
       {look.verdicts.includes('ask_paper') && (
@@ -69,8 +72,10 @@ function OtherVerdicts({ look, selection, select, group }: Props & { group: numb
           <span class="soft small">{words.askPaperNote}</span>
         </Option>
       )}
-      <Option {...option('decline')} title={confirms ? words.confirm : words.decline} sum={confirms ? '–' : amount(0)}>
-        {confirms && <span class="soft small">{words.confirmNote}</span>}
+      <Option {...option('decline')} title={confirms ? words.confirm : words.decline} sum={confirms || hasPaid ? '–' : amount(0)}>
+        {confirms && (
+          <span class="soft small">{look.verdicts.includes('accept') ? correctionWords.stays : words.confirmNote}</span>
+        )}
       </Option>
     </>
   );

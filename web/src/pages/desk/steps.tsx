@@ -3,7 +3,7 @@ import { claimStateWords } from '../../ui';
 import { words } from './claim_words';
 import type { Claim, Timeline } from './model';
 
-type Decided = { payable_fen: number; decided_ms?: number };
+type Decided = { payable_fen: number; payee: string; decided_ms?: number };
 
 /** `steps` has the time of the newest decision's settlement, which after an upheld review moves no money. */
 function paidAt({ steps, entries }: Timeline, decisions: Decided[]) {
@@ -25,13 +25,14 @@ export function Steps({ claim, timeline, decisions, paysNothing }: Props) {
   };
   const waiting: Record<string, string> = { in_review: words.adjusterDecides, waiting_paper: claimStateWords.waiting_paper };
   const isDecided = !waiting[claim.state];
+  const isByBank = decisions && !paysNothing && decisions.at(-1)?.payee !== 'hospital';
   const rows = [
     [words.reported, time(steps.reported_ms || claim.filed_ms)],
     [words.filed, after(claim.filed_ms)],
     [words.received, after(steps.opened_ms)],
     [waiting[claim.state] ?? words.decision, isDecided && after(steps.decided_ms)],
     [words.countersigns, isDecided && steps.countersigned && words.countersigned],
-    [decisions && !paysNothing ? words.payout : words.settlement, isDecided && after(paidAt(timeline, decisions ?? []))],
+    [isByBank ? words.payout : words.settlement, isDecided && after(paidAt(timeline, isByBank ? decisions : []))],
   ] as const;
   const current = ['void', 'withdrawn'].includes(claim.state) ? -1 : rows.findIndex(([, done]) => !done);
   return (

@@ -10,7 +10,7 @@ const STEPS = ['stays', 'filed', 'received', 'decided', 'paid'] as const;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-function duration(ms: number): string {
+export function duration(ms: number): string {
   if (ms === 0) return words.atOnce;
   if (ms < 2 * MINUTE_MS) return words.seconds((ms / 1000).toFixed(ms < 1000 ? 2 : 1));
   if (ms < 2 * HOUR_MS) return words.minutes(Math.round(ms / MINUTE_MS));

@@ -16,7 +16,7 @@ import {
 import { claimStateWords, Empty, Loaded, Notice, Tabs } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
+import { canReview, canWithdraw, LargeSum, LetterText, reviewEffect } from './parts';
 import { RequestButton } from './request';
 import { lineWords, progressWords, stepWords, words } from './words';
 
@@ -107,6 +107,11 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   const isHeld =
     load.error?.status === 403 && (claim.in_doubt || claim.steps.some(({ operation }) => operation === 'claims.amend_discharge'));
   const isPaid = ['paid', 'closed'].includes(claim.state) && Boolean(letter?.payable_fen);
+  const lastOf = (...operations: string[]) =>
+    claim.steps.filter(({ operation }) => operations.includes(operation)).at(-1)?.operation;
+  // No payment follows a payout to the hospital.
+  const paid = lastOf('claims.decide', 'claims.pay') === 'claims.decide' ? words.paidToHospital : words.paid;
+  const isCorrected = ['filed', 'opened'].includes(claim.state) && lastOf('claims.amend');
   const progress = letter?.payable_fen === 0 && canReview(claim) ? words.noPayout : wordFor(progressWords, claim.state);
   return (
     <>
@@ -117,9 +122,10 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           {claim.filed_ms && ` · ${day(claim.filed_ms)}`}
         </h1>
         {letter?.payable_fen !== undefined && <LargeSum fen={letter.payable_fen} />}
-        <p class={`strong ${isPaid ? 'ok' : toneOf(claim)}`}>{isPaid ? words.paid : progress}</p>
+        <p class={`strong ${isPaid ? 'ok' : toneOf(claim)}`}>{isPaid ? paid : progress}</p>
       </div>
       {(isHeld || (claim.in_doubt && !letter)) && <Notice tone="warn">{words.inDoubt}</Notice>}
+      {isCorrected && <Notice>{words.corrected}</Notice>}
       {hasLetter && !claim.letter_here && <Notice>{words.letterElsewhere}</Notice>}
       {!isHeld && <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>}
       {Boolean(letter?.more) && <Notice>{words.unreadLetter}</Notice>}
@@ -131,7 +137,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           id={id}
           question={words.reviewQuestion}
           about={stayOf(claim)}
-          effect={words.reviewEffect}
+          effect={reviewEffect()}
           onDone={onChange}
         />
       )}

@@ -38,6 +38,7 @@ export function Consents({ revision }: { revision: number }) {
                       )}
                     </div>
                     <p>{scopeText(one)}</p>
+                    {canRevoke(one) && one.purposes.includes('HPAYMT') && <p class="soft small">{words.insurerLearns}</p>}
                     <p class="soft small">{periodText(one, shortDay)}</p>
                     <StillHolds one={one} all={consents} />
                   </li>

@@ -1,7 +1,7 @@
 // What the phone and the counter both show.
 
 import qrcode from 'qrcode-generator';
-import { amount, config, day, type GetAnswer, listed, wordFor } from '../../core';
+import { amount, config, day, type GetAnswer, hasSettlement, listed, wordFor } from '../../core';
 import { classWords, purposeWords, words } from './words';
 
 const QUIET_ZONE = 4;
@@ -44,6 +44,8 @@ export const revocationEffect = (one: Consent, all: Consent[]) =>
 /** Who revokes a consent expects the access to end. */
 export const StillHolds = ({ one, all }: { one: Consent; all: Consent[] }) =>
   one.state === 'revoked' && anotherHolds(one, all) ? <p class="small warn">{words.anotherHolds}</p> : null;
+
+export const reviewEffect = () => (hasSettlement() ? words.reviewMayAdd : words.reviewEffect);
 
 type Progress = { state: string; reviews: number };
 export const canReview = ({ state }: Progress) => ['decided', 'paid', 'closed'].includes(state);

@@ -112,6 +112,11 @@ export const words = defineWords({
     "No claim is listed. A discharge files one by itself; if yours is missing, ask at the hospital's counter.",
   ],
   paid: ['已赔付，您无需再办任何手续', 'Paid. There is nothing you have to do'],
+  paidToHospital: ['已与医院或药店直接结算，详见信函', 'Settled with the hospital or pharmacy. The letter has the amounts'],
+  corrected: [
+    '医院更正了账单，保险公司正在重新核定。此前的赔付暂时不变。',
+    'The hospital corrected the bill, and the insurer decides again. An earlier payout stands until then.',
+  ],
   computation: ['怎么算出来的', 'How it was computed'],
   bill: ['住院账单', 'Hospital bill'],
   payout: ['赔付', 'Payout'],
@@ -138,6 +143,10 @@ export const words = defineWords({
     '保险公司的两位理赔员将重新审核。已决定的赔付不会减少。已赔付或已计入免赔额的账单，复核不能追加赔付；如认为少赔，请直接联系保险公司。',
     'Two adjusters of the insurer decide again. A review takes nothing back. It cannot add to a bill that was paid or counted for the deductible: for that, contact the insurer.',
   ],
+  reviewMayAdd: [
+    '保险公司的两位理赔员将重新审核。赔付可能增加，不会减少。',
+    'Two adjusters of the insurer decide again. A review can pay more, and takes nothing back.',
+  ],
   withdrawQuestion: ['撤回这笔理赔？', 'Withdraw this claim?'],
   withdrawEffect: [
     '保险公司将停止办理，不予赔付。如需重新报案，须到医院为这次住院另签同意书。',
@@ -147,6 +156,10 @@ export const words = defineWords({
   whoMaySee: ['谁可以看您的资料', 'Who may see your data'],
   noConsents: ['还没有签过同意书。需要时可在窗口办理。', 'No consent was given yet. It can be given at a counter.'],
   scope: (what: string, why: string) => [`${what}，用于${why}`, `${what.charAt(0).toUpperCase()}${what.slice(1)}, for ${why}`],
+  insurerLearns: [
+    '预结算时，保险公司会得知就诊机构和金额；赔付后账单如有更正，保险公司有权取得新账单。',
+    'A preview of a bill shows the insurer the hospital and the amount. After a payout it gets newer versions of that bill.',
+  ],
   until: (date: string) => [`至 ${date}`, `until ${date}`],
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
   anotherHolds: [
@@ -156,8 +169,8 @@ export const words = defineWords({
   keep: ['保留', 'Keep'],
   revokeQuestion: (name: string) => [`撤回对${name}的同意？`, `Revoke the consent to ${name}?`],
   revokeEffectOnClaims: [
-    '以后出院不再凭这份同意自动理赔。保险公司已收到账单的理赔继续办理。',
-    'Later discharges will not file claims under this consent. Claims whose bill has arrived go on.',
+    '以后出院不再凭这份同意自动理赔。保险公司已收到账单的理赔继续办理。已赔付的账单如有更正，保险公司仍可调阅。',
+    'Later discharges will not file claims under this consent. Claims whose bill has arrived go on. An insurer that has paid still gets newer versions of that bill.',
   ],
   revokeEffect: [
     '从现在起，该机构不能再凭这份同意查看资料。',
@@ -278,6 +291,7 @@ export const stepWords = defineWords({
   'claims.explained': ['信函送达', 'You got the letter'],
   'claims.request_review': ['申请复核', 'You asked for a review'],
   'claims.withdraw': ['撤回理赔', 'You withdrew the claim'],
+  'claims.amend': ['医院更正账单', 'The hospital corrected the bill'],
   'claims.amend_discharge': ['医院更正账单', 'The hospital corrected the bill'],
 });
 

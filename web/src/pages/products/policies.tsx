@@ -22,6 +22,8 @@ import { words as termWords } from './words';
 
 /** In the id of a sum: it is the payout of a liability, not the expense of a group. */
 const LIABILITY_BIT = 0x8000;
+/** It is what a group has granted. */
+const GRANTED_BIT = 0x4000;
 
 type Policy = PostAnswer<'/v1/policies/query'>['policies'][number];
 
@@ -35,8 +37,12 @@ function Sums({ policy }: { policy: Policy }) {
   }, []);
   const titleOf = (id: number) => {
     const isPayout = id & LIABILITY_BIT;
-    const meant = loaded.data?.values?.liabilities.filter((one) => (isPayout ? one.id + LIABILITY_BIT : one.group) === id) ?? [];
-    return (isPayout ? words.paidUnder : words.expenseUnder)(listed(meant.map(({ name }) => nameOf(name))));
+    const meant =
+      loaded.data?.values?.liabilities.filter(
+        (one) => (isPayout ? one.id + LIABILITY_BIT : one.group + (id & GRANTED_BIT)) === id,
+      ) ?? [];
+    const ofGroup = id & GRANTED_BIT ? words.grantedUnder : words.expenseUnder;
+    return (isPayout ? words.paidUnder : ofGroup)(listed(meant.map(({ name }) => nameOf(name))));
   };
   return (
     <Loaded of={loaded}>

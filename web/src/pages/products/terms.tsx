@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, currency, language, listed, money, type PostAnswer, useLoad } from '../../core';
+import { amount, currency, hasSettlement, language, listed, money, type PostAnswer, useLoad } from '../../core';
 import { Facts, FileButton, Loaded, Notice, Panel } from '../../ui';
 import { Curve, LiabilityName, markOf, rangesText } from './curve';
 import { checkProduct, type Group, nameOf, percent, plain, type Terms } from './data';
@@ -37,6 +37,7 @@ function Values({ terms, liability, onSelect }: { terms: Terms; liability: numbe
   const { values, person_above_fen: personAbove } = terms;
   const chosen = values.liabilities.find(({ id }) => id === liability);
   const group = values.groups.find(({ id }) => id === chosen?.group);
+  const kinds = (chosen && terms.kinds[values.liabilities.indexOf(chosen)]?.reports) ?? [];
   const sharing = values.liabilities.filter((one) => one.group === group?.id && one.id !== liability);
   return (
     <div class="terms">
@@ -68,11 +69,17 @@ function Values({ terms, liability, onSelect }: { terms: Terms; liability: numbe
       <Facts
         rows={[
           [words.sharedWith, listed(sharing.map(({ name }) => nameOf(name)))],
+          [
+            words.kinds(markOf(nameOf(chosen?.name))),
+            listed(kinds.map((kind) => words[kind])) || (hasSettlement() && words.usualKinds),
+          ],
           [words.coveredDate, words[values.cover_basis]],
           [words.waiting, values.waiting_days ? words.days(values.waiting_days) : words.none],
           [words.consent, words[values.authorization]],
           [words.premium, listed(values.premium_sources.map((source) => words[source]))],
           [words.twoAdjusters, personAbove != null && money(personAbove)],
+          [words.tolerance, terms.items_tolerance_fen > 0 && money(terms.items_tolerance_fen)],
+          [words.publicSettlement, hasSettlement() && words[terms.public_settlement]],
           [words.excluded, rangesText(values.excluded_diagnoses) || words.none],
           [words.order, terms.order_free ? words.orderFree : words.orderMatters],
         ]}

@@ -1,4 +1,4 @@
-#include "fhir/fhir_elements.h"
+#include "fhir/xml/elements.h"
 
 #include <algorithm>
 #include <set>

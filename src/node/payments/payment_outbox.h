@@ -17,7 +17,7 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
-#include "node/claims/payment_service.h"
+#include "node/payments/payment_service.h"
 #include "node/submit/backoff.h"
 #include "node/submit/schedule.h"
 

@@ -1,0 +1,123 @@
+#include "claims/stay_money.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/seeded_bug.h"
+
+namespace baolian::claims {
+namespace {
+
+using Standing = std::map<ClaimId, const StayPayout*>;
+
+std::int64_t signed_amount(std::uint64_t amount) { return static_cast<std::int64_t>(amount); }
+
+/// Negative if the bill went up.
+std::int64_t refund_of(const BillVersion& before, const BillVersion& version) {
+  const bool is_stated = version.refund && !seeded_bug(Bug::settlement_refund_ignored);
+  return is_stated ? signed_amount(*version.refund)
+                   : signed_amount(before.open) - signed_amount(version.open);
+}
+
+Standing standing_payouts(const StayMoney& money) {
+  Standing out;
+  for (const StayPayout& one : money.payouts) out[one.claim] = &one;
+  return out;
+}
+
+}  // namespace
+
+PayeeKind payee_of(bool is_at_counter, const PayoutChange& change) {
+  return is_at_counter || change.is_on_corrected_bill || change.falls ? PayeeKind::institution
+                                                                      : PayeeKind::person;
+}
+
+const StayPayout* StayMoney::standing(const ClaimId& claim) const {
+  const auto found = std::find_if(payouts.rbegin(), payouts.rend(),
+                                  [&](const StayPayout& one) { return one.claim == claim; });
+  return found == payouts.rend() ? nullptr : &*found;
+}
+
+/// The sum begins anew when the patient is paid out: on leaving the counter, and once all insurers
+/// have answered a correction.
+std::int64_t StayMoney::gets_back() const {
+  std::int64_t out = 0;
+  Standing standing;
+  std::size_t next = 0;
+  for (std::size_t v = 0; v < versions.size(); ++v) {
+    const std::uint32_t number = versions[v].number;
+    const auto is_outdated = [&](const auto& one) { return one.second->version + 1 < number; };
+    if (std::ranges::none_of(standing, is_outdated)) out = 0;
+    if (v > 0) out += refund_of(versions[v - 1], versions[v]);
+    for (;; ++next) {
+      if (departure == Departure{number, static_cast<std::uint32_t>(next)}) out = 0;
+      if (next == payouts.size() || payouts[next].version > number) break;
+      const StayPayout& one = payouts[next];
+      if (one.payee == PayeeKind::institution && one.version == number) out += one.difference;
+      standing[one.claim] = &one;
+    }
+  }
+  return out;
+}
+
+std::uint64_t StayMoney::certain() const {
+  std::int64_t out = gets_back();
+  for (const auto& [claim, one] : standing_payouts(*this)) {
+    out -= signed_amount(one->version < versions.back().number ? one->payout : one->kept);
+  }
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(out, 0));
+}
+
+PayoutTerms StayMoney::terms() const {
+  if (is_at_counter) return {true, 0};
+  return {false, static_cast<std::uint64_t>(std::max<std::int64_t>(gets_back(), 0))};
+}
+
+std::uint64_t StayMoney::patients_share() const {
+  std::uint64_t out = versions.back().open;
+  for (const auto& [claim, one] : standing_payouts(*this)) out -= std::min(out, one->payout);
+  return out;
+}
+
+std::int64_t StayMoney::due_to_hospital() const {
+  std::int64_t out = signed_amount(versions.back().open);
+  for (const StayPayout& one : payouts) {
+    if (one.payee == PayeeKind::institution) out -= one.difference;
+  }
+  return out;
+}
+
+std::int64_t StayMoney::due_now(std::int64_t paid) const {
+  const std::int64_t due = due_to_hospital() - paid;
+  if (due >= 0 || is_at_counter) return due;
+  const std::int64_t uncertain = std::max<std::int64_t>(gets_back(), 0) - signed_amount(certain());
+  return std::min<std::int64_t>(due + uncertain, 0);
+}
+
+Result<void> StayMoney::check(const StayPayout& proposed) const {
+  const StayPayout none;
+  const StayPayout* const found = standing(proposed.claim);
+  const StayPayout& before = found != nullptr ? *found : none;
+  const bool is_unchanged = before.version == proposed.version;
+  if (is_unchanged && proposed.payout - proposed.kept < before.payout - before.kept) {
+    return fail(Errc::bad_amount, "an unchanged bill never pays less than before");
+  }
+  if (proposed.kept > 0 && proposed.payout > before.payout) {
+    return fail(Errc::bad_amount, "more is kept than was paid");
+  }
+  const bool falls = proposed.payout < before.payout;
+  // The person returned a kept amount to the insurer, and the hospital's money is not touched.
+  if (is_unchanged && falls && proposed.payee == PayeeKind::person) return ok();
+  if (proposed.payee != payee_of(is_at_counter, {proposed.version > 1 && !is_unchanged, falls})) {
+    return fail(Errc::bad_argument, proposed.payee == PayeeKind::person
+                                        ? "the difference goes to the hospital"
+                                        : "the patient is not at the counter");
+  }
+  if (seeded_bug(Bug::settlement_fall_unbounded)) return ok();
+  if (falls && !is_at_counter && before.payout - proposed.payout > terms().available) {
+    return fail(Errc::bad_amount, "the payout falls further than money is available");
+  }
+  return ok();
+}
+
+}  // namespace baolian::claims

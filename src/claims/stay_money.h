@@ -1,0 +1,101 @@
+/// The money of one stay as its hospital knows it: the versions of the bill and all payouts. From
+/// these follow the payee of a decision, how far a payout may fall, and what the patient pays
+/// (docs/settlement.md).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "contracts/claims/decision_operations.h"
+
+namespace baolian::claims {
+
+using contracts::PayeeKind;
+
+struct BillVersion {
+  std::uint32_t number = 0;
+  std::uint64_t total = 0;
+  std::uint64_t open = 0;
+  std::optional<std::uint64_t> refund{};
+
+  FIELDS(BillVersion){
+      FIELD(number, "version of the bill's record"),
+      FIELD(total, "of all invoices, minor units"),
+      FIELD(open, "the total less what public funds paid"),
+      FIELD(refund, "what the hospital pays back; none = the fall of the open amount"),
+  };
+};
+
+/// A payable decision.
+struct StayPayout {
+  ClaimId claim;
+  std::uint32_t version = 0;  ///< of the bill
+  PayeeKind payee{PayeeKind::person};
+  std::uint64_t payout = 0;  ///< of the claim in all
+  std::uint64_t kept = 0;
+  std::int64_t difference = 0;  ///< to the claim's decision before it
+};
+
+/// When the patient left the counter.
+struct Departure {
+  std::uint32_t version = 0;
+  std::uint32_t decisions = 0;
+
+  FIELDS(Departure){
+      FIELD(version, "of the bill then"),
+      FIELD(decisions, "payable decisions of the stay until then"),
+  };
+};
+
+/// What the hospital tells an insurer before it decides.
+struct PayoutTerms {
+  bool is_at_counter = false;
+  std::uint64_t available = 0;
+
+  FIELDS(PayoutTerms){
+      FIELD(is_at_counter, "the patient waits, so the payout may fall without a bound"),
+      FIELD(available, "by how much it may fall otherwise, minor units"),
+  };
+};
+
+/// How a decision changes its claim's payout.
+struct PayoutChange {
+  bool is_on_corrected_bill = false;  ///< the claim's first decision on a version after the first
+  bool falls = false;
+};
+
+/// Who gets the difference, unless the person returns money.
+PayeeKind payee_of(bool is_at_counter, const PayoutChange& change);
+
+/// Amounts are at most 2^53, so that sums of them fit.
+struct StayMoney {
+  std::vector<BillVersion> versions;  ///< ascending; at least one
+  std::vector<StayPayout> payouts;    ///< in the order of the chain
+  bool is_at_counter = false;
+  std::optional<Departure> departure{};
+
+  /// The claim's last decision; null if it has none.
+  const StayPayout* standing(const ClaimId& claim) const;
+
+  /// What the patient gets back because of corrections: the refunds and what insurers now pay more,
+  /// less what insurers got back. Negative if the patient pays more.
+  std::int64_t gets_back() const;
+  /// The part of it that no insurer can claim any more.
+  std::uint64_t certain() const;
+  PayoutTerms terms() const;
+
+  /// The open amount less all payouts; 0 if kept payouts exceed it.
+  std::uint64_t patients_share() const;
+  /// What the hospital takes from the patient in all. Payouts by bank do not reduce it.
+  std::int64_t due_to_hospital() const;
+  /// What a patient who has paid this much still pays; negative: gets. The hospital pays out only
+  /// what is certain.
+  std::int64_t due_now(std::int64_t paid) const;
+
+  /// The hospital's check of a decision on the newest bill; `difference` is not read. Returns:
+  /// Errc::bad_amount for a payout that falls too far; Errc::bad_argument for the wrong payee.
+  Result<void> check(const StayPayout& proposed) const;
+};
+
+}  // namespace baolian::claims

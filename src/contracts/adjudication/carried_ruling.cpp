@@ -1,0 +1,142 @@
+/// Applies an adjuster's ruling to the next version of a bill, if what it was about is unchanged.
+#include <algorithm>
+#include <map>
+
+#include "contracts/adjudication/rules.h"
+
+namespace baolian::contracts {
+namespace {
+
+/// A version of the bill as the adjuster got it, before any ruling. Its parts are compared as
+/// bytes that leave out their positions and invoices.
+class ComparedBill {
+ public:
+  explicit ComparedBill(const DecisionInput& input)
+      : product_(compared_product(input)), input_(with_product(input, product_)) {
+    input_.ruling.reset();
+    bill_ = assemble(input_);
+    for (std::size_t i = 0; i < bill_.items.size(); ++i) places_[item(i)].push_back(i);
+  }
+
+  bool is_computable() const { return amounts_computable(input_, bill_); }
+
+  /// The position in `next` of an item of this bill. Equal items must be equally many.
+  std::optional<std::uint16_t> place_in(const ComparedBill& next, std::size_t index) const {
+    if (index >= bill_.items.size()) return std::nullopt;
+    const std::vector<std::size_t>& here = places_.at(item(index));
+    const auto there = next.places_.find(item(index));
+    if (there == next.places_.end() || there->second.size() != here.size()) return std::nullopt;
+    const auto nth = static_cast<std::size_t>(std::ranges::find(here, index) - here.begin());
+    return static_cast<std::uint16_t>(there->second[nth]);
+  }
+
+  /// The items that the liability may take, and what others paid of their invoices.
+  Bytes items_of(std::uint32_t id) const {
+    const Liability* const liability = product_.find_liability(id);
+    std::multiset<Bytes> parts;
+    std::set<std::size_t> invoices;
+    for (std::size_t i = 0; liability != nullptr && i < bill_.items.size(); ++i) {
+      if (!liability->takes_codes(bill_.items[i].codes)) continue;
+      parts.insert(item(i));
+      invoices.insert(bill_.items[i].item->invoice);
+    }
+    std::uint64_t by_others = 0;
+    for (const std::size_t invoice : invoices) {
+      by_others += paid_by_funds(input_.payload.invoices[invoice]);
+      for (const EarlierPayer& payer : input_.settlement.earlier)
+        by_others += paid_by(payer, invoice);
+    }
+    Bytes out = encode(by_others);
+    for (const Bytes& part : parts) append(out, part);
+    return out;
+  }
+
+  /// Each doubt with what it is about.
+  std::set<std::pair<ReasonCode, Bytes>> doubts() const {
+    Findings findings;
+    find_doubts(input_, bill_, findings);
+    std::set<std::pair<ReasonCode, Bytes>> out;
+    for (const auto* reasons : {&findings.papers, &findings.persons}) {
+      for (const DecisionReason& one : *reasons) out.emplace(one.code, subject_of(one));
+    }
+    return out;
+  }
+
+ private:
+  Bytes item(std::size_t index) const {
+    const BillItem& one = bill_.items[index];
+    Item plain = *one.item;
+    plain.invoice = 0;
+    Bytes out = encode(plain);
+    out.push_back(one.is_credit ? 1 : 0);
+    for (const CodedValue& code : one.codes)
+      append(out, as_bytes(code.system + '\n' + code.code + '\n'));
+    return out;
+  }
+
+  Bytes subject_of(const DecisionReason& reason) const {
+    switch (reason.code) {
+      case ReasonCode::invoice_without_total:
+      case ReasonCode::payment_parts_mismatch:
+      case ReasonCode::items_total_mismatch:
+      case ReasonCode::payment_split_missing:
+        return encode(input_.payload.invoices[reason.detail]);
+      case ReasonCode::item_without_amount:
+      case ReasonCode::class_unknown:
+      case ReasonCode::return_unclear:
+        return item(reason.detail);
+      case ReasonCode::diagnosis_ambiguous:
+      case ReasonCode::diagnosis_excluded:
+      case ReasonCode::diagnosis_unmapped:
+        return encode(input_.payload.diagnoses[reason.detail]);
+      case ReasonCode::liability_by_person:
+        return items_of(reason.detail);
+      case ReasonCode::settlement_unconfirmed:
+        return encode(public_settlement(input_.payload));
+      case ReasonCode::stay_before_enrolment:
+        return encode(input_.payload.admitted_day);
+      default:
+        return encode(input_.payload.details.kind);
+    }
+  }
+
+  const Product product_;
+  DecisionInput input_;
+  AssembledBill bill_;
+  std::map<Bytes, std::vector<std::size_t>> places_;
+};
+
+template <typename Entry>
+bool move_entries(const ComparedBill& from, const ComparedBill& to, std::vector<Entry>& entries) {
+  for (Entry& entry : entries) {
+    const auto place = from.place_in(to, entry.item);
+    if (!place) return false;
+    entry.item = *place;
+  }
+  std::ranges::sort(entries);
+  return true;
+}
+
+}  // namespace
+
+std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const DecisionInput& input) {
+  Ruling out = *earlier.ruling;
+  // Nothing says for which part of the bill a claim was declined.
+  if (out.verdict != ReviewDecision::accept) return std::nullopt;
+  const ComparedBill from(earlier);
+  const ComparedBill to(input);
+  if (!from.is_computable() || !to.is_computable()) return std::nullopt;
+  const auto is_unchanged = [&](const RecognizedExpense& one) {
+    return from.items_of(one.liability) == to.items_of(one.liability);
+  };
+  const bool fits = std::ranges::includes(from.doubts(), to.doubts()) &&
+                    std::ranges::all_of(out.entries.expenses, is_unchanged) &&
+                    move_entries(from, to, out.entries.item_classes) &&
+                    move_entries(from, to, out.entries.refused_items);
+  if (!fits) return std::nullopt;
+  DecisionInput ruled = input;
+  ruled.ruling = out;
+  return check_ruling(ruled) ? std::optional(out) : std::nullopt;
+}
+
+}  // namespace baolian::contracts

@@ -1,0 +1,127 @@
+#include "contracts/claims/replacement.h"
+
+#include <algorithm>
+
+#include "contracts/accounts/accounts.h"
+#include "core/seeded_bug.h"
+#include "crypto/pedersen.h"
+
+namespace baolian::contracts {
+namespace {
+
+// All operands were checked to be group elements.
+GroupElement plus(const GroupElement& a, const GroupElement& b) {
+  const auto out = crypto::add(a, b);
+  ASSERT(out.has_value());
+  return *out;
+}
+
+GroupElement minus(const GroupElement& a, const GroupElement& b) {
+  const auto out = crypto::subtract(a, b);
+  ASSERT(out.has_value());
+  return *out;
+}
+
+GroupElement whole_of(const PayoutState& payout) {
+  GroupElement out = payout.kept;
+  for (const InvoicePayout& line : payout.lines) out = plus(out, line.payout);
+  return out;
+}
+
+PolicyTotal policy_total(const OperationContext& context, const PolicyId& policy) {
+  return context.state.read_as<PolicyTotal>(keys::policy_total(policy)).value_or(PolicyTotal{});
+}
+
+}  // namespace
+
+Code check_settlement(const OperationContext& context, const ClaimState& claim,
+                      const ClaimsDecide& content, const std::optional<PayoutState>& earlier) {
+  const bool replaces =
+      context.rules().has_settlement && !has_final_payout(context.state, content.claim, claim);
+  if (content.settlement.has_value() != replaces) return Code::decision_form;
+  if (!replaces) return content.lines.empty() ? Code::decision_form : Code::applied;
+  const auto encounter = find_encounter(context.state, claim.encounter);
+  if (!encounter) return Code::inconsistent_state;  // as in claims.supplement
+  if (content.lines.empty() && !encounter->invoices.empty()) return Code::decision_form;
+  for (const PayoutLine& line : content.lines) {
+    // An invoice of an earlier version can still have its row.
+    if (line.invoice && !std::ranges::binary_search(encounter->invoices, *line.invoice)) {
+      return Code::invoice_not_in_claim;
+    }
+  }
+  const GroupElement& kept = content.settlement->kept;
+  if (!earlier && !kept.is_zero()) return Code::decision_form;
+  if (!crypto::is_group_element(kept)) return Code::payout_not_an_element;
+  // A decision without a countersignature can still be voided.
+  if (earlier && context.state.read(keys::unopened(content.claim, earlier->number))) {
+    return Code::invoice_frozen;
+  }
+  // The reporter signs for the money that is available after the decisions that it has seen.
+  return content.settlement->sequence == encounter->settlement.decisions ? Code::applied
+                                                                         : Code::stale_sequence;
+}
+
+void take_back_payout(OperationContext& context, const ClaimState& claim,
+                      const PayoutState& earlier) {
+  PolicyTotal total = policy_total(context, claim.policy);
+  total.total = minus(total.total, whole_of(earlier));
+  ++total.revision;
+  context.state.write_as(keys::policy_total(claim.policy), total);
+  if (earlier.payload_version != claim.payload.version) return;
+  for (const InvoicePayout& line : earlier.lines) {
+    Bytes key = invoice_key(context.state, line.invoice, claim.reporter);
+    auto invoice = context.state.read_as<InvoiceState>(key);
+    ASSERT(invoice.has_value());
+    invoice->balance = plus(invoice->balance, line.payout);
+    context.state.write_as(std::move(key), *invoice);
+  }
+}
+
+Settled store_payout(OperationContext& context, const ClaimState& claim,
+                     const ClaimsDecide& content, const std::optional<PayoutState>& earlier) {
+  const Settlement& settlement = *content.settlement;
+  PolicyTotal total = policy_total(context, claim.policy);
+  total.total = plus(total.total, settlement.kept);
+  context.state.write_as(keys::policy_total(claim.policy), total);
+
+  PayoutState payout{{}, content.number,  content.payload_version,
+                     {}, settlement.kept, total.revision};
+  for (const PayoutLine& line : content.lines) payout.lines.push_back({*line.invoice, line.payout});
+  context.state.write_as(keys::payout(content.claim), payout);
+
+  auto encounter = find_encounter(context.state, claim.encounter);
+  ASSERT(encounter.has_value());
+  ++encounter->settlement.decisions;
+  context.state.write_as(keys::encounter(claim.encounter), *encounter);
+  for (const InvoicePayout& line : earlier ? earlier->lines : std::vector<InvoicePayout>()) {
+    if (std::ranges::binary_search(encounter->invoices, line.invoice)) continue;
+    free_invoice(context, claim.encounter, claim.reporter, line.invoice);
+  }
+  if (settlement.payee == PayeeKind::institution) {
+    const bool replaces = earlier && !seeded_bug(Bug::settlement_account_adds_whole);
+    add_to_account(context, claim, {content.claim, content.number},
+                   minus(whole_of(payout), replaces ? whole_of(*earlier) : GroupElement{}));
+    // No claims.pay follows that would enter it.
+    context.log(ledger::LogKind::payouts_of_insurer, claim.insurer());
+  }
+  return {settlement.payee, earlier ? earlier->number : std::uint16_t{0}, settlement.sequence};
+}
+
+void end_explanation(OperationContext& context, const DecisionRef& replaced, ClaimState& claim) {
+  auto decision = find_decision(context.state, replaced.claim, replaced.number);
+  if (!decision || !decision->owes_explanation()) return;
+  context.state.erase(
+      keys::deadline(decision->explain_due, replaced.claim, DeadlineKind::insurer_explain));
+  if (decision->withheld == Withheld::provisional) --claim.unexplained;
+  decision->explain_due = {};
+  context.state.write_as(keys::decision(replaced.claim, replaced.number), *decision);
+}
+
+bool free_invoice(OperationContext& context, const EncounterId& encounter,
+                  const InstitutionId& reporter, const InvoiceTag& tag) {
+  if (has_payout_on(context.state, encounter, tag)) return false;
+  context.state.erase(invoice_key(context.state, tag, reporter));
+  return true;
+}
+
+}  // namespace baolian::contracts

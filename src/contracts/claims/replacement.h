@@ -1,0 +1,33 @@
+/// A decision that replaces the earlier one of its claim (docs/contracts.md). The earlier payout is
+/// taken back, and the new decision is then applied like a first one. Internal to claims/.
+#pragma once
+
+#include <optional>
+
+#include "contracts/context.h"
+#include "contracts/operations.h"
+
+namespace baolian::contracts {
+
+/// Checks that the decision has the form that its claim needs, and that it can replace `earlier`.
+Code check_settlement(const OperationContext& context, const ClaimState& claim,
+                      const ClaimsDecide& content, const std::optional<PayoutState>& earlier);
+
+/// Returns the payout to the policy's total, and to the balances if it was on the newest bill.
+void take_back_payout(OperationContext& context, const ClaimState& claim,
+                      const PayoutState& earlier);
+
+/// Stores the payout and books its difference. Call it after the sums of the decision are stored.
+/// Requires: content.settlement.
+Settled store_payout(OperationContext& context, const ClaimState& claim,
+                     const ClaimsDecide& content, const std::optional<PayoutState>& earlier);
+
+/// Erases the row of an invoice that the newest bill leaves out, unless a payout stands on it.
+/// Returns: whether its number is free.
+bool free_invoice(OperationContext& context, const EncounterId& encounter,
+                  const InstitutionId& reporter, const InvoiceTag& tag);
+
+/// The letter about the next decision states the whole payout, so this one needs none.
+void end_explanation(OperationContext& context, const DecisionRef& replaced, ClaimState& claim);
+
+}  // namespace baolian::contracts

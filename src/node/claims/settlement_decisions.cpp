@@ -1,0 +1,321 @@
+/// ClaimAdjudicator on chains of protocol version 3: the order of payers, decisions that replace,
+/// and the payee (docs/settlement.md).
+#include <algorithm>
+
+#include "claims/stay_money.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/claims.h"
+#include "core/normalized_text.h"
+#include "node/base/decision_id.h"
+#include "node/claims/claim_adjudicator.h"
+#include "node/claims/standing_decisions.h"
+#include "node/store/commitment_openings.h"
+#include "node/store/letter.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::Outcome;
+using contracts::PayeeKind;
+
+/// This insurer's file of the payout that stands.
+Result<DecisionFile> standing_file(const Services& services, const ClaimId& id,
+                                   const contracts::PayoutState& payout) {
+  const auto decided = contracts::find_decision(services.state(), id, payout.number);
+  if (!decided) return fail(Errc::busy, "the claim's decision was voided a moment ago");
+  TRY(KeptDecision kept, services.openings.find(decided->decision));
+  if (!kept.file.settlement) return fail(Errc::vault_corrupt, "a decision lacks its kept part");
+  return std::move(kept.file);
+}
+
+std::uint64_t kept_of(const Services& services, const claims::ClaimRows& rows) {
+  if (!rows.payout || rows.payout->kept.is_zero()) return 0;
+  const auto file = standing_file(services, rows.id, *rows.payout);
+  return file ? file->settlement->kept.amount : 0;
+}
+
+std::uint32_t revision_of(const Services& services, const PolicyId& policy) {
+  const auto total = ledger::read_as<contracts::PolicyTotal>(services.state(),
+                                                             contracts::keys::policy_total(policy));
+  return total ? total->revision : 0;
+}
+
+/// Pharmacies spell a hospital's name in many ways, so only the number counts.
+Hash prescription_of(const contracts::ClaimPayload& bill) {
+  const auto& filled = bill.details.prescription;
+  if (!filled || bill.invoices.empty()) return {};
+  return crypto::hash_in_domain("prescription", {as_bytes(normalized(filled->number))});
+}
+
+std::vector<claims::ClaimOfStay> other_claims_of_policy(const Services& services, const ClaimId& id,
+                                                        const PolicyId& policy) {
+  std::vector<claims::ClaimOfStay> out;
+  const auto rows = services.store.scan_of(kClaimsOfPolicies, policy);
+  if (!rows) return out;
+  for (const auto& row : *rows) {
+    const auto claim = contracts::find_claim(services.state(), row.key.second);
+    if (claim && row.key.second != id) out.push_back({row.key.second, *claim});
+  }
+  return out;
+}
+
+/// Without the payer's product, its payout counts against all items.
+contracts::EarlierPayer payer_of(const Services& services, const PublicContents& contents,
+                                 const contracts::ClaimState& claim) {
+  contracts::EarlierPayer out;
+  const auto policy = contracts::find_policy(services.state(), claim.policy);
+  const auto product =
+      contracts::find_product(services.state(), claim.product, claim.product_version);
+  if (!policy || !product) return out;
+  auto content = contents.product(product->content);
+  if (!content) return out;
+  out.content = product->content;
+  out.product = *std::move(content);
+  out.policy = {policy->from_day, policy->to_day, 0};
+  return out;
+}
+
+}  // namespace
+
+Hash ClaimAdjudicator::grounds_of_payout(const Services& services, const claims::ClaimRows& rows) {
+  const auto stay = contracts::find_encounter(services.state(), rows.claim.encounter);
+  return crypto::hash_in_domain(
+      "payout", {encode(revision_of(services, rows.claim.policy)),
+                 encode(stay && kept_of(services, rows) > 0 ? stay->settlement.decisions : 0U)});
+}
+
+bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows) {
+  if (!rows.payout || !contracts::is_decided(rows.claim.phase) || !rows.may_program_read)
+    return false;
+  if (rows.payout->revision == revision_of(services, rows.claim.policy) &&
+      kept_of(services, rows) == 0) {
+    return false;
+  }
+  return services.store.find(kCheckedPayouts, rows.id) !=
+         ClaimAdjudicator::grounds_of_payout(services, rows);
+}
+
+std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows) {
+  const std::uint64_t kept = kept_of(services, rows);
+  return kept > 0 &&
+                 !services.store.has(kClosedKeptCases, decision_id(rows.id, rows.payout->number))
+             ? kept
+             : 0;
+}
+
+void ClaimAdjudicator::keep_checked(const ClaimId& id, const Hash& grounds) const {
+  Changes changes;
+  changes.put(kCheckedPayouts, id, grounds);
+  services_.store.commit_later(std::move(changes));
+}
+
+/// From the expenses of the last decision, so that a bill is opened only if its payout changes.
+Result<bool> ClaimAdjudicator::pays_more(const claims::ClaimOfStay& claim) const {
+  const auto payout = claims::current_payout(services_.state(), claim);
+  const auto state =
+      contracts::find_product(services_.state(), claim.claim.product, claim.claim.product_version);
+  if (!payout || !state) return false;
+  TRY(const DecisionFile file, standing_file(services_, claim.id, *payout));
+  TRY(const auto standing, decode<contracts::Decision>(file.decision));
+  TRY(const contracts::Product product, contents_.product(state->content));
+  TRY(const contracts::Accumulators sums, open_year_sums(services_, claim.claim.policy, product));
+  TRY(const contracts::Decision now,
+      contracts::pay_expenses(product, standing.engine, contracts::without(sums, standing),
+                              file.standings, contracts::expense_lines(standing)));
+  return now.payable > standing.payable;
+}
+
+/// Returns: Errc::busy while an older claim of the policy comes first.
+Result<bool> ClaimAdjudicator::needs_replacement(const claims::ClaimRows& rows) {
+  TRY(const bool is_more, pays_more({rows.id, rows.claim}));
+  if (!is_more) {
+    if (kept_of(services_, rows) == 0) return false;
+    TRY(const claims::PayoutTerms terms,
+        signatures_.ask_terms(rows.id, rows.claim, services_.chain.height()));
+    return terms.is_at_counter || terms.available > 0;
+  }
+  for (const auto& other : other_claims_of_policy(services_, rows.id, rows.claim.policy)) {
+    if (std::tie(other.claim.filed_at, other.id) > std::tie(rows.claim.filed_at, rows.id)) continue;
+    const auto older = claims::read_claim(services_.state(), services_.epoch(), other.id);
+    // A silent hospital must not hold up the claims of others.
+    if (!older || !may_pay_otherwise(services_, *older) ||
+        signatures_.is_silence_over(other.id, other.claim))
+      continue;
+    TRY(const bool comes_first, pays_more(other));
+    if (comes_first) return fail(Errc::busy, "an older claim of the policy is decided again first");
+  }
+  return true;
+}
+
+/// Finds the payout that is to be replaced, and asks the hospital for its terms if they matter.
+Result<void> ClaimAdjudicator::open_settlement(Draft& draft) {
+  CaseFile& file = draft.file;
+  const ledger::StateReader& state = services_.state();
+  SettlementFile& own = draft.kept.file.settlement.emplace();
+  own.supplements = file.claim.supplements;
+  own.prescription = prescription_of(file.payload);
+  if (!contracts::has_final_payout(state, file.id, file.claim)) {
+    draft.before.settlement.emplace().sequence = file.encounter.settlement.decisions;
+  }
+  if (const auto payout = contracts::find_payout(state, file.id)) {
+    TRY(draft.standing, standing_file(services_, file.id, *payout));
+    TRY(file.settlement.standing, decode<contracts::Decision>(draft.standing->decision));
+    file.settlement.is_corrected = payout->payload_version != file.claim.payload.version;
+    if (file.settlement.is_corrected) file.settlement.standing->trace.clear();
+    for (const BalanceOpening& line : draft.standing->payouts) {
+      own.replaced_lines = claims::plus(own.replaced_lines, line);
+    }
+    own.replaced_kept = draft.standing->settlement->kept;
+    file.settlement.available = 0;
+  }
+  if (draft.standing || file.payload.details.is_at_counter || file.claim.payload.version > 1) {
+    const auto terms = signatures_.ask_terms(file.id, file.claim, file.height);
+    draft.is_hospital_silent = !terms || signatures_.is_silence_over(file.id, file.claim);
+    draft.is_at_counter = terms && terms->is_at_counter;
+    if (terms && draft.standing) {
+      file.settlement.available =
+          terms->is_at_counter ? std::nullopt : std::optional(terms->available);
+    }
+  }
+  if (signatures_.has_balances(file.id, file.claim)) return ok();
+  return signatures_.ask_balances(file.id, file.claim, file.height);
+}
+
+/// Payouts that nobody opened, and those from before protocol version 3, are known only by what
+/// they left of the invoices.
+void ClaimAdjudicator::add_earlier_payers(Draft& draft, const std::vector<InvoiceTag>& tags) const {
+  CaseFile& file = draft.file;
+  contracts::EarlierPayer unknown;
+  for (std::size_t i = 0; i < tags.size(); ++i) {
+    const std::uint64_t open = file.payload.openings.balances[i].amount;
+    unknown.payouts.push_back(open - std::min(open, draft.kept.file.standings[i].balance));
+  }
+  bool has_unknown = false;
+  for (const auto& earlier : claims::earlier_payers(services_.state(), {file.id, file.claim})) {
+    const auto payout = claims::current_payout(services_.state(), earlier);
+    const auto lines = payout ? open_payout(services_, earlier.id, *payout) : std::nullopt;
+    if (!lines || file.settlement.earlier.size() + 1 == contracts::kAmendedClaimsMax) {
+      has_unknown = true;
+      continue;
+    }
+    contracts::EarlierPayer payer = payer_of(services_, contents_, earlier.claim);
+    payer.payouts.resize(tags.size());
+    for (std::size_t line = 0; line < lines->size(); ++line) {
+      const auto i = static_cast<std::size_t>(std::ranges::find(tags, payout->lines[line].invoice) -
+                                              tags.begin());
+      if (i == tags.size()) continue;
+      payer.payouts[i] = (*lines)[line].amount;
+      unknown.payouts[i] -= std::min(unknown.payouts[i], payer.payouts[i]);
+    }
+    file.settlement.earlier.push_back(std::move(payer));
+  }
+  if (has_unknown) file.settlement.earlier.push_back(std::move(unknown));
+}
+
+/// Gives the draft the ruling of the payout that it replaces. Returns true if that does not fit the
+/// corrected bill.
+Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
+                                            const contracts::Accumulators& sums) const {
+  const CaseFile& file = draft.file;
+  if (!draft.standing || !draft.standing->ruling || file.payload.invoices.empty()) return false;
+  if (!file.settlement.is_corrected) {
+    draft.kept.file.ruling = draft.standing->ruling;
+    return false;
+  }
+  // What papers said about the earlier bill is not known of this one.
+  if (!draft.standing->settlement->supplements.empty()) return true;
+  const auto earlier = case_as_decided(services_, contents_, file, *draft.standing);
+  if (!earlier && earlier.error().code == Errc::not_found) return true;
+  if (!earlier) return earlier.error();
+  draft.kept.file.ruling = contracts::carried_ruling(
+      earlier->input(draft.standing->standings, sums, draft.standing->ruling),
+      file.input(draft.kept.file.standings, sums, std::nullopt));
+  return !draft.kept.file.ruling;
+}
+
+bool ClaimAdjudicator::is_prescription_filled(const Draft& draft) const {
+  const Hash own = prescription_of(draft.file.payload);
+  if (own.is_zero() || (draft.standing && draft.standing->settlement->prescription == own))
+    return false;
+  const auto has_it = [&](const claims::ClaimOfStay& other) {
+    const auto payout = contracts::find_payout(services_.state(), other.id);
+    if (!payout) return false;
+    const auto file = standing_file(services_, other.id, *payout);
+    return file && file->settlement->prescription == own;
+  };
+  return std::ranges::any_of(
+      other_claims_of_policy(services_, draft.file.id, draft.file.claim.policy), has_it);
+}
+
+PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& decision,
+                            bool is_at_counter, bool is_hospital_silent) {
+  const contracts::SettlementFacts& facts = file.settlement;
+  // Without the hospital, a first payout can still go to the person.
+  if (facts.returned > 0 || (!facts.standing && is_hospital_silent)) return PayeeKind::person;
+  const bool is_new_bill = !facts.standing || facts.is_corrected;
+  return claims::payee_of(is_at_counter,
+                          {is_new_bill && file.claim.payload.version > 1,
+                           facts.standing && decision.payable < facts.standing->payable});
+}
+
+/// Names the payee, and keeps what the engine got.
+void ClaimAdjudicator::settle(Draft& draft) {
+  draft.kept.file.settlement->facts = draft.file.settlement;
+  if (!draft.before.settlement) return;
+  draft.before.settlement->payee =
+      payee_of_decision(draft.file, draft.decision, draft.is_at_counter, draft.is_hospital_silent);
+}
+
+Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::uint64_t amount,
+                                                        const std::string& reference,
+                                                        const contracts::MemberState& adjuster) {
+  const auto claim = contracts::find_claim(services_.state(), id);
+  if (!claim || claim->insurer() != services_.self) {
+    return fail(Errc::not_found, "this insurer has no such claim");
+  }
+  const PolicyTurn turn(*this, claim->policy);
+  const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
+  for (const claims::DecisionRow& one : rows->decisions) {
+    if (!one.payable) continue;
+    const auto kept = services_.openings.find(one.payable->decision);
+    if (!kept || !kept->file.settlement || kept->file.settlement->reference != reference) continue;
+    if (kept->file.settlement->facts.returned == amount) return one.number;
+    return fail(Errc::request_conflict,
+                "another amount was booked for this claim under this reference");
+  }
+  if (const std::uint64_t kept = kept_of(services_, *rows); amount == 0 || amount > kept) {
+    return fail(Errc::bad_argument,
+                kept == 0 ? "nothing of this claim's payout is kept, so the person owes nothing"
+                          : "the amount must be above 0 and at most the kept part of the payout; "
+                            "'baolian claim explain' shows it");
+  }
+  if (!contracts::is_decided(rows->claim.phase)) {
+    return fail(Errc::bad_argument, "the claim is " + std::string(enum_name(rows->claim.phase)) +
+                                        "; book the money after its next decision");
+  }
+  if (rows->claim.unpaid > 0) {
+    return fail(Errc::bad_argument,
+                "a payment of this claim is still open ('baolian payment list'); book the money "
+                "when it is done");
+  }
+  Draft drafted;
+  TRY(drafted.file, open_case(services_, contents_, id, &adjuster));
+  TRY(const contracts::Accumulators sums, open_all(drafted));
+  drafted.file.settlement.returned = amount;
+  drafted.kept.file.settlement->reference = reference;
+  drafted.kept.file.ruling = drafted.standing->ruling;
+  drafted.decision = contracts::decide(
+      drafted.file.input(drafted.kept.file.standings, sums, drafted.standing->ruling));
+  TRY(complete(drafted));
+  const auto signature = signatures_.ask_once(claim->reporter, drafted.kept, drafted.file.height);
+  if (!signature) {
+    return fail(Errc::busy, "the hospital has not countersigned (" + signature.error().context +
+                                "); nothing was booked, so try again later");
+  }
+  services_.store.put(kMoneyBack, {newest_first(services_.clock()), id}, {drafted.content.number});
+  TRY(post_applied(drafted.content, {*signature}));
+  return drafted.content.number;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,83 @@
+/// A hospital's account of its stays: reads the money of a stay from the chain and the local store,
+/// and knows whether the patient is at the counter.
+///
+/// A payout to the hospital means that the counter deducts it from what the patient pays. So the
+/// patient leaves only after each such signature has reached the chain or has expired.
+///
+/// Threads: safe for concurrent use. While a patient leaves, questions about that stay wait.
+#pragma once
+
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <set>
+
+#include "claims/stay_money.h"
+#include "node/base/services.h"
+#include "node/store/stored_bills.h"
+
+namespace baolian::node {
+
+/// The versions of a bill that this hospital reported, the newest last.
+std::vector<claims::BillVersion> bill_versions(const Services& services,
+                                               const contracts::EncounterState& stay);
+
+/// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout.
+Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay);
+
+std::optional<CounterReceipt> find_receipt(const Services& services, const EncounterId& stay);
+
+/// A clerk who gets no answer lets the patient pay the open amount, and insurers then pay by bank.
+/// `is_waiting`: this receipt counts only if the node ends before StayLedger::answered().
+CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting);
+
+/// What the patient has paid to the hospital in all, as far as the counter has recorded it.
+std::int64_t paid_by_patient(const Services& services, const EncounterId& stay,
+                             const claims::StayMoney& money);
+
+/// Puts the stay on the counter's list, which drops it once nothing is open.
+void watch_stay(const Services& services, const EncounterId& stay);
+
+class StayLedger {
+ public:
+  /// How long a signature for a payout at the counter is valid.
+  static constexpr std::uint64_t kCounterSignatureMs = 4'000;
+
+  /// `services` outlives this object.
+  explicit StayLedger(const Services& services);
+
+  /// Returns: as read_stay_money().
+  Result<claims::PayoutTerms> terms(const EncounterId& stay);
+
+  /// Checks a decision that this node is about to countersign. Returns whether the patient is at
+  /// the counter: the signature must then end kCounterSignatureMs after `now`. Returns: the errors
+  /// of StayMoney::check() and of read_stay_money().
+  Result<bool> admit(const EncounterId& stay, const claims::StayPayout& payout,
+                     std::uint16_t number, TimeMs now);
+
+  /// The clerk gets the split of this stay.
+  void answered(const EncounterId& stay);
+
+  /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
+  /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money().
+  Result<void> leave(const EncounterId& stay, std::optional<std::uint64_t> paid);
+
+ private:
+  struct Signature {
+    contracts::DecisionRef decision;
+    TimeMs not_after;
+  };
+
+  void wait_for(const std::vector<Signature>& signatures) const;
+  Result<void> write_receipt(const EncounterId& stay, std::optional<std::uint64_t> paid) const;
+
+  const Services& services_;
+  /// Signatures of an earlier run are not known here, and have expired by this time.
+  const TimeMs earlier_run_ends_;
+  std::mutex mutex_;  // guards the members below
+  std::condition_variable has_left_;
+  std::set<EncounterId> leaving_;
+  std::multimap<EncounterId, Signature> signed_;
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,120 @@
+#include "node/counter/bureau_desk.h"
+
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "contracts/operations.h"
+#include "node/base/json_file.h"
+#include "node/correspondence/program_run.h"
+#include "replica/chain_clock.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::PublicSettlement;
+
+/// Longer than a hospital waits, so that it learns of a slow program and pauses its questions.
+constexpr std::uint64_t kSettlementProgramMs = 5'000;
+
+struct SettlementAmount {
+  SettlementPart part;
+  std::uint64_t PublicSettlement::*member;
+};
+constexpr auto kSettlementAmounts = std::to_array<SettlementAmount>({
+    {SettlementPart::total, &PublicSettlement::total},
+    {SettlementPart::basic_pool, &PublicSettlement::basic_pool},
+    {SettlementPart::serious_illness, &PublicSettlement::serious_illness},
+    {SettlementPart::aid, &PublicSettlement::aid},
+    {SettlementPart::other_funds, &PublicSettlement::other_funds},
+    {SettlementPart::class_c, &PublicSettlement::class_c},
+});
+
+std::optional<Commitment> settlement_in(const ledger::Operation& operation) {
+  if (const auto report = contracts::content_of<contracts::ClaimsReport>(operation)) {
+    return report->settlement;
+  }
+  const auto amendment = contracts::content_of<contracts::ClaimsAmend>(operation);
+  return amendment ? amendment->settlement : std::nullopt;
+}
+
+}  // namespace
+
+Result<std::optional<PublicSettlement>> read_settlement(const std::string& output) {
+  using nlohmann::json;
+  const auto text = json_file_text(output);
+  const json object = text ? json::parse(*text, nullptr, false) : json();
+  if (!object.is_object() || !object.value("found", json()).is_boolean()) {
+    return fail(Errc::bad_json, "its output is not one JSON object with 'found': true or false");
+  }
+  if (!object["found"].get<bool>()) return std::optional<PublicSettlement>();
+  if (!object.value("person", json()).is_string()) {
+    return fail(Errc::bad_json, "its 'person' is no text");
+  }
+  PublicSettlement out;
+  out.person = object["person"].get<std::string>();
+  for (const SettlementAmount& one : kSettlementAmounts) {
+    const std::string name = std::string(enum_name(one.part)) + "_fen";
+    const json amount = object.value(name, json());
+    if (!amount.is_number_unsigned()) {
+      return fail(Errc::bad_json, "its '" + name + "' is no whole number from 0 on");
+    }
+    out.*one.member = amount.get<std::uint64_t>();
+  }
+  return std::optional(std::move(out));
+}
+
+std::vector<SettlementPart> settlement_differences(const PublicSettlement& bill,
+                                                   const PublicSettlement& known) {
+  if (vault::normalize_person_id(bill.person) != vault::normalize_person_id(known.person)) {
+    return {SettlementPart::person};
+  }
+  std::vector<SettlementPart> out;
+  for (const SettlementAmount& one : kSettlementAmounts) {
+    if (bill.*one.member != known.*one.member) out.push_back(one.part);
+  }
+  return out;
+}
+
+Result<std::optional<PublicSettlement>> BureauDesk::look_up(const InstitutionId& hospital,
+                                                            const std::string& number) const {
+  const nlohmann::json input = {{"number", number},
+                                {"hospital", hospital.hex()},
+                                {"hospital_name", institution_name(services_.state(), hospital)}};
+  TRY(const std::string output,
+      ask_program(services_.config.settlement_program, as_bytes(input.dump() + "\n"),
+                  kSettlementProgramMs, stopping_));
+  return read_settlement(output);
+}
+
+Result<SettlementAnswer> BureauDesk::answer(const InstitutionId& hospital,
+                                            const SettlementQuestion& question) const {
+  const auto own = contracts::find_institution(services_.state(), services_.self);
+  if (!own || !own->is(ledger::InstitutionKind::medical_insurance) ||
+      services_.config.settlement_program.empty()) {
+    return fail(Errc::not_found, "it confirms no settlements");
+  }
+  if (question.operation && settlement_in(*question.operation) !=
+                                contracts::commit_settlement(question.salt, question.settlement)) {
+    return fail(Errc::bad_commitment, "the operation is not about this settlement");
+  }
+  const auto known = look_up(hospital, question.settlement.number);
+  if (!known) {
+    if (!stopping_) {
+      report_("settlement_program failed: " + known.error().context +
+              ". Hospitals report their bills without this bureau's signature");
+    }
+    return fail(Errc::io_failed, "its program has failed");
+  }
+  report_(std::nullopt);
+  if (!*known) return fail(Errc::not_found, "it knows no settlement with this number");
+  SettlementAnswer out{{}, settlement_differences(question.settlement, **known), std::nullopt};
+  if (out.differences.empty() && question.operation) {
+    out.cosignature =
+        ledger::cosign(*question.operation, ledger::Capacity::countersigner, hospital, Nonce{},
+                       expiry_base(services_.chain, services_.clock()) + kSignatureMs,
+                       services_.chain.chain_id(), services_.agent_key());
+  }
+  return out;
+}
+
+}  // namespace baolian::node

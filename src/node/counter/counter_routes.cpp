@@ -1,0 +1,431 @@
+#include "node/counter/counter_routes.h"
+
+#include <chrono>
+#include <thread>
+
+#include "contracts/adjudication/payout.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "crypto/random.h"
+#include "node/api/api_answer.h"
+#include "node/api/api_fields.h"
+#include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/base/refusal.h"
+#include "node/counter/kept_previews.h"
+#include "node/counter/waiting_reasons.h"
+#include "node/discharges/discharge_reporter.h"
+#include "node/discharges/tag_scope.h"
+#include "node/monitoring/monitor.h"
+#include "node/pseudonyms/pseudonyms.h"
+#include "node/records/record_access.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+using Steady = std::chrono::steady_clock;
+
+constexpr std::uint64_t kSplitWaitMs = 2'000;
+constexpr std::uint64_t kSplitWaitMaxMs = 30'000;
+constexpr std::uint64_t kLookMs = 15 * 60'000;
+/// A draft names the discharge that is planned.
+constexpr std::uint32_t kDraftDaysAhead = 7;
+constexpr auto kReasonsWait = std::chrono::milliseconds(1'000);
+/// What is left of the five seconds that `leave` may take.
+constexpr auto kReasonsWaitAtLeaving = std::chrono::milliseconds(150);
+
+Result<void> check_settlement_rules(const Services& services) {
+  if (services.rules().has_settlement) return ok();
+  return refuse(Errc::rejected, contracts::Code::kind_reserved,
+                "settlement at the counter needs protocol version 3; report the stay with 'baolian "
+                "discharge', and the insurers pay the patient");
+}
+
+Result<void> check_preview_rules(const ApiCall& call) {
+  if (!call.services.rules().records_questions) {
+    return refuse(Errc::rejected, contracts::Code::kind_reserved,
+                  "cover and preview need protocol version 2, which records the question");
+  }
+  if (call.node.discharges.can_report()) return ok();
+  return fail(Errc::not_authorized, "only the node of a hospital or pharmacy has a counter");
+}
+
+/// Insurers answer only questions that the chain shows. It records those of a program in the name
+/// of the node's gateway; the staff log names the program.
+Result<Height> record_preview(const ApiCall& call, const std::string& person) {
+  const Services& services = call.services;
+  TRY(call.node.monitor.expect_blocks());
+  TRY(const Height own, services.access.record_question(call.member, "counter preview", person));
+  if (own != Height{}) return own;
+  const auto gateway = member_of_key(services.state(), services.gateway_key().public_key());
+  if (!gateway || !services.rules().records_staff_questions) {
+    return fail(Errc::not_authorized, "before protocol version 3 only a person gets a preview");
+  }
+  return services.access.record_question(*gateway, "counter preview", person);
+}
+
+Result<fhir::BaseCostItem> base_cost_item_of(const ApiCall& call) {
+  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  return adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out;
+}
+
+Result<Steady::time_point> end_of_waiting(const ApiCall& call) {
+  TRY(const std::uint64_t wait_ms, api::query_number(call.http, "wait_ms", kSplitWaitMs));
+  if (wait_ms > kSplitWaitMaxMs) return api::bad_body("'wait_ms' must be at most 30000");
+  return Steady::now() + std::chrono::milliseconds(static_cast<std::int64_t>(wait_ms));
+}
+
+/// Returns when all payers have decided, when one needs papers or a person, or at `end`.
+void wait_for_payers(const Services& services, const EncounterId& stay, Steady::time_point end) {
+  for (Height seen; Steady::now() < end;
+       std::this_thread::sleep_for(std::chrono::milliseconds(2))) {
+    const Height height = services.chain.height();
+    if (std::exchange(seen, height) != height && !is_being_decided(services.state(), stay)) return;
+  }
+}
+
+/// The one bill of a request.
+Result<fhir::Discharge> only_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
+                                  TagScope& tags, std::uint32_t days_ahead = 0) {
+  TRY(fhir::DischargeFile file,
+      call.node.discharges.check(call.http.body, base_cost_item, tags, days_ahead));
+  if (file.discharges.size() + file.skipped.size() > 1) {
+    return api::bad_body("the counter settles one stay at a time, and this file has " +
+                         std::to_string(file.discharges.size() + file.skipped.size()));
+  }
+  if (file.discharges.empty()) return file.skipped.front().error;
+  return std::move(file.discharges.front());
+}
+
+CheckedBill checked_bill(const Previewer& previews, const ReportedStays::Place& place,
+                         const contracts::ClaimPayload& bill) {
+  const Services& services = previews.services;
+  CheckedBill out = previews.check(bill, contracts::encounter_id(services.self, place.tag));
+  const auto reported = place.earlier
+                            ? services.store.find(kBillTotals, place.earlier->state.record_list)
+                            : std::nullopt;
+  if (!reported) return out;
+  const contracts::EncounterState& stay = place.earlier->state;
+  const auto others = ClaimantIndex(services.store).later_persons(stay.payload.record);
+  if (stay.invoices.empty() && !bill.invoices.empty() && others && !others->empty()) {
+    out.faults.push_back({"given_to_other_person",
+                          "this stay was corrected to another person; reverse that person's stay "
+                          "first ('baolian counter reverse'), or both are paid",
+                          "该次就诊已更正为他人；请先将他人的账单冲红，否则会重复赔付",
+                          {},
+                          {}});
+  }
+  for (BillFault& one : version_faults(*reported, bill, hashes_of(bill).bill)) {
+    out.faults.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay,
+                                    const contracts::EncounterState& reported) {
+  const Services& services = call.services;
+  contracts::RecordsRead reading;
+  reading.record = {reported.payload.record, reported.payload.version};
+  // A data officer reads for administration. A clinician reads at the patient's request.
+  reading.purpose = call.member.has(Role::data_officer) ? contracts::Purpose::hoperat
+                                                        : contracts::Purpose::patrqt;
+  reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(stay)};
+  reading.vault = services.vault_member;
+  reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
+  reading.mode = call.member.member.kind == ledger::MemberKind::system
+                     ? contracts::ReadMode::automatic
+                     : contracts::ReadMode::human;
+  TRY(RecordReading read, services.access.read(reading, crypto::random_id<RequestId>()));
+  if (read.denied) {
+    return refuse(Errc::rejected, contracts::Code{read.denied->code},
+                  "the chain denied the access to this bill");
+  }
+  return read;
+}
+
+void Counter::add_reasons(Split& split, Steady::time_point end) const {
+  for (SplitPayer& payer : split.payers) {
+    const bool waits =
+        payer.state == PayerState::needs_paper || payer.state == PayerState::person_decides;
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - Steady::now()).count();
+    if (!waits || payer.reason || left <= 0) continue;
+    const auto claim = contracts::find_claim(splits_.services.state(), payer.claim);
+    if (!claim) continue;
+    const auto answer = previews_.exchange.ask(claim->insurer(), ReasonsQuestion{{}, payer.claim},
+                                               static_cast<std::uint64_t>(left));
+    if (const auto text = answer ? waiting_text(answer->reasons) : std::nullopt) {
+      payer.reason = text->en;
+      payer.reason_zh = text->zh;
+    }
+  }
+}
+
+Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& stay) const {
+  TRY(Split out, splits_.read(stay));
+  TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
+  add_reasons(out, Steady::now() + kReasonsWait);
+  return out;
+}
+
+bool Counter::note_look(const ApiCall& call, const EncounterId& stay, bool is_recorded) {
+  const auto reported = contracts::find_encounter(call.services.state(), stay);
+  if (!reported) return false;
+  const TimeMs now = call.services.clock();
+  const std::pair key(call.member.member.id, reported->payload.commitment);
+  const std::lock_guard lock(mutex_);
+  std::erase_if(looks_, [&](const auto& one) { return one.second + kLookMs < now; });
+  if (is_recorded) looks_.emplace(key, now);
+  return looks_.contains(key);
+}
+
+Result<void> Counter::record_look(const ApiCall& call, const EncounterId& stay) {
+  const Services& services = call.services;
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || reported->reporter != services.self) {
+    return fail(Errc::not_found, "this hospital has no such stay");
+  }
+  if (note_look(call, stay, false)) return ok();
+  TRY(call.node.monitor.expect_blocks());
+  TRY(read_own_bill(call, stay, *reported));
+  note_look(call, stay, true);
+  return ok();
+}
+
+Result<json> Counter::show(const ApiCall& call, const EncounterId& stay) {
+  TRY(record_look(call, stay));
+  TRY(const Split split, certified_split(call, stay));
+  return api::answer_json(split);
+}
+
+Result<json> Counter::list_open(const ApiCall& call) const {
+  const Services& services = call.services;
+  TRY(Roles{Role::data_officer}.require(call.member));
+  TRY(check_settlement_rules(services));
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const EncounterId after, api::query_after<EncounterId>(call.http));
+  TRY(services.access.record_question(call.member, "counter show", ""));
+  json out = {{"stays", json::array()}, {"next", nullptr}};
+  Changes done;
+  const auto end = Steady::now() + kReasonsWait;
+  TRY(services.store.find_key(kCounterStays, after, [&](const EncounterId& stay) {
+    auto split = splits_.read(stay);
+    if (split) add_reasons(*split, end);
+    if (split && split->is_open()) out["stays"].push_back(api::answer_json(*split));
+    if (split && !split->is_open()) done.erase(kCounterStays, stay);
+    if (out["stays"].size() < limit) return false;
+    out["next"] = stay.hex();
+    return true;
+  }));
+  services.store.commit_later(std::move(done));
+  return out;
+}
+
+Result<Cover> Counter::cover(const ApiCall& call) const {
+  const Services& services = call.services;
+  TRY(check_preview_rules(call));
+  UnfiledEncounter stay;
+  TRY(stay.person, api::person_number(services, call.body));
+  TRY(stay.admitted_day, api::civil_day_or(call.body, "day", services.pseudonyms.today()));
+  const std::uint32_t day = stay.discharged_day = stay.admitted_day;
+  TRY(services.access.record_question(call.member, "counter cover", stay.person));
+  TRY(services.pseudonyms.find(stay.person, PersonScope::of_stay(day, day)));
+  if (const std::string number = api::text_or(call.body, "number", ""); !number.empty()) {
+    TagScope tags(services);
+    tags.add_stay(services.self, number);
+    TRY(tags.ask());
+    stay.encounter =
+        contracts::encounter_id(services.self, newest_stay(services, number, stay.person));
+  }
+  return cover_of(services, previews_.contents, stay);
+}
+
+Result<Preview> Counter::preview(const ApiCall& call) const {
+  const Services& services = call.services;
+  TRY(check_preview_rules(call));
+  TRY(const fhir::BaseCostItem base_cost_item, base_cost_item_of(call));
+  TagScope tags(services);
+  TRY(const fhir::Discharge draft, only_bill(call, base_cost_item, tags, kDraftDaysAhead));
+  const contracts::ClaimPayload& bill = draft.payload;
+  TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
+  const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
+  const EncounterId stay = contracts::encounter_id(services.self, place.tag);
+  Preview out = previews_.preview(bill, checked_bill(previews_, place, bill), recorded,
+                                  place.earlier ? stay : EncounterId{});
+  keep_preview(services, stay, out);
+  return out;
+}
+
+Result<void> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const {
+  TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
+  TagScope tags(call.services);
+  TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item, tags));
+  if (anyway == 1) return ok();
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const ReportedStays::Place place = reported_.place_of(bill, {}, call.services.clock());
+  // A client that got no answer sends the same bill again.
+  if (place.earlier && is_repetition(*place.earlier, bill)) return ok();
+  const CheckedBill checked = checked_bill(previews_, place, bill);
+  if (checked.faults.empty()) return ok();
+  return faults_error(checked.faults);
+}
+
+Result<std::string> Counter::settle(const ApiCall& call) {
+  TRY(check_settlement_rules(call.services));
+  TRY(const Steady::time_point end, end_of_waiting(call));
+  TRY(const fhir::BaseCostItem base_cost_item, base_cost_item_of(call));
+  std::optional<std::uint64_t> refund;
+  if (call.http.query.contains("refund")) {
+    TRY(refund, api::query_number(call.http, "refund", 0));
+  }
+  TRY(check_bill(call, base_cost_item));
+  TRY(const DischargeReport report,
+      call.node.discharges.settle(call.http.body, base_cost_item, call.node.monitor.expect_blocks(),
+                                  refund));
+  return answer_report(call, report.outcomes.front(), end);
+}
+
+Result<std::string> Counter::reverse(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(check_settlement_rules(services));
+  TRY(const Steady::time_point end, end_of_waiting(call));
+  TRY(const EncounterId stay, api::id_from<EncounterId>(call.path[2], "the stay"));
+  std::optional<std::uint64_t> refund;
+  if (call.body.contains("refund_fen")) {
+    TRY(refund, api::number_or(call.body, "refund_fen", 0, 0, contracts::kExpenseMax));
+  }
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || reported->reporter != services.self) {
+    return fail(Errc::not_found, "this hospital has no such stay");
+  }
+  TRY(call.node.monitor.expect_blocks());
+  const contracts::RecordRef record{reported->payload.record, reported->payload.version};
+  TRY(const RecordReading read, read_own_bill(call, stay, *reported));
+  TRY(const crypto::Secret plain, services.access.open_read(record, read.outcome));
+  TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
+  DischargeOutcome outcome;
+  outcome.encounter = stay;
+  outcome.is_repeated = true;
+  if (!bill.invoices.empty()) {
+    TRY(api::log_action(services, call.member, "counter reverse", contracts::id_cast<Hash>(stay),
+                        ""));
+    TRY(const DischargeReport report, call.node.discharges.reverse_stay(stay, bill, ok(), refund));
+    outcome = report.outcomes.front();
+  }
+  return answer_report(call, outcome, end);
+}
+
+Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeOutcome& outcome,
+                                           Steady::time_point end) {
+  if (outcome.outcome == "rejected") {
+    const contracts::CodeEntry* known = nullptr;
+    for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;
+    return fail(Errc::rejected,
+                outcome.code + ": " +
+                    (outcome.message.empty() && known != nullptr ? std::string(known->sentence)
+                                                                 : outcome.message));
+  }
+  // The clerk who brings a version of the bill knows it.
+  note_look(call, outcome.encounter, true);
+  wait_for_payers(call.services, outcome.encounter, end);
+  stays_.answered(outcome.encounter);
+  TRY(const Split split, certified_split(call, outcome.encounter));
+  json out = api::answer_json(split);
+  out["repeated"] = outcome.is_repeated;
+  out["corrected"] = outcome.is_corrected;
+  out["message"] = outcome.message;
+  return out.dump();
+}
+
+Result<std::string> Counter::leave(const ApiCall& call) {
+  TRY(check_settlement_rules(call.services));
+  TRY(const EncounterId stay, api::id_from<EncounterId>(call.path[2], "the stay"));
+  std::optional<std::uint64_t> paid;
+  if (call.body.contains("paid_fen")) {
+    TRY(paid, api::number_or(call.body, "paid_fen", 0, 0, contracts::kExpenseMax));
+  }
+  // Also without the network the patient must be able to leave.
+  const Result<void> recorded = record_look(call, stay);
+  if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
+  TRY(stays_.leave(stay, paid));
+  TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
+                      ""));
+  if (!recorded) {
+    return fail(recorded.error().code,
+                "the patient has left, but the split cannot be shown: " + recorded.error().context);
+  }
+  TRY(Split split, splits_.read(stay));
+  add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
+  return api::answer_json(split).dump();
+}
+
+std::string Counter::split_shape(bool is_optional) {
+  if (!is_optional) return api::members_of<Split>();
+  std::string out;
+  const auto add = [&out]<typename Member>(std::string_view name, Member Split::*) {
+    if (name != "number") out.append(name).append("?:").append(api::shape_of<Member>()).append(" ");
+  };
+  visit_fields<Split>([&](const auto&... f) { (add(f.name, f.member), ...); });
+  return out;
+}
+
+std::vector<ApiRoute> Counter::routes() {
+  const std::string reported = split_shape() + "repeated:bool corrected:bool message";
+  return {
+      {.method = "POST",
+       .path = "/v1/counter/cover",
+       .summary = "The policies of a person, and whether each can pay at the counter.",
+       .roles = {Role::data_officer},
+       .members = {required(api::person_field()), {"day"}, {"number"}},
+       .allows_token = true,
+       .answer = api::members_of<Cover>(),
+       .handler = api::answer(std::bind_front(&Counter::cover, this))},
+      {.method = "POST",
+       .path = "/v1/counter/preview",
+       .summary = "Who would pay what of a bill. Nothing is reported.",
+       .roles = {Role::data_officer},
+       .parameters = {{"base_cost_item", Field::flag}},
+       .takes_file = true,
+       .allows_token = true,
+       .answer = api::members_of<Preview>(),
+       .handler = api::answer(std::bind_front(&Counter::preview, this))},
+      {.method = "POST",
+       .path = "/v1/counter/settle",
+       .summary =
+           "Reports or corrects the bill of a patient at the counter, and answers who pays what.",
+       .roles = {Role::data_officer},
+       .parameters = {{"wait_ms", Field::number},
+                      {"refund", Field::number},
+                      {"anyway", Field::flag},
+                      {"base_cost_item", Field::flag}},
+       .takes_file = true,
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = reported,
+       .handler = std::bind_front(&Counter::settle, this)},
+      {.method = "POST",
+       .path = "/v1/stays/*/reverse",
+       .summary = "Reverses the bill of a stay, and answers who gets what back.",
+       .roles = {Role::data_officer},
+       .parameters = {{"wait_ms", Field::number}},
+       .members = {{"refund_fen", Field::number}},
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = reported,
+       .handler = std::bind_front(&Counter::reverse, this)},
+      {.method = "POST",
+       .path = "/v1/stays/*/leave",
+       .summary = "Lets the patient go, and records what the patient paid or got back.",
+       .roles = {Role::data_officer},
+       .members = {{"paid_fen", Field::number}},
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = split_shape(),
+       .handler = std::bind_front(&Counter::leave, this)},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,169 @@
+#include "node/discharges/bill_versions.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+#include "contracts/adjudication/payout.h"
+#include "fhir/money.h"
+#include "node/claims/stay_ledger.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+claims::BillVersion amounts_of(const contracts::ClaimPayload& bill) {
+  claims::BillVersion out;
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    const auto open = contracts::initial_balance(invoice);
+    out.total += std::min(invoice.total.value_or(0), contracts::kExpenseMax - out.total);
+    out.open += std::min(open ? *open : 0, contracts::kExpenseMax - out.open);
+  }
+  return out;
+}
+
+/// Sets the refund of the next version, which lowers the open amount by `fall`. The hospital cannot
+/// deny what insurers have credited to it, so that much is always available to them. Bank payments
+/// to a wrong person are that person's debt, not the hospital's.
+Result<void> add_refund(const Services& services, const EncounterId& stay,
+                        const CounterOptions& counter, std::uint64_t fall, BillTotals& out) {
+  const auto text = [&](std::uint64_t amount) {
+    return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
+  };
+  if (counter.refund > fall) {
+    return fail(Errc::bad_argument,
+                "the refund is higher than the fall of the open amount, " + text(fall));
+  }
+  // A bill that went up leaves nothing to refund, and the patient pays the rise.
+  if (fall == 0) return ok();
+  const auto money = read_stay_money(services, stay);
+  if (!money) return counter.refund ? Result<void>(money.error()) : ok();
+  if (money->is_at_counter) return ok();  // nothing was paid yet
+  const auto not_negative = [](std::int64_t amount) {
+    return static_cast<std::uint64_t>(std::max<std::int64_t>(amount, 0));
+  };
+  const std::int64_t due = money->due_to_hospital();
+  const std::uint64_t credited =
+      std::min(fall, not_negative(static_cast<std::int64_t>(money->versions.back().open) - due));
+  const std::uint64_t refund = counter.is_of_other_person ? credited : *counter.refund;
+  if (refund < credited) {
+    return fail(Errc::bad_argument,
+                "insurers have credited this stay to the hospital's account, so the refund is at "
+                "least " +
+                    text(credited) +
+                    ". Send the bill without a refund; then record what the patient really paid "
+                    "with 'baolian counter leave --paid'");
+  }
+  out.versions.back().refund = refund;
+  // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
+  const auto receipt = find_receipt(services, stay);
+  const bool is_recorded = receipt && !receipt->is_assumed;
+  if (counter.is_of_other_person && (counter.is_present || is_recorded)) return ok();
+  const std::int64_t paid = paid_by_patient(services, stay, *money);
+  const std::uint64_t denied = fall - refund - std::min(fall - refund, not_negative(due - paid));
+  out.never_paid += static_cast<std::int64_t>(std::min(denied, not_negative(paid)));
+  return ok();
+}
+
+}  // namespace
+
+Result<BillTotals> add_version(const Services& services,
+                               const std::optional<EarlierReport>& earlier,
+                               const CounterOptions& counter, contracts::ClaimPayload& bill) {
+  BillTotals out;
+  claims::BillVersion next = amounts_of(bill);
+  next.number = 1;
+  out.was_at_counter = counter.is_present;
+  bool has_left = false;
+  if (earlier) {
+    const auto before = services.store.find(kBillTotals, earlier->state.record_list);
+    const auto receipt = find_receipt(services, earlier->encounter);
+    out.versions = bill_versions(services, earlier->state);
+    out.was_at_counter =
+        before && (before->was_at_counter || (before->is_interim && counter.is_present));
+    if (before) {
+      out.never_paid = before->never_paid;
+      out.bills = before->bills;
+    }
+    has_left = receipt && receipt->departure;
+    next.number = earlier->state.payload.version + 1;
+  }
+  if (counter.refund && !earlier) {
+    return fail(Errc::bad_argument, "a refund goes with a corrected bill, and this stay is new");
+  }
+  const std::uint64_t open_before = earlier ? out.versions.back().open : 0;
+  out.versions.push_back(next);
+  if (earlier && (counter.refund || counter.is_of_other_person)) {
+    TRY(add_refund(services, earlier->encounter, counter,
+                   open_before - std::min(open_before, next.open), out));
+    bill.details.refund = out.versions.back().refund;
+  }
+  for (const contracts::Invoice& invoice : bill.invoices) {
+    if (bill.details.is_interim) out.interim_invoices.push_back(invoice.number);
+  }
+  out.number = bill.encounter_number;
+  out.is_interim = bill.details.is_interim;
+  bill.details.is_at_counter = out.was_at_counter && !has_left;
+  return out;
+}
+
+fhir::Discharge reversal_of(const contracts::ClaimPayload& bill, const std::string& person) {
+  fhir::Discharge out;
+  out.payload.person = {bill.person.system, person};
+  out.payload.encounter_number = bill.encounter_number;
+  out.payload.admitted = bill.admitted;
+  out.payload.discharged = bill.discharged;
+  out.payload.admitted_day = bill.admitted_day;
+  out.payload.discharged_day = bill.discharged_day;
+  out.payload.details.kind = bill.details.kind;
+  out.source_bundle = R"({"resourceType":"Bundle","type":"collection"})";
+  return out;
+}
+
+contracts::ClaimsAmend as_amendment(const contracts::ClaimsReport& report,
+                                    const EncounterId& stay) {
+  return {{},
+          report.kind,
+          stay,
+          report.payload,
+          report.invoices,
+          report.first_month,
+          report.last_month,
+          report.subject_commitment,
+          report.record_list,
+          report.filings,
+          report.disclosure,
+          report.vault,
+          report.journal,
+          report.settlement};
+}
+
+void keep_unplaced(const Services& services, const vault::SealedRecord& bill) {
+  const BytesView key = bill.wrap_content.view();
+  UnplacedBill row{{}, bill.record.version, bill.ciphertext, {key.begin(), key.end()}};
+  services.store.put(kUnplacedBills, {bill.record.record, bill.commitment}, row);
+  crypto::wipe(row.wrap_content);
+}
+
+void place_bill(const Services& services, const contracts::RecordRef& record) {
+  if (record.version == 1) return;
+  const auto registered = record_facts(services.state(), record);
+  auto rows = services.store.scan_of(kUnplacedBills, record.record);
+  if (!registered || !rows) return;
+  Changes changes;
+  for (auto& [key, bill] : *rows) {
+    const bool is_taken =
+        bill.number == record.version && key.second == registered->version.commitment;
+    const auto stored =
+        is_taken ? services.records.put_received(record, bill.ciphertext, bill.wrap_content) : ok();
+    crypto::wipe(bill.wrap_content);
+    if (!stored) {
+      spdlog::error("a corrected bill cannot be stored: {}", stored.error().context);
+    } else if (bill.number == record.version) {
+      changes.erase(kUnplacedBills, key);
+    }
+  }
+  if (changes.size() > 0) services.store.commit_later(std::move(changes));
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,39 @@
+/// What a hospital's node needs for the next version of a bill. Since protocol version 3.
+#pragma once
+
+#include <optional>
+
+#include "contracts/claims/payload.h"
+#include "fhir/fhir.h"
+#include "node/discharges/reported_stays.h"
+#include "node/store/stored_bills.h"
+#include "vault/envelope.h"
+
+namespace baolian::node {
+
+/// What the clerk at a counter adds to a bill.
+struct CounterOptions {
+  bool is_present = false;  ///< the request comes from the counter
+  std::optional<std::uint64_t> refund{};
+  bool is_of_other_person = false;  ///< the version reverses a stay that named the wrong person
+};
+
+/// Sets the bill's details that the counter states, and returns its amounts with those of the
+/// earlier versions. A correction does not bring a patient back to the counter, but the discharge
+/// after an interim bill does. Returns: Errc::bad_argument for a refund that cannot be.
+Result<BillTotals> add_version(const Services& services,
+                               const std::optional<EarlierReport>& earlier,
+                               const CounterOptions& counter, contracts::ClaimPayload& bill);
+
+/// The version that reverses a stay of `person`. It has nothing else of `bill` but its times.
+fhir::Discharge reversal_of(const contracts::ClaimPayload& bill, const std::string& person);
+
+contracts::ClaimsAmend as_amendment(const contracts::ClaimsReport& report, const EncounterId& stay);
+
+/// The vault has one file for each version, and several attempts can compete for the next one. So a
+/// sealed version waits in the local store until the chain shows which one it took.
+void keep_unplaced(const Services& services, const vault::SealedRecord& bill);
+/// Moves the registered version into the vault, and erases the attempts that lost.
+void place_bill(const Services& services, const contracts::RecordRef& record);
+
+}  // namespace baolian::node

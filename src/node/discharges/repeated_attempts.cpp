@@ -1,0 +1,187 @@
+/// DischargeReporter: reports a file again if another report was in its way, or if the network did
+/// not take it.
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "fhir/dates.h"
+#include "node/discharges/prepared_report.h"
+#include "node/discharges/stay_persons.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kUnsentEveryMs = 5'000;
+constexpr std::uint64_t kUnsentPauseMs = 600'000;
+/// For the insurers of a reversed stay to decide again.
+constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
+
+/// Logs the results of a kept file, because its client has already disconnected. Encounter numbers
+/// do not belong in the log.
+void log_kept(const DischargeReport& report, TimeMs arrived) {
+  std::map<std::string, std::size_t> refused;
+  std::size_t reported = 0;
+  for (const DischargeOutcome& one : report.outcomes) {
+    ++(one.outcome == "rejected" ? refused[one.code] : reported);
+  }
+  if (reported > 0)
+    spdlog::info("{} discharges that waited for the network were reported", reported);
+  for (const auto& [code, count] : refused) {
+    spdlog::warn(
+        "{} discharges that waited for the network were refused with {}; send the newest version "
+        "of the stays in the file of {} again",
+        count, code, fhir::format_time(arrived, 0));
+  }
+}
+
+}  // namespace
+
+void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
+  const auto end = std::chrono::steady_clock::now() + kInvoicesFreeAfter;
+  for (const DischargeOutcome& one : report.outcomes) {
+    for (const InvoiceTag& tag : one.reversed.value_or(std::vector<InvoiceTag>())) {
+      while (contracts::find_invoice(services_.state(), tag, services_.self) &&
+             std::chrono::steady_clock::now() < end) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+      }
+    }
+  }
+}
+
+/// Another report can overtake one of this file: another hospital's with the same invoice number
+/// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
+/// It also reports a bill for the right person, after the first one has reversed the wrong stay.
+Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
+  const auto is_unfinished = [](const DischargeOutcome& one) {
+    return one.was_overtaken || one.reversed;
+  };
+  auto out = report_once(source);
+  if (!out || std::ranges::none_of(out->outcomes, is_unfinished)) return out;
+  wait_for_invoices(*out);
+  Source second = source;
+  second.counter.refund.reset();
+  TRY(DischargeReport again, report_once(second));
+  if (again.outcomes.size() != out->outcomes.size()) return out;
+  for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
+    DischargeOutcome& outcome = out->outcomes[i];
+    if (!is_unfinished(outcome)) continue;
+    const bool was_reversed = outcome.reversed.has_value();
+    outcome = std::move(again.outcomes[i]);
+    if (!was_reversed) continue;
+    outcome.is_corrected = true;
+    outcome.message =
+        std::string(
+            "the stay was reported for another person before, and that bill is now reversed") +
+        (source.counter.is_present
+             ? " (pay back what the patient paid for it: see 'baolian counter show')"
+             : "") +
+        (is_duplicate(outcome.code) ? ". Its invoice is free once that person's insurers have "
+                                      "decided again; send this bill again then"
+         : outcome.message.empty()  ? ""
+                                    : "; " + outcome.message);
+  }
+  return out;
+}
+
+Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) {
+  auto out = report_file(source);
+  if (out || !is_unanswered(out.error()) || source.counter.refund) return out;
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived)) return out;
+  send_unsent_later();
+  return fail(Errc::not_certified,
+              "the network has not answered in time. This node keeps the file and reports it as "
+              "soon as the network answers; the same file sent again shows the result (" +
+                  out.error().context + ")");
+}
+
+Result<DischargeReport> DischargeReporter::report(std::string_view file,
+                                                  fhir::BaseCostItem base_cost_item,
+                                                  const Result<void>& network,
+                                                  std::uint64_t wait_ms) {
+  return report_or_keep(
+      {file, base_cost_item, services_.clock(), false, network, std::max(wait_ms, kWaitMs)});
+}
+
+Result<DischargeReport> DischargeReporter::settle(std::string_view file,
+                                                  fhir::BaseCostItem base_cost_item,
+                                                  const Result<void>& network,
+                                                  std::optional<std::uint64_t> refund) {
+  return report_or_keep(
+      {file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}});
+}
+
+Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
+                                                        const contracts::ClaimPayload& bill,
+                                                        const Result<void>& network,
+                                                        std::optional<std::uint64_t> refund) {
+  fhir::Discharge reversal = reversal_of(bill, bill.person.value);
+  reversal.has_bill = reversal.is_reversed = true;
+  TagScope tags(services_);
+  TRY(ask_for_stays(services_, {reversal}, tags));
+  const TimeMs now = services_.clock();
+  const auto earlier = stores_.reported.place_of(reversal.payload, {}, now).earlier;
+  if (!earlier || earlier->encounter != stay) {
+    return fail(Errc::request_conflict,
+                "another stay has the same number, person and time; send this one's bill with "
+                "its invoices cancelled");
+  }
+  return report_file({"",
+                      fhir::BaseCostItem::leave_out,
+                      now,
+                      false,
+                      network,
+                      kWaitMs,
+                      {false, refund},
+                      &reversal});
+}
+
+void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
+
+void DischargeReporter::work(TimeMs now) {
+  if (sending_.take_due(now)) sender_.post([this] { send_unsent(); });
+}
+
+/// Each attempt seals the bills again. So it waits until there are new blocks, or until the node
+/// knows no reason why the network should not answer.
+void DischargeReporter::send_unsent() {
+  const Height height = services_.chain.certified_height();
+  const bool may_succeed = height > failed_at_ || services_.submitter.warnings().empty() ||
+                           services_.clock() >= next_attempt_;
+  if (!may_succeed) return send_unsent_later();
+  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
+  const std::size_t count = files.size();
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const UnsentDischarges::File file = files[i];
+    const auto content = stores_.unsent.content(file);
+    if (!content) {
+      spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
+                    errc_name(content.error().code));
+      continue;
+    }
+    const auto report =
+        report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
+    if (!report && (is_unanswered(report.error()) || report.error().code == Errc::busy)) {
+      failed_at_ = services_.chain.certified_height();
+      next_attempt_ = services_.clock() + kUnsentPauseMs;
+      return send_unsent_later();
+    }
+    // An older file may correct the stay that has an invoice of this one by mistake. So this file
+    // has a second turn after all older ones.
+    const auto is_taken = [](const DischargeOutcome& one) { return is_duplicate(one.code); };
+    if (report && i + 1 < count && std::ranges::any_of(report->outcomes, is_taken)) {
+      files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
+      continue;
+    }
+    if (report) {
+      log_kept(*report, file.arrived);
+    } else {
+      spdlog::warn("discharges that waited for the network were refused: {}",
+                   report.error().context);
+    }
+    stores_.unsent.forget(file);
+  }
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,45 @@
+/// A chain for the tests of protocol version 3.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "contracts/decision_fixture.h"
+
+namespace baolian::contracts::test {
+
+/// A has the only validator, so what "A.second" proposes is decided. "bureau.second" is a
+/// compliance officer, and "bureau" opens escrows.
+struct VotingChain : World {
+  /// `evaluators`: positions in the genesis.
+  explicit VotingChain(std::uint16_t version = 3, const std::vector<std::size_t>& evaluators = {});
+
+  Code vote(const GovernanceChanges& changes, const PseudonymChange& pseudonyms = {});
+  /// From version 2 to version 3.
+  void upgrade();
+  RunOutcome sweep() { return run("A", SystemSweep{{}, now, 100}); }
+  Originator named(const std::string& name, SignedBy by = SignedBy::institution) const {
+    return {actor(name).institution, actor(name).member, by};
+  }
+  /// Sends a request of the person through the bureau's counter.
+  template <typename Content>
+  RunOutcome run_for_person(Content content) {
+    content.employee = named("bureau.doctor");
+    return run("bureau.attestor", content);
+  }
+};
+
+/// Collects leaves with their facts for a file of tests/verifier.
+class VerifierLeaves {
+ public:
+  /// Adds an operation that must be applied and have this fact.
+  RunOutcome operator()(const RunOutcome& outcome, const std::string& fact);
+  void add(const RunOutcome& outcome);
+  /// BAOLIAN_REWRITE=1 writes the file anew.
+  void compare_with(const std::string& name) const;
+
+ private:
+  std::string text_;
+};
+
+}  // namespace baolian::contracts::test

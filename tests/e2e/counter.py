@@ -1,0 +1,256 @@
+"""A hospital's counter through the command line: cover, preview, settle, leave, correction, printout; faults of a bill, the bureau's
+confirmation, and an insurer that is away. On a chain of version 2: cover and preview."""
+
+import datetime
+import json
+import sys
+import time
+
+import insured_stays
+import network
+from network import bundles, check
+
+CLERK = "hospital-a-registrar"
+WANG, LI, ZHAO, SUN, STRANGER = ("999999198504040046", "999999198001010018", "999999199104040047", "999999199203030034",
+                                 "999999197003030038")
+FUNDS = {"basic-pool": 38000, "serious-illness": 4500, "aid": 1500}
+SETTLEMENT_URL = "https://baolian.example/fhir/StructureDefinition/settlement-number"
+
+
+def product(name, rank, base="whole_bill", limit="1000000.00", tiers=(("0.00", "1"),), **more):
+    out = bundles.product("full-indemnity") | {"name": {"zh": f"产品 {rank}", "en": name}, "payer_rank": rank, "total_limit": limit} | more
+    out["groups"][0].update(amount=tiers[0][0], tiers=[{"above": above, "ratio": ratio} for above, ratio in tiers])
+    out["liabilities"][0].update(base=base, limit=limit, not_covered=[])
+    out["provenance"] = [one for one in out["provenance"] if "/" not in one["path"]]
+    out["provenance"] += [{"path": path, "kind": "assumed", "source": "a test"} for path in more if path != "authorization"]
+    return out
+
+
+CITY = product("City", 10, "outside_catalogue", tiers=(("6000.00", "0.2"), ("20000.00", "0.8")))
+FULL = product("Full", 30, limit="10000.00")
+
+
+def bill(net, number, person, items, funds=None, settlement=None):
+    bundle = insured_stays.settled_bundle(net, number, person, [(*item, "X1") for item in items], funds or {"basic-pool": 0})
+    if settlement:
+        bundles.resources(bundle, "Claim")[0]["extension"].append({"url": SETTLEMENT_URL, "valueString": settlement})
+    file = net.root / f"bill-{number}.json"
+    file.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+    return file
+
+
+def draft_of(file):
+    """The bill of the evening before the discharge."""
+    bundle = json.loads(file.read_text(encoding="utf-8"))
+    bundles.resources(bundle, "Encounter")[0]["period"]["end"] = f"{bundles.today() + datetime.timedelta(days=1)}T10:00:00+08:00"
+    draft = file.with_name("draft.json")
+    draft.write_text(json.dumps(bundle), encoding="utf-8")
+    return draft
+
+
+def counter(net, *arguments, fine=(0,)):
+    return net.cli(CLERK, "counter", *arguments, fine=fine)
+
+
+def settle(net, file, *options, fine=(0,)):
+    return counter(net, "settle", file, "--wait-ms", 30000, *options, fine=fine)
+
+
+def screen(net, *arguments):
+    """With single spaces between the columns."""
+    text = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", *arguments).stdout
+    return "\n".join(" ".join(line.split()) for line in text.splitlines())
+
+
+def shows(text, *parts):
+    check(all(part in text for part in parts), f"one of {parts} is missing:\n{text}")
+
+
+def payers(split):
+    return [(one["state"], one["pays_fen"]) for one in split["payers"]]
+
+
+def agreed(*yuan):
+    return [("agreed", 100 * amount) for amount in yuan]
+
+
+def states(net, person, *options):
+    return [one["state"] for one in counter(net, "cover", "--person", person, *options)["policies"]]
+
+
+def wait_for_cover(net, person, *wanted):
+    """Products reach the hospital a moment after their registration."""
+    def is_there():
+        policies = counter(net, "cover", "--person", person)["policies"]
+        return tuple(one["state"] for one in policies) == wanted and all(one["product_name"] for one in policies)
+
+    network.wait_for(f"the cover is {wanted}", 60, is_there, every=0.5)
+
+
+def enrol_without_consent(net, insurer, of_product, person):
+    net.cli(f"{insurer}-registrar", "policy", "enrol", "--product", of_product, *bundles.cover(), "--person", person, fine=None)
+
+
+def consent(net, person, insurer, *options):
+    net.cli(CLERK, "consent", "give", "--person", person, "--grantee", net.institution(insurer), "--form", "F-1", *options)
+
+
+def is_reported(net, number):
+    return bool(net.cli(CLERK, "stay", "list", "--number", f"ZY-DEMO-{number:05}")["stays"])
+
+
+def stay_with_three_insurers(net, city, copay, full):
+    for one in (full, city):
+        net.enrol([WANG], product=one)
+    enrol_without_consent(net, "insurer-b", copay, WANG)
+    wait_for_cover(net, WANG, "ready", "consent_missing", "ready")
+    shows(screen(net, "cover", "--person", WANG), "City ready", "Co-payments consent missing: let the person sign")
+    file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C"), ("drug", 3000, "C")], FUNDS)
+    preview = counter(net, "preview", file)
+    check(payers(preview) == [*agreed(18800), ("consent_missing", None), *agreed(10000)] and not preview["complete"], f"{preview}")
+    consent(net, WANG, "insurer-b")
+    check(states(net, WANG) == ["ready"] * 3, "the signed form counts")
+    shows(screen(net, "preview", draft_of(file)), "bill 96,000.00 public funds 44,000.00 open 52,000.00", "City 18,800.00 agreed",
+          "Co-payments 7,000.00 agreed", "Full 10,000.00 agreed", "the patient pays 16,200.00")
+    shows(json.dumps(settle(net, draft_of(file), fine=(1, 2))), "lies in the future")
+    check(not is_reported(net, 1), "a preview reports nothing")
+
+    split = settle(net, file)
+    check(payers(split) == agreed(18800, 7000, 10000) and split["complete"] and split["patient_pays_fen"] == 1620000, f"{split}")
+    check(not any(one["previewed_fen"] or one["by_bank_fen"] for one in split["payers"]), f"as previewed, to the hospital: {split}")
+    shows(screen(net, "show"), "ZY-DEMO-00001", "at the counter")
+    left = counter(net, "leave", "ZY-DEMO-00001", "--paid", "16,200.00")
+    check((left["at_counter"], left["paid_fen"], left["due_now_fen"]) == (False, 1620000, 0), f"{left}")
+
+    file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C")], FUNDS)
+    preview = counter(net, "preview", file)
+    check(payers(preview) == agreed(16400, 7000, 10000), f"the stay's own payouts do not count against it: {preview}")
+    split = settle(net, file)
+    check(payers(split) == agreed(16400, 7000, 10000) and split["corrected"], f"{split}")
+    shows(screen(net, "show", split["stay"][:8]), "16,400.00 agreed; 2,400.00 less than before",
+          "the patient gets back 600.00, of which 600.00 is certain", "the hospital now pays back 600.00")
+    shows(screen(net, "show"), "the hospital owes the patient 600.00")
+    check(counter(net, "leave", "ZY-DEMO-00001")["paid_fen"] == 1560000, "the refund is recorded")
+    check(counter(net, "show")["stays"] == [], "nothing is open")
+
+    printed = counter(net, "print", "ZY-DEMO-00001", "--language", "en")
+    check({one["claim"] for one in printed["letters"]} == {one["claim"] for one in split["payers"]}, f"a letter of each: {printed}")
+    shows("".join(one["letter"] for one in printed["letters"]), "16,400.00", "7,000.00", "10,000.00")
+    waiting = [one for one in net.cli(CLERK, "letter", "list", "--person", WANG)["letters"] if one["letter"] == "waits"]
+    check(not waiting, f"the printout counts as handing over: {waiting}")
+    shows(screen(net, "print", "ZY-DEMO-00001"), "患者自付 15,600.00", "16,400.00 元")
+
+
+def faults(net, city):
+    file = bill(net, 2, STRANGER, [("bed", 100, None)], {"basic-pool": 60})
+    bundle = json.loads(file.read_text(encoding="utf-8"))
+    bundles.resources(bundle, "Claim")[0]["item"][0]["net"]["value"] = 90
+    file.write_text(json.dumps(bundle), encoding="utf-8")
+    found = counter(net, "preview", file)["faults"]
+    check([(one["code"], one["invoice"]) for one in found] == [("items_total_mismatch", 0)], f"sums count without a policy: {found}")
+
+    net.enrol([LI], product=city)
+    file = bill(net, 3, LI, [("bed", 100, "A"), ("splint", 9000, None)])
+    preview = counter(net, "preview", file)
+    check([(one["code"], one["item"]) for one in preview["faults"]] == [("class_unknown", 1)] and
+          payers(preview) == [("needs_paper", None)], f"{preview}")
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "splint", "--anyway")
+    check(not is_reported(net, 3), "a bill with a fault is not reported")
+    payer = settle(net, file, "--anyway")["payers"][0]
+    check((payer["state"], payer["reason"]) == ("needs_paper", "an item has no catalogue class") and "丙类" in payer["reason_zh"], f"{payer}")
+    check(settle(net, file)["repeated"], "a reported bill is not refused when it comes again")
+    check(payers(settle(net, bill(net, 3, LI, [("bed", 100, "A"), ("splint", 9000, "C")]))) == agreed(600), "the next version settles it")
+    counter(net, "leave", "ZY-DEMO-00003", "--paid", "85,00", fine=(1, 2))
+    counter(net, "leave", "ZY-DEMO-00003")
+
+    split = counter(net, "reverse", "ZY-DEMO-00003", "--wait-ms", 30000)
+    check(split["reversed"] and payers(split) == agreed(0) and split["due_now_fen"] == -850000, f"{split}")
+    check(counter(net, "reverse", "ZY-DEMO-00003")["bill_version"] == split["bill_version"], "a stay is reversed once")
+
+
+def preview_that_differs(net, full):
+    net.enrol([ZHAO], product=full)
+    file = bill(net, 4, ZHAO, [("surgery", 8000, "A")])
+    check(payers(counter(net, "preview", file)) == agreed(8000), "the limit is untouched")
+    net.cli("hospital-b-registrar", "counter", "settle", bill(net, 5, ZHAO, [("surgery", 5000, "A")]), "--wait-ms", 30000)
+    shows(screen(net, "settle", file, "--wait-ms", 30000), "5,000.00 agreed; the preview said 8,000.00")
+
+
+def bureau(net, table, confirmed):
+    net.enrol([SUN], product=confirmed)
+    wait_for_cover(net, SUN, "ready")
+    hospital = json.loads(net.profile(CLERK).read_text(encoding="utf-8"))["institution_name"]
+    table.write_text("number,hospital,person,total,basic_pool,serious_illness,aid,other_funds,class_c\n"
+                     f"JS-6,{hospital},{SUN},5000.00,1000.00,0,0,0,2000.00\n", encoding="utf-8")
+
+    def with_class(name):
+        return bill(net, 6, SUN, [("drug", 3000, name), ("implant", 2000, "C")], {"basic-pool": 1000}, "JS-6")
+
+    found = counter(net, "preview", with_class("C"))["faults"]
+    check([one["code"] for one in found] == ["bureau_class_c"], f"{found}")
+    shows(json.dumps(settle(net, with_class("C"), fine=(3,))), "sum of class C")
+    check(not is_reported(net, 6), "a wrong class is stopped")
+    split = settle(net, with_class("C"), "--anyway")
+    check(payers(split) == [("person_decides", None)] and "class_c" in split["message"], f"unsigned, it goes to a person: {split}")
+    shows(split["payers"][0]["reason"], "no bureau has confirmed")
+    split = settle(net, with_class("B"))
+    check(payers(split) == agreed(2000) and not split["message"], f"the bureau signs the right bill: {split}")
+    split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"))
+    check(payers(split) == [("person_decides", None)] and "knows no settlement" in split["message"], f"{split}")
+
+
+def insurer_away(net):
+    net.kill("insurer-b")
+    wait_for_cover(net, WANG, "ready", "insurer_offline", "ready")
+    file = bill(net, 8, WANG, [("bed", 2000, "A"), ("implant", 1000, "C")])
+    check([state for state, _ in payers(counter(net, "preview", file))] == ["agreed", "no_answer", "no_answer"], "later payers wait")
+    began = time.monotonic()
+    split = counter(net, "settle", file, "--wait-ms", 1500)
+    check(time.monotonic() - began >= 1.5 and not split["complete"] and split["payers"][1]["pays_fen"] is None, f"{split}")
+    network.wait_for("the first payer", 30, lambda: counter(net, "show", split["stay"])["payers"][0]["state"] == "agreed")
+    shows(screen(net, "show", "ZY-DEMO-00008"), "- no answer yet", "or less, if you wait")
+    began = time.monotonic()
+    _, left = net.post(CLERK, f"/v1/stays/{split['stay']}/leave", {})
+    check(time.monotonic() - began < 5 and left["paid_fen"] == left["patient_pays_fen"] and not left["at_counter"], f"{left}")
+
+
+def version_2(net):
+    net.start()
+    city, full = net.publish(CITY), net.publish(FULL | {"authorization": "per_claim"}, "insurer-b")
+    net.enrol([WANG], product=city)
+    net.enrol([WANG], insurer="insurer-b", product=full)
+    wait_for_cover(net, WANG, "ready", "consent_missing")
+    consent(net, WANG, "insurer-b", "--encounter", "ZY-DEMO-00001")
+    check(states(net, WANG, "--stay", "ZY-DEMO-00001") == ["ready", "ready"], "a consent for one stay counts for it")
+    check(states(net, WANG, "--stay", "ZY-DEMO-00002") == ["ready", "consent_missing"], "and for no other")
+    check(states(net, WANG, "--day", "2020-01-01") == [] and states(net, STRANGER) == [], "no cover")
+    file = bill(net, 1, WANG, [("implant", 8000, "C")])
+    preview = counter(net, "preview", draft_of(file))
+    check(payers(preview) == agreed(400, 7600) and preview["complete"] and preview["patient_pays_fen"] == 0, f"{preview}")
+    shows(json.dumps(settle(net, file, fine=(3,))), "needs protocol version 3")
+
+    enrol_without_consent(net, "insurer-a", city, LI)
+    consent(net, LI, "insurer-a", "--no-automatic")
+    check(states(net, LI) == ["person_decides"], "the consent lets no program read")
+    check(payers(counter(net, "preview", bill(net, 2, LI, [("implant", 8000, "C")]))) == [("person_decides", None)], "so no preview")
+    net.cli("insurer-a-registrar", "counter", "cover", "--person", WANG, fine=(3,))
+
+
+def test(make_network, options):
+    net = make_network()
+    if options.protocol_version == 2:
+        return version_2(net)
+    table = net.root / "settlements.csv"
+    net.configure("bureau", settlement_program=json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / "settlement.py"), str(table)]))
+    net.start()
+    city, full = net.publish(CITY), net.publish(FULL)
+    copay = net.publish(product("Co-payments", 20, "inside_catalogue", tiers=(("2000.00", "0.7"),)), "insurer-b")
+    stay_with_three_insurers(net, city, copay, full)
+    faults(net, city)
+    preview_that_differs(net, full)
+    bureau(net, table, net.publish(product("Confirmed", 10, "outside_catalogue", public_settlement="confirmed")))
+    return insurer_away(net)
+
+
+if __name__ == "__main__":
+    network.main(test)

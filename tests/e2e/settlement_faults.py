@@ -1,0 +1,370 @@
+"""Settlements in which somebody is silent or states something wrong (docs/settlement.md). The lies of an insurer's node are in
+tests/node/lying_insurer_test.cpp."""
+from __future__ import annotations
+
+import argparse
+import itertools
+import json
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+import evaluators
+import network
+import operator_view
+from network import bundles, check
+from settlement_files import Json, text
+from settlement_network import Calendar, City, bill, calendar, person_number, publish_examples
+
+HOSPITAL, CLERK = "hospital-c", "hospital-c-registrar"
+TOWN, INDEMNITY = "insurer-0", "insurer-1"
+# Of 25,000.00 outside the catalogue, the first pays 6,000.00 and the second its limit. Of 15,000.00, the first pays 3,000.00.
+BILL, SMALLER, BY_TOWN, BY_INDEMNITY, BY_TOWN_LATER = 2_500_000, 1_500_000, 600_000, 1_500_000, 300_000
+FIRST_DAY = date(2026, 3, 2)
+NUMBERS = itertools.count(1)
+
+
+@dataclass
+class Scene:
+    city: City
+    days: Calendar
+    products: dict[str, str]
+
+    def pass_days(self, count: int) -> None:
+        self.days.go_to(self.days.today + timedelta(count))
+
+    def alarms(self, claim: str) -> set[str]:
+        return {one["deadline"] for one in self.city.ask("bureau-auditor", "/v1/audit/overdue")["deadlines"] if one["claim"] == claim}
+
+
+class Patient:
+    """A new person with one stay."""
+
+    def __init__(self, scene: Scene, *insurers: str) -> None:
+        self.city, self.day = scene.city, scene.days.today.isoformat()
+        self.person = person_number(next(NUMBERS))
+        self.number = f"ZY-{next(NUMBERS):06}"
+        self.policies = {one: self.city.enrol(one, scene.products[one], [self.person], self.day, "2026-12-31")[0] for one in insurers}
+        for insurer in insurers:
+            self.city.follow(HOSPITAL, insurer)
+        self.stay = ""
+        self.claims: dict[str, str] = {}
+
+    def bundle(self, amount: int, other_funds: int = 0) -> Json:
+        items = [{"name": "某种特殊耗材", "class": "C", "amount": text(amount)}]
+        invoice = {"number": "1", "public": "0", "other_funds": text(other_funds), "items": items}
+        return bill(self.number, self.person, {"from": self.day, "to": self.day, "invoices": [invoice]})
+
+    def settle(self, amount: int = BILL, other_funds: int = 0, **options: Any) -> Json:
+        split = self.city.settle(HOSPITAL, self.bundle(amount, other_funds), **options)
+        self.stay = split["stay"]
+        self.claims = {one["insurer_name"]: one["claim"] for one in split["payers"]}
+        return split
+
+    def split(self) -> Json:
+        return self.city.ask(CLERK, f"/v1/stays/{self.stay}")
+
+    def wait(self, *states: str) -> Json:
+        """For these states of the payers; without any, until all have agreed."""
+        def probe() -> Json | None:
+            split = self.city.try_to_ask(CLERK, f"/v1/stays/{self.stay}")[0]
+            return split if split and (of_payers(split, "state") == list(states) if states else split["complete"]) else None
+
+        return self.city.wait(f"the payers of {self.number} are {states or 'agreed'}", probe)
+
+    def leave(self, **members: int) -> Json:
+        return self.city.ask(CLERK, f"/v1/stays/{self.stay}/leave", members)
+
+    def settle_and_leave(self, amount: int = BILL) -> Json:
+        self.settle(amount)
+        self.wait()
+        return self.leave()
+
+    def operations(self, insurer: str) -> list[str]:
+        return [entry["operation"] for entry in self.city.ask("bureau-auditor", f"/v1/claims/{self.claims[insurer]}/timeline")["entries"]]
+
+    def wait_for_bill(self, insurer: str) -> None:
+        self.city.wait(f"{insurer} has the bill", lambda: self.city.claim(HOSPITAL, self.claims[insurer]).get("state") == "opened")
+
+
+def of_payers(split: Json, name: str) -> list[Any]:
+    return [one[name] for one in split["payers"]]
+
+
+def expect(split: Json, **values: Any) -> None:
+    """A list has a value for each payer."""
+    found = {name: of_payers(split, name) if isinstance(value, list) else split[name] for name, value in values.items()}
+    check(found == values, f"the split has {found}, not {values}")
+
+
+def silent_insurer(scene: Scene) -> None:
+    patient = Patient(scene, TOWN, INDEMNITY)
+    scene.city.pause(INDEMNITY)
+    patient.settle()
+    patient.wait("agreed", "no_answer")
+    begin = time.monotonic()
+    expect(patient.settle(wait_ms=1000), complete=False, patient_pays_fen=BILL - BY_TOWN)
+    answered = time.monotonic()
+    expect(patient.leave(), paid_fen=BILL - BY_TOWN, paid_is_assumed=False, at_counter=False)
+    check(answered - begin >= 1 and time.monotonic() - answered < 7, "settle waits as long as it is told, and leave a few seconds at most")
+    scene.city.resume(INDEMNITY)
+    expect(patient.wait(), to_hospital_fen=[BY_TOWN, 0], by_bank_fen=[0, BY_INDEMNITY], due_now_fen=0)
+
+
+def earlier_payer_needs_person(scene: Scene) -> None:
+    patient = Patient(scene, TOWN, INDEMNITY)
+    scene.city.ask(f"{TOWN}-adjuster", "/v1/manual-reviews", {"policies": [patient.policies[TOWN]], "reason": "抽查"})
+    patient.settle()
+    patient.wait("person_decides", "waits_for_earlier")
+    expect(patient.leave(), paid_fen=BILL)
+    scene.pass_days(2)
+    time.sleep(1)
+    expect(patient.split(), pays_fen=[None, None])
+    scene.pass_days(1)
+    expect(patient.wait("person_decides", "agreed"), by_bank_fen=[0, BY_INDEMNITY])
+    scene.city.net.cli(f"{TOWN}-adjuster", "claim", "review", patient.claims[TOWN], "--verdict", "accept", "--reason", "已核对")
+    expect(patient.wait(), by_bank_fen=[BY_TOWN, BY_INDEMNITY])
+
+
+def undecided_corrections(scene: Scene) -> None:
+    """The insurer is silent while the hospital corrects again and again."""
+    patient = Patient(scene, TOWN)
+    patient.settle_and_leave()
+    claim = patient.claims[TOWN]
+    scene.city.pause(TOWN)
+    dues = []
+    for amount in (BILL - 100, SMALLER, SMALLER):
+        split = patient.settle(amount)
+        dues.append(scene.city.claim(HOSPITAL, claim)["due_ms"])
+    check(dues[0] < dues[1] == dues[2], f"the insurer's time begins anew only with a new version: {dues}")
+    certain = BILL - SMALLER - BY_TOWN
+    expect(split, bill_version=3, complete=False, patient_gets_back_fen=BILL - SMALLER, certain_fen=certain, due_now_fen=-certain)
+    scene.pass_days(2)
+    scene.city.wait("the alarm for the insurer", lambda: "insurer_request" in scene.alarms(claim))
+    check(patient.operations(TOWN).count("claims.amend") == 2, "each version is in the claim's log")
+    scene.city.resume(TOWN)
+    expect(patient.wait(), pays_fen=[BY_TOWN_LATER], due_now_fen=SMALLER - BILL + BY_TOWN - BY_TOWN_LATER)
+
+
+def patient_pays_twice(scene: Scene) -> None:
+    """The hospital has countersigned the payout, and takes it from the patient too."""
+    patient = Patient(scene, TOWN)
+    patient.settle()
+    patient.wait()
+    expect(patient.leave(paid_fen=BILL), to_hospital_fen=[BY_TOWN], due_now_fen=-BY_TOWN)
+    check(patient.stay in [one["stay"] for one in scene.city.ask(CLERK, "/v1/stays?state=open")["stays"]], "the stay remains on the counter's list")
+    claim = patient.claims[TOWN]
+    scene.city.follow(TOWN, HOSPITAL)
+    check("6,000.00" in scene.city.ask(f"{TOWN}-adjuster", f"/v1/claims/{claim}/letter", {})["letter"], "the person's letter names the amount")
+    check(scene.city.ask("bureau-auditor", f"/v1/claims/{claim}/timeline")["steps"]["countersigned"], "the regulator has the signature")
+
+
+def revoked_consent(scene: Scene) -> None:
+    patient = Patient(scene, TOWN)
+    patient.settle_and_leave()
+    scene.city.net.cli("bureau-officer", "consent", "revoke", scene.city.claim(HOSPITAL, patient.claims[TOWN])["consent"], "--form", "form-1")
+    scene.city.follow(HOSPITAL, "bureau")
+    patient.settle(SMALLER)
+    expect(patient.wait(), pays_fen=[BY_TOWN_LATER], kept_fen=[0])
+
+
+def insurer_outside(scene: Scene) -> None:
+    patient = Patient(scene, TOWN)
+    patient.settle_and_leave()
+    patient.settle(other_funds=BILL - SMALLER)
+    expect(patient.wait(), public=BILL - SMALLER, pays_fen=[BY_TOWN_LATER], to_hospital_fen=[BY_TOWN_LATER])
+
+
+def refusal(patient: Patient, bundle: Json, query: str = "") -> str:
+    return patient.city.try_to_ask(CLERK, f"/v1/counter/settle?wait_ms=0{query}", bundle)[1] or "it was reported"
+
+
+def paid_by_bank(scene: Scene, patient: Patient, late: str, paid: int) -> None:
+    """The patient leaves before this insurer has decided."""
+    scene.city.pause(late)
+    patient.settle()
+    patient.wait(*("no_answer" if one == late else "agreed" for one in patient.policies))
+    patient.leave(paid_fen=paid)
+    scene.city.resume(late)
+    patient.wait()
+
+
+def no_refund(scene: Scene) -> None:
+    credited = Patient(scene, TOWN)
+    credited.settle_and_leave()
+    why = refusal(credited, credited.bundle(SMALLER), "&refund=0")
+    check("at least 6,000.00" in why, f"a hospital cannot deny what it was credited: {why}")
+    credited.settle(SMALLER, refund=BY_TOWN)
+    expect(credited.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER, due_now_fen=-BY_TOWN_LATER)
+    patient = Patient(scene, TOWN)
+    paid_by_bank(scene, patient, TOWN, paid=SMALLER)
+    patient.settle(SMALLER, refund=0)
+    expect(patient.wait(), pays_fen=[BY_TOWN], kept_fen=[BY_TOWN - BY_TOWN_LATER], paid_fen=SMALLER, due_now_fen=0)
+    scene.city.wait("a case for the adjusters", lambda: patient.claims[TOWN] in [one["claim"] for one in scene.city.ask(f"{TOWN}-adjuster", "/v1/cases")["cases"]])
+
+
+def wrong_person(scene: Scene) -> None:
+    wrong, right = Patient(scene, TOWN), Patient(scene, TOWN)
+    wrong.settle()
+    wrong.wait()
+    right.number = wrong.number
+    right.settle(wait_ms=30_000)
+    check(right.stay != wrong.stay, "the right person has a stay of its own")
+    expect(right.wait(), to_hospital_fen=[BY_TOWN])
+    expect(wrong.wait(), reversed=True, pays_fen=[0], to_hospital_fen=[0])
+    reissued = wrong.bundle(BILL)
+    bundles.resources(reissued, "Claim")[0]["identifier"][1]["value"] += "-2"
+    why = refusal(wrong, reissued)
+    check("corrected to another person" in why, f"both persons are not paid unnoticed: {why}")
+    scene.city.ask(CLERK, f"/v1/stays/{right.stay}/reverse", {})
+    expect(right.wait(), reversed=True, pays_fen=[0])
+    check(refusal(wrong, wrong.bundle(BILL), "&anyway=1") == "it was reported", "the first person was right after all")
+    expect(wrong.wait(), reversed=False, to_hospital_fen=[BY_TOWN])
+    paid, other = Patient(scene, TOWN), Patient(scene, TOWN)
+    paid.settle_and_leave()
+    other.number = paid.number
+    scene.city.ask(CLERK, "/v1/discharges", other.bundle(BILL))
+    expect(paid.wait(), reversed=True, due_now_fen=BY_TOWN - BILL)
+
+
+def wrong_person_paid_by_bank(scene: Scene) -> None:
+    """The real patient gets back all that was paid, and the wrong person owes the insurer."""
+    wrong, right = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN)
+    paid_by_bank(scene, wrong, INDEMNITY, paid=BILL - BY_TOWN)
+    right.number = wrong.number
+    right.settle(wait_ms=30_000)
+    expect(wrong.wait(), reversed=True, to_hospital_fen=[0, 0], kept_fen=[0, BY_INDEMNITY], due_now_fen=BY_TOWN - BILL)
+
+
+def unintended_versions(scene: Scene) -> None:
+    patient = Patient(scene, TOWN)
+    interim = bundles.with_details(patient.bundle(SMALLER), interim=True)
+    scene.city.settle(HOSPITAL, interim)
+    second = patient.bundle(BILL)
+    bundles.resources(second, "Claim")[0]["identifier"][1]["value"] += "-2"
+    check("of the interim bill is missing" in refusal(patient, second), "a final bill has all invoices")
+    patient.settle()
+    check("an earlier version" in refusal(patient, interim), "an old file does not replace a newer one")
+    other = bundles.with_details(patient.bundle(SMALLER + 100), interim=True)
+    check("the final bill is reported" in refusal(patient, other), "nor does an interim bill the final one")
+    check(refusal(patient, interim, "&anyway=1") == "it was reported", "unless the clerk insists")
+
+
+def leave_during_decisions(scene: Scene) -> None:
+    """Whenever the patient leaves, what was deducted is what the hospital gets."""
+    patients = [Patient(scene, TOWN, INDEMNITY) for _ in range(6)]
+    patients[0].settle()
+    begin = time.monotonic()
+    patients[0].wait()
+    duration = time.monotonic() - begin
+    for fifths, patient in enumerate(patients[1:]):
+        patient.settle()
+        time.sleep(duration * fifths / 5)
+        left = patient.leave()
+        check(left["paid_fen"] == BILL - sum(of_payers(left, "to_hospital_fen")), f"the patient pays the rest: {left}")
+        expect(patient.wait(), pays_fen=[BY_TOWN, BY_INDEMNITY], to_hospital_fen=of_payers(left, "to_hospital_fen"), due_now_fen=0)
+
+
+def failing_hospital(scene: Scene) -> None:
+    """Its node fails while one patient waits at the counter, and before a replacement for another one is countersigned."""
+    city = scene.city
+    corrected, waiting = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN, INDEMNITY)
+    corrected.settle_and_leave()
+    city.pause(TOWN)
+    corrected.settle(SMALLER)
+    corrected.wait_for_bill(INDEMNITY)
+    with ThreadPoolExecutor() as threads:
+        call = threads.submit(waiting.settle, wait_ms=30_000)
+        split = city.wait("the report is on the chain", lambda: next(
+            (one for one in city.ask(CLERK, "/v1/stays?state=open")["stays"] if one["number"] == waiting.number), None))
+        waiting.stay, waiting.claims = split["stay"], {one["insurer_name"]: one["claim"] for one in split["payers"]}
+        waiting.wait_for_bill(INDEMNITY)
+        city.net.kill(HOSPITAL)
+        check(isinstance(call.exception(), network.Failed), "the clerk gets an error")
+    scene.pass_days(3)
+    city.wait("the hospital is asked on the chain", lambda: all("claims.ask" in one.operations(INDEMNITY) for one in (corrected, waiting)))
+    scene.days.clock.move(60, pause=0)
+    scene.pass_days(1)
+    city.wait("the regulator signs the first payout", lambda: "claims.decide" in waiting.operations(INDEMNITY))
+    city.wait("the alarm for the hospital", lambda: "hospital_countersign" in scene.alarms(corrected.claims[INDEMNITY]))
+    scene.pass_days(2)
+    time.sleep(2)
+    check(corrected.operations(INDEMNITY).count("claims.decide") == 1, "nobody signs a replacement for the hospital")
+    city.net.start(HOSPITAL)
+    city.follow(HOSPITAL, "bureau")
+    expect(waiting.wait("no_answer", "agreed"), at_counter=False, paid_fen=BILL, paid_is_assumed=True, by_bank_fen=[0, BY_INDEMNITY])
+    city.resume(TOWN)
+    expect(waiting.wait(), by_bank_fen=[BY_TOWN, BY_INDEMNITY], due_now_fen=0)
+    split = corrected.wait()
+    check(sum(of_payers(split, "pays_fen")) == SMALLER and of_payers(split, "by_bank_fen") == [0, 0], f"the replacements are made: {split}")
+
+
+def contradicting_bill(scene: Scene) -> None:
+    """The hospital's node reports the bill of a stranger under the pseudonym of an insured person."""
+    city = scene.city
+    insured, stranger = Patient(scene, TOWN), Patient(scene)
+    insured.settle_and_leave()
+    evaluators.stop(city.net, HOSPITAL)
+    evaluators.stolen(city.net, f"mistake:{stranger.person}={insured.person}", HOSPITAL)
+    city.net.start(HOSPITAL)
+    city.wait("the hospital is ready", lambda: city.net.status(HOSPITAL)["ready"])
+    stranger.settle()
+    expect(stranger.wait("needs_paper"), pays_fen=[None])
+    reason = city.wait("the counter is told why", lambda: of_payers(stranger.split(), "reason")[0])
+    check("report" in reason, f"it names the difference: {reason}")
+    stranger.person = insured.person
+    stranger.settle()
+    check(of_payers(stranger.wait(), "pays_fen")[0] > 0, "the next version settles it")
+
+
+def nothing_is_published(scene: Scene) -> None:
+    """Ends the network."""
+    city, net = scene.city, scene.city.net
+    patient = Patient(scene, TOWN, INDEMNITY)
+    first = patient.settle_and_leave(1_987_653)
+    patient.settle(1_765_431)
+    splits = [first, patient.wait()]
+    amounts = {abs(value) for split in splits for value in (split["total"], *of_payers(split, "pays_fen"), *of_payers(split, "difference_fen"))}
+    amounts = {amount for amount in amounts if amount % 100}
+    check(len(amounts) >= 5, f"amounts that stand out: {amounts}")
+    planted = ["某种特殊耗材", "K35.800", "急性阑尾炎", patient.person, patient.number,
+               *(form for amount in amounts for form in (text(amount), f"{amount // 100:,}.{amount % 100:02}"))]
+    filed = str(city.claim(HOSPITAL, patient.claims[TOWN])["filed_ms"])
+    texts = [operator_view.metrics(net, name)[0] for name in city.nodes] + [operator_view.log(net, name) for name in city.nodes]
+    found = [word for word in [*planted, *(f" {amount}{end}" for amount in amounts for end in " ,")] if any(word in one for one in texts)]
+    check(not found, f"logs or metrics have {found}")
+    net.equal_roots()
+    net.stop()
+    file = net.root / "planted.txt"
+    file.write_text("\n".join([*planted, *map(str, amounts), filed, HOSPITAL]), encoding="utf-8")
+    in_blocks = evaluators.stolen(net, file, "hospital-b")
+    check(in_blocks == {filed: {"as_number": True}, HOSPITAL: {"as_text": True}}, f"blocks and state have only a time and a name: {json.dumps(in_blocks)}")
+
+
+STORIES = [silent_insurer, earlier_payer_needs_person, undecided_corrections, patient_pays_twice, revoked_consent, insurer_outside, no_refund,
+           wrong_person, wrong_person_paid_by_bank, unintended_versions, leave_during_decisions, contradicting_bill, failing_hospital,
+           nothing_is_published]
+
+
+def test(_make: Any, options: argparse.Namespace) -> None:
+    with calendar(options, FIRST_DAY) as days:
+        city = City(options, 2, dict.fromkeys(("hospital-a", "hospital-b", HOSPITAL), "hospital"))
+        network.NODES[:] = city.nodes
+        try:
+            operator_view.give_metrics(city.net, *city.nodes)
+            city.start()
+            scene = Scene(city, days, publish_examples(city, ["town", "indemnity"]))
+            for story in STORIES[options.first:]:
+                story(scene)
+                print(f"{story.__name__}: ok", flush=True)
+        except network.Failed:
+            print(*(f"--- {name}\n{city.net.tail(name)}" for name in city.nodes), sep="\n")
+            raise
+        finally:
+            city.close(options.keep)
+
+
+if __name__ == "__main__":
+    network.main(test, first=0)

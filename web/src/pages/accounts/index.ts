@@ -1,0 +1,27 @@
+import type { Page } from '../../core';
+import { AUDIT_ROLES } from '../audit/parts';
+import { Accounts, countToConfirm } from './accounts';
+import { Supervision } from './supervision';
+import { words } from './words';
+
+export const monthlyPages: Page[] = [
+  {
+    path: 'accounts',
+    title: () => words.title,
+    component: Accounts,
+    group: 'work',
+    roles: ['claims_adjuster', 'compliance', 'data_officer'],
+    kinds: ['insurer', 'hospital', 'pharmacy'],
+    protocol: 3,
+    count: countToConfirm,
+  },
+  {
+    path: 'counters',
+    title: () => words.audit,
+    component: Supervision,
+    group: 'checks',
+    roles: AUDIT_ROLES,
+    kinds: ['medical_insurance', 'regulator'],
+    protocol: 3,
+  },
+];

@@ -1,0 +1,110 @@
+// Which insurers will pay at the counter.
+
+import { useState } from 'preact/hooks';
+import { api, dayRange, type Load, link, type PostAnswer, useLoad, wordFor } from '../../core';
+import { causeOf, Dialog, Loaded, Notice, Panel, Table } from '../../ui';
+import { NewConsent } from './consents';
+import { payerWords, settleWords } from './settle_words';
+import { adviceFor, productOf } from './split';
+import { type ForPerson, useFocusOnMain } from './visit';
+import { words } from './words';
+
+type Found = PostAnswer<'/v1/counter/cover'>;
+type Policy = Found['policies'][number];
+
+function Policies({ person, of }: ForPerson & { of: Load<Found> }) {
+  const [signing, setSigning] = useState<Policy>();
+  const [warning, setWarning] = useState<string>();
+  const onGiven = (reason?: string) => {
+    setSigning(undefined);
+    setWarning(reason);
+    of.reload();
+  };
+  const remedy = (row: Policy) => {
+    if (row.state !== 'consent_missing') return <span class="soft">{adviceFor(row.state)}</span>;
+    return (
+      <button type="button" class="button small main" onClick={() => setSigning(row)}>
+        {settleWords.takeConsent}
+      </button>
+    );
+  };
+  const refresh = (
+    <button type="button" class="button small" onClick={of.reload}>
+      {words.refresh}
+    </button>
+  );
+  return (
+    <>
+      <Panel title={settleWords.policies} aside={refresh}>
+        {warning && <Notice tone="warn">{causeOf(warning) ?? warning}</Notice>}
+        <Loaded of={of}>
+          {({ policies }) => (
+            <Table
+              rows={policies}
+              rowKey={(row) => row.policy}
+              empty={settleWords.noPolicy}
+              columns={[
+                { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
+                { title: settleWords.product, cell: productOf },
+                { title: words.period, cell: (row) => dayRange(row.from, row.to) },
+                {
+                  title: settleWords.atCounter,
+                  cell: ({ state }) => (
+                    <span class={`chip ${state === 'ready' ? 'ok' : 'warn'}`}>{wordFor(payerWords, state)}</span>
+                  ),
+                },
+                { title: words.remark, cell: remedy },
+              ]}
+            />
+          )}
+        </Loaded>
+      </Panel>
+      {signing && (
+        <Dialog title={words.newConsent} onClose={() => setSigning(undefined)}>
+          <NewConsent person={person} insurer={signing.insurer} given={[]} onGiven={onGiven} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+export function Cover({ person, of }: ForPerson & { of: Load<Found> }) {
+  useFocusOnMain(of.data);
+  const lacksConsent = of.data?.policies.some(({ state }) => state === 'consent_missing');
+  return (
+    <>
+      <Policies person={person} of={of} />
+      {of.data && (
+        <div>
+          <a class={`button ${lacksConsent ? '' : 'main'}`} href={link('discharge')}>
+            {settleWords.toBill}
+          </a>
+        </div>
+      )}
+    </>
+  );
+}
+
+export const askCover = (person: ForPerson['person']) => api.post('/v1/counter/cover', { body: { person } });
+
+/** Takes a consent without leaving the bill. */
+export function CoverButton({ person, onClose }: ForPerson & { onClose?: () => void }) {
+  const [isOpen, setOpen] = useState(false);
+  const cover = useLoad(isOpen ? () => askCover(person) : null, []);
+  const close = () => {
+    setOpen(false);
+    onClose?.();
+  };
+  return (
+    <>
+      <button type="button" class="button small" onClick={() => setOpen(true)}>
+        {settleWords.cover}
+      </button>
+      {isOpen && (
+        <Dialog title={settleWords.cover} onClose={close} wide>
+          <Policies person={person} of={cover} />
+        </Dialog>
+      )}
+    </>
+  );
+}

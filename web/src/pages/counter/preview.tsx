@@ -1,0 +1,94 @@
+// One bill before it is sent: what insurers would pay, and the settlement.
+
+import { useState } from 'preact/hooks';
+import { amount, type Client, hasSettlement, type Load, type PostAnswer, type Write, withQuery } from '../../core';
+import { ErrorNote, Form, WriteButton } from '../../ui';
+import { LargeSum } from '../person/parts';
+import { AmountDue, type Bill, fundsOf } from './bill';
+import { CoverButton } from './cover';
+import { RefundField, refundOf } from './refund';
+import { settleWords } from './settle_words';
+import { isAgreed, type Preview } from './split';
+import { words } from './words';
+
+export type Settled = PostAnswer<'/v1/counter/settle'>;
+
+/** The page that follows shows later answers as they come. */
+const WAIT_MS = 1000;
+
+export const sendFile = async (client: Client, target: string, body?: Uint8Array) =>
+  JSON.parse(await client.send({ method: 'POST', target, body }));
+
+/** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
+export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview }) {
+  const deducts = preview && hasSettlement();
+  return (
+    <div>
+      {deducts ? <LargeSum fen={preview.patient_pays_fen} /> : <AmountDue bill={bill} />}
+      <dl class="counter-sums">
+        <dt>{words.total}</dt>
+        <dd>{amount(bill.total_fen)}</dd>
+        <dt>{words.funds}</dt>
+        <dd>{bill.has_payment_split ? `− ${amount(fundsOf(bill))}` : words.notStated}</dd>
+        {preview && (
+          <>
+            <dt>{deducts ? words.insurersShare : settleWords.previewBears}</dt>
+            <dd>
+              {deducts
+                ? `− ${amount(preview.payers.reduce((sum, one) => sum + (one.pays_fen ?? 0), 0))}`
+                : amount(preview.patient_pays_fen)}
+            </dd>
+          </>
+        )}
+      </dl>
+    </div>
+  );
+}
+
+export function PreviewNote({ bill, preview }: { bill: Bill; preview: Load<Preview> }) {
+  const payers = preview.data?.payers ?? [];
+  if (!preview.data) return <ErrorNote error={preview.error} retry={preview.reload} />;
+  return (
+    <div class="row">
+      <p class="small soft grow">
+        {settleWords.previewBinds} {!payers.every(isAgreed) && settleWords.previewLacks}
+      </p>
+      {payers.some(({ state }) => state === 'consent_missing') && (
+        <CoverButton person={{ value: bill.person }} onClose={preview.reload} />
+      )}
+      <button type="button" class="button small" disabled={preview.loading} onClick={preview.reload}>
+        {settleWords.previewAgain}
+      </button>
+    </div>
+  );
+}
+
+type SettleProps = {
+  content?: Uint8Array;
+  isCorrection: boolean;
+  hasFaults: boolean;
+  write: Write;
+  onSettled: (answer: Settled) => void;
+};
+
+export function Settle({ content, isCorrection, hasFaults: known, write, onSettled }: SettleProps) {
+  const [typed, setTyped] = useState('');
+  // Without a preview, only the refusal tells that the bureau has other figures.
+  const [wasRefused, setRefused] = useState(false);
+  if (!wasRefused && write.error?.message.includes('bill_has_faults')) setRefused(true);
+  const hasFaults = known || wasRefused;
+  const settle = async (client: Client) => {
+    const query = { wait_ms: WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined };
+    onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
+  };
+  const label = isCorrection ? settleWords.correct : settleWords.settle;
+  return (
+    <Form onSubmit={() => write.run(settle)}>
+      {isCorrection && <RefundField value={typed} onChange={setTyped} />}
+      {hasFaults && <p class="small soft">{settleWords.anywayAdvice}</p>}
+      <WriteButton write={write} class={hasFaults ? '' : 'main'}>
+        {hasFaults ? settleWords.settleAnyway : label}
+      </WriteButton>
+    </Form>
+  );
+}

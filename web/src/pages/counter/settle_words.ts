@@ -1,0 +1,145 @@
+// Words for cover, preview and settlement.
+
+import { defineWords, plural } from '../../core';
+
+export const settleWords = defineWords({
+  cover: ['保险核验', 'Check the cover'],
+  discharge: ['出院结算', 'Settle a discharge'],
+  sale: ['购药结算', 'Settle a sale'],
+  sales: ['购药记录', 'Sales'],
+  policies: ['今日有效的商业保险', 'Policies that cover today'],
+  product: ['产品', 'Product'],
+  atCounter: ['窗口直赔', 'At the counter'],
+  noPolicy: [
+    '未查到今日有效的保单。请核对证件号码；无误则由患者自行支付。',
+    'No policy covers this person today. Check the number; if it is right, the patient pays.',
+  ],
+  takeConsent: ['现场签同意书', 'Take the consent'],
+  previewTold: [
+    '请告知本人：预结算时，保险公司会得知就诊机构和金额；赔付后账单如有更正，保险公司有权取得新账单。',
+    'Tell the person: a preview shows the insurer this institution and the amount, and after a payout it gets newer versions of that bill.',
+  ],
+  toBill: ['选择账单并结算', 'Go on to the bill'],
+
+  preview: ['预结算', 'Preview'],
+  previewAgain: ['重新预结算', 'Preview again'],
+  previewPays: ['预结算：患者约付', 'Preview: the patient pays about'],
+  previewBears: ['预结算：患者最终约负担', 'Preview: the patient bears about'],
+  previewBinds: ['预结算仅供参考，以结算为准。', 'A preview binds nobody.'],
+  previewLacks: ['未答复的保险公司没有计入，实际可能更少。', 'Insurers without an amount are not counted, so it may be less.'],
+  asking: ['正在询问保险公司…', 'asking the insurers…'],
+  about: (sum: string) => [`约 ${sum}`, `about ${sum}`],
+  expected: ['预计赔付', 'Expected'],
+  ready: ['账单核对无误，可以结算', 'No fault found. Ready to settle'],
+  settle: ['结算', 'Settle'],
+  settleAnyway: ['不更正，仍然结算', 'Settle anyway'],
+  anywayAdvice: [
+    '请在医院系统中更正后重新选择文件。不更正也可以结算，但保险公司会要求补材料，患者要先垫付。',
+    'Correct the bill in your system and select it again. Otherwise insurers ask for papers, and the patient pays their part first.',
+  ],
+  reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
+  correct: ['更正账单', 'Correct the bill'],
+  isCorrection: [
+    '这是更正：保险公司按新账单重新核定，只结算差额。请核对患者：如与原账单不同，原账单将冲红，另行上报。',
+    'This is a correction: insurers decide again, and only the difference moves. Check the patient: if the first bill names another one, that stay is reversed.',
+  ],
+  corrected: ['账单已更正，保险公司重新核定。', 'The bill was corrected. Insurers decide again.'],
+  refund: ['本院实际退费（选填）', 'Refund by this institution (optional)'],
+  refundHint: [
+    '留空即按个人应付部分的减少额。只是报错了、并未多收时，填 0；保险公司已与本院直接结算的，请留空。',
+    'Empty: the fall of the open amount. Type 0 if only the report was wrong and the money was never taken. Leave it empty if an insurer settled with this institution.',
+  ],
+  reverse: ['整单冲红', 'Reverse the bill'],
+  confirmReverse: (number: string) => [`冲红 ${number}`, `Reverse ${number}`],
+  reverseEffect: [
+    '所有票据作废，保险公司收回赔款。如只是更正个别项目，请重新选择更正后的文件。',
+    'All invoices are cancelled, and insurers take their payouts back. To correct single items, select the corrected file instead.',
+  ],
+  badAmount: ['请输入金额，例如 9150.00', 'Type an amount such as 9150.00'],
+
+  insurers: ['商保直赔', 'Insurers'],
+  agreedOf: (done: number, all: number) =>
+    all ? [`${all} 家中 ${done} 家已确认`, `${done} of ${all} agreed`] : ['没有商保理赔', 'no claim'],
+  payment: ['收款离院', 'Payment, leave'],
+  printout: ['打印结算单', 'Printout'],
+  paidSoFar: (sum: string) => [`已收 ${sum}`, `${sum} paid`],
+  printed: ['已打印', 'printed'],
+  version: (n: number) => [`第 ${n} 版`, `version ${n}`],
+  missing: (n: number) => [`${n} 家保险公司尚未确认`, `${plural(n, 'insurer has', 'insurers have')} not agreed yet`],
+  patientPays: (sum: string) => [`患者应付 ${sum}`, `The patient pays ${sum}`],
+  patientPaysMore: (sum: string) => [`患者应补交 ${sum}`, `The patient pays ${sum} more`],
+  patientGets: (sum: string) => [`应退患者 ${sum}`, `The patient gets ${sum} back`],
+  done: ['已结清', 'Settled. Nothing is open'],
+  reversed: ['账单已冲红：所有票据均已作废。', 'The bill is reversed: all its invoices are cancelled.'],
+  interim: ['这是中途结算，住院尚未结束。', 'This is an interim bill. The stay goes on.'],
+  consentMissing: [
+    '另有保单缺少同意书。患者离院前签署，这家保险公司也能当场赔付。',
+    'A further policy lacks a consent. If the patient signs before leaving, that insurer pays here too.',
+  ],
+  earlierPayout: ['金额是按原账单的赔付', 'The amount is the payout for the earlier bill'],
+  difference: (sum: string) => [`比更正前 ${sum}`, `${sum} by the correction`],
+  byBank: (sum: string) => [`其中 ${sum} 汇给患者，不在窗口抵扣`, `${sum} of it go to the patient by bank`],
+  kept: (sum: string) => [`其中 ${sum} 为多付未退`, `${sum} of it are kept, though no longer due`],
+  previewed: (sum: string) => [`预结算为 ${sum}`, `The preview said ${sum}`],
+
+  paysNow: ['患者现在应付', 'The patient pays now'],
+  getsNow: ['现在应退患者', 'The patient gets back now'],
+  nothingDue: ['没有应收应退', 'Nothing is due'],
+  ownShare: ['个人承担', 'Own share'],
+  advanceFor: (name: string) => [`替${name}垫付`, `Advance for ${name}`],
+  comesByBank: ['保险公司汇给患者', 'Comes back by bank'],
+  paidAssumed: ['推定已付（尚未登记收款）', 'Assumed as paid (nothing is recorded)'],
+  paidBefore: ['患者已付', 'Paid so far'],
+  getsBack: ['因更正应退', 'Gets back by the correction'],
+  paysMore: ['因更正应补', 'Pays more by the correction'],
+  certain: ['其中已确定', 'Certain of it'],
+  onlyCertain: [
+    '只退已确定的部分。其余可能要退给保险公司，待其答复后再办。',
+    'Pay out only what is certain. Insurers may still claim the rest.',
+  ],
+  letGo: (sum: string) => [`收款 ${sum}，办理离院`, `Let go: ${sum} paid`],
+  taken: (sum: string) => [`登记收款 ${sum}`, `Record: ${sum} paid`],
+  paidOut: (sum: string) => [`登记退款 ${sum}`, `Record: ${sum} paid back`],
+  otherAmount: ['实际金额不同', 'Another amount'],
+  actualAmount: ['实际金额', 'Actual amount'],
+  aboveReceived: ['退款不能超过患者已付的金额。', 'That is more than the patient has paid.'],
+  laterByBank: (names: string) => [
+    `${names}以后赔付的钱，直接汇到患者的银行卡。`,
+    `What ${names} pays later goes to the patient by bank.`,
+  ],
+  orWait: ['或等待答复，预计应付', 'Or wait, then about'],
+  print: ['打印结算单和理赔信函', 'Print the split and the letters'],
+  printAdvice: ['请交给本人：打印即登记为信函已送达。', 'Hand it to the patient: printing records the letters as delivered.'],
+  slip: ['一站式结算单', 'Settlement at the counter'],
+  letterMissing: (name: string) => [
+    `${name}的信函暂时无法取得，请稍后到窗口或在手机上领取。`,
+    `The letter of ${name} is not available now. Ask for it later at the counter or on the phone.`,
+  ],
+
+  openPoints: ['未结事项', 'Open points'],
+  noOpen: ['没有未结事项。', 'No stay has an open point.'],
+  stillHere: ['尚未办理离院', 'The patient has not left'],
+  lacksConsent: ['另有保单缺少同意书', 'A further policy lacks a consent'],
+  dueNow: ['应收（负数为应退）', 'Due; minus: to pay back'],
+});
+
+export const payerWords = defineWords({
+  ready: ['可以直赔', 'Ready'],
+  agreed: ['已确认', 'Agreed'],
+  no_answer: ['未答复', 'No answer'],
+  insurer_offline: ['暂时连不上', 'Not reachable'],
+  waits_for_earlier: ['等待前序', 'Waits its turn'],
+  needs_paper: ['待补材料', 'Needs a paper'],
+  person_decides: ['人工审核', 'Staff decide'],
+  consent_missing: ['缺同意书', 'Consent missing'],
+});
+
+/** What a state means for the clerk, if the node gives no reason. */
+export const payerAdvice = defineWords({
+  no_answer: ['保险公司尚未答复', 'The insurer has not answered'],
+  insurer_offline: ['如结算时仍未恢复，患者先垫付', 'If this lasts, the patient pays its part first'],
+  waits_for_earlier: ['须等排在前面的保险公司先核定', 'An earlier payer must decide first'],
+  needs_paper: ['保险公司要求补充材料或更正账单', 'The insurer asks for a paper or a corrected bill'],
+  person_decides: ['须由理赔员审核，患者先垫付', 'An adjuster decides, so the patient pays this part first'],
+  consent_missing: ['本人签署同意书后才能理赔', 'There is no claim until the person consents'],
+});

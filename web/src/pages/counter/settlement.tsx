@@ -1,0 +1,303 @@
+// A stay at the counter: who pays what, the patient's payment, and the printout.
+
+import { useContext, useEffect, useState } from 'preact/hooks';
+import {
+  amount,
+  api,
+  badInput,
+  type Client,
+  config,
+  dayTime,
+  language,
+  listed,
+  money,
+  now,
+  parseAmount,
+  randomHex,
+  useFeed,
+  useLoad,
+  useWrite,
+} from '../../core';
+import { Form, Loaded, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
+import { LargeSum, LetterText } from '../person/parts';
+import { type Bill, BillHead, BillNames, Faults, faultsOf, NoStay, type Step } from './bill';
+import { CoverButton } from './cover';
+import { EnterClasses } from './papers';
+import { Reverse } from './refund';
+import { settleWords } from './settle_words';
+import { Bar, PayerTable, unbroken } from './shares';
+import { advancesOf, isAgreed, type Preview, type Split, splitShares, withPreview } from './split';
+import { useFocusOnMain, Visit } from './visit';
+import { words } from './words';
+
+/** A decision's amounts can reach the node after its event. */
+const LOOK_EVERY_MS = 1000;
+
+type Props = { split: Split; bill: Bill };
+
+const missingOf = (split: Split) => split.payers.filter((one) => !isAgreed(one));
+const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, shares: splitShares(split) });
+
+function headline(split: Split): string {
+  const due = split.due_now_fen;
+  if (!split.complete) return settleWords.missing(missingOf(split).length);
+  if (split.at_counter) return settleWords.patientPays(unbroken(due));
+  if (due === 0) return settleWords.done;
+  return due < 0 ? settleWords.patientGets(unbroken(-due)) : settleWords.patientPaysMore(unbroken(due));
+}
+
+function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
+  const { payers, complete } = split;
+  const isPaid = !split.at_counter && split.due_now_fen === 0;
+  const next = (isNext: boolean) => (isNext ? 'open' : undefined);
+  return [
+    { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
+    { name: settleWords.settle, note: settleWords.version(split.bill_version), state: 'done' },
+    {
+      name: settleWords.insurers,
+      note: settleWords.agreedOf(payers.filter(isAgreed).length, payers.length),
+      state: complete ? 'done' : 'open',
+    },
+    {
+      name: settleWords.payment,
+      note: split.at_counter ? '' : settleWords.paidSoFar(amount(split.paid_fen)),
+      state: isPaid ? 'done' : next(complete),
+    },
+    { name: settleWords.printout, note: isPrinted ? settleWords.printed : '', state: isPrinted ? 'done' : next(isPaid) },
+  ];
+}
+
+/** What the amount due is made of. */
+function Sums({ split }: { split: Split }) {
+  const { advances, ownFen } = advancesOf(split);
+  const byBank = split.payers.reduce((sum, one) => sum + one.by_bank_fen, 0);
+  const rows: [name: string, fen: number | null | undefined, part?: string][] = [
+    [settleWords.ownShare, ownFen, 'own'],
+    ...split.payers.map((one, at): [string, number | null, string] => [
+      settleWords.advanceFor(one.insurer_name),
+      advances[at] || null,
+      'open',
+    ]),
+    [settleWords.comesByBank, byBank || null],
+    [split.paid_is_assumed ? settleWords.paidAssumed : settleWords.paidBefore, split.at_counter ? null : split.paid_fen],
+    [settleWords.paysMore, split.patient_pays_more_fen],
+    [settleWords.getsBack, split.patient_gets_back_fen],
+    [settleWords.certain, split.patient_gets_back_fen ? split.certain_fen : null],
+  ];
+  return (
+    <dl class="counter-sums">
+      {rows.map(
+        ([name, fen, part]) =>
+          typeof fen === 'number' && (
+            <>
+              <dt class={part && 'counter-key'} data-part={part}>
+                {name}
+              </dt>
+              <dd>{amount(fen)}</dd>
+            </>
+          ),
+      )}
+    </dl>
+  );
+}
+
+const dueTitle = ({ at_counter, due_now_fen: due }: Split) =>
+  due < 0 ? settleWords.getsNow : at_counter || due ? settleWords.paysNow : settleWords.nothingDue;
+
+/** The request names the amount on the button. If a payout arrives meanwhile, the rest is then shown as due. */
+function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
+  const [typed, setTyped] = useState<string>();
+  const write = useWrite();
+  const isRefund = split.due_now_fen < 0;
+  const fen = typed === undefined ? Math.abs(split.due_now_fen) : parseAmount(typed);
+  const leave = async (client: Client) => {
+    if (fen === null) throw badInput(settleWords.badAmount);
+    const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
+    if (paid_fen < 0 && typed !== undefined) throw badInput(settleWords.aboveReceived);
+    const body = { paid_fen: paid_fen < 0 ? undefined : paid_fen };
+    // The patient has left also if the node cannot show the split.
+    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body }).finally(onDone);
+  };
+  const leaves = split.at_counter && !split.interim && split.kind === 'inpatient_discharge';
+  const label = isRefund ? settleWords.paidOut : leaves ? settleWords.letGo : settleWords.taken;
+  return (
+    <Form onSubmit={() => write.run(leave)}>
+      {typed !== undefined && (
+        <TextField label={settleWords.actualAmount} inputMode="decimal" value={typed} onChange={setTyped} focus />
+      )}
+      <WriteState write={write} />
+      <WriteButton write={write} disabled={write.state === 'done'}>
+        {label(fen === null ? '…' : money(fen))}
+      </WriteButton>
+      {typed === undefined && (
+        <button type="button" class="button plain small" onClick={() => setTyped('')}>
+          {settleWords.otherAmount}
+        </button>
+      )}
+    </Form>
+  );
+}
+
+/** All letters that wait, or else the newest. An insurer that is away does not hold up the printout. */
+async function lettersOf(client: Client, { claim, insurer_name }: Split['payers'][number]) {
+  const letters: string[] = [];
+  try {
+    for (let more = 1; more > 0; ) {
+      // Each request needs an id of its own: a repeated one gets the same letter.
+      const body = { language: language.value, request_id: randomHex(16) };
+      const answer = await client.post('/v1/claims/{id}/letter', { path: { id: claim }, body });
+      letters.push(answer.letter);
+      more = answer.more;
+    }
+    return { letters };
+  } catch {
+    return { letters, gap: settleWords.letterMissing(insurer_name) };
+  }
+}
+
+function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; gaps: string[] }) {
+  const later = missingOf(split).map((one) => one.insurer_name);
+  return (
+    <div class="counter">
+      <div class="sheet stack">
+        <div>
+          <h1>{settleWords.slip}</h1>
+          <p class="soft">
+            {config.institution_name} · {dayTime(now())} · {settleWords.version(split.bill_version)}
+          </p>
+          <BillNames bill={bill} />
+        </div>
+        <Bar {...sharesOf(split)} />
+        <PayerTable bill={bill} {...sharesOf(split)} />
+        <Sums split={split} />
+        {split.due_now_fen !== 0 && <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>}
+        {later.length > 0 && split.patient_gets_back_fen === null && <p>{settleWords.laterByBank(listed(later))}</p>}
+        {gaps.map((gap) => (
+          <p>{gap}</p>
+        ))}
+      </div>
+      {letters.map((text) => (
+        <div class="sheet">
+          <LetterText text={text} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Print({ split, bill, isNext, onPrinted }: Props & { isNext: boolean; onPrinted: () => void }) {
+  const write = useWrite();
+  const [gaps, setGaps] = useState<string[]>([]);
+  const print = async (client: Client) => {
+    const written = split.payers.filter(({ state }) => state === 'agreed' || state === 'needs_paper');
+    const found = await Promise.all(written.map((one) => lettersOf(client, one)));
+    const lacking = found.flatMap((one) => one.gap ?? []);
+    setGaps(lacking);
+    onPrinted();
+    printOnly(<Printout split={split} bill={bill} letters={found.flatMap((one) => one.letters)} gaps={lacking} />);
+  };
+  return (
+    <>
+      <WriteButton write={write} class={isNext ? 'main' : ''} onClick={() => write.run(print)}>
+        {settleWords.print}
+      </WriteButton>
+      <WriteState write={write} />
+      {gaps.map((gap) => (
+        <Notice tone="warn">{gap}</Notice>
+      ))}
+      <p class="small soft">{settleWords.printAdvice}</p>
+    </>
+  );
+}
+
+function Waiting({ split }: { split: Split }) {
+  const { ownFen } = advancesOf(split);
+  if (split.complete) return null;
+  const names = listed(missingOf(split).map((one) => one.insurer_name));
+  return (
+    <>
+      {split.at_counter && <p class="small soft">{settleWords.laterByBank(names)}</p>}
+      {Boolean(split.patient_gets_back_fen) && <p class="small soft">{settleWords.onlyCertain}</p>}
+      <div class="counter-wait">
+        {split.at_counter && ownFen < split.patient_pays_fen && (
+          <p class="row strong">
+            <span class="grow">{settleWords.orWait}</span>
+            {amount(ownFen)}
+          </p>
+        )}
+        <p class="small soft">{words.updatesItself}</p>
+      </div>
+    </>
+  );
+}
+
+function Settled({ split, bill, remark, reload }: Props & { remark?: string; reload: () => void }) {
+  const { serve } = useContext(Visit);
+  const [isPrinted, setPrinted] = useState(false);
+  const isDue = split.at_counter || split.due_now_fen !== 0;
+  const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
+  // While an insurer is missing, Enter must not let the patient go.
+  useFocusOnMain((split.complete || !isDue) && `${isDue}`);
+  return (
+    <>
+      <BillHead title={headline(split)} bill={bill} steps={stepsOf({ split, bill }, isPrinted)} />
+      {remark && <Notice>{remark}</Notice>}
+      {split.reversed && <Notice>{settleWords.reversed}</Notice>}
+      {split.interim && <Notice>{settleWords.interim}</Notice>}
+      {split.consent_missing && (
+        <Notice tone="warn">
+          {split.at_counter ? settleWords.consentMissing : settleWords.lacksConsent}{' '}
+          <CoverButton person={{ value: bill.person }} />
+        </Notice>
+      )}
+      <div class="counter-columns">
+        <Bar {...sharesOf(split)} aside={!split.reversed && <Reverse id={split.stay} number={split.number} onDone={reload} />} />
+        <div class="stack">
+          <PayerTable bill={bill} {...sharesOf(split)} />
+          {waiting.length > 0 && bill.items_without_class.length > 0 && (
+            <EnterClasses items={bill.items_without_class} claims={waiting} />
+          )}
+          <Faults bill={bill} isDecided={split.complete && split.payers.length > 0} />
+        </div>
+        <Panel title={dueTitle(split)} padded>
+          <div>
+            <LargeSum fen={Math.abs(split.due_now_fen)} />
+            <Sums split={split} />
+          </div>
+          {isDue && <TakePayment key={`${split.at_counter}${split.paid_fen}`} split={split} onDone={reload} />}
+          <Waiting split={split} />
+          {!split.at_counter && <Print split={split} bill={bill} isNext={!isDue} onPrinted={() => setPrinted(true)} />}
+          <button type="button" class="button" onClick={() => serve(bill.person)}>
+            {words.serve}
+          </button>
+        </Panel>
+      </div>
+    </>
+  );
+}
+
+/** One recorded access serves for the bill and all looks at its split. `bill`: the file that the clerk has just sent. */
+export function Settlement({ id, bill: sent, preview, remark }: { id: string; bill?: Bill; preview?: Preview; remark?: string }) {
+  const path = { id };
+  const [bills] = useState(new Map<number, Bill>());
+  const load = useLoad(async () => {
+    const read = async () => (await api.post('/v1/stays/{id}/payers', { path })).bill;
+    const first = bills.size === 0 ? (sent ?? (await read())) : undefined;
+    const split = (await api.get('/v1/stays/{id}', { path })) as Split;
+    const bill = bills.get(split.bill_version) ?? first ?? (await read());
+    bills.set(split.bill_version, bill);
+    return { split: withPreview(split, preview), bill };
+  }, [id]);
+  useFeed((events) => events.some(({ stay }) => stay === load.data?.split.stay) && load.reload());
+  const isWaiting = load.data && (!load.data.split.complete || load.data.split.consent_missing);
+  useEffect(() => {
+    const timer = isWaiting ? setInterval(load.reload, LOOK_EVERY_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isWaiting]);
+  return (
+    <>
+      {load.error && !load.data && <NoStay />}
+      <Loaded of={load}>{(found) => <Settled {...found} remark={remark} reload={load.reload} />}</Loaded>
+    </>
+  );
+}

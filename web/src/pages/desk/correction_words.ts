@@ -1,0 +1,50 @@
+import { defineWords } from '../../core';
+
+export const correctionWords = defineWords({
+  version: (n: number) => [`第 ${n} 版`, `Version ${n}`],
+  billVersion: ['账单版本', 'Version of the bill'],
+  whatChanged: ['医院更正了什么', 'What the hospital corrected'],
+  showChanges: ['查看账单的更正（将记录访问）', 'Show what was corrected (recorded)'],
+  compareWith: ['对比版本', 'Compare with'],
+  difference: ['差额', 'Difference'],
+  diagnosis: ['诊断', 'Diagnosis'],
+  payout: ['本公司赔付', 'Our payout'],
+  payee: ['收款方', 'Payee'],
+  differenceWith: ['差额结算对象', 'Difference is settled with'],
+  hospital: ['医院，计入月度对账', 'the hospital, by the monthly account'],
+  person: ['本人，银行转账', 'the person, by bank'],
+  kept: ['其中多付未退', 'Kept, though no longer due'],
+  replaced: ['已被取代', 'replaced'],
+  itemNumber: (n: number) => [`当时的第 ${n} 项`, `Item ${n} of that version`],
+  signWhole: (sum: string, change: string) => [`签字：共赔付 ${sum}（${change}）`, `Sign: ${sum} in all (${change})`],
+  stays: ['账单未变，已核定的赔付不会减少', 'An unchanged bill never pays less'],
+  interim: ['中途结算', 'interim bill'],
+  registration: (number: string) => [`特病登记 ${number}`, `special disease ${number}`],
+  prescription: (number: string) => [`处方 ${number}`, `prescription ${number}`],
+
+  keptAdvice: [
+    '更正后这部分已不应赔付，但无法从医院的退费中扣回。可请本人退回；未退回的，在本年度以后的理赔中抵扣。',
+    "This part is no longer due, and the hospital's refund did not cover it. Ask the person to return it. Until then, later bills of the year pay less.",
+  ],
+  returned: ['本人退回的金额', 'Amount that the person returned'],
+  reference: ['银行流水号', "The bank's reference"],
+  referenceMissing: ['请填写银行流水号。', "Enter the bank's reference."],
+  aboveKept: (sum: string) => [`不能超过多付的 ${sum}。`, `That is more than the ${sum} that were kept.`],
+  book: ['登记退款', 'Book the money'],
+  leaveKept: ['不再追回', 'Do not ask for it'],
+  whyKept: ['不再追回的原因', 'Why the money stays with the person'],
+  closeCase: ['办结', 'Close the case'],
+  closed: ['已办结。以后收到退款仍可登记。', 'The case is closed. Money that comes later can still be booked.'],
+});
+
+export const changeWords = defineWords({
+  added: ['新增', 'added'],
+  removed: ['已删除', 'removed'],
+  changed: ['已更改', 'changed'],
+});
+
+export const kindWords = defineWords({
+  special_outpatient: ['特病门诊', 'special outpatient visit'],
+  pharmacy_sale: ['药店购药', 'pharmacy sale'],
+  therapy_course: ['治疗疗程', 'therapy course'],
+});

@@ -1,0 +1,160 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { check, expectError, type Json, net, type Page, press, saveBy, see, signIn, story, waitFor } from '../harness';
+
+const CLERK = 'hospital-a-registrar';
+const ADJUSTER = 'insurer-a-adjuster';
+const FUNDS = { 'basic-pool': 38000, 'serious-illness': 4500, aid: 1500 };
+
+const menu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).click();
+const row = (page: Page, name: RegExp) => page.getByRole('row', { name });
+const heading = (page: Page, name: RegExp) => page.getByRole('heading', { name }).waitFor();
+
+/** Enter presses this button without a Tab or a click before it. */
+async function enterOn(page: Page, name: RegExp) {
+  await page.locator(':focus:not(:disabled)', { hasText: name }).waitFor();
+  await page.keyboard.press('Enter');
+}
+
+async function insure(person: string, example: string, insurer: string) {
+  await net.enrol([person], insurer, await net.call('insured_stays.publish', example, insurer));
+}
+
+async function selectBill(page: Page, number: number, person: string, items: Json[], funds = {}) {
+  const buffer = Buffer.from(JSON.stringify(await net.call('insured_stays.settled_bundle', number, person, items, funds)));
+  await page.locator('input[type=file]').setInputFiles({ name: 'stay.json', mimeType: '', buffer });
+}
+
+async function takeMissingConsent(page: Page, person: string) {
+  const { consents } = await net.cli('bureau-officer', 'consent', 'list', '--person', person);
+  const insurer = await net.institution('insurer-b');
+  const { consent } = consents.find(({ grantee }: Json) => grantee === insurer);
+  const { height } = await net.cli('bureau-officer', 'consent', 'revoke', consent, '--form', '2026-0301');
+  await net.get(CLERK, `/v1/status?min_height=${height}`);
+  await page.getByLabel("Person's number").fill(person);
+  await page.keyboard.press('Enter');
+  await row(page, /top-up.*Consent missing/).waitFor();
+  await check(page, 'cover');
+  await press(page, 'Take the consent');
+  await page.getByLabel('Number of the signed form').fill('2026-0302');
+  await press(page, 'Record the consent');
+  await row(page, /top-up.*Ready/).waitFor();
+  await enterOn(page, /Go on to the bill/);
+}
+
+async function printout(page: Page): Promise<string> {
+  await page.evaluate('window.print = () => {}');
+  await enterOn(page, /Print the split/);
+  return (await page.locator('#printout').textContent()) ?? '';
+}
+
+story('a clerk checks the cover, settles with three insurers, prints, and corrects the bill', async () => {
+  const person = net.newPerson();
+  await insure(person, 'counter-city', 'insurer-a');
+  await insure(person, 'counter-copayment', 'insurer-a');
+  await insure(person, 'counter-top-up', 'insurer-b');
+  const page = await signIn(CLERK, '#/cover');
+  await takeMissingConsent(page, person);
+  const items = [
+    ['手术费', 56000, 'A'],
+    ['进口耗材', 37000, 'C'],
+  ];
+  await selectBill(page, 311, person, [...items, ['自费药品', 3000, null]], FUNDS);
+  await row(page, /city cover.*Needs a paper/).waitFor();
+  await see(page, 'Settle anyway');
+  await selectBill(page, 311, person, [...items, ['自费药品', 3000, 'C']], FUNDS);
+  await row(page, /Patient.*16,200.00/).waitFor();
+
+  await net.kill('insurer-b');
+  await enterOn(page, /^Settle$/);
+  await see(page, 'Let go: CNY 26,200.00 paid');
+  await row(page, /No answer.*about 10,000.00/).waitFor();
+  await check(page, 'settle');
+  await net.startStopped();
+  await enterOn(page, /Let go: CNY 16,200.00 paid/);
+  const printed = await printout(page);
+  assert.match(printed, /18,800.00.*7,000.00.*10,000.00.*16,200.00/s);
+  assert.equal(await page.locator('#printout .person-letter').count(), 3);
+  const { letters } = (await net.post(CLERK, '/v1/letters/query', { person: { value: person } }))[1];
+  assert.ok(letters.every((one: Json) => one.letter !== 'waits'));
+
+  await page.keyboard.press('/');
+  await selectBill(page, 311, person, items, FUNDS);
+  await enterOn(page, /Correct the bill/);
+  await heading(page, /The patient gets CNY.600.00 back/);
+  await row(page, /−2,400.00 by the correction.*16,400.00/).waitFor();
+  await menu(page, 'Stays');
+  await press(page, 'Open points');
+  await row(page, /00311.*−600.00/).click();
+  await enterOn(page, /Record: CNY 600.00 paid back/);
+  await heading(page, /Nothing is open/);
+});
+
+story('an adjuster sees what was corrected, signs a payout with a kept part, and books money back', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const [{ claim }] = (await net.call('desk_stays.report', 312, person, [['自费材料', 30000, 'C']])).claims;
+  await waitFor('the payment', async () => /paid|closed/.test((await net.get(ADJUSTER, `/v1/claims/${claim}`)).state));
+  const counter = await signIn(CLERK, '#/discharge');
+  await selectBill(counter, 312, person, [
+    ['自费材料', 9900, 'C'],
+    ['抗肿瘤药品', 100, 'C', 'XL01EB'],
+  ]);
+  await counter.getByLabel('Refund by').fill('0');
+  await press(counter, 'Correct the bill');
+  await heading(counter, /1 insurer has not agreed/);
+  await row(counter, /payout for the earlier bill.*Staff decide/).waitFor();
+
+  const page = await signIn(ADJUSTER, `#/todo/${claim}`);
+  await row(page, /自费材料.*30,000.00.*9,900.00.*−20,100.00/).waitFor();
+  await page.getByRole('radio', { name: 'Not R2' }).check();
+  await page.getByLabel('Reason').fill('不属于特定药品');
+  await press(page, 'Sign: CNY 10,800.00 in all');
+  await page.getByRole('link', { name: new RegExp(`Money was kept.*${claim.slice(0, 8)}`) }).waitFor();
+  await menu(page, 'Payments');
+  await page.goBack();
+  await page.getByLabel('Amount that the person returned').fill('4000');
+  await page.getByLabel("The bank's reference").fill('BANK-0071');
+  await press(page, 'Book the money');
+  await row(page, /Our payout.*10,800.00.*6,800.00.*−4,000.00/).waitFor();
+  await check(page, 'claim-corrected');
+  await press(page, 'Do not ask for it');
+  await page.getByLabel('Why the money stays').fill('本人无力退还');
+  await press(page, 'Close the case');
+  await see(page, 'The case is closed');
+  await menu(page, 'Payments');
+  await press(page, 'Show amounts');
+  await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
+});
+
+// It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
+story('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
+  await net.call('console_stories.move_to_next_month');
+  const page = await signIn(CLERK, '#/accounts');
+  await row(page, /东海.*Due.*23,400.00/).click();
+  await row(page, /00311.*16,400.00.*−2,400.00/).waitFor();
+  await check(page, 'account');
+  assert.match(readFileSync(await saveBy(page, 'Save as CSV'), 'utf8'), /,2,16400.00,-2400.00\r\n/);
+  await press(page, 'Confirm the money');
+  await page.getByLabel("The bank's reference").fill('BANK-0072');
+  expectError(page, /4\d\d/);
+  await page.getByLabel('Amount that arrived').fill('25,800');
+  await press(page, 'Sign: the money');
+  await page.getByRole('alert').waitFor();
+  await page.getByLabel('Amount that arrived').fill('23,400');
+  await press(page, 'Sign: the money');
+  await see(page, /confirmed the money.*BANK-0072/);
+
+  const officer = await signIn('bureau-compliance', '#/counters');
+  await officer.getByLabel('Month').selectOption({ index: 1 });
+  await row(officer, /四明健康保险 1 1 100%/).waitFor();
+  await press(officer, "Confirm in the receiver's place");
+  await officer.getByLabel('Payer').selectOption({ label: '四明健康保险' });
+  await officer.getByLabel('Receiver', { exact: true }).selectOption({ label: '甬江第一医院' });
+  await officer.getByLabel('Amount that arrived').fill('10000');
+  await officer.getByLabel("The bank's reference").fill('BANK-0073');
+  await press(officer, 'Sign: the money');
+  await see(officer, 'The month is settled');
+  await press(page, 'Monthly accounts');
+  await row(page, /四明.*Settled.*10,000.00/).waitFor();
+});
