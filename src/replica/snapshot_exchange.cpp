@@ -12,6 +12,7 @@ namespace {
 constexpr std::uint64_t kOfferGapMs = 1'000;    ///< between offers to, and from, one peer
 constexpr std::uint64_t kChooseMs = 1'000;      ///< wait for offers of other peers
 constexpr std::uint64_t kAskAgainMs = 1'000;    ///< while no peer has the wanted snapshot
+constexpr std::uint64_t kAskOthersMs = 5'000;   ///< for more sources, while some peers send
 constexpr std::uint64_t kLookAgainMs = 200;     ///< while a joining node looks for a snapshot
 constexpr std::uint64_t kLookMs = 15'000;       ///< then fetch blocks instead
 constexpr std::uint64_t kStandStillMs = 5'000;  ///< without a block, though peers are ahead
@@ -73,8 +74,10 @@ void SnapshotExchange::on_tick(Tick now, Height executed) {
     case Phase::fetching:
       drop_late();
       if (moved_at_ + (sources_.empty() ? kNobodyMs : kGiveUpMs) <= now_) return give_up();
-      if (sources_.empty() && is_due(asked_all_at_, now_, kAskAgainMs)) {
-        for (Peer& peer : peers_) peer.misses = 0;
+      if (is_due(asked_all_at_, now_, sources_.empty() ? kAskAgainMs : kAskOthersMs)) {
+        if (sources_.empty()) {
+          for (Peer& peer : peers_) peer.misses = 0;
+        }
         ask_all(target());
       }
       return fetch_more();
@@ -152,7 +155,8 @@ void SnapshotExchange::ask_all(Height height) {
       std::make_shared<const Bytes>(encode(SnapshotQuery{.version = {}, .height = height}));
   for (std::size_t id = 0; id < peers_.size(); ++id) {
     const auto peer = static_cast<ReplicaId>(id);
-    if (peer != self_) transport_.send(peer, MessageClass::sync, query);
+    if (peer == self_ || sources_.contains(peer)) continue;
+    transport_.send(peer, MessageClass::sync, query);
   }
 }
 
@@ -253,13 +257,13 @@ void SnapshotExchange::fetch_more() {
       ++busy[source];
       is_found = true;
       const auto number = static_cast<std::uint16_t>(next);
-      ask(number, fetching_[number] = Fetching{source, now_});
+      ask(number, fetching_[number] = Fetching{source, now_, now_});
     }
   }
 }
 
 void SnapshotExchange::ask(std::uint16_t number, Fetching& fetching) {
-  fetching.asked_at = now_;
+  fetching.asked_at = fetching.waits_since = now_;
   const FetchChunk wanted{.version = {},
                           .height = target(),
                           .number = number,
@@ -277,15 +281,21 @@ void SnapshotExchange::on_part(ReplicaId from, BytesView bytes) {
       part->height != target() || part->offset != found->second.chunk.size()) {
     return;
   }
-  if (part->total_bytes == 0) return drop_source(from);
+  if (part->total_bytes == 0) {
+    // With another offer it could take the same chunks again, and keep them from other peers.
+    peers_[from].misses = kMissesMax;
+    return drop_source(from);
+  }
   Fetching& fetching = found->second;
   const auto is_whole = fetching.chunk.add(part->bytes, part->total_bytes);
   if (!is_whole) return refuse(from, is_whole.error().context);
   moved_at_ = now_;
-  peers_[from].misses = 0;
-  peers_[from].heard_at = now_;
+  for (auto& [number, other] : fetching_) {
+    if (other.source == from && other.asked_at >= fetching.asked_at) other.waits_since = now_;
+  }
   fetched_bytes_ += part->bytes.size();
   if (!*is_whole) return ask(part->number, fetching);
+  peers_[from].misses = 0;  // not for a part: nobody can check one, and it can be sent for ever
   Bytes chunk = fetching.chunk.take();
   fetching_.erase(found);
   chunks_[part->number] = ChunkState::storing;
@@ -329,14 +339,14 @@ void SnapshotExchange::drop_source(ReplicaId peer) {
   });
 }
 
-/// Parts from one peer arrive one after the other, so only its silence counts. A peer that was
-/// dropped gets twice the time when it is asked again, because the line may be slow.
+/// A peer answers in the order of the requests. So a request is not late while earlier ones are
+/// answered, and it is lost if only later ones are. A peer that was dropped gets twice the time
+/// when it is asked again, because the line may be slow.
 void SnapshotExchange::drop_late() {
   std::set<ReplicaId> late;
   std::erase_if(fetching_, [&](const auto& one) {
     const Peer& peer = peers_[one.second.source];
-    const Tick last = std::max(one.second.asked_at, peer.heard_at);
-    if (now_ < last + (kPartTimeoutMs << peer.late)) return false;
+    if (now_ < one.second.waits_since + (kPartTimeoutMs << peer.late)) return false;
     chunks_[one.first] = ChunkState::wanted;
     late.insert(one.second.source);
     return true;

@@ -94,6 +94,7 @@ class SnapshotExchange {
   struct Fetching {
     ReplicaId source = 0;
     Tick asked_at;
+    Tick waits_since;  ///< when it was asked for, or when a part arrived that was ahead of it
     PartReader chunk{ledger::kChunkBytesMax, kPartBytesMax};
   };
   /// State of a peer.
@@ -102,7 +103,6 @@ class SnapshotExchange {
     std::optional<Tick> judged_at;   ///< when this node last checked an offer of the peer
     std::size_t reading = 0;         ///< parts being read for it
     std::size_t misses = 0;          ///< times that it sent no part for too long
-    Tick heard_at;                   ///< when its last part arrived
     std::size_t late = 0;            ///< times that it was dropped as a source, up to kLateMax
     bool lied = false;
   };

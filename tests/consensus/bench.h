@@ -207,7 +207,8 @@ class Bench {
     return deliver(sender, signed_message(epoch_, MessageKind::status, sender, encode(status)));
   }
   RejectReason reply(ReplicaId from, const consensus::Reply& reply) {
-    return deliver(from, unsigned_message(epoch_, MessageKind::reply, from, encode(reply)));
+    const ValidatorIndex sender = from < epoch_.validators.size() ? from : kObserver;
+    return deliver(from, unsigned_message(epoch_, MessageKind::reply, sender, encode(reply)));
   }
   RejectReason fetch(ReplicaId from, const consensus::Fetch& fetch) {
     const ValidatorIndex sender = from < epoch_.validators.size() ? from : kObserver;

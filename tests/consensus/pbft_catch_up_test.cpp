@@ -391,6 +391,29 @@ TEST_CASE("pbft J1: a gap between blocks is a fault; a silent source is replaced
   CHECK(bench.effects<BanPeer>().size() == 1);
 }
 
+TEST_CASE("pbft J1: an observer is asked for a certified block that no validator sends", "[pbft]") {
+  constexpr ReplicaId kObserverId = 4;
+  Bench bench;
+  const Chain chain = make_chain(bench, 3);
+  const std::uint64_t request = let_it_ask(bench, 2, 3);
+  const auto asks_observer_within = [&](int timeouts) {
+    bool asks = false;
+    for (; timeouts > 0; --timeouts) {
+      bench.tick(520);
+      for (const Send& one : bench.effects<Send>()) asks = asks || one.to == kObserverId;
+    }
+    return asks;
+  };
+  CHECK_FALSE(asks_observer_within(4));  // a STATUS proves no block
+  CHECK(bench.reply(kObserverId, {request, blocks_reply(chain.blocks)}) ==
+        RejectReason::not_wanted);
+  bench.reply(2, {0, consensus::ReplyCertificate{{}, chain.blocks[2].certificate}});
+  bench.persist_all();
+  REQUIRE(asks_observer_within(1));
+  CHECK(bench.reply(kObserverId, {request, blocks_reply(chain.blocks)}) == RejectReason::none);
+  CHECK(bench.effects<NeedBodies>().size() == 3);
+}
+
 TEST_CASE("pbft J1: blocks above the missing one are no answer; another peer is asked", "[pbft]") {
   Bench bench;
   const Chain chain = make_chain(bench, 3);

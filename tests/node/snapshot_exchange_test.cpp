@@ -220,6 +220,56 @@ TEST_CASE("J2: peers that fall silent are left; when nobody is there it is tried
   alone.check_joined();
 }
 
+TEST_CASE("J2: peers that were away at the start of a transfer become sources", "[snapshot]") {
+  Town town;
+  town.nodes[1].is_silent = town.nodes[2].is_silent = true;
+  town.ask_for_blocks();
+  town.run(1'020);
+  REQUIRE(town.joiner().exchange->progress().sources == 1);
+  town.nodes[1].is_silent = town.nodes[2].is_silent = false;
+  town.now = town.now + 4'000;  // the line to the only source is slow
+  town.run(10'000);
+  town.check_joined();
+  for (std::size_t i = 0; i < kJoiner; ++i) CHECK(town.nodes[i].chunks_asked > 500);
+}
+
+TEST_CASE("J2: a lost request is repeated while its peer answers later ones", "[snapshot]") {
+  Town town;
+  town.nodes[1].is_silent = town.nodes[2].is_silent = true;
+  std::size_t requests_of_first = 0;
+  town.joiner().lie = [&](Bytes& bytes) {
+    if (bytes.front() != kFetchChunk || decode<FetchChunk>(bytes)->number != 0) return;
+    if (++requests_of_first == 1) bytes = encode(SnapshotQuery{});
+  };
+  town.ask_for_blocks();
+  town.run(1'020);
+  for (int second = 0; second < 7; ++second) {  // a slow line
+    town.now = town.now + 1'000;
+    town.run(10);
+  }
+  CHECK(town.joiner().exchange->progress().chunks > 20);
+  CHECK(requests_of_first == 2);
+}
+
+TEST_CASE("J2: a peer that has no chunk does not become a source by another offer", "[snapshot]") {
+  Town town;
+  town.nodes[0].lie = [](Bytes& bytes) {
+    if (bytes.front() != kChunkPart) return;
+    auto part = decode<ChunkPart>(bytes).value();
+    part.total_bytes = 0;
+    part.bytes.clear();
+    bytes = encode(part);
+  };
+  town.ask_for_blocks();
+  town.run(1'100);
+  REQUIRE(town.joiner().exchange->progress().sources == 2);
+  const std::size_t asked = town.nodes[0].chunks_asked;
+  town.joiner().exchange->on_message(0, *town.nodes[0].port->held(Height{})->offer);
+  town.run(10'000);
+  town.check_joined();
+  CHECK(town.nodes[0].chunks_asked == asked);
+}
+
 TEST_CASE("J2: a snapshot that nobody holds any more is given up for a newer one", "[snapshot]") {
   Town town;
   town.ask_for_blocks();

@@ -171,7 +171,7 @@ void ReplicaEngine::fetch_blocks_if_due() {
     fetch_.request = run_.next_request++;
     fetch_.asked.clear();
   }
-  fetch_.asked.insert(*source);
+  const bool is_asked_again = !fetch_.asked.insert(*source).second;
   fetch_.first = at_.delivered.next();
   fetch_.eager = false;
   fetch_.open = true;
@@ -179,6 +179,17 @@ void ReplicaEngine::fetch_blocks_if_due() {
   fetch_.sent_at = run_.now;
   fetch_.taken_through = {};
   send(*source, MessageClass::sync, make_fetch(FetchBlocks{fetch_.first}, fetch_.request));
+  if (is_asked_again && fetch_.first <= at_.certified) ask_next_observer();
+}
+
+/// J1: the block is certified, but no validator sent it. Those in reach may have lost their stores.
+void ReplicaEngine::ask_next_observer() {
+  const std::size_t observers = peers_.size() - validator_count();
+  if (observers == 0) return;
+  const auto id = static_cast<ReplicaId>(validator_count() + fetch_.observers_asked++ % observers);
+  if (id == config_.self) return;
+  fetch_.asked.insert(id);
+  send(id, MessageClass::sync, make_fetch(FetchBlocks{fetch_.first}, fetch_.request));
 }
 
 CheckResult ReplicaEngine::on_reply(const Verified& message) {

@@ -76,6 +76,7 @@ struct BlockFetch {
   Height first;               ///< first requested height
   std::set<ReplicaId> asked;  ///< peers that were asked with this request number
   ReplicaId source = 0;
+  std::size_t observers_asked = 0;  ///< selects the next observer
   Tick sent_at;
   Height taken_through;                ///< last height in the last answer
   std::optional<Tick> behind_since{};  ///< since when only peers have the next height
@@ -345,6 +346,7 @@ class ReplicaEngine : public Engine {
   bool has_peer_ahead() const;
   bool may_serve(ReplicaId id) const;
   std::optional<ReplicaId> next_source(ReplicaId first) const;
+  void ask_next_observer();
   Height highest_served_elsewhere() const;
 
   // recovery.cpp
