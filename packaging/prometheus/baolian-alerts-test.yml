@@ -124,6 +124,29 @@ tests:
               summary: "The validators have changed their leader again and again for half an hour."
               what_to_do: "Look for overload, a slow disk or bad connections: baolian node status at several institutions."
 
+  # One backup, which fails its check after ten minutes, and none after it.
+  - interval: 1m
+    input_series:
+      - {series: 'baolian_backup_timestamp_seconds{instance="a"}', values: '60x1700'}
+      - {series: 'baolian_backup_damaged{instance="a"}', values: '0x10 1x10'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: BaolianBackupDamaged}
+      - eval_time: 15m
+        alertname: BaolianBackupDamaged
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The newest backup of a has failed its check."
+              what_to_do: "Run baolian backup --full on its host, and check the new backup."
+      - {eval_time: 26h, alertname: BaolianNoBackup}
+      - eval_time: 28h
+        alertname: BaolianNoBackup
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The node a has no backup of the last 26 hours."
+              what_to_do: "Run baolian backup on its host, at least once a day."
+
   # A wrong clock, a disk that fills up, a certificate that ends after 20 days.
   - interval: 1m
     input_series:

@@ -99,6 +99,21 @@ groups:
           summary: "The disk of {{ $labels.instance }} has less than 20 % of free space or file entries (df, df -i)."
           what_to_do: "Free some space or enlarge the disk."
 
+      - alert: BaolianNoBackup
+        expr: time() - baolian_backup_timestamp_seconds > 26 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The node {{ $labels.instance }} has no backup of the last 26 hours."
+          what_to_do: "Run baolian backup on its host, at least once a day."
+
+      - alert: BaolianBackupDamaged
+        expr: baolian_backup_damaged == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest backup of {{ $labels.instance }} has failed its check."
+          what_to_do: "Run baolian backup --full on its host, and check the new backup."
+
       - alert: BaolianCertificateExpires
         expr: baolian_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         labels: {severity: warning}

@@ -163,6 +163,11 @@ bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
          (request.reporter.is_zero() || request.reporter == counter);
 }
 
+bool key_counts_for(const PersonRequest& request, const InstitutionId& registered_by) {
+  return registered_by != request.affected ||
+         (request.act == AttestedAct::revoke && request.subject.is_care());
+}
+
 AttestationDecision decide_attestation(const AttestationQuestion& question,
                                        std::span<const PersonEvidence> evidence,
                                        const ledger::StateReader& state, TimeMs block_time,

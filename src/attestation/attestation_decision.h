@@ -158,4 +158,9 @@ bool has_patients(const ledger::StateReader& state, const InstitutionId& institu
 bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
                   const ledger::StateReader& state);
 
+/// Whether a person's key that this institution registered is evidence for the request. The
+/// affected institution could have made the key itself. It gains nothing only by revoking a consent
+/// under a care pseudonym: no claim rests on that.
+bool key_counts_for(const PersonRequest& request, const InstitutionId& registered_by);
+
 }  // namespace baolian::node

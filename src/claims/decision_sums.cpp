@@ -5,9 +5,17 @@
 
 namespace baolian::claims {
 
+Result<GroupElement> sum_of(const contracts::BalanceOpening& opening) {
+  if (!opening.blinding.is_zero()) return crypto::pedersen_commit(opening.amount, opening.blinding);
+  if (opening.amount == 0) return GroupElement{};
+  crypto::Scalar one;
+  one.bytes[0] = 1;
+  TRY(const GroupElement shifted, crypto::pedersen_commit(opening.amount, one));
+  return crypto::subtract(shifted, crypto::pedersen_h());
+}
+
 bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening) {
-  if (opening == contracts::BalanceOpening{}) return commitment.is_zero();
-  const auto computed = crypto::pedersen_commit(opening.amount, opening.blinding);
+  const auto computed = sum_of(opening);
   return computed && *computed == commitment;
 }
 

@@ -18,6 +18,9 @@ struct OpenedSum {
   contracts::BalanceOpening opening;
 };
 
+/// The commitment that has this opening. The blinding factor may be 0: another insurer can choose
+/// its own so that those of a sum cancel out.
+Result<GroupElement> sum_of(const contracts::BalanceOpening& opening);
 bool opens(const GroupElement& commitment, const contracts::BalanceOpening& opening);
 /// Openings of the sum and of the difference of two commitments. minus() requires a >= b.
 contracts::BalanceOpening plus(const contracts::BalanceOpening& a,

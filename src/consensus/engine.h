@@ -261,6 +261,7 @@ struct NeedBodies {
   std::vector<TxHash> transactions;
   ReplicaId ask_first = 0;
   std::vector<SharedBytes> inline_bodies;
+  bool is_decided = false;  ///< a quorum has accepted this batch
 };
 /// A height is decided and must be executed. Heights come in ascending order, each once per run.
 struct Commit {

@@ -184,6 +184,7 @@ enum class Code : std::uint16_t {
   catalog_kind_differs = 323,
   figures_too_small = 324,
   sharers_changed = 325,
+  too_many_lists = 326,
   not_a_validator = 330,
   sweep_ahead = 331,
   sweep_count = 332,

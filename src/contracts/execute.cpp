@@ -36,7 +36,7 @@ struct Sender {
 Code check_sender(const BlockContext& block, const ledger::TransactionBody& body,
                   const std::optional<MemberState>& member, const ledger::StateReader& state) {
   if (!member) return Code::sender_unknown;
-  if (!member->is_valid_at(block.time)) return Code::sender_not_valid;
+  if (!is_key_valid(block, state, *member)) return Code::sender_not_valid;
   if (Rules{block.epoch.protocol_version}.has_governance &&
       !may_act(standing_of(state, member->institution))) {
     return Code::sender_institution_suspended;

@@ -71,14 +71,24 @@ struct Rules {
   bool guards_proposals = version >= 3;
   /// An emergency plan replaces an epoch that is pending.
   bool emergency_replaces_epoch = version >= 3;
+  /// A replaced key of a member ends with the member's suspension.
+  bool suspension_ends_old_keys = version >= 3;
   /// The numbers of a claim's decisions and of a stay's claims have limits.
   bool limits_claims = version >= 3;
+  /// The versions of a bill have a limit, so a reporter cannot use up the decisions of a claim.
+  bool limits_bill_versions = version >= 3;
+  /// Of the denied requests for a claim with a revoked consent, only the insurer's withdraws it.
+  bool only_insurer_request_withdraws = version >= 3;
+  /// Each further claims.not_received names a newer grant, so two grants cannot take turns.
+  bool orders_missing_deliveries = version >= 3;
   /// A bill has versions, and a decision replaces the earlier one of its claim. The reporter can be
   /// the payee, through a monthly account. Bills and products may have the fields of format 3.
   bool has_settlement = version >= 3;
   /// A person has one policy of a product at a time. It can wait for its premium and end early.
   /// Products have sharers and public figures, and insurers publish lists.
   bool manages_policies = version >= 3;
+  /// A filing gives claims only to the policies that its consent serves (serves_policy).
+  bool binds_consents_to_policies = version >= 3;
 };
 
 }  // namespace baolian::contracts

@@ -123,6 +123,9 @@ Bytes catalog(const CatalogId& id, std::uint32_t version) {
   return make("catalog", {id.view(), big_endian(version, 4)});
 }
 Bytes catalog_content(const Hash& content) { return make("catalog_content", {content.view()}); }
+Bytes lists_of_day(const InstitutionId& publisher) {
+  return make("lists_of_day", {publisher.view()});
+}
 Bytes policy(const PolicyId& id) { return make("policy", {id.view()}); }
 Bytes insurer_policies(const InstitutionId& insurer) {
   return make("subject_policy", {insurer.view()});

@@ -36,6 +36,7 @@
 /// | product_entry/ product, u16 month, claim, u16 number, u8 voided | ProductEntry |
 /// | catalog/ catalog, u32 version | CatalogState |
 /// | catalog_content/ hash | empty |
+/// | lists_of_day/ institution | ListsOfDay |
 /// | policy/ policy | PolicyState, with the consent that came with the policy |
 /// | subject_policy/ audience, subject, u32 last day of cover, policy | empty |
 /// | encounter/ encounter | EncounterState |
@@ -182,6 +183,7 @@ Bytes product_entry(const ProductId& id, std::uint16_t month, const ClaimId& cla
 Bytes catalog(const CatalogId& id, std::uint32_t version);
 /// Exists if any version of any code map has this content.
 Bytes catalog_content(const Hash& content);
+Bytes lists_of_day(const InstitutionId& publisher);
 Bytes policy(const PolicyId& id);
 /// Prefix of all policies of an insurer, as keys of subject_policy().
 Bytes insurer_policies(const InstitutionId& insurer);

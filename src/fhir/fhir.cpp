@@ -192,6 +192,20 @@ Result<std::vector<const BundleEntry*>> source_entries(const Bundle& bundle,
   return std::vector<const BundleEntry*>(entries.begin(), entries.end());
 }
 
+// A new issue can name the invoice that it replaces by its number, without an entry for it.
+std::vector<std::string> void_invoices_of(const Stay& stay) {
+  std::vector<std::string> out;
+  for (const BundleEntry* bill : stay.void_bills) out.push_back(invoice_number_of(*bill));
+  for (const BundleEntry* bill : stay.claims) {
+    for (const JsonNode& one : bill->resource->items_of("related")) {
+      const auto replaces = has_code(one.find("relationship"), {"prior", "replaces"}, "");
+      std::string number = text_in(member_in(one.find("claim"), "identifier"), "value");
+      if (replaces && *replaces && !number.empty()) out.push_back(std::move(number));
+    }
+  }
+  return out;
+}
+
 Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOptions& options,
                             std::string_view source, std::vector<std::string>& notes) {
   if (stay.refused) return *stay.refused;
@@ -249,6 +263,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   discharge.source_bundle = Bundle::extract(entries, source);
   discharge.has_bill = stay.has_bill;
   discharge.is_reversed = stay.is_reversed;
+  discharge.void_invoices = void_invoices_of(stay);
   discharge.currency = options.currency;
   discharge.minor_digits = options.minor_digits;
   return discharge;

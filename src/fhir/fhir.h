@@ -62,6 +62,8 @@ struct Discharge {
   std::vector<std::string> identifiers;  ///< of the Encounter, of any type
   bool has_bill = false;                 ///< in the file; it may be cancelled
   bool is_reversed = false;              ///< all its bills are cancelled; only with has_settlement
+  /// Numbers of the invoices that the file has as cancelled, credited or replaced.
+  std::vector<std::string> void_invoices = {};
 };
 
 /// A stay that cannot be reported.

@@ -239,7 +239,11 @@ std::string Bundle::extract(const std::vector<const BundleEntry*>& entries,
 }
 
 Result<void> refuse_modifiers(const JsonNode& node, std::string_view place) {
-  if (node.find("modifierExtension") != nullptr || node.find("implicitRules") != nullptr) {
+  // Some programs write every list, also an empty one.
+  const JsonNode* const modifiers = node.find("modifierExtension");
+  const bool has_none =
+      modifiers == nullptr || (modifiers->kind == JsonNode::Kind::list && modifiers->items.empty());
+  if (!has_none || node.find("implicitRules") != nullptr) {
     return invalid_at(place,
                       "modifierExtension or implicitRules may change the meaning and are not known "
                       "here; send the resource without them");

@@ -193,7 +193,7 @@ Result<void> read_quantity(ItemContext& context, const JsonNode& node, std::stri
                            ReadItem& out) {
   TRY(const JsonNode* quantity, object_member(node, "quantity", place));
   if (quantity == nullptr) return ok();
-  TRY(const std::string text, number_member(*quantity, "value", place));
+  TRY(const std::string text, number_member(*quantity, "value", std::string(place) + " quantity"));
   if (text.empty()) return ok();
   const Result<SignedAmount> millionths = parse_signed_amount(text, 6);
   // With a comparator such as "<" the number is a bound, not a quantity. The quantity of a return
@@ -289,6 +289,7 @@ Result<ReadItem> read_item(ItemContext& context, const JsonNode& node, const std
   }
   TRY(item.name, concept_name(product, place));
   TRY(const JsonNode* net, object_member(node, "net", place));
+  if (net != nullptr) TRY(number_member(*net, "value", place + " net"));
   TRY(const std::optional<SignedAmount> amount, context.stay.money.read_signed(net, place));
   if (amount) {
     item.amount = amount->value;
@@ -537,6 +538,12 @@ bool is_same_invoice(const Invoice& a, const Invoice& b) {
   if (!a_has_code && !b_has_code) return same_normalized(a.number, b.number);
   return plain(a.number) == plain(b.number) &&
          (!a_has_code || !b_has_code || plain(a.code) == plain(b.code));
+}
+
+std::string invoice_number_of(const BundleEntry& claim) {
+  Invoice invoice;
+  std::set<std::string> others;
+  return read_numbers(claim, invoice, others).has_value() ? invoice.number : std::string();
 }
 
 Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPayload& payload) {

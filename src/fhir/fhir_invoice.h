@@ -57,6 +57,9 @@ struct StayContext {
 /// The first currency that the Claim states, in its total or else in an item; empty if none.
 Result<std::string> stated_currency(const BundleEntry& claim);
 
+/// Empty if it cannot be read.
+std::string invoice_number_of(const BundleEntry& claim);
+
 /// Appends the Claim's invoice, items and problems to the payload.
 /// Returns: Errc::fhir_invalid, bad_amount, limit_exceeded (kInvoicesMax, kItemsMax, text lengths).
 Result<void> append_invoice(StayContext& stay, const BundleEntry& claim, ClaimPayload& payload);

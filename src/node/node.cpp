@@ -13,6 +13,7 @@
 #include "net/https_server.h"
 #include "net/pem_identity.h"
 #include "net/text_server.h"
+#include "node/administration/backup_list.h"
 #include "node/api/api.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
@@ -461,6 +462,11 @@ MetricFigures Node::State::figures() const {
   out.operations_expired = operations.expired;
   out.log_syncs = status.log_syncs;
   out.warnings = warnings().size();
+  const auto backups = read_backup_list(config.data_directory);
+  if (backups && !backups->empty()) {
+    out.newest_backup = backups->front().time_ms;
+    out.is_backup_damaged = backups->front().damaged;
+  }
   out.version = version_number();
   out.commit = commit_id();
   return out;

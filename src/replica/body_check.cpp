@@ -4,16 +4,27 @@
 
 namespace baolian::node {
 
+void CheckedTransaction::set_weight(const crypto::EpochRecord& epoch, std::uint64_t weight) {
+  weighed_in_ = epoch.epoch;
+  weight_ = weight;
+  is_too_heavy_ =
+      weight > contracts::parameter(epoch, contracts::ParameterId::transaction_weight_max);
+}
+
+void CheckedTransaction::weigh_again(const crypto::EpochRecord& epoch) {
+  if (epoch.epoch == weighed_in_) return;
+  const auto transaction = decode<ledger::Transaction>(*bytes_);
+  ASSERT(transaction.has_value());  // check_body() decoded these bytes
+  set_weight(epoch, contracts::declared_weight(epoch, transaction->body));
+}
+
 Result<CheckedTransaction> check_body(SharedBytes bytes, const ChainId& chain,
                                       const crypto::EpochRecord& epoch,
                                       const crypto::Verifier& verifier) {
   ASSERT(bytes != nullptr);
   TRY(const ledger::Transaction transaction, ledger::check_transaction(*bytes, chain, verifier));
   CheckedTransaction out;
-  out.weight_ = contracts::declared_weight(epoch, transaction.body);
-  if (out.weight_ > contracts::parameter(epoch, contracts::ParameterId::transaction_weight_max)) {
-    return fail(Errc::limit_exceeded, "the transaction declares too many key writes; divide it");
-  }
+  out.set_weight(epoch, contracts::declared_weight(epoch, transaction.body));
   out.hash_ = ledger::tx_hash(*bytes);
   out.id_ = ledger::tx_id_of_canonical(*bytes);
   out.operation_count_ = transaction.body.operations.size();

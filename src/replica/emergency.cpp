@@ -149,7 +149,8 @@ Result<void> check_content(const EmergencyBlock& file, const ExecuteRequest& blo
   std::uint64_t weight = 0;
   for (const SharedBytes& body : block.bodies) {
     const auto checked = check_body(body, file.chain_id, file.epoch, verifier);
-    if (!checked || (is_plan && checked->operation_count() != 1)) return changed;
+    if (!checked || checked->is_too_heavy()) return changed;
+    if (is_plan && checked->operation_count() != 1) return changed;
     bytes += body->size();
     operations += checked->operation_count();
     weight += checked->weight();

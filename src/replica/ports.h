@@ -93,22 +93,28 @@ class CheckedTransaction {
   std::size_t operation_count() const { return operation_count_; }
   /// Number of key writes that the transaction declares (contracts::declared_weight).
   std::uint64_t weight() const { return weight_; }
+  /// Whether the weight is above the epoch's transaction_weight_max.
+  bool is_too_heavy() const { return is_too_heavy_; }
+  /// Weights and their limit change with the epoch, and a transaction can wait across a change.
+  void weigh_again(const crypto::EpochRecord& epoch);
 
  private:
   friend Result<CheckedTransaction> check_body(SharedBytes, const ChainId&,
                                                const crypto::EpochRecord&, const crypto::Verifier&);
   CheckedTransaction() = default;
+  void set_weight(const crypto::EpochRecord& epoch, std::uint64_t weight);
   TxHash hash_;
   TxId id_;
   SharedBytes bytes_;
   std::size_t operation_count_ = 0;
+  Epoch weighed_in_;
   std::uint64_t weight_ = 0;
+  bool is_too_heavy_ = false;
 };
 
-/// Checks one transaction without the state: canonical encoding, sizes, chain, declared weight, and
-/// the signature under the key that the transaction carries. Thread-safe.
-/// Returns: the errors of ledger::check_transaction; Errc::limit_exceeded above the epoch's
-/// transaction_weight_max, because no block could hold the transaction.
+/// Checks one transaction without the state: canonical encoding, sizes, chain, and the signature
+/// under the key that the transaction carries. Weighs it in this epoch. Thread-safe.
+/// Returns: the errors of ledger::check_transaction.
 Result<CheckedTransaction> check_body(SharedBytes bytes, const ChainId& chain,
                                       const crypto::EpochRecord& epoch,
                                       const crypto::Verifier& verifier);

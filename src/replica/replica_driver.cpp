@@ -122,6 +122,10 @@ void ReplicaDriver::refuse(ReplicaId from, const Error& why) {
 }
 
 Result<void> ReplicaDriver::submit(CheckedTransaction transaction) {
+  transaction.weigh_again(engines_.epoch());
+  if (transaction.is_too_heavy()) {
+    return fail(Errc::limit_exceeded, "the transaction declares too many key writes; divide it");
+  }
   const SharedBytes body = transaction.bytes();
   TRY(pool_.admit(std::move(transaction), kOwnOrigin, now_,
                   engines_.engine().status().request_clock));

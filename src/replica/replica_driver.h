@@ -140,6 +140,8 @@ class ReplicaDriver {
     std::map<TxHash, std::vector<std::size_t>> missing;  ///< a batch may list one hash twice
     std::size_t operations = 0;
     std::uint64_t weight = 0;
+    bool has_too_heavy = false;
+    bool is_decided = false;
     ReplicaId ask_first = 0;
     std::uint64_t attempts = 0;
     Tick fetch_at;

@@ -41,7 +41,8 @@ void ReplicaDriver::handle(consensus::NeedBodies& need) {
   if (!wanted_.contains(need.digest)) unchecked = begin_wanting(need);
   // When the engine asks again, it may bring bodies that came with a block or a reply. They may be
   // the only copies.
-  const Wanted& wanted = wanted_.at(need.digest);
+  Wanted& wanted = wanted_.at(need.digest);
+  wanted.is_decided = need.is_decided;
   for (SharedBytes& body : need.inline_bodies) {
     const TxHash hash = ledger::tx_hash(*body);
     if (wanted.missing.contains(hash)) unchecked.emplace_back(hash, std::move(body));
@@ -88,6 +89,7 @@ void ReplicaDriver::fill(Wanted& wanted, const CheckedTransaction& transaction) 
     wanted.operations += transaction.operation_count();
     wanted.weight += transaction.weight();
   }
+  wanted.has_too_heavy |= transaction.is_too_heavy();
   wanted.missing.erase(at);
 }
 
@@ -116,18 +118,20 @@ void ReplicaDriver::fill_wanted(const CheckedTransaction& transaction) {
 }
 
 /// Gives the engine the bodies of a complete batch, or reports that the batch exceeds a limit of
-/// the epoch.
+/// the epoch. A decided batch is executed at any weight: the contracts reject what is too heavy.
 void ReplicaDriver::finish_if_complete(const Hash& digest) {
   const auto at = wanted_.find(digest);
   if (at == wanted_.end() || !at->second.missing.empty()) return;
   std::vector<SharedBytes> bodies = std::move(at->second.bodies);
   const std::size_t operations = at->second.operations;
-  const std::uint64_t weight = at->second.weight;
+  const bool is_too_heavy =
+      !at->second.is_decided &&
+      (at->second.has_too_heavy || at->second.weight > config_.batch.weight_max);
   forget_wanted(digest);
   std::size_t bytes = 0;
   for (const SharedBytes& body : bodies) bytes += body->size();
   if (bytes > config_.batch.bytes_max || operations > config_.batch.operations_max ||
-      weight > config_.batch.weight_max) {
+      is_too_heavy) {
     inputs_.push_back(consensus::BadBodiesInput{digest});
   } else {
     inputs_.push_back(consensus::BodiesInput{digest, std::move(bodies)});
@@ -168,12 +172,16 @@ void ReplicaDriver::on_verified(BodyVerdict verdict) {
   const Verifying origin = at->second;
   verifying_.erase(at);
   const bool is_wanted = wanted_by_.contains(verdict.hash);
+  if (verdict.transaction) verdict.transaction->weigh_again(engines_.epoch());
   if (!verdict.transaction) {
     if (origin.pushed_by) {
       ports_.transport.ban(*origin.pushed_by,
                            "pushed an invalid transaction: " + verdict.transaction.error().context);
     }
     if (is_wanted) refuse_wanted(verdict.hash);
+  } else if (verdict.transaction->is_too_heavy()) {
+    // The peer that pushed it may be in another epoch, so it is not banned.
+    fill_wanted(*verdict.transaction);
   } else if (is_wanted) {
     const CheckedTransaction transaction = *std::move(verdict.transaction);
     // Do not keep a transaction that was already executed: nothing would remove it from the pool.

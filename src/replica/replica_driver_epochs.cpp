@@ -62,7 +62,7 @@ void ReplicaDriver::handle(consensus::EpochEnded& ended) {
   if (!begun) return on_execution_failed(begun.error());
   config_.batch.weight_max =
       contracts::parameter(engines_.epoch(), contracts::ParameterId::block_weight_max);
-  pool_.release_slots();
+  pool_.begin_epoch(engines_.epoch());
   pool_.restart_request_clock(engines_.engine().status().request_clock);
   wanted_.clear();
   wanted_by_.clear();

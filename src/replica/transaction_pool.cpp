@@ -161,6 +161,18 @@ void TransactionPool::release_slots() {
   }
 }
 
+void TransactionPool::begin_epoch(const crypto::EpochRecord& epoch) {
+  std::vector<TxHash> too_heavy;
+  for (const auto& [arrival, hash] : open_) {
+    Entry& entry = entries_.at(hash);
+    leave_queue(entry);
+    entry.transaction.weigh_again(epoch);
+    make_proposable(entry);
+    if (entry.transaction.is_too_heavy()) too_heavy.push_back(hash);
+  }
+  for (const TxHash& hash : too_heavy) erase(hash);
+}
+
 void TransactionPool::erase(const TxHash& hash) {
   const auto at = entries_.find(hash);
   if (at == entries_.end()) return;

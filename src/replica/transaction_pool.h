@@ -25,7 +25,8 @@ namespace baolian::node {
 ///              time for what is admitted here, or they would suspect the primary (RULES.md V1).
 ///              The engine's window bounds pinned transactions and committed ones of other nodes;
 ///              count and bytes bound the recently executed ones.
-/// Invariants:  an admitted transaction leaves only by execution. The primary proposes all of them,
+/// Invariants:  an admitted transaction leaves only by execution, or if a new epoch makes it too
+///              heavy. The primary proposes all of them,
 ///              even expired ones and those that execution will reject (V1); otherwise a client
 ///              could make correct nodes suspect a correct primary. A pinned transaction leaves
 ///              with the height of its batch if that height was executed without it; the node that
@@ -95,6 +96,8 @@ class TransactionPool {
   /// Makes all transactions that are not committed proposable again, because a view change may have
   /// dropped their batches.
   void release_slots();
+  /// Releases the slots, weighs the transactions again and removes those that are too heavy now.
+  void begin_epoch(const crypto::EpochRecord& epoch);
   /// Removes an executed transaction and keeps its body for a while among the recent ones.
   void on_executed(const TxHash& hash, SharedBytes body);
   /// Removes pinned bodies whose last batch is at this height or below and that were not executed.

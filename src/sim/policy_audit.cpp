@@ -153,6 +153,19 @@ bool PolicyAudit::ends_are_signed(const ledger::StateReader& state) const {
   });
 }
 
+bool PolicyAudit::has_borrowed_consent(const ledger::StateReader& state) const {
+  bool out = false;
+  for_each_state<contracts::ClaimState>(
+      state, "claim/", [&](BytesView, const contracts::ClaimState& one) {
+        if (one.consent == contracts::enrolment_consent(one.policy)) return;
+        const PolicyState policy = contracts::find_policy(state, one.policy).value();
+        const auto given =
+            ledger::read_as<contracts::ConsentState>(state, contracts::keys::consent(one.consent));
+        out = out || (one.filed_at > *since_ && (!given || given->given_at < policy.enrolled_at));
+      });
+  return out;
+}
+
 std::optional<std::string> PolicyAudit::check(const ledger::StateReader& state,
                                               std::int16_t utc_offset_minutes) const {
   if (!since_) return std::nullopt;
@@ -160,6 +173,7 @@ std::optional<std::string> PolicyAudit::check(const ledger::StateReader& state,
   if (!counts_agree(state, utc_offset_minutes)) return "P2: the counts differ from the policies";
   if (!sums_agree(state)) return "P3: a month's sum differs from its decisions";
   if (!ends_are_signed(state)) return "P4: an insurer ended a policy without the needed signature";
+  if (has_borrowed_consent(state)) return "P5: a claim rests on the consent of another policy";
   return std::nullopt;
 }
 

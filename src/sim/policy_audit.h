@@ -3,7 +3,8 @@
 /// P2 the counts of persons equal the paid policies that stand;
 /// P3 a month's sum equals its entries, and a product's months equal its standing payouts;
 /// P4 a paid policy ends early only with another signature, in a product that a policyholder pays
-///    for everyone, or if no consent had effect.
+///    for everyone, or if no consent had effect;
+/// P5 a claim rests on its policy's own consent, or on one that was given after the enrolment.
 #pragma once
 
 #include <map>
@@ -42,6 +43,7 @@ class PolicyAudit {
                                              const Bytes& prefix) const;
   bool sums_agree(const ledger::StateReader& state) const;
   bool ends_are_signed(const ledger::StateReader& state) const;
+  bool has_borrowed_consent(const ledger::StateReader& state) const;
 
   std::optional<TimeMs> since_;
   std::map<std::pair<ClaimId, std::uint16_t>, Payout> payouts_;

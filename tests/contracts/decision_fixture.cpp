@@ -93,7 +93,9 @@ std::vector<Stay> Books::open_at(std::uint64_t person, const std::vector<std::st
   ClaimsReport content = report(amounts);
   for (const auto& [name, policy] : insured) {
     if (std::ranges::count(content.filings, policy.subject, &Filing::subject) > 0) continue;
-    add_filing(content, person, policy.subject, policy.consent);
+    const bool has_several = std::ranges::count(insurers, name) > 1;
+    add_filing(content, person, policy.subject,
+               has_several ? consent_to_insurer(world_, policy.subject) : policy.consent);
   }
   auto stays = file_stay(world_, content, insured);
   for (const Stay& stay : stays) open_case(world_, stay, stay.insurer);

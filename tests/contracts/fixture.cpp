@@ -408,6 +408,15 @@ Insured insure_under(World& world, const ProductRegister& product, std::uint64_t
   return out;
 }
 
+ConsentId consent_to_insurer(World& world, const SubjectId& subject) {
+  ConsentGive give = care_consent(world, 1, "X");
+  give.terms.subject = subject;
+  give.terms.grantee = subject.audience;
+  give.terms.automatic = AutomaticReading::allowed;
+  REQUIRE(world.run("bureau.attestor", give).applied());
+  return give.terms.id;
+}
+
 FiledCase file_case(World& world, std::uint64_t person, const std::string& insurer) {
   FiledCase out;
   out.insured = insure(world, person, insurer);

@@ -256,6 +256,9 @@ Insured insure(World& world, std::uint64_t person, const std::string& insurer = 
 Insured insure_under(World& world, const ProductRegister& product, std::uint64_t person,
                      const std::string& insurer);
 
+/// A new consent to the subject's insurer, which serves all policies that the subject has now.
+ConsentId consent_to_insurer(World& world, const SubjectId& subject);
+
 /// A claim of an insured person, filed.
 struct FiledCase {
   Insured insured;

@@ -378,15 +378,16 @@ std::string deadline_kinds() {
 
 std::string state_values() {
   return "## 17. State of the native contracts\n\nValues under the keys of section 9.\n\n" +
-         type_sections<
-             ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow, ConsentState,
-             PersonKeyState, RecordState, RecordVersion, HolderState, GrantState, ProductState,
-             CatalogState, EnrolmentConsent, PolicyState, EncounterState, InvoiceState, DecisionRef,
-             ClaimState, DecisionState, PolicyTotal, AccumulatorState, ClaimPointer, QuestionState,
-             MissingDelivery, UnopenedDecision, GovernanceState, NodeState, StandingState,
-             KeyCheckState, ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState,
-             AccessSourceState, EncounterSettlement, InvoicePayout, PayoutState, AccountState,
-             PolicyLife, ClassCount, ProductPersons, ProductPayouts, ProductEntry, Marker>() +
+         type_sections<ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow,
+                       ConsentState, PersonKeyState, RecordState, RecordVersion, HolderState,
+                       GrantState, ProductState, CatalogState, ListsOfDay, EnrolmentConsent,
+                       PolicyState, EncounterState, InvoiceState, DecisionRef, ClaimState,
+                       DecisionState, PolicyTotal, AccumulatorState, ClaimPointer, QuestionState,
+                       MissingDelivery, UnopenedDecision, GovernanceState, NodeState, StandingState,
+                       KeyCheckState, ProposalState, RecentProposals, EvaluatorsState,
+                       PseudonymKeysState, AccessSourceState, EncounterSettlement, InvoicePayout,
+                       PayoutState, AccountState, PolicyLife, ClassCount, ProductPersons,
+                       ProductPayouts, ProductEntry, Marker>() +
          "Kinds in the keys of deadlines:" + deadline_kinds() + ".\n\n" + parameters();
 }
 

@@ -177,6 +177,24 @@ TEST_CASE("governance: a proposal ends after 14 days and with a change of valida
   CHECK_FALSE(chain.world.state().read(keys::node(chain.validator(3))).has_value());
 }
 
+TEST_CASE("governance: since version 3 an expired proposal stays so while validators change again",
+          "[governance]") {
+  for (const auto& [version, code] : {std::pair{std::uint16_t{2}, Code::applied},
+                                      std::pair{std::uint16_t{3}, Code::proposal_expired}}) {
+    Consortium chain(version);
+    const auto expired = chain.proposed(with_parameter(ParameterId::insurer_pay_ms, kDay));
+    GovernanceChanges removal;
+    removal.nodes_removed = {chain.validator(3)};
+    REQUIRE(chain.decide(removal).applied());
+    chain.begin_epoch();
+    const auto open = chain.proposed(with_parameter(ParameterId::challenge_ms, kDay));
+    removal.nodes_removed = {chain.validator(2)};
+    REQUIRE(chain.decide(removal).applied());
+    CHECK(chain.approve(expired, "B").code() == code);
+    CHECK(chain.approve(open, "B").applied());
+  }
+}
+
 TEST_CASE("governance: one change of epoch waits for the other", "[governance]") {
   Consortium chain;
   REQUIRE(chain.decide(with_parameter(ParameterId::insurer_pay_ms, kDay)).applied());
@@ -479,6 +497,21 @@ TEST_CASE("members: an old key ends after ten minutes, a stolen one at once", "[
                          keys.encryption_key}};
   REQUIRE(chain.decide(change).applied());
   CHECK(world.run("Y.second", MembershipApprove{{}, {}}).code() == Code::sender_not_valid);
+}
+
+TEST_CASE("members: since protocol version 3 a suspension ends the old key too", "[governance]") {
+  for (const auto& [version, code] : {std::pair{std::uint16_t{2}, Code::role_not_allowed},
+                                      std::pair{std::uint16_t{3}, Code::sender_not_valid}}) {
+    Consortium chain(version);
+    World& world = chain.world;
+    const MemberId id = world.actor("A.doctor").member;
+    const ledger::Member keys = doctor(600);
+    const MembershipRotateKey rotation{{}, id, keys.signing_key, keys.encryption_key, false};
+    REQUIRE(world.run("A.second", rotation).applied());
+    CHECK(world.run("A.doctor", MembershipApprove{{}, {}}).code() == Code::role_not_allowed);
+    REQUIRE(world.run("A.second", MembershipSuspendMember{{}, id}).applied());
+    CHECK(world.run("A.doctor", MembershipApprove{{}, {}}).code() == code);
+  }
 }
 
 TEST_CASE("protocol version 1 becomes 2 with enough signatures, and knows no other vote",

@@ -1,4 +1,5 @@
 /// docs/contracts.md, claims.amend and the bureau's signature: one test a rule.
+#include "contracts/consent/consent.h"
 #include "contracts/voting_chain.h"
 
 namespace baolian::contracts::test::amending {
@@ -82,6 +83,72 @@ TEST_CASE("amend 3: who sends it, and what it must name", "[amend]") {
     record.record_class = RecordClass::bill;
     CHECK(world.run("A", record).code() == Code::record_exists);
     CHECK(changed([](auto&) {}) == Code::applied);
+  }
+}
+
+TEST_CASE("amend 3: after version 128 a bill can only be reversed, once", "[amend]") {
+  VotingChain world;
+  Books books(world);
+  Stay stay = books.open(1);
+  for (int version = 2; version <= 128; ++version) books.correct(stay, {100});
+  CHECK(books.send(books.next_bill(stay, {{stay.invoices[0], 100}})).code() ==
+        Code::payload_version_wrong);
+  books.correct(stay, {});
+  CHECK(books.send(books.next_bill(stay, {})).code() == Code::payload_version_wrong);
+}
+
+TEST_CASE("protocol 3: only the insurer's denied request withdraws a claim", "[claims]") {
+  const bool is_old = GENERATE(true, false);
+  VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});
+  Books books(world);
+  const Stay stay = books.file(1);
+  // As for the 65th claim of a revoked consent.
+  ConsentState consent = find_consent(world.state(), stay.insured.consent).value();
+  consent.revoked_at = world.now;
+  world.state().write_as(keys::consent(stay.insured.consent), consent);
+  CHECK(world.run("Y", insurer_request(world, stay.payload, stay.claim, "Y")).denial() ==
+        Code::not_the_claims_insurer);
+  CHECK(claim_state(world, stay.claim).phase ==
+        (is_old ? ClaimPhase::withdrawn : ClaimPhase::filed));
+  const RunOutcome own = world.run("X", insurer_request(world, stay.payload, stay.claim));
+  CHECK(own.count(LogKind::claim, stay.claim) == 1);
+  CHECK(claim_state(world, stay.claim).phase == ClaimPhase::withdrawn);
+}
+
+TEST_CASE("protocol 3: two grants cannot be reported as missing in turns", "[claims]") {
+  const bool is_old = GENERATE(true, false);
+  VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});
+  Books books(world);
+  const Stay stay = books.file(1);
+  const auto missed = [&] {
+    world.advance(kMinute);
+    const Granted granted =
+        world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>().value();
+    REQUIRE(world.run("A", release_of(world, granted, stay.report.payload.commitment)).applied());
+    const ClaimsNotReceived missing{{}, stay.claim, granted.grant};
+    REQUIRE(world.run("X", missing).applied());
+    return missing;
+  };
+  const ClaimsNotReceived first = missed();
+  missed();
+  CHECK(world.run("X", first).code() == (is_old ? Code::applied : Code::delivery_already_missed));
+}
+
+TEST_CASE("protocol 3: a further request does not move the time to confirm a bill", "[claims]") {
+  const bool is_old = GENERATE(true, false);
+  VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});
+  Books books(world);
+  const Stay stay = books.file(1);
+  const auto due_after_release = [&] {
+    const Granted granted =
+        world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>().value();
+    REQUIRE(world.run("A", release_of(world, granted, stay.report.payload.commitment)).applied());
+    return claim_state(world, stay.claim).due;
+  };
+  const TimeMs first = due_after_release();
+  for (const std::uint64_t later : {23 * kHour, 2 * kHour}) {  // then also before a sweep
+    world.advance(later);
+    CHECK((due_after_release() == first) != is_old);
   }
 }
 
@@ -239,7 +306,7 @@ TEST_CASE("amend 3: the largest one keeps its weight", "[amend][weight]") {
   Insured more;
   for (std::size_t i = 0; i < kPoliciesPerSubjectMax; ++i) more = insure(world, 1, "Y");
   next = books.next_bill(stays[0], others);
-  next.content.filings = {{more.subject, more.consent}};
+  next.content.filings = {{more.subject, consent_to_insurer(world, more.subject)}};
   REQUIRE(books.send(next).code() == Code::applied);
   books.follow(stays[0]);
   CHECK(books.send(books.next_bill(stays[0], others)).code() == Code::too_many_claims);

@@ -1,6 +1,7 @@
 /// docs/contracts.md: policies.enrol in version 3, policies.premium, policies.end and
 /// policies.set_balances. One test a rule.
 #include <algorithm>
+#include <set>
 
 #include "contracts/city_chain.h"
 #include "contracts/membership/pseudonym_state.h"
@@ -35,6 +36,11 @@ BalanceLine balance_of(const PolicyId& id, std::uint16_t accumulators = 1) {
     out.accumulators.push_back({i, {}, make_id<Commitment>(i)});
   }
   return out;
+}
+
+void use_new_product(CityChain& world) {
+  world.product.product = make_id<ProductId>(world.fresh());
+  REQUIRE(world.run("X", world.product).applied());
 }
 
 /// From now on the world's product is one that a policyholder pays for everyone.
@@ -219,6 +225,36 @@ TEST_CASE("end: the insurer alone ends a policy that was not paid", "[life]") {
   CHECK(world.run("X", world.list(1)).applied());
 }
 
+TEST_CASE("filing: a policy does not borrow a consent", "[life]") {
+  CityChain world(GENERATE(std::uint16_t{2}, std::uint16_t{3}));
+  using Policies = std::set<PolicyId>;
+  const Insured first = insure(world, 1);
+  const Insured second = insure(world, 1);
+  const PolicyId unconfirmed = world.enrol(1);
+  const ConsentId general = consent_to_insurer(world, first.subject);
+  world.now = world.now + kMinute;
+  use_new_product(world);
+  const PolicyId later = world.enrol(1);
+  const auto filed_under = [&](std::initializer_list<ConsentId> consents) {
+    ClaimsReport report = report_of(world);
+    for (const ConsentId& consent : consents) add_filing(report, 1, first.subject, consent);
+    const Filed filed = world.run("A", report).event<Filed>().value();
+    Policies out;
+    for (const FiledClaim& claim : filed.claims) out.insert(claim.policy);
+    return out;
+  };
+  const Policies all{first.policy, second.policy, unconfirmed, later};
+  if (world.genesis().epoch.protocol_version == 2) {
+    CHECK(filed_under({first.consent}) == all);
+    return;
+  }
+  CHECK(filed_under({second.consent}) == Policies{second.policy});
+  CHECK(filed_under({first.consent, second.consent}) == Policies{first.policy, second.policy});
+  CHECK(filed_under({general}) == Policies{first.policy, second.policy, unconfirmed});
+  world.confirm(later);
+  CHECK(filed_under({general, enrolment_consent(later)}) == all);
+}
+
 TEST_CASE("end: the insurer alone ends a policy without consent after 30 days", "[life]") {
   CityChain world;
   const PolicyId id = world.enrol(1);
@@ -226,7 +262,13 @@ TEST_CASE("end: the insurer alone ends a policy without consent after 30 days", 
   Code wanted = Code::last_day_wrong;
   SECTION("no consent") { wanted = Code::applied; }
   SECTION("its own consent") { world.confirm(id); }
-  SECTION("the consent of another policy files claims under this one") { insure(world, 1); }
+  SECTION("only the consent of another policy") {
+    insure(world, 1);
+    wanted = Code::applied;
+  }
+  SECTION("payouts from version 2") {
+    world.state().write_as(keys::policy_total(id), PolicyTotal{});
+  }
   SECTION("a consent given later") {
     ConsentGive give = care_consent(world, 1, "X");
     give.terms.subject = world.policy(id).subject;

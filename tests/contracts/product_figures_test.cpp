@@ -132,6 +132,20 @@ TEST_CASE("lists: an insurer publishes lists, and none of them is a code map", "
   CHECK(books.send(stay, proposal).code() == Code::map_unknown);
 }
 
+TEST_CASE("lists: an institution publishes 1,000 versions a day", "[figures]") {
+  CityChain world;
+  for (std::uint32_t version = 1; version <= 1'000; ++version) {
+    REQUIRE(world.run("X", list_of(version, CatalogKind::items)).applied());
+  }
+  const CatalogPublish next = list_of(1'001, CatalogKind::items);
+  CHECK(world.run("X", next).code() == Code::too_many_lists);
+  CatalogPublish other = list_of(1, CatalogKind::items);
+  other.catalog = make_id<CatalogId>(2);
+  CHECK(world.run("Y", other).applied());
+  world.advance(kDay);
+  CHECK(world.run("X", next).applied());
+}
+
 TEST_CASE("benefits count in total, account and month, and for no invoice", "[figures]") {
   Year world;
   Books& books = world.books;

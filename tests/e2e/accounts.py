@@ -45,7 +45,7 @@ def get(net, profile, target):
 def settle(net, bill, hospital="hospital-a"):
     """Settles or corrects a bill at the counter and lets the patient go. Returns the payout."""
     clerk = f"{hospital}-registrar"
-    split = post(net, clerk, "/v1/counter/settle?wait_ms=30000", bill)
+    split = post(net, clerk, "/v1/counter/settle?wait_ms=30000&anyway=1", bill)  # all stays are of today
     check(split["complete"], f"the insurer has decided: {split}")
     if split["at_counter"]:
         post(net, clerk, f"/v1/stays/{split['stay']}/leave", {})

@@ -88,22 +88,30 @@ def enrolment(net, product):
 def backups(net):
     def finding():
         return next(one for one in get(net, SYSTEM, "/v1/findings")["findings"] if one["subject"] == "backup")
+
+    def doctor():
+        return next(one for one in net.cli(SYSTEM, "node", "doctor", fine=(0, 1))["findings"] if one["subject"] == "backup")
     check(finding()["advice"]["zh"], "no backup is a problem")
+    check(doctor()["ok"] and "no backup" in doctor()["found"], "the doctor says so, and lets a new node pass")
     (net.data("insurer-a") / "backups.jsonl").write_text('\n{"time_ms": 17')  # as a crash leaves it
     if os.geteuid() == 0:
         os.chown(net.data("insurer-a"), 65534, 65534)
     made = net.cli(SYSTEM, "backup", "--config", net.data("insurer-a").parent / "node.toml", "--to", net.root / "backups")
     net.cli(SYSTEM, "restore", made["backup"], "--check")
     check((net.data("insurer-a") / "backups.jsonl").stat().st_uid == net.data("insurer-a").stat().st_uid, "the node's user owns the list")
+    (net.root / "wrong").write_text("wrong")
+    (net.root / "wrong").chmod(0o600)
+    locked = net.cli(SYSTEM, "restore", made["backup"], "--check", "--passphrase-file", net.root / "wrong", fine=(5,))
+    check(not locked["opened"] and doctor()["ok"], f"a wrong passphrase is no damage: {locked}")
     [row] = net.cli(SYSTEM, "node", "backups")["backups"]
     check(row["size_bytes"] == made["bytes"] and row["checked_ms"] and not finding()["advice"]["en"], f"a whole backup: {row}")
     pathlib.Path(made["backup"], "config", "node.toml").write_text("changed")
     net.cli(SYSTEM, "restore", made["backup"], "--check", fine=(5,))
-    check("damaged" in finding()["found"]["en"], "a damaged backup is a problem")
+    check("damaged" in finding()["found"]["en"] and not doctor()["ok"], "a damaged backup is a problem")
 
 
 def administrators(net):
-    net.cli("hospital-a-security", "gov", "propose", "--suspend", net.institution("hospital-b"), "--reason", "trial")
+    net.cli("hospital-a-security", "gov", "propose", "--suspend", "hospital-b", "--reason", "trial")
     [proposal] = net.cli(SECURITY, "gov", "list")["proposals"]
     told = get(net, SECURITY, f"/v1/governance/{proposal['proposal']}")
     check("被暂停" in told["changes"][0]["zh"] and "auditor" in told["warnings"][0]["en"] and not told["has_voted"], f"in words: {told}")

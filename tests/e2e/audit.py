@@ -356,10 +356,12 @@ def ask_about_claim(net, ask, claim):
         file.write_text(json.dumps(opened), encoding="utf-8")
 
 
-def orders_for_a_shared_bill(net, ask):
+def orders_for_a_shared_bill(net, ask, product):
     """Two insurers have a claim of one stay. A paper of the authority's own counter opens only under the approved order of its claim."""
-    net.enrol([PERSON], "insurer-b", insured_stays.publish(net, "full-indemnity", "insurer-b"))
-    stay = net.cli("hospital-a-registrar", "discharge", bundle(net, 77, PERSON, diagnosis=("K80.200", "gallstones")))
+    person = "999999199005050058"  # has no earlier stay, which would get a claim too
+    insure(net, product, person)
+    net.enrol([person], "insurer-b", insured_stays.publish(net, "full-indemnity", "insurer-b"))
+    stay = net.cli("hospital-a-registrar", "discharge", bundle(net, 77, person, diagnosis=("K80.200", "gallstones")))
     claims = {one["insurer"]: one["claim"] for one in stay["discharges"][0]["claims"]}
     claim, other = (claims[net.institution(name)] for name in ("insurer-a", "insurer-b"))
     wait_state(net, claim, "in_review")
@@ -455,7 +457,7 @@ def test(make, _):
     ask_members(net, ask)
     ask_about_invoice(net, ask, paid_file, late_file)
     ask_about_claim(net, ask, paid)
-    orders_for_a_shared_bill(net, ask)
+    orders_for_a_shared_bill(net, ask, product)
     net.equal_roots()
     ask_while_cut_off(net, ask, record)
     rewrite_history(net, ask, old)

@@ -64,14 +64,20 @@ def void_stays(net):
     expect(net, "filed", 31, "3000", 400.0)
 
 
-def send_without_answer(net, *stay):
+def send_without_answer(net, *stay, **differences):
     """Returns the running command when the node has sent the report or kept the file."""
     outbox = net.data(HOSPITAL) / "outbox.log"
     before = outbox.stat().st_size
-    call = subprocess.Popen([net.programs.cli, "--profile", net.profile(REGISTRAR), "discharge", bill(net, *stay)],
+    call = subprocess.Popen([net.programs.cli, "--profile", net.profile(REGISTRAR), "discharge", bill(net, *stay, **differences)],
                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     network.wait_for("the report is on its way", 30, lambda: outbox.stat().st_size > before or call.poll() is not None)
     return call
+
+
+def result_after_outage(net, number):
+    def result():
+        return net.cli(REGISTRAR, "discharge", net.root / f"{number}.json", fine=None).get("discharges")
+    return network.wait_for("the network answers again", 90, result)[0]
 
 
 def restart_hospital(net, call):
@@ -89,19 +95,14 @@ def restart_before_the_block(net):
         for process in paused:
             process.send_signal(signal.SIGSTOP)
         restart_hospital(net, send_without_answer(net, 11, "1100", 1000.0))
-        expect(net, COPY, 12, "1100", 1000.0, has_code=False)
-        other_spelling = send_without_answer(net, 13, "01100", 900.0)
+        calls = [send_without_answer(net, 12, "1100", 1000.0, has_code=False), send_without_answer(net, 13, "01100", 900.0)]
     finally:
         for process in paused:
             process.send_signal(signal.SIGCONT)
-    other_spelling.wait(120)
-
-    def outcomes():
-        answers = [net.cli(REGISTRAR, "discharge", net.root / f"{number}.json", fine=None) for number in (11, 13)]
-        return all("discharges" in one for one in answers) and sorted(one["discharges"][0]["outcome"] for one in answers)
-
-    found = network.wait_for("the network answers again", 90, outcomes)
-    network.check(found == ["filed", "rejected"], f"the invoice counts once: {found}")
+    for call in calls:
+        call.wait(120)
+    found = [result_after_outage(net, number) for number in (11, 12, 13)]
+    network.check([one["outcome"] for one in found] == ["filed", "rejected", "rejected"], f"the invoice counts once: {found}")
 
 
 def restart_before_the_block_of_a_correction(net):
@@ -111,9 +112,11 @@ def restart_before_the_block_of_a_correction(net):
     try:
         paused.send_signal(signal.SIGSTOP)
         restart_hospital(net, send_without_answer(net, 40, "4001", 500.0))
-        expect(net, COPY, 41, "4000", 5000.0)
+        call = send_without_answer(net, 41, "4000", 5000.0)
     finally:
         paused.send_signal(signal.SIGCONT)
+    call.wait(120)
+    network.check(result_after_outage(net, 41)["code"] == COPY, "the copy of the corrected bill is refused")
 
 
 def bill_of_a_release(make, archive):

@@ -112,7 +112,8 @@ def stay_with_three_insurers(net, city, copay, full):
         net.enrol([WANG], product=one)
     enrol_without_consent(net, "insurer-b", copay, WANG)
     wait_for_cover(net, WANG, "ready", "consent_missing", "ready")
-    shows(screen(net, "cover", "--person", WANG), "City ready", "Co-payments consent missing: let the person sign")
+    shows(screen(net, "cover", "--person", WANG), "City ready", "Co-payments consent missing: let the person sign",
+          "consent give --person-file - --form NUMBER --grantee")
     file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C"), ("drug", 3000, "C")], FUNDS)
     preview = counter(net, "preview", file)
     check(payers(preview) == [*agreed(18800), ("consent_missing", None), *agreed(10000)] and not preview["complete"], f"{preview}")
@@ -229,7 +230,7 @@ def repeat_after_kill(net):
     net.kill("hospital-a")
     call.communicate(timeout=90)
     net.start("hospital-a", "insurer-b")
-    newer = settle(net, reissued(bill(net, 1, WANG, [("surgery", 56000, "A")], FUNDS)))
+    newer = settle(net, reissued(bill(net, 1, WANG, [("surgery", 56000, "A")], FUNDS)), "--anyway")
     status, again = net.post(CLERK, target, body)
     check(status == 409 and "may have been carried out" in again["message"], f"{status} {again}")
     shown = counter(net, "show", stay)
@@ -284,6 +285,114 @@ def earlier_payer_falls_last(net, city, full):
     check(payers(split) == agreed(0, 8000) and split["complete"], f"settle waits for the last decision: {split}")
 
 
+def numbered(net, person, stay, invoice, yuan, has_code=True, change=None):
+    """A bill with these numbers. `change` gets its bundle."""
+    bundle = bundles.stay(0, person, [("surgery", yuan, "A")])
+    bundles.resources(bundle, "Encounter")[0]["identifier"][0]["value"] = stay
+    identifiers = bundles.resources(bundle, "Claim")[0]["identifier"]
+    identifiers[1]["value"] = invoice
+    if not has_code:
+        del identifiers[0]
+    if change:
+        change(bundle)
+    file = net.root / f"numbered-{secrets.token_hex(4)}.json"
+    file.write_text(json.dumps(bundle), encoding="utf-8")
+    return file
+
+
+def fault_codes(net, file):
+    return [one["code"] for one in counter(net, "preview", file)["faults"]]
+
+
+def one_number_for_two(net, full):
+    persons = person_number(41), person_number(42)
+    net.enrol(list(persons), product=full)
+    file = numbered(net, persons[0], "S8", "0081", 800)
+    first = settle(net, file)["stay"]
+    second = settle(net, numbered(net, persons[1], "S8", "0091", 900), "--anyway")["stay"]
+    shows(screen(net, "settle", file), f"baolian counter leave {first[:12]}", f"{persons[0][-4:]}, {bundles.today()} to")
+    for command in (("counter", "leave"), ("counter", "print"), ("counter", "show"), ("counter", "reverse"), ("stay", "payers")):
+        shows(json.dumps(net.cli(CLERK, *command, "S8", fine=(1, 2))), first[:12], second[:12])
+    check(counter(net, "leave", first[:12])["stay"] == first and counter(net, "show", second)["at_counter"], "only the first has left")
+
+    counter(net, "reverse", first, "--wait-ms", 30000)
+    check(counter(net, "show", "S8")["stay"] == second, "a valid stay goes before a reversed one")
+    counter(net, "print", "S8", fine=(1, 2))
+    counter(net, "reverse", first, "--wrong-person", "--wait-ms", 30000)
+    check([one["id"] for one in net.post(CLERK, "/v1/stays/query", {"number": "S8"})[1]["stays"]] == [second], "a wrong person's is left out")
+    check(net.cli(CLERK, "stay", "payers", "S8")["id"] == second, "so the number means the other one")
+    check(len(net.cli(CLERK, "stay", "list", "--number", "S8")["stays"]) == 2, "the list has both")
+    shows(json.dumps(counter(net, "leave", "S8", fine=(1, 2))), "(reversed)")
+
+
+def two_numbers_for_one(net, full):
+    person = person_number(43)
+    net.enrol([person], product=full)
+    settle(net, numbered(net, person, "00888", "000141", 800))
+    for invoice, has_code in (("000141", True), ("000141", False), ("141", False)):
+        file = numbered(net, person, "888", invoice, 700, has_code)
+        check(fault_codes(net, file) == ["invoice_already_reported"], f"the preview of invoice {invoice}")
+        shows(json.dumps(settle(net, file, fine=(3,))), "invoice_already_reported", "with stay 00888")
+    shows(json.dumps(net.cli(CLERK, "discharge", file, fine=(3,))), "invoice_already_reported", "with stay 00888")
+
+    def readmitted(bundle):
+        bundles.resources(bundle, "Encounter")[0]["period"] = {
+            name: f"{bundles.today()}T00:00:0{second}+08:00" for name, second in (("start", 2), ("end", 3))}
+
+    check(fault_codes(net, numbered(net, person, "889", "142", 700, change=readmitted)) == [], "a stay that follows is another one")
+    check(fault_codes(net, numbered(net, person, "889", "141", 700, False, readmitted)) == ["second_stay"], "but not with that invoice")
+
+    def reissued(bundle):
+        readmitted(bundle)
+        bundles.resources(bundle, "Claim")[0]["related"] = [{"claim": {"identifier": {"value": "000141"}}, "relationship": {"coding": [{"code": "prior"}]}}]
+
+    file = numbered(net, person, "889", "143", 650, change=reissued)
+    check(fault_codes(net, file) == ["second_stay"], "nor if its invoice replaces that one")
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person", "this bill replaces")
+    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "stay 00888 of this person", "this bill replaces")
+    file = numbered(net, person, "888", "142", 700)
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
+    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "stay 00888 of this person overlaps")
+    check(settle(net, numbered(net, person, "888", "142", 600))["corrected"], "a second stay is corrected as any other")
+
+    both = insured_stays.many_stays([person] * 2, 40)
+    for claim, invoice in zip(bundles.resources(both, "Claim"), ("0151", "151")):
+        claim["identifier"] = [claim["identifier"][1] | {"value": invoice}]
+    bundles.resources(both, "Claim")[1]["item"][0]["net"]["value"] = 110.0
+    codes = [one["code"] for one in net.post(CLERK, "/v1/discharges", both)[1]["discharges"]]
+    check(codes == ["", "invoice_already_reported"], f"in one file: {codes}")
+
+
+def invoice_left_out(net, full):
+    person = person_number(44)
+    net.enrol([person], product=full)
+    settle(net, numbered(net, person, "S6", "0061", 800, has_code=False))
+    check(fault_codes(net, numbered(net, person, "S6", "61", 700, has_code=False)) == [], "the invoice has only lost its zeros")
+
+    def with_cancelled(bundle):
+        claim = bundles.resources(bundle, "Claim")[0]
+        bundle["entry"].append({"resource": claim | {"id": "old", "status": "cancelled", "identifier": [claim["identifier"][0] | {"value": "0061"}]}})
+
+    check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, with_cancelled)) == [], "the file cancels it")
+
+    def replacing(bundle):
+        bundles.resources(bundle, "Claim")[0]["related"] = [{"claim": {"identifier": {"value": "0061"}}, "relationship": {"coding": [{"code": "prior"}]}}]
+
+    check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, replacing)) == [], "the new invoice replaces it")
+    file = numbered(net, person, "S6", "0063", 50, has_code=False)
+    check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
+    shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
+    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0061")
+
+    def cancelled(bundle):
+        bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
+
+    check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
+    file = numbered(net, person, "S6", "0061", 800, False, cancelled)
+    shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "invoice 0063")
+    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0063")
+
+
 def preview_that_differs(net, full):
     net.enrol([ZHAO], product=full)
     unvisited = net.cli("bureau-auditor", "audit", "person", "--number", ZHAO, "--prove", net.root / "none.json")
@@ -313,8 +422,31 @@ def bureau(net, table, confirmed):
     shows(split["payers"][0]["reason"], "no bureau has confirmed")
     split = settle(net, with_class("B"))
     check(payers(split) == agreed(2000) and not split["message"], f"the bureau signs the right bill: {split}")
-    split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"))
+    split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"), "--anyway")
     check(payers(split) == [("person_decides", None)] and "knows no settlement" in split["message"], f"{split}")
+
+
+def settlement_of_one_stay(net):
+    def once_more(number):
+        return settle(net, bill(net, number, SUN, [("drug", 3000, "B"), ("implant", 2000, "C")], {"basic-pool": 1000}, "JS-6"), "--anyway")
+
+    split = once_more(61)
+    check(payers(split) == [("person_decides", None)] and "for another stay" in split["message"], f"a settlement confirms one stay: {split}")
+    counter(net, "reverse", "ZY-DEMO-00006")
+    reversed_at = net.status("hospital-a")["certified_height"]
+    network.wait_for("the bureau has the reversal", 30, lambda: net.status("bureau")["certified_height"] >= reversed_at)
+    split = once_more(62)
+    check(payers(split) == agreed(2000), f"a reversal releases the settlement: {split}")
+
+
+def list_of_another_insurer(net):
+    folder = bundles.EXAMPLES / "products"
+    net.cli("insurer-b-registrar", "catalog", "publish", folder / "list-critical-illnesses.json")
+    network.wait_for("the other insurer sees the list", 30, lambda: "versions" in net.cli(
+        "insurer-a-registrar", "catalog", "show", folder / "list-critical-illnesses.json", fine=None))
+    publish = ("insurer-a-registrar", "product", "publish", folder / "employees.json")
+    shows(json.dumps(net.cli(*publish, fine=(1, 2, 3))), "kept by another insurer", "--foreign-lists")
+    net.cli(*publish, "--foreign-lists")
 
 
 def insurer_away(net):
@@ -323,7 +455,7 @@ def insurer_away(net):
     file = bill(net, 8, WANG, [("bed", 2000, "A"), ("implant", 1000, "C")])
     check([state for state, _ in payers(counter(net, "preview", file))] == ["agreed", "no_answer", "no_answer"], "later payers wait")
     began = time.monotonic()
-    split = counter(net, "settle", file, "--wait-ms", 1500)
+    split = counter(net, "settle", file, "--wait-ms", 1500, "--anyway")
     check(time.monotonic() - began >= 1.5 and not split["complete"] and split["payers"][1]["pays_fen"] is None, f"{split}")
     network.wait_for("the first payer", 30, lambda: counter(net, "show", split["stay"])["payers"][0]["state"] == "agreed")
     shows(screen(net, "show", "ZY-DEMO-00008"), "- no answer yet", "or less, if you wait")
@@ -368,11 +500,16 @@ def test(make_network, options):
     late_repeats(net)
     benefit_above_bill(net)
     earlier_payer_falls_last(net, city, full)
+    one_number_for_two(net, full)
+    two_numbers_for_one(net, full)
+    invoice_left_out(net, full)
     preview_that_differs(net, full)
     bureau(net, table, net.publish(product("Confirmed", 10, "outside_catalogue", public_settlement="confirmed")))
+    list_of_another_insurer(net)
     insurer_away(net)
     repeat_after_kill(net)
-    return looks_after_restart(net)
+    looks_after_restart(net)
+    return settlement_of_one_stay(net)
 
 
 if __name__ == "__main__":

@@ -132,6 +132,7 @@ def check_refusals(net):
         _, error = net.questions.ask(net.profile("bureau-system"), f"/v1/{query}")
         check(error and query.split("?")[1].split("=")[0] in error, f"{query}: {error}")
     ahead = get(net, "/v1/feed?after=999999.0.0")
+    check("beyond block" in ahead.pop("note"), "a place beyond the chain gets a hint")
     check(ahead == {"events": [], "next": "999999.0.0", "more": False}, f"a node that is behind keeps the client's place: {ahead}")
 
 

@@ -1,6 +1,6 @@
 """Writes wait for a quorum that is not there, more than a node has threads for: questions are answered meanwhile,
 errors say under which request id to ask again, and when the others are back each write has its outcome. A node that has had no
-quorum for some time says so at once."""
+quorum for some time says so at once. A correction that is open across a restart does not undo a newer file."""
 
 import secrets
 import time
@@ -9,7 +9,7 @@ import network
 
 WRITES = 40  # the API has 24 threads for them
 OUTAGE_S = 10  # then the node refuses new writes
-PERSON = "999999198001010018"
+PERSON = "999999198001010011"
 
 
 def record(number, request):
@@ -31,6 +31,33 @@ def refuse_at_once(net, others):
     net.start(*others)
     network.wait_for("ready again", 30, lambda: net.status("hospital-a")["ready"])
     network.check(net.post("hospital-a-doctor", "/v1/records", record(0, request))[0] == 200, "the same request again")
+
+
+def keep_order_across_restart(net):
+    clerk, away = "hospital-a-registrar", ("hospital-b", "insurer-b")
+    right, wrong = (network.bundles.stay(1, PERSON, [("surgery", amount, "A")]) for amount in (420.0, 4200.0))
+
+    def report():
+        status, body = net.post(clerk, "/v1/discharges", right)
+        network.check(status in (200, 503), f"{status} {body}")
+        return body["discharges"][0] if status == 200 else None
+
+    network.check(report()["outcome"] == "unfiled", "the first bill")
+    net.kill(*away)
+    unanswered = net.begin_post(clerk, "/v1/discharges", wrong)
+    time.sleep(2)  # the node has signed it
+    net.kill("hospital-a")
+    unanswered.communicate()
+    net.start("hospital-a")
+    early = net.begin_post(clerk, "/v1/discharges", right)
+    time.sleep(1)
+    net.start(*away)
+    if net.answer_of(early)[0] != 200:
+        network.wait_for("the newer file has a result", 90, report, every=1)
+    network.wait_for("blocks are made again", 90, every=1,
+                     probe=lambda: net.post("hospital-a-doctor", "/v1/records", record(0, secrets.token_hex(16)))[0] == 200)
+    last = report()
+    network.check(last["repeated"] and not last["corrected"], f"the last file counts: {last}")
 
 
 def test(make, options):
@@ -61,6 +88,7 @@ def test(make, options):
     status, body = net.post("hospital-a-doctor", "/v1/consents",
                             {"person": {"value": PERSON}, "grantee": "00" * 16, "purposes": ["HPAYMT"], "classes": ["bill"]})
     network.check(status >= 400 and len(body["request_id"]) == 32, f"an id that the node made up: {status} {body}")
+    keep_order_across_restart(net)
     net.equal_roots()
 
 

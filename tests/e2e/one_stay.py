@@ -35,6 +35,26 @@ def insured_twice(net):
                               lambda: net.cli("insurer-b-adjuster", "claim", "list")["claims"])
     network.check([claim["record"] for claim in claims] == [report["record"]], f"one claim, of the same bill: {claims}")
     network.wait_for("nothing is left to file", 60, lambda: net.status("hospital-a")["pending_stays"] == 0)
+    later_policy(net, report["record"])
+
+
+def later_policy(net, record):
+    """A policy that is enrolled after the claims gets one too, but only under its own consent."""
+    def claims():
+        return [one for one in net.cli("insurer-a-adjuster", "claim", "list")["claims"] if one["record"] == record]
+
+    terms = bundles.product("full-indemnity")
+    enrolled = net.cli("insurer-a-adjuster", "policy", "enrol", "--product", net.publish(terms), *YEAR, "--person", INSURED_TWICE, "--no-attest")
+    network.wait_for("the stay waits again", 60, lambda: net.status("hospital-a")["pending_stays"] == 1)
+    net.equal_roots()
+    network.check(len(claims()) == 1, f"the consent of the first policy does not serve it: {claims()}")
+    net.cli("insurer-a-adjuster", "policy", "confirm", enrolled["policies"][0])
+    network.wait_for("the later policy has its claim", 60, lambda: len(claims()) == 2)
+    listed = net.cli("insurer-a-adjuster", "consent", "list", "--person", INSURED_TWICE)["consents"]
+    names = {one["policy"]: one.get("product_name") for one in listed if "policy" in one}
+    network.check(names[enrolled["policies"][0]] == terms["name"]["zh"], f"the list names the product: {listed}")
+    revoked = net.cli("bureau-officer", "consent", "revoke", enrolled["consents"][0], "--form", "counter-3")
+    network.check(revoked["other_consents"] == 1, f"the first policy's consent remains: {revoked}")
 
 
 def test(make, options):

@@ -143,6 +143,8 @@ def key_in_a_file(net):
     net.cli(REGISTRAR, "consent", "register-key", "--person", PERSON, "--form", "9", *key)
     shown = net.run(net.programs.cli, "--profile", net.profile(REGISTRAR), "my", "consents", *key).stdout
     check("effective" in shown, f"the command line shows the same: {shown}")
+    shown = net.run(net.programs.cli, "--profile", net.profile(REGISTRAR), "my", "accesses", *key).stdout
+    check("NOT INCLUDED" in shown, f"and says who knows of further accesses: {shown}")
 
 
 def cut_off(net):

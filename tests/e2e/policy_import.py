@@ -146,7 +146,8 @@ def import_school(office):
         for name in old.namelist():
             new.writestr(name, old.read(name).replace(pupils[3][:-1].encode(), pupils[3].encode()))
     check(letters(office.take(corrected, "--holder", SCHOOL)) == ("-i" if office.is_new else "-g"), "the corrected line is taken")
-    check(office.take(file)["counts"]["already"] == 3, "a second import counts the persons")
+    again = office.take(file)["counts"]
+    check((again["already"], again["without_consent"]) == (3, answer["counts"]["without_consent"]), f"a second import counts them: {again}")
 
     policies = office.listed("--holder", SCHOOL)
     check(len(policies) == 4 and not office.listed("--holder", "别的学校"), f"the school's policies: {policies}")

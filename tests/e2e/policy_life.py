@@ -250,8 +250,9 @@ def failing_program(scene):
     scene.policy("received", scene.file(hasty))
     cover = scene.net.cli(CLERK, "counter", "cover", "--person", patient)["policies"]
     check([one["state"] == "premium_pending" for one in cover] == [False, True], f"the counter sees that one policy waits: {cover}")
-    scene.report(patient, "2027-01-01", "7000.00")
+    number = scene.report(patient, "2027-01-01", "7000.00")["encounter"]
     scene.paid(patient, 20_000)
+    check(scene.net.cli(CLERK, "counter", "show", number)["premium_pending"], "the split says that a further policy waits")
     scene.restart("bureau", meanwhile=scene.failure.unlink)
     scene.expect(policies[0], state="active", premium_source="own_account")
     scene.paid(patient, 680_000)
@@ -307,6 +308,7 @@ def employer_and_key(scene):
 def death_and_payees(scene):
     dead, heir, guardian = (scene.person() for _ in range(3))
     policy = scene.enrol([dead], scene.family)[0]
+    second = scene.enrol([dead], scene.town, first="2027-02-01")[0]
     code = scene.code(CHILD, "--guardian", guardian, "--to", "2030-12-31")
     scene.enrol([CHILD], scene.family, agreed=False, guardian=guardian, code=code)
     scene.mistyped = scene.enrol([scene.person()], scene.family, agreed=False)[0]
@@ -323,8 +325,10 @@ def death_and_payees(scene):
         listed = scene.policy("import", scene.file(f"身份证号,{heading}", f"{heir},{value}"), "--check", "--product", scene.town,
                               "--from", "2027-02-01", "--to", "2027-12-20", fine=(1,))
         check(listed["lines"][1]["code"] == code, f"{heading} {value} is not passed over: {listed}")
-    _, seen, sent = scene.by_officer("end", "--person-file", scene.file(dead), "--reason", "death", "--last-day", "2027-01-05", "--form", "S-17")
-    check((seen[0]["person"], seen[0]["last_day"]) == (dead, "2027-01-05"), f"the officer sees who died when: {seen}")
+    _, seen, sent = scene.by_officer("end", policy, "--reason", "death", "--last-day", "2027-01-05", "--form", "S-17")
+    check(sorted(sent["policies"]) == sorted([policy, second]) and "remaining_policies" not in sent, f"a death ends all policies: {sent}")
+    scene.refused("recorded the death", "enrol", "--person", dead, "--product", scene.town, "--from", "2027-02-01", "--to", "2027-12-20")
+    check((dead, "2027-01-05") in [(one["person"], one["last_day"]) for one in seen], f"the officer sees who died when: {seen}")
     check(sent["claims_after_end"] == [wrong], f"the payout for a day after the death is named: {sent}")
     again = scene.policy("import", scene.file(dead), "--product", scene.town, "--from", "2027-02-01", "--to", "2027-12-20", "--again", fine=(1,))
     check(again["lines"][0]["code"] == "died", f"a list does not insure a dead person, also under another product: {again}")

@@ -85,7 +85,7 @@ class Stay:
         return self.city.ask(CLERK, "/v1/counter/preview", self.bundle())
 
     def settle(self) -> Stay:
-        split = self.city.settle(HOSPITAL, self.bundle())
+        split = self.city.settle(HOSPITAL, self.bundle(), anyway=True)  # stays of one person may overlap
         self.id, self.claim = split["stay"], split["payers"][0]["claim"]
         return self
 
@@ -202,10 +202,22 @@ def review_overrules_bureau(scene: Scene) -> None:
     scene.net.cli(CLERK, "claim", "request-review", stay.claim, "--reference", "R-1")
     options = stay.options()
     check(options["pre_existing"] and payouts_of(options) == {"no": 700_000, "yes": 500_000}, f"the desk asks again: {options['questions']}")
+    shown = scene.net.run(scene.net.programs.cli, "--profile", scene.net.profile(ADJUSTER), "claim", "options", stay.claim).stdout
+    check("--pre-existing no" in shown and "--pre-existing yes" in shown, f"each answer has its option: {shown}")
     first = stay.review("--reason", "此前的就诊记录属于他人", "--pre-existing", "no")
     stay.review("--proposal", first["content_hash"], by=REVIEWER)
     scene.city.wait("the review pays", lambda: stay.split()["payers"][0]["pays_fen"] == 700_000)
     stay.recompute()
+    later = Stay(scene, "H1", "2026-02-02", "2026-02-04", stay.diagnosis, [charge("1000.00")]).settle()
+    later.payer("person_decides")
+    later.leave()
+    told = [one["text_en"] for one in later.options()["doubts"] if one["code"] == "history_ruled"]
+    check(len(told) == 1 and stay.claim[:8] in told[0] and "was not treated" in told[0], f"the desk names the ruling: {told}")
+    refused = later.review("--reason", "已核对", fine=(1, 2, 3))["message"]
+    check(f"{stay.claim[:8]} of this person, adjusters ruled --pre-existing no" in refused, f"the bureau's answer is not used: {refused}")
+    later.review("--reason", "沿用复核结论", "--pre-existing", "no")
+    later.payer(pays_fen=70_000)
+    later.recompute()
 
 
 def silent_bureau(scene: Scene) -> None:
@@ -262,6 +274,10 @@ def students_and_employees(scene: Scene) -> None:
     scene.enrol("employer", {"E1": {"from": "2027-01-01", "to": "2027-12-31"}})
     scene.products["later"] = net.cli(ADJUSTER, "product", "publish", scene.write("later", scene.terms("employer-2027") | {"payer_rank": 40}))["product"]
     scene.enrol("later", {"twice": {"from": "2027-01-01", "to": "2027-12-31"}})
+    automatic = scene.terms("student-2026")
+    automatic["liabilities"][2]["decider"] = "engine"
+    scene.products["automatic"] = net.cli(ADJUSTER, "product", "publish", scene.write("automatic", automatic))["product"]
+    scene.enrol("automatic", {"again": {"from": "2026-09-01", "to": "2027-08-31"}})
     scene.go_to("2027-06-25")
     play(scene, "student-2026", "employer-2027")
     for case, pays in (("S3", 81_000), ("S4", 0)):
@@ -287,6 +303,7 @@ def corrected_benefit(scene: Scene) -> None:
 
 def benefit_by_person(scene: Scene) -> None:
     stay = Stay(scene, "ill", "2027-06-01", "2027-06-05", "C91", [charge("1100.00")]).settle()
+    scene.stays["ill", "1"] = stay
     stay.payer("person_decides")
     stay.leave()
     check(payouts_of(stay.options()) == {"belongs": 3_090_000, "accept": 90_000}, "the desk offers the benefit")
@@ -327,8 +344,33 @@ def others_see_benefits(scene: Scene) -> None:
     check(again["holds"] and again["decisions"][0]["recomputed_fen"] == 216_000, f"a regulator finds the same unbroken cover: {again}")
 
 
+def benefit_of_two_stays(scene: Scene) -> None:
+    """The benefit of 30,000.00 a year was paid for the first of two stays, and that one changes."""
+    def treated(case: str, day: int, benefit: int) -> Stay:
+        stay = Stay(scene, case, f"2027-06-{day}", f"2027-06-{day + 2}", "C91", [charge("1100.00")]).settle()
+        stay.payer(benefit_fen=benefit)
+        stay.leave()
+        stay.recompute()
+        return stay
+
+    def kept() -> list[tuple[int, int]]:
+        cases = scene.net.cli(ADJUSTER, "claim", "cases")["cases"]
+        return [(one["kept_fen"], one["taken_over_fen"]) for one in cases if one["claim"] == first.claim]
+
+    first = treated("again", 10, 3_000_000)
+    treated("again", 20, 0)
+    first.diagnosis = "J18"
+    first.correct([charge("1100.00")])
+    found = scene.city.wait("the case of kept money", kept)
+    check(found == [(3_000_000, 3_000_000)], f"the second bill takes the benefit over: {found}")
+
+    second = treated("ill", 20, 0)
+    scene.net.cli(CLERK, "counter", "reverse", scene.stays["ill", "1"].id)
+    scene.city.wait("an adjuster gets the second bill", lambda: scene.city.claim(INSURER, second.claim)["state"] == "in_review")
+
+
 STORIES = [publish, city_insurance, review_overrules_bureau, silent_bureau, drug_joins_in_june, students_and_employees, corrected_benefit, benefit_by_person,
-           later_payer, others_see_benefits]
+           later_payer, others_see_benefits, benefit_of_two_stays]
 
 
 def test(_make: Any, options: argparse.Namespace) -> int:

@@ -49,7 +49,8 @@ def check_terms(net, a, b, c):
     for profile, body, status in ((ADJUSTER, {}, 400), (ADJUSTER, {"claim": a[:7]}, 400), (ADJUSTER, {"text": "x" * 200}, 400),
                                   (ADJUSTER, {"text": "x", "stay": "x"}, 400), (AUDITOR, {"amount_fen": 1}, 403),
                                   (ADJUSTER, {"person": {"value": FIRST[:-1]}}, 400),
-                                  ("insurer-a-security", {"text": "ZY-1"}, 403)):
+                                  ("insurer-a-security", {"text": "ZY-1"}, 403), ("hospital-a-doctor", {"amount_fen": 311290}, 403),
+                                  ("insurer-a-registrar", {"amount_fen": 311290}, 403)):
         answer = net.post(profile, "/v1/claims/search", body)
         check(answer[0] == status, f"{body}: {answer}")
 
@@ -63,6 +64,8 @@ def check_recorded(net, claim):
     accesses = net.cli(AUDITOR, "audit", "record", row["record"][:8])["accesses"]
     check(heights <= {one["height"] for one in accesses}, f"a hit by amount is an access: {accesses}")
     check(not found(net, "hospital-a-doctor", "3112.90"), "a refused access shows no claim")
+    answer = net.cli("insurer-a-security", "claim", "list", "--amounts", fine=None)
+    check("originator_role" in str(answer), f"a refused role is told: {answer}")
 
 
 def check_short_ids(net, claim):

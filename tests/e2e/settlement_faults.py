@@ -14,6 +14,7 @@ from typing import Any
 import evaluators
 import network
 import operator_view
+import policy_import
 from network import bundles, check
 from settlement_files import Json, text
 from settlement_network import Calendar, City, bill, calendar, person_number, publish_examples
@@ -266,15 +267,22 @@ def copies_of_wrong_person(scene: Scene) -> None:
     def own_records() -> dict[str, str]:
         return {one["record"]: one["class"] for one in city.ask(CLERK, "/v1/records")["records"]}
 
+    def give(patient: Patient, *terms: str) -> str:
+        given = net.cli("bureau-officer", "consent", "give", "--person", patient.person, "--grantee", net.institution("hospital-b"),
+                        "--purpose", "TREAT", *terms)
+        for node in (HOSPITAL, "hospital-b"):
+            city.follow(node, "bureau")
+        return given["consent"]
+
     for is_moved in (True, False):
         wrong, right, before = Patient(scene, TOWN), Patient(scene, TOWN), own_records()
         wrong.settle()
         wrong.wait()
         records = {kind: record for record, kind in own_records().items() if record not in before}
-        consent = net.cli("bureau-officer", "consent", "give", "--person", wrong.person, "--grantee", net.institution("hospital-b"),
-                          "--purpose", "TREAT", "--class", "document", "--class", "bill", "--form", "1")["consent"]
-        for node in (HOSPITAL, "hospital-b"):
-            city.follow(node, "bureau")
+        give(wrong, "--class", "document", "--form", "2")
+        answer = access("request", records["document"])
+        check(answer["outcome"] == "denied" and "whole bill" in answer["advice"], f"a source needs the class bill: {answer.keys()}")
+        consent = give(wrong, "--class", "document", "--class", "bill", "--form", "1")
         check([access("request", one)["outcome"] for one in records.values()] == ["granted"] * 2, "the consent opens bill and source")
         wrong.settle(SMALLER)
         wrong.wait()
@@ -338,6 +346,40 @@ def wrong_person_and_invoice(scene: Scene) -> None:
         scene.city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
         expect(wrong.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[BY_TOWN])
         check(refusal(right, reissued) == "it was reported", "the right person's bill follows")
+        first = scene.city.ask(CLERK, f"/v1/claims/{wrong.split()['payers'][0]['claim']}")["record"]
+        check(first in audited(right)[0], "the right person's list has the accesses to the first bill")
+
+
+def audited(patient: Patient) -> tuple[set[str], set[str]]:
+    """The records in the person's list at the hospital, and the reversed bills that it leaves out."""
+    answer = patient.city.net.cli(CLERK, "audit", "person", "--number", patient.person)
+    return {one["record"] for one in answer["accesses"]}, {record for one in answer["left_out"] for record in one.get("records", [])}
+
+
+def wrong_person_without_claim(scene: Scene) -> None:
+    """The accesses to the first bill are in the right person's list, or the list names that bill."""
+    city = scene.city
+    wrong, right, stranger = Patient(scene), Patient(scene), Patient(scene)
+    for serial, patient in enumerate((wrong, right, stranger), 101):  # without a policy, the check digit must fit
+        patient.person = policy_import.number("19700101", serial)
+    stranger.settle(SMALLER - 100)
+    wrong.settle()
+    city.ask(f"{HOSPITAL}-doctor", f"/v1/stays/{wrong.stay}/payers", {})
+    looks = [one for one in city.net.cli(CLERK, "audit", "person", "--number", wrong.person)["accesses"] if "clinician" in one["roles"]]
+    check([one["purpose"] for one in looks] == ["TREAT"], f"nobody has said that the patient asked: {looks}")
+    first = looks[0]["record"]
+    city.follow("hospital-b", HOSPITAL)
+    answer = city.ask("hospital-b-doctor", f"/v1/records/{first}/request", {"purpose": "TREAT"})
+    check("no claim was filed" in answer["advice"], f"the cause of the refusal: {answer}")
+    city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
+    check(first in audited(stranger)[1], "without a second bill it may be anybody's")
+    right.number = wrong.number
+    reissued = right.bundle(SMALLER)
+    bundles.resources(reissued, "Claim")[0]["identifier"][1]["value"] += "-2"
+    check(refusal(right, reissued) == "it was reported", "the right person's bill follows")
+    listed, left_out = audited(right)
+    check(first in listed and first not in left_out, "the right person has the accesses")
+    check(all(first not in some for some in audited(stranger)), "and no other person")
 
 
 def right_person_after_reversal(scene: Scene) -> None:
@@ -366,7 +408,7 @@ def unintended_versions(scene: Scene) -> None:
     scene.city.settle(HOSPITAL, interim)
     second = patient.bundle(BILL)
     bundles.resources(second, "Claim")[0]["identifier"][1]["value"] += "-2"
-    check("of the interim bill is missing" in refusal(patient, second), "a final bill has all invoices")
+    check("of the reported bill is missing" in refusal(patient, second), "a final bill has all invoices")
     patient.settle()
     check("an earlier version" in refusal(patient, interim), "an old file does not replace a newer one")
     other = bundles.with_details(patient.bundle(SMALLER + 100), interim=True)
@@ -437,13 +479,53 @@ def contradicting_bill(scene: Scene) -> None:
     reason = city.wait("the counter is told why", lambda: of_payers(stranger.split(), "reason")[0])
     check("report" in reason, f"it names the difference: {reason}")
     stranger.person = insured.person
-    stranger.settle()
+    stranger.settle(anyway=True)  # that person's second stay of the day
     check(of_payers(stranger.wait(), "pays_fen")[0] > 0, "the next version settles it")
+
+
+def visit(patient: Patient, number: str, day: str, invoice: str, has_code: bool = True) -> Json:
+    """The same items each time, as in dialysis."""
+    items = [{"name": "透析耗材", "class": "C", "amount": text(SMALLER)}]
+    bundle = bill(number, patient.person, {"from": day, "to": day, "invoices": [{"number": invoice, "public": "0", "items": items}]})
+    identifiers = bundles.resources(bundle, "Claim")[0]["identifier"]
+    identifiers[1]["value"] = f"{patient.number}-{invoice}"
+    if not has_code:
+        del identifiers[0]
+    return bundle
+
+
+def bills_like_lost_ones(scene: Scene, regular: Patient, other: Patient, lost: dict[str, str]) -> None:
+    """`lost`: the stays U, K and M of `regular` by number. U is of the first day, the others of today."""
+    city, today = scene.city, scene.days.today.isoformat()
+    between = (scene.days.today - timedelta(1)).isoformat()
+    for stay in lost.values():
+        city.wait("the amounts are back", lambda: city.try_to_ask(CLERK, f"/v1/stays/{stay}")[0])
+    faults = []
+    for invoice in ("1", "9"):
+        why = refusal(regular, visit(regular, f"U{invoice}", regular.day, invoice, has_code=invoice == "9"))
+        if "same days" not in why:
+            faults.append(f"a copy with invoice {invoice}: {why}")
+    new = {"the person's next visit": visit(regular, "K", between, "4"), "another person": visit(other, "M", today, "5"),
+           "an equal bill of another day": visit(regular, "V", (scene.days.today - timedelta(2)).isoformat(), "6")}
+    for what, bundle in new.items():
+        split = city.settle(HOSPITAL, bundle)
+        if split["stay"] in lost.values() or split["bill_version"] != 1:
+            faults.append(f"{what} has replaced a lost stay")
+    check(not faults, f"{faults}")
+    readmission = bill("K", regular.person, {"from": between, "to": today, "invoices": [
+        {"number": "7", "public": "0", "items": [{"name": "床位", "class": "C", "amount": "1"}]}]})
+    bundles.resources(readmission, "Encounter")[0]["period"]["start"] = f"{between}T12:00:00+08:00"
+    why = refusal(regular, readmission)
+    check(lost["K"][:12] in why, f"a stay that only touches a lost one is refused: {why}")
+    for number, day, invoice in (("M", today, "3"), ("U", regular.day, "1"), ("K", today, "2")):
+        expect(city.settle(HOSPITAL, visit(regular, number, day, invoice), anyway=True), stay=lost[number], bill_version=2)
 
 
 def restored_hospital(scene: Scene) -> None:
     """The stays are newer than its backup. One was corrected before the loss, and one has no decision."""
     city, net = scene.city, scene.city.net
+    regular, other = Patient(scene, TOWN), Patient(scene, TOWN)
+    scene.pass_days(3)
     patient, corrected, undecided = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN), Patient(scene, TOWN)
     config = net.directory / "nodes" / HOSPITAL / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
@@ -456,6 +538,13 @@ def restored_hospital(scene: Scene) -> None:
     undecided.settle()
     undecided.wait("person_decides")
     undecided.leave()
+    uninsured = Patient(scene)
+    uninsured.person = "999999198505040046"  # a person whom no insurer knows needs the right check digit
+    uninsured.stay = city.settle(HOSPITAL, visit(uninsured, "W", uninsured.day, "1"))["stay"]
+    lost = {}
+    for number, day, invoice in (("U", regular.day, "1"), ("K", patient.day, "2"), ("M", patient.day, "3")):
+        lost[number] = regular.stay = city.settle(HOSPITAL, visit(regular, number, day, invoice), anyway=True)["stay"]
+        regular.wait()
     evaluators.stop(net, HOSPITAL)
     for folder in ("local", "vault"):
         (net.data(HOSPITAL) / folder).rename(net.root / f"lost-{folder}")
@@ -467,6 +556,8 @@ def restored_hospital(scene: Scene) -> None:
     why = refusal(patient, patient.bundle(BILL))
     check("still fetches the amounts" in why, f"a bill waits for the amounts of its stay: {why}")
     city.resume(INDEMNITY)
+    patient.wait()
+    city.wait("the payment is assumed, a moment after the amounts are back", lambda: patient.split()["paid_fen"] == paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", patient.stay).stdout
     check("public funds: not known" in screen, f"no figure is invented: {screen}")
@@ -480,6 +571,13 @@ def restored_hospital(scene: Scene) -> None:
     city.ask(CLERK, f"/v1/stays/{corrected.stay}/reverse", {})
     expect(corrected.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[0], due_now_fen=BY_TOWN_LATER - SMALLER)
     expect(undecided.settle(), paid_fen=BILL, paid_is_assumed=True, due_now_fen=0)
+    bills_like_lost_ones(scene, regular, other, lost)
+    # Without a claim the chain does not show the person, so the copy is taken.
+    copy = city.settle(HOSPITAL, visit(uninsured, "W9", uninsured.day, "1", has_code=False))["stay"]
+    original = visit(uninsured, "W", uninsured.day, "1")
+    check("W9" in refusal(uninsured, original), "the bill counts once")
+    city.ask(CLERK, f"/v1/stays/{copy}/reverse", {})
+    expect(city.settle(HOSPITAL, original), stay=uninsured.stay, bill_version=2)
 
 
 def nothing_is_published(scene: Scene) -> None:
@@ -508,7 +606,7 @@ def nothing_is_published(scene: Scene) -> None:
 
 STORIES = [silent_insurer, earlier_payer_needs_person, undecided_corrections, patient_pays_twice, revoked_consent, insurer_outside, no_refund,
            wrong_person, copies_of_wrong_person, wrong_person_paid_by_bank, wrong_person_after_refund, wrong_person_and_invoice,
-           repeats_of_right_person, right_person_after_reversal, unintended_versions, leave_during_decisions,
+           wrong_person_without_claim, repeats_of_right_person, right_person_after_reversal, unintended_versions, leave_during_decisions,
            contradicting_bill, failing_hospital, restored_hospital, nothing_is_published]
 
 

@@ -139,8 +139,9 @@ class City:
         check(answer["attested"], f"the consents are not confirmed: {answer['lines']}")
         return answer["policies"]
 
-    def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None) -> Json:
-        return self.ask(f"{reporter}-registrar", f"/v1/counter/settle?wait_ms={wait_ms}" + ("" if refund is None else f"&refund={refund}"), bundle)
+    def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False) -> Json:
+        query = f"wait_ms={wait_ms}&anyway={anyway:d}" + ("" if refund is None else f"&refund={refund}")
+        return self.ask(f"{reporter}-registrar", f"/v1/counter/settle?{query}", bundle)
 
     def claim(self, node: str, claim: str) -> Json:
         """Empty while the node does not have it."""

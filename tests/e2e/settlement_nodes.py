@@ -166,7 +166,8 @@ class Player:
         stay.version += 1
         bundle = bill(stay.number, stay.person, step, stay.version)
         if step["do"] == "amend" or step.get("at_counter"):
-            split = self.city.settle(stay.reporter, bundle, refund=fen(step["refund"]) if "refund" in step else None)
+            # In the cases, stays overlap and invoices are issued again.
+            split = self.city.settle(stay.reporter, bundle, refund=fen(step["refund"]) if "refund" in step else None, anyway=True)
             check(split["bill_version"] == stay.version, f"the hospital has version {split['bill_version']} of the bill, not {stay.version}")
             stay.id, claims = split["stay"], split["payers"]
         else:

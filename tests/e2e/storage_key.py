@@ -123,6 +123,8 @@ def finish_all(net):
     net.start()
     for name in network.NODES:
         finish(net, name)
+        # The replacement has emptied the log of local/.
+        restore(net, backup(net, name), "--check", "--passphrase-file", home(net, name) / "passphrase")
     net.kill(*network.NODES)
     for name in network.NODES:
         Verifier(net, name).whole()

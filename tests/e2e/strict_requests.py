@@ -52,6 +52,8 @@ def name_wrong_fields(net, record):
     refuse(net, OFFICER, "POST", "/v1/consents", {**consent, "encounter_number": "1"}, 400, "'encounter_number'")
     refuse(net, OFFICER, "POST", "/v1/consents", {**consent, "classes": ["bil"]}, 400, "'classes'", "clinical_summary")
     refuse(net, OFFICER, "POST", "/v1/consents/query", {}, 400, "'person'", "missing")
+    wrapped = {"person": {"value": PERSON}, "content_base64": "dGV4\ndA=="}
+    refuse(net, DOCTOR, "POST", "/v1/records", wrapped, 400, "'content_base64'", "line breaks")
     refuse(net, COMPLIANCE, "GET", log + "&form_ms=1", "", 400, "'form_ms'", "from_ms")
     refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")
     refuse(net, COMPLIANCE, "GET", log + "&from_ms=2&to_ms=1", "", 400, "'to_ms'")

@@ -101,6 +101,16 @@ def flip_files(victim):
     victim.flipped(victim.data / "outbox.log", 40, {"book"})
 
 
+def lose_records_after_new_keys(net, victim):
+    """The earlier key of the node's gateway is no other system that might have the records."""
+    net.cli("hospital-b-security", "member", "renew-programs", "--config", victim.config)
+    stop(net, "hospital-b")
+    for file in victim.data.glob("vault/records/*"):
+        file.unlink()
+    found = victim.run(code=5)["findings"]
+    network.check(any("registered here" in json.dumps(one) for one in found), f"own records are missing: {found}")
+
+
 def test(make, options):
     net = make()
     net.start()
@@ -176,6 +186,7 @@ def test(make, options):
     victim.whole()
     net.start("hospital-b")
     net.equal_roots()
+    lose_records_after_new_keys(net, victim)
 
 
 if __name__ == "__main__":

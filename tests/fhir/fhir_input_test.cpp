@@ -83,7 +83,8 @@ TEST_CASE("fhir input: elements of the wrong type are named by place", "[gateway
     const char* to;
     const char* place;
   } cases[] = {
-      {R"("value":70.50)", R"("value":"70.50")", "entry 3 (Claim) item 1"},
+      {R"("value":70.50)", R"("value":"70.50")", "entry 3 (Claim) item 1 net"},
+      {R"("sequence":2)", R"("quantity":{"value":"2"})", "entry 3 (Claim) item 1 quantity"},
       {R"("total":{"value":100.50,"currency":"CNY"})", R"("total":100.50)", "entry 3 (Claim)"},
       {R"("status":"finished")", R"("status":1)", "entry 1 (Encounter)"},
       {R"("class":{"code":"IMP"})", R"("class":"IMP")", "entry 1 (Encounter)"},
@@ -95,10 +96,10 @@ TEST_CASE("fhir input: elements of the wrong type are named by place", "[gateway
       {R"("sequence":2)", R"("quantity":2)", "entry 3 (Claim) item 1"},
       {R"("sequence":2)", R"("servicedDate":"CANARY")", "entry 3 (Claim) item 1"},
       {R"("sequence":2)", R"("careTeamSequence":2)", "entry 3 (Claim) item 1"},
-      {R"("sequence":2)", R"("modifierExtension":[])", "entry 3 (Claim) item 1"},
+      {R"("sequence":2)", R"("modifierExtension":[{}])", "entry 3 (Claim) item 1"},
       {R"("id":"e")", R"("id":"e","implicitRules":"x")", "entry 1 (Encounter)"},
-      {R"("id":"c")", R"("id":"c","modifierExtension":[])", "entry 2 (Condition)"},
-      {R"("id":"p")", R"("id":"p","modifierExtension":[])", "entry 0 (Patient)"},
+      {R"("id":"c")", R"("id":"c","modifierExtension":{})", "entry 2 (Condition)"},
+      {R"("id":"p")", R"("id":"p","modifierExtension":[{}])", "entry 0 (Patient)"},
       {R"("id":"c")", R"("id":"c","verificationStatus":"x")", "entry 2 (Condition)"},
   };
   for (const auto& c : cases) {
@@ -107,6 +108,14 @@ TEST_CASE("fhir input: elements of the wrong type are named by place", "[gateway
     CHECK(error.code == Errc::fhir_invalid);
     CHECK(error.context.find(c.place) != std::string::npos);
   }
+}
+
+TEST_CASE("fhir input: an empty list of modifiers changes nothing", "[gateway][fhir][input]") {
+  const std::string text =
+      with(small_bundle(), R"("id":"p")", R"("id":"p","modifierExtension":[])");
+  const auto file = read_discharges(text, {});
+  REQUIRE(file.has_value());
+  CHECK(file->discharges.size() == 1);
 }
 
 TEST_CASE("fhir input: too long texts are refused, not cut", "[gateway][fhir][input]") {

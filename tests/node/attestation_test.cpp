@@ -434,6 +434,24 @@ TEST_CASE("forms: only a number names a paper", "[attestation]") {
   }
 }
 
+TEST_CASE("a key does not count for the institution that registered it", "[attestation]") {
+  PersonRequest request;
+  request.affected = kInsurer;
+  request.subject.audience = kInsurer;
+  for (const AttestedAct act : {AttestedAct::consent, AttestedAct::revoke, AttestedAct::withdraw,
+                                AttestedAct::review, AttestedAct::end}) {
+    request.act = act;
+    CHECK_FALSE(key_counts_for(request, kInsurer));
+    CHECK(key_counts_for(request, kHospital));
+  }
+  request.affected = kHospital;
+  request.subject.audience = InstitutionId{};  // care
+  request.act = AttestedAct::consent;
+  CHECK_FALSE(key_counts_for(request, kHospital));
+  request.act = AttestedAct::revoke;
+  CHECK(key_counts_for(request, kHospital));
+}
+
 TEST_CASE("forms: a guardian's form names him", "[attestation]") {
   ConsentForm form;
   form.reference = guardian_reference("999999198001010018", "纸质-7");

@@ -32,6 +32,7 @@ TEST_CASE("an invoice with a code is reported once, with any number of leading z
   for (const char* number : {"888001", "00888001", "00000000000000888001"}) {
     const Bill copy{.stay = "ZY-9", .invoice = number, .amount = 120};
     CHECK(hospital.result_of(copy) == "rejected invoice_already_reported");
+    CHECK(hospital.report(copy).message.find("another stay") != std::string::npos);
   }
   CHECK(hospital.result_of({.stay = "ZY-10", .invoice = "1888001", .amount = 120}) == "unfiled");
 }
@@ -172,12 +173,68 @@ TEST_CASE("a kept file does not replace a bill that was sent again after it",
   hospital.move_clock(10);
   REQUIRE_FALSE(hospital.reporter.report(Bill{.amount = 20}.text(), fhir::BaseCostItem::leave_out)
                     .has_value());
-  CHECK(hospital.result_of(right) == "unfiled repeated");
+  // The correction may be in a block that this node lacks, so "repeated" could be wrong.
+  const auto open = hospital.reporter.report(right.text(), fhir::BaseCostItem::leave_out);
+  REQUIRE_FALSE(open.has_value());
+  CHECK(open.error().code == Errc::not_certified);
   hospital.cut_line(false);
   hospital.send_kept_files();
   hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(right) == "unfiled repeated");
+}
+
+TEST_CASE("a kept file does not report a stay that was cancelled after it", "[node][discharges]") {
+  Hospital hospital;
+  hospital.upgrade(3);
+  const auto keep = [&](const std::string& file) {
+    hospital.move_clock(10);
+    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock()));
+  };
+  keep(Bill{.person = kWang}.text());  // only the next version links it to the cancellation
+  keep(Bill().text());
+  const std::string cancelled =
+      std::regex_replace(Bill().text(), std::regex("\"active\""), "\"cancelled\"");
+  const bool is_kept_too = GENERATE(false, true);
+  if (is_kept_too) {
+    keep(cancelled);
+  } else {
+    hospital.move_clock(10);
+    const auto answer = hospital.reporter.report(cancelled, fhir::BaseCostItem::leave_out);
+    REQUIRE(answer.has_value());
+    CHECK(answer->outcomes.front().code == "encounter_unknown");
+  }
+  const Height before = hospital.chain().height();
+  DischargeReporter restarted{
+      hospital.services(),
+      {*hospital.contents, hospital.claimants, hospital.stays, hospital.reported, hospital.unsent},
+      hospital.filings};
+  restarted.work(hospital.clock() + 60'000);
+  restarted.stop();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.chain().height() == before);
+  hospital.move_clock(10);
+  CHECK(hospital.result_of({}) == "unfiled");
+}
+
+TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
+  Hospital hospital;
+  hospital.cut_line(true);
+  std::vector<std::future<Result<DischargeReport>>> calls;
+  for (const double amount : {10.0, 20.0, 30.0, 40.0, 50.0, 60.0}) {
+    const std::string text = Bill{.amount = amount}.text();
+    const auto arrived = std::make_shared<std::promise<void>>();
+    const std::future<void> arrival = arrived->get_future();
+    calls.push_back(std::async(std::launch::async, [&hospital, text, arrived] {
+      Hospital::on_clock = [arrived] { arrived->set_value(); };
+      return hospital.reporter.report(text, fhir::BaseCostItem::leave_out);
+    }));
+    arrival.wait();
+    hospital.move_clock(1);
+  }
+  hospital.cut_line(false);
+  for (auto& call : calls) call.wait();
+  CHECK(hospital.result_of({.amount = 60}) == "unfiled repeated");
 }
 
 TEST_CASE("a kept file does not take back a later correction of a decided stay",
@@ -479,6 +536,34 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
           "rejected encounter_already_reported");
   }
   CHECK(hospital.result_of({.stay = "9", .invoice = "7002", .amount = 30}) == "unfiled");
+}
+
+TEST_CASE("equal bills of other days are no copies of lost stays", "[node][discharges]") {
+  Hospital hospital;
+  hospital.insure_with_consent(kLi);
+  const Bill first{.stay = "1", .invoice = "1", .day = "2025-12-10"};
+  const Bill next{.stay = "2", .invoice = "2", .day = "2025-12-11"};
+  const Bill twin{.stay = "3", .invoice = "3", .day = "2025-12-11"};
+  for (const Bill& bill : {first, next, twin}) REQUIRE(hospital.result_of(bill) == "filed");
+  hospital.lose_bills();
+  CHECK(hospital.result_of({.stay = "9", .invoice = "1", .code = "", .day = first.day}) ==
+        "rejected encounter_already_reported");
+  REQUIRE(hospital.result_of({.stay = "4", .invoice = "4"}) == "filed");
+  // A correction that is like a lost stay leaves its own stay as it is.
+  CHECK(hospital.result_of({.stay = "4", .invoice = "4", .day = first.day}) ==
+        "rejected encounter_already_reported");
+  CHECK(hospital.result_of({.stay = "4", .invoice = "4"}) == "filed repeated");
+  for (const Bill& bill : {twin, first, next}) CHECK(hospital.result_of(bill) == "filed corrected");
+}
+
+TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  hospital.lose_bills();
+  const Bill next{.invoice = "2", .day = "2025-12-20"};
+  CHECK(hospital.report(next).message.find("cannot tell") != std::string::npos);
+  CHECK(hospital.result_of({}) == "unfiled corrected");
+  CHECK(hospital.result_of(next) == "unfiled");
 }
 
 TEST_CASE("a stay that may have been reported under another identifier is skipped",

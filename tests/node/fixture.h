@@ -6,6 +6,7 @@
 #include <string>
 
 #include "contracts/execute.h"
+#include "contracts/parameters.h"
 #include "crypto/random.h"
 #include "ledger/chain/chain.h"
 #include "replica/ports.h"
@@ -47,6 +48,13 @@ inline CheckedTransaction make_checked(const sim::World& world, std::uint64_t no
                             world.genesis.epoch, crypto::toy_verifier());
   ASSERT(checked.has_value());
   return *std::move(checked);
+}
+
+inline crypto::EpochRecord with_weight_max(crypto::EpochRecord epoch, std::uint64_t weight) {
+  const auto id = static_cast<std::uint16_t>(contracts::ParameterId::transaction_weight_max);
+  std::erase_if(epoch.parameters, [&](const auto& one) { return one.id == id; });
+  epoch.parameters.push_back({id, weight});
+  return epoch;
 }
 
 inline std::unique_ptr<ledger::Chain> make_chain(const sim::World& world) {

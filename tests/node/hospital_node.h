@@ -7,11 +7,13 @@
 #include <chrono>
 #include <cstddef>
 #include <fstream>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <string>
+#include <utility>
 
 #include "contracts/execute.h"
 #include "core/clock.h"
@@ -77,7 +79,10 @@ class HospitalNode {
                    .value()),
         members_(*chain_),
         consents_(std::in_place, *chain_),
-        submitter_(Submitter::Config{.expiry_ms = 1'000, .answer_ms = 100, .resend_ms = 100},
+        submitter_(Submitter::Config{.expiry_ms = 1'000,
+                                     .answer_ms = 100,
+                                     .resend_ms = 100,
+                                     .unanswered_wait_ms = 2'000},
                    Submitter::Ports{[this](const Bytes& bytes) { return execute(bytes); },
                                     [this] { return clock(); }, [] { return steady_ms(); }},
                    *chain_, Outbox::open(path("outbox.log")).value()),
@@ -121,7 +126,13 @@ class HospitalNode {
   vault::StorageKeys kek() const { return keys_.storage(); }
   std::string path(const std::string& name) const { return directory_.path() + "/" + name; }
 
-  TimeMs clock() const { return wall_clock() + ahead_ms_; }
+  TimeMs clock() const {
+    const TimeMs now = wall_clock() + ahead_ms_;
+    if (on_clock) std::exchange(on_clock, nullptr)();
+    return now;
+  }
+  /// Called once, when the thread that set it has read the clock.
+  static inline thread_local std::function<void()> on_clock;
   void move_clock(std::uint64_t ms) { ahead_ms_ += ms; }
   /// While the line is cut, nothing is executed and nothing is answered.
   void cut_line(bool is_cut) { is_cut_ = is_cut; }

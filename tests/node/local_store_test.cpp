@@ -1,6 +1,7 @@
 /// The local store, and the import of the folders that earlier programs wrote.
 #include "node/store/local_store.h"
 
+#include <atomic>
 #include <filesystem>
 
 #include "core/file.h"
@@ -326,6 +327,25 @@ TEST_CASE("local store: without one of its files it is refused each time", "[nod
   for (const fs::path& file : store_files(local, part)) fs::remove(file);
   check_refused(data, local);
   check_refused(data, local);
+}
+
+TEST_CASE("local store: a copy opens also if the log was empty, but not if it was lost", "[node]") {
+  const Data data;
+  const auto store = data.open();
+  store->put(kHeldPolicies, id_of<PolicyId>(1), kNote);
+  std::atomic<bool> stop = false;
+  REQUIRE(store->rows().rewrite_files(stop).has_value());
+  const std::string copy = data.path + "/copy";
+  REQUIRE(store->rows().copy_to(copy).has_value());
+  for (int start = 0; start < 2; ++start) {
+    const auto opened = LocalStore::open(copy, data.key.clone());
+    REQUIRE(opened.has_value());
+    CHECK((*opened)->has(kHeldPolicies, id_of<PolicyId>(1)));
+    CHECK_FALSE(fs::exists(copy + ledger::RowStore::kEmptyLog));  // it would hide a later loss
+  }
+  store->put(kHeldPolicies, id_of<PolicyId>(2), kNote);
+  for (const fs::path& log : store_files(data.path + "/local", ".log")) fs::remove(log);
+  CHECK_FALSE(store->rows().copy_to(data.path + "/second").has_value());
 }
 
 TEST_CASE("local store: after a stop no row is only in the log", "[node]") {

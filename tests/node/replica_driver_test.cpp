@@ -81,6 +81,7 @@ struct Bench final : Transport,
   std::size_t cuts = 0;
   std::uint64_t submitted = 0;  ///< by submit_next(), nonces from 1
   bool check_at_once = true;
+  crypto::EpochRecord checked_in = world().genesis.epoch;
   ScriptedEngine* engine = nullptr;
   std::unique_ptr<ReplicaDriver> driver;
 
@@ -128,10 +129,9 @@ struct Bench final : Transport,
     checks.emplace_back(hash, std::move(bytes));
   }
   void answer(TxHash hash, SharedBytes bytes, bool is_executed = false) {
-    driver->on_verified({hash,
-                         check_body(std::move(bytes), world().chain_id, world().genesis.epoch,
-                                    crypto::toy_verifier()),
-                         is_executed});
+    driver->on_verified(
+        {hash, check_body(std::move(bytes), world().chain_id, checked_in, crypto::toy_verifier()),
+         is_executed});
   }
   void on_stop(consensus::Stop::Kind, const std::string& reason) override {
     stops.push_back(reason);
@@ -160,12 +160,14 @@ struct Bench final : Transport,
     driver->on_applied(std::move(block));
   }
   /// Makes the engine ask for the bodies of a batch.
-  Hash want(const std::vector<SharedBytes>& bodies, std::vector<SharedBytes> inline_bodies = {}) {
+  Hash want(const std::vector<SharedBytes>& bodies, std::vector<SharedBytes> inline_bodies = {},
+            bool is_decided = false) {
     consensus::NeedBodies need;
     need.digest.bytes[0] = static_cast<std::uint8_t>(bodies.size() + 1);
     need.height = engine->now.executed.next();
     for (const SharedBytes& body : bodies) need.transactions.push_back(ledger::tx_hash(*body));
     need.ask_first = 0;
+    need.is_decided = is_decided;
     need.inline_bodies = std::move(inline_bodies);
     const Hash digest = need.digest;
     engine->next.push_back(std::move(need));
@@ -406,6 +408,34 @@ TEST_CASE(
     REQUIRE(bench.banned.size() == 1);
     CHECK(bench.banned[0].first == 3);
   }
+}
+
+TEST_CASE("consensus X6: a transaction that is too heavy enters only with a decided block",
+          "[driver]") {
+  Bench bench;
+  bench.checked_in = test::with_weight_max(world().genesis.epoch, 10);
+  const auto body = test::make_body(world(), 1, 10);
+  const auto submit = [&] {
+    return bench.driver->submit(
+        check_body(body, world().chain_id, bench.checked_in, crypto::toy_verifier()).value());
+  };
+  const auto refused = submit();
+  REQUIRE_FALSE(refused.has_value());
+  CHECK(refused.error().code == Errc::limit_exceeded);
+
+  PushTransactions push;
+  push.transactions = {*body};
+  bench.driver->on_message(3, MessageClass::transaction,
+                           std::make_shared<const Bytes>(encode(push)));
+  CHECK(bench.banned.empty());
+  bench.want({body}, {body});
+  CHECK(bench.engine->all<consensus::BadBodiesInput>().size() == 1);
+  CHECK(bench.engine->all<consensus::BodiesInput>().empty());
+  bench.want({body}, {body}, true);
+  CHECK(bench.engine->all<consensus::BodiesInput>().size() == 1);
+
+  bench.checked_in.epoch = bench.checked_in.epoch.next();  // only the driver's epoch counts
+  CHECK(submit().has_value());
 }
 
 TEST_CASE("consensus M3: a batch above the limits of the epoch is bad though every body is valid",

@@ -1,6 +1,7 @@
 /// A hospital's node with the parts that report discharges, and bills for it.
 #pragma once
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <regex>
 
@@ -128,6 +129,36 @@ struct Hospital : test::HospitalNode {
     write(keys::policy(id), policy);
     write(keys::subject_policy(subject, policy.to_day, id), contracts::Marker{});
     return subject;
+  }
+  /// The same with a confirmed consent, so that claims are filed.
+  void insure_with_consent(const std::string& person) {
+    insure(person);
+    const auto id = numbered<PolicyId>(1);
+    auto policy = contracts::find_policy(services().state(), id).value();
+    contracts::ProductState product;
+    product.premium_sources = {contracts::PremiumSource::cash};
+    write(keys::product(policy.product, policy.product_version), product);
+    policy.consent.level_ceiling = contracts::Level::three;
+    policy.consent.to = clock() + 86'400'000;
+    policy.consent.attestation = contracts::Attestation::attestor;
+    policy.consent.attested_at = TimeMs{1};
+    write(keys::policy(id), policy);
+    read_consents_again();
+  }
+  /// As after the restore of a backup that is older than all reports, once the amounts are back.
+  void lose_bills() {
+    const auto erase_all = [this](const auto& table) {
+      const auto rows = services().store.scan(table, std::nullopt, 100).value();
+      for (const auto& row : rows) services().store.erase(table, row.key);
+    };
+    for (const UnfiledEncounter& stay : stays.take_turn({}, 100)) stays.forget(stay);
+    erase_all(kFiledStays);
+    erase_all(kBills);
+    erase_all(kStaysOfBills);
+    erase_all(kStayTimes);
+    for (const auto& file : std::filesystem::directory_iterator(path("vault/records"))) {
+      std::filesystem::remove(file);
+    }
   }
   /// Hands the events of all blocks to the part that files claims, as after a restart.
   void act_on_events() {

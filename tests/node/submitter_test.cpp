@@ -377,6 +377,7 @@ TEST_CASE("without certified blocks nobody waits for ever, and the outcome comes
   world.set_clock(kStartMs + 60'000 + 5'000 + 1);
   CHECK(error_of(answer) == Errc::not_certified);
   CHECK(error_of(queued) == Errc::busy);  // never signed: it may be asked again
+  CHECK(submitter->has_unanswered());
   CHECK(error_of(submitter->outcome_of(numbered<RequestId>(1))) == Errc::not_certified);
   CHECK(error_of(submitter->outcome_of(numbered<RequestId>(2))) == Errc::not_found);
   world.execute({sent});
@@ -418,7 +419,7 @@ TEST_CASE("consensus X2: after a restart exactly the stored bytes go out again",
         ReceiptStatus::applied);
 }
 
-TEST_CASE("after a restart what has expired is not sent again", "[submitter]") {
+TEST_CASE("after a restart what has expired is sent only on demand", "[submitter]") {
   World world;
   {
     const auto submitter = world.submitter();
@@ -431,6 +432,37 @@ TEST_CASE("after a restart what has expired is not sent again", "[submitter]") {
   submitter->start();
   auto answer = submit(*submitter, *kGateway, {operation(2)});
   CHECK(requests_in(world.wait_sent(2)) == requests({2}));
+  // A block that this node lacks may have it. Only a caller that must know has it sent.
+  auto waited = std::async(std::launch::async, [&] { return submitter->wait_for_unanswered(); });
+  CHECK(requests_in(world.wait_sent(3)) == requests({1}));
+  world.execute({}, kStartMs + 60'001);
+  world.certify(*submitter);
+  CHECK(waited.get().has_value());
+}
+
+TEST_CASE("nobody waits for a transaction that no block will answer", "[submitter]") {
+  World world;
+  world.execute({});
+  world.set_clock(kStartMs + 86'400'000);
+  Bytes sent;
+  {
+    const auto submitter = world.submitter();
+    submitter->start();
+    world.certify(*submitter);
+    auto answer = submit(*submitter, *kGateway, {operation(1)});
+    sent = world.wait_sent(1);
+  }
+  const auto submitter = world.submitter();
+  submitter->start();
+  CHECK(submitter->has_unanswered());
+  SECTION("the state has its nonce, as after a snapshot") {
+    contracts::NonceWindow window;
+    window.use(body_of(sent).nonce);
+    world.write_state(contracts::keys::nonce(kGateway->public_key()), encode(window));
+    world.execute({});
+  }
+  SECTION("it was signed by a clock that was a day ahead") { world.set_clock(kStartMs); }
+  CHECK_FALSE(submitter->has_unanswered());
 }
 
 TEST_CASE("what the pool refuses goes out again as the same bytes", "[submitter]") {

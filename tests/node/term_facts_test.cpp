@@ -139,6 +139,20 @@ TEST_CASE("terms: a verifier finds each fact that an insurer has changed", "[ter
   }
 }
 
+TEST_CASE("terms: a decision states no days of cover only after the policy has lapsed", "[terms]") {
+  CaseWithTerms one;
+  const contracts::TermFacts terms = one.terms().value();
+  contracts::PolicyState lapsed = one.policy;
+  one.policy.to_day = one.policy.from_day - 1;
+  CHECK_FALSE(one.holds(terms));
+  lapsed.phase = contracts::PolicyPhase::lapsed;
+  lapsed.life.ended_at = one.node.clock() + kTermsDayMs;
+  one.node.write(contracts::keys::policy(one.file.claim.policy), lapsed);
+  CHECK_FALSE(one.holds(terms));
+  one.node.move_clock(kTermsDayMs);
+  CHECK(one.holds(terms));
+}
+
 TEST_CASE("terms: a regulator signs no benefit above the limit", "[terms]") {
   CaseWithTerms one;
   contracts::ProductState row;

@@ -83,17 +83,19 @@ TEST_CASE("consensus M3: a batch keeps the limits of transactions, operations an
   CHECK_FALSE(pool.has_full_batch({.weight_max = 111}));
 }
 
-TEST_CASE("consensus M3: a transaction that fits into no block is not admitted", "[pool]") {
-  crypto::EpochRecord epoch = world().genesis.epoch;
-  const auto small = static_cast<std::uint16_t>(contracts::ParameterId::transaction_weight_max);
-  std::erase_if(epoch.parameters, [&](const auto& one) { return one.id == small; });
-  epoch.parameters.push_back({small, 10});
-  const auto body = test::make_body(world(), 1, 10);
-  CHECK(check_body(body, world().chain_id, world().genesis.epoch, crypto::toy_verifier())
-            .has_value());
-  const auto refused = check_body(body, world().chain_id, epoch, crypto::toy_verifier());
-  REQUIRE_FALSE(refused.has_value());
-  CHECK(refused.error().code == Errc::limit_exceeded);
+TEST_CASE("consensus X6: a new epoch removes the transactions that it makes too heavy", "[pool]") {
+  TransactionPool pool;
+  const auto light = make_checked(world(), 1, 9);
+  const auto heavy = make_checked(world(), 2, 10);
+  REQUIRE(pool.admit(light, kOwnOrigin, {}).has_value());
+  REQUIRE(pool.admit(heavy, kOwnOrigin, {}).has_value());
+  pool.mark_in_slot(light.hash(), Height{1});
+  crypto::EpochRecord next = test::with_weight_max(world().genesis.epoch, 10);
+  next.epoch = next.epoch.next();
+  pool.begin_epoch(next);
+  CHECK(pool.select({}).hashes == std::vector{light.hash()});
+  CHECK_FALSE(pool.knows(heavy.hash()));
+  CHECK_FALSE(pool.has_full_batch({.weight_max = 11}));
 }
 
 TEST_CASE("pool: a full pool says busy, by count, operations and bytes; a known one is refused",

@@ -129,6 +129,15 @@ TEST_CASE("turns reach every stay once", "[node][pending]") {
   CHECK(seen.size() == 5);
 }
 
+TEST_CASE("turns reach every filed stay once, and begin again", "[node][pending]") {
+  Stays store;
+  for (std::uint64_t i = 1; i <= 3; ++i) store.stays->put_aside(stay_of(i, kLi), TimeMs{1});
+  std::optional<UnfiledEncounters::FiledKey> last;
+  CHECK(store.stays->take_filed_turn(last, 2).size() == 2);
+  CHECK(store.stays->take_filed_turn(last, 2).size() == 1);
+  CHECK_FALSE(last.has_value());
+}
+
 TEST_CASE("the keys of the index do not show a pseudonym of the chain", "[node][pending]") {
   Stays store;
   store.stays->keep(stay_of(1, kLi));

@@ -50,6 +50,11 @@ TEST_CASE("operations sim: the audit of policies finds each broken rule", "[sim]
   state.write_as(keys::product_persons({}, 0, 0),
                  contracts::ProductPersons{{}, 0, 0, {{0, 1, 0}}, {}});
   CHECK(broken() == "no");
+  contracts::ClaimState claim;
+  claim.consent.bytes[0] = 1;
+  claim.filed_at = TimeMs{1};
+  state.write_as(keys::claim(ClaimId{}), claim);
+  CHECK(broken() == "P5");
   state.write_as(keys::product_payouts({}, 0),
                  contracts::ProductPayouts{{}, 0, crypto::pedersen_h(), 1, 0, 0});
   CHECK(broken() == "P3");

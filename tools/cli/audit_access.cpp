@@ -99,6 +99,14 @@ void print_left_out(const json& answer) {
         "command: {}\n",
         names);
   }
+  for (const json& one : answer.value("left_out", json::array())) {
+    if (text_at(one, "what") != "reversed_bills") continue;
+    fmt::print(
+        "NOT INCLUDED: accesses to reversed bills that may have named the wrong person. Find out "
+        "whether\none is this person's; 'baolian audit record' lists its accesses:");
+    for (const json& bill : one.value("records", json::array())) fmt::print(" {}", short_id(bill));
+    fmt::print("\n");
+  }
   if (!names_of("denials_elsewhere").empty()) {
     fmt::print(
         "NOT INCLUDED: what was refused to others about records that your institution does not "

@@ -112,7 +112,7 @@ json summary_json(const node::RestoreSummary& summary) {
 void print_damaged(const node::RestoreSummary& summary) {
   constexpr std::size_t kShownMax = 10;
   if (summary.damaged.empty()) return;
-  fmt::print("\nDAMAGED: {} files of the backup were changed and are left out:\n",
+  fmt::print("\nDAMAGED: {} files of the backup are damaged and left out:\n",
              summary.damaged.size());
   for (std::size_t i = 0; i < std::min(kShownMax, summary.damaged.size()); ++i) {
     fmt::print("  {}\n", summary.damaged[i]);
@@ -156,8 +156,11 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   }
   print_damaged(summary);
   if (!arguments.missing) print_next_steps(summary, arguments);
+  if (arguments.missing) fmt::print("- Give the files to the node's user (chown -R).\n");
   fmt::print(
-      "- Only at a hospital: report the stays since that backup again.\n"
+      "- Only at a hospital: before you report new stays, send the newest bill of each stay\n"
+      "  since that backup again, unchanged; also of older stays that were corrected or reversed\n"
+      "  since. An outdated version is taken as a correction.\n"
       "- Only at an insurer: mark the policies again that adjusters decide\n"
       "  (baolian policy manual-review), before the node starts to pay.\n"
       "- If the other nodes got new keys since that backup, set network_card: docs/operations.md,\n"
@@ -175,6 +178,13 @@ Result<std::optional<crypto::Secret>> passphrase_of(const RestoreArguments& argu
   return std::optional<crypto::Secret>(std::move(passphrase));
 }
 
+/// A keystore that was changed after the backup has two findings: its hash, and that it stays shut.
+bool is_only_locked(const AuditReport& report) {
+  if (report.damage_count() != 1) return false;
+  const ledger::Finding& only = report.findings().front();
+  return only.place == "config/keystore" && only.what.find("passphrase") != std::string::npos;
+}
+
 void run_check(Context& context, const RestoreArguments& arguments) {
   const auto passphrase = passphrase_of(arguments);
   if (!passphrase) return context.failed(passphrase.error());
@@ -183,8 +193,11 @@ void run_check(Context& context, const RestoreArguments& arguments) {
   clear_bar(context);
   if (!info) return context.failed(info.error());
   const bool is_whole = report.damage_count() == 0;
-  warn_if_unlisted(
-      node::note_backup_check(info->data_directory, TimeMs{info->finished_ms}, is_whole));
+  const bool is_locked = is_only_locked(report);
+  if (!is_locked) {
+    warn_if_unlisted(
+        node::note_backup_check(info->data_directory, TimeMs{info->finished_ms}, is_whole));
+  }
   if (!is_whole) context.exit = Exit::invalid;
   if (context.json) {
     const json answer = {{"whole", is_whole},
@@ -193,11 +206,18 @@ void run_check(Context& context, const RestoreArguments& arguments) {
                          {"made_ms", info->finished_ms},
                          {"files", info->files},
                          {"bytes", info->bytes},
-                         {"opened", passphrase->has_value()},
+                         {"opened", passphrase->has_value() && !is_locked},
                          {"checks", checks_json(report)},
                          {"findings", findings_json(report)},
                          {"remarks", report.remarks()}};
     return fmt::print("{}\n", answer.dump(1));
+  }
+  if (is_locked) {
+    return fmt::print(
+        "NOT OPENED: the backup of {} from {}\nIts files are unchanged, but this passphrase does "
+        "not open its keystore. Name the passphrase\nof that time: 'keys replace-storage' left it "
+        "in passphrase.old-1 or a later number.\n",
+        info->name, iso_time(info->finished_ms));
   }
   print_checks(report);
   if (!is_whole) print_findings(report);

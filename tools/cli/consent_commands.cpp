@@ -55,15 +55,28 @@ void print_given(const json& answer) {
                "consent {consent} ({attestation}), certified at height {height:d} after "
                "{certified_ms:d} ms\n");
   if (answer.contains("reason")) print_filled(answer, "{reason}\n");
+  if (answer.contains("note")) print_filled(answer, "{note}\n");
+}
+
+/// The node does not know whose consent it was, so it cannot count those under other pseudonyms.
+void print_revoked(const json& answer) {
+  print_filled(answer, "revoked, certified at height {height:d}\n");
+  if (answer.contains("other_consents")) {
+    print_filled(answer,
+                 "other consents to this institution that still have effect: {other_consents:d}\n");
+  }
+  fmt::print(
+      "only this consent has ended; `baolian consent list` shows all, also those of other years\n");
 }
 
 void print_consents(const json& answer) {
   input::Table table(
-      {{"consent"}, {"grantee"}, {"purposes"}, {"state"}, {"attestation"}, {"until"}});
+      {{"consent"}, {"grantee"}, {"purposes"}, {"state"}, {"attestation"}, {"until"}, {"product"}});
   for (const auto& consent : answer["consents"]) {
     table.add_row({text_at(consent, "consent"), text_at(consent, "grantee_name"),
                    listed(consent["purposes"]), text_at(consent, "state"),
-                   text_at(consent, "attestation"), iso_time(number_at(consent, "to_ms"))});
+                   text_at(consent, "attestation"), iso_time(number_at(consent, "to_ms")),
+                   text_at(consent, "product_name_en")});
   }
   fmt::print("{}", table.text());
   if (const auto left_out = number_at(answer, "not_confirmed_left_out")) {
@@ -223,7 +236,7 @@ void add_consent_commands(CLI::App& app, Context& context) {
   revoke->callback([id, evidence, &context] {
     show(context,
          send_request(context, "/v1/consents/" + *id + "/revoke", "consent", *id, *evidence),
-         "revoked, certified at height {height:d}\n");
+         print_revoked);
   });
 
   auto* list = group->add_subcommand("list", "Consents of a person");

@@ -93,21 +93,16 @@ void print_my_accesses(json answer) {
 }
 
 Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
-  if (!options.id.empty()) return context.post("/v1/stays/query", {{"number", options.id}});
+  if (!options.id.empty())
+    return context.post("/v1/stays/query", {{"number", options.id}, {"all", true}});
   if (!options.person.empty() || !options.person_file.empty())
     return options.post_about_person(context, "/v1/stays/query");
   return context.get(std::string("/v1/stays?limit=50") + (options.waiting ? "&state=waiting" : "") +
                      (options.after.empty() ? "" : "&after=" + options.after));
 }
 
-/// The number is what a clerk has; several stays with one number need their ids.
 Result<json> ask_for_payers(Context& context, const CounterOptions& options) {
-  TRY(const json found, context.post("/v1/stays/query", {{"number", options.id}}));
-  TRY(const std::string id,
-      found["stays"].empty()
-          ? whole_id(context, "encounter,claim", /*must_exist=*/false, options.id)
-          : Result<std::string>(exact_text_at(found["stays"][0], "id")));
-  if (!Hash::from_hex_text(id)) return fail(Errc::not_found, "no stay has this number or id");
+  TRY(const std::string id, named_stay(context, options.id, StayUse::look, "encounter,claim"));
   return context.post("/v1/stays/" + id + "/payers", json::object());
 }
 
@@ -226,8 +221,9 @@ void add_counter_commands(CLI::App& app, Context& context) {
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");
   add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
-  add_my_command(my, context, "consents", "Who may see my data",
-                 counter_table("consents", {"consent", "grantee_name", "to_ms", "state"}));
+  add_my_command(
+      my, context, "consents", "Who may see my data",
+      counter_table("consents", {"consent", "grantee_name", "to_ms", "state", "product_name"}));
   add_my_command(my, context, "claims", "My claims", [](json answer) {
     for (json& claim : answer["claims"]) {
       if (claim["state"] == "paid") claim["state"] = "settled";  // also a declined one

@@ -31,6 +31,9 @@ std::string review_flags(const json& ruling, const BillMoney& unit) {
     std::erase_if(amount, [](char c) { return c == ',' || c == ' '; });
     out += fmt::format("--expense {}={} ", number_at(one, "liability"), amount);
   }
+  if (ruling.contains("pre_existing")) {
+    out += ruling.value("pre_existing", false) ? "--pre-existing yes " : "--pre-existing no ";
+  }
   return out.empty() ? "none" : out;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "ledger/genesis.h"
+#include "node/administration/backup_list.h"
 #include "node/administration/examination.h"
 
 namespace baolian::cli {
@@ -69,6 +70,19 @@ Finding examine_connection(const Error& error, const Profile& profile) {
   return out;
 }
 
+/// `backups`: the newest first. Having none is no problem, because a new node must pass.
+Finding examine_backup(const json& backups) {
+  if (backups.empty()) {
+    const node::Finding none = node::examine_newest_backup(nullptr, now_ms());
+    return {none.subject, none.found.en + ": " + none.advice.en, ""};
+  }
+  node::ListedBackup newest;
+  newest.time_ms = TimeMs{number_at(backups.front(), "time_ms")};
+  newest.damaged = backups.front().value("damaged", false);
+  const node::Finding found = node::examine_newest_backup(&newest, now_ms());
+  return {found.subject, found.found.en, found.advice.en};
+}
+
 std::vector<Finding> examine(const Context& context) {
   const auto profile = context.profile();
   if (!profile) return {{"profile", profile.error().context, "name a readable profile"}};
@@ -87,6 +101,10 @@ std::vector<Finding> examine(const Context& context) {
   }
   for (const node::Finding& one : node::examine_status(*status)) {
     out.push_back({one.subject, one.found.en, one.advice.en});
+  }
+  // Only administrators get this list, and earlier programs have none.
+  if (const auto answer = client->request_json("GET", "/v1/backups?limit=1")) {
+    out.push_back(examine_backup(answer->value("backups", json::array())));
   }
   return out;
 }

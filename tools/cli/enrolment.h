@@ -29,6 +29,7 @@ struct EnrolOptions {
   std::string holder;
   std::uint32_t product_version = 0;  ///< 0: the newest
   bool skip_enrolled = false;
+  bool again = false;
   bool attest = true;
 
   void add_to(CLI::App& command);

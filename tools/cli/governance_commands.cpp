@@ -145,10 +145,19 @@ Result<void> check_changes(const Context& context, const contracts::GovernanceCh
 
 Result<void> propose(Context& context, ProposalOptions options, bool is_confirmed) {
   TRY(const auto view, read_governance(context));
-  // The chain does not know the short names that `network init --evaluators` takes.
-  for (std::string& name : options.evaluators) {
-    if (view.find_institution(name)) continue;
-    if (const auto id = find_institution(context, name)) name = id->hex();
+  // The chain does not know the short names that profiles have.
+  const auto resolved = [&](const std::string& name) -> std::string {
+    if (view.find_institution(name)) return name;
+    const auto id = find_institution(context, name);
+    return id ? id->hex() : name;
+  };
+  for (auto* names : {&options.evaluators, &options.leave, &options.suspend, &options.reinstate,
+                      &options.remove}) {
+    for (std::string& name : *names) name = resolved(name);
+  }
+  for (std::string& text : options.rename) {
+    const std::size_t split = text.rfind('=');
+    if (split != std::string::npos) text = resolved(text.substr(0, split)) + text.substr(split);
   }
   TRY(const auto content, read_proposal(options, view));
   TRY(check_changes(context, content.changes, view, is_confirmed));

@@ -276,8 +276,8 @@ void print_list_counts(const input::ListCounts& counts, bool is_check) {
   const std::initializer_list<std::pair<std::uint64_t, const char*>> others = {
       {counts.pending, "of them wait for the bureau's debit: baolian policy list --state pending"},
       {counts.guardian, "of them are children whose guardians have still to consent"},
-      {counts.without_consent, "of their consents have no effect yet: baolian policy confirm"},
       {counts.already, "persons had a policy of this product already"},
+      {counts.without_consent, "of their consents have no effect yet: baolian policy confirm"},
       {counts.repeated, "lines repeat a person"},
       {counts.refused, "lines refused"}};
   for (const auto& [count, what] : others) {

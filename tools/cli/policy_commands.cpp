@@ -86,6 +86,7 @@ void EnrolOptions::add_to(CLI::App& command) {
   command.add_flag("--skip-enrolled", skip_enrolled,
                    "leave out persons who have a policy of this product for these days already;\n"
                    "without it such a list is refused, since it would pay twice");
+  command.add_flag("--again", again, "also insure a person whose death was recorded by mistake");
 }
 
 Result<void> EnrolOptions::read(const Context& context) {
@@ -138,6 +139,7 @@ json EnrolOptions::body(std::size_t first) const {
   if (product_version > 0) out["version"] = product_version;
   if (!holder.empty()) out["holder"] = holder;
   if (skip_enrolled) out["skip_enrolled"] = true;
+  if (again) out["again"] = true;
   if (!consent_to.empty()) out["consent_to"] = consent_to;
   return out;
 }

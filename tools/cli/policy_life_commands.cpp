@@ -492,7 +492,8 @@ void add_end_command(CLI::App& group, Context& context) {
       ->required()
       ->check(CLI::IsMember({"unpaid", "no_consent", "left", "death", "request"}));
   command->add_option("--last-day", options->last_day, "last day of cover; default: today");
-  command->add_option("--product", options->product, "only policies of this product");
+  command->add_option("--product", options->product,
+                      "only policies of this product; a death ends all");
   command->add_option("--output", options->output, "write a file for an officer of the bureau");
   options->evidence.add_to(*command, "--form");
 }
@@ -524,8 +525,14 @@ void add_changed(json& all, const json& part) {
   } else {
     for (const json& id : policies) all["policies"].push_back(id);
   }
-  for (const json& id : part.value("claims_after_end", json::array())) {
-    all["claims_after_end"].push_back(id);
+  // A later part may end what an earlier one has left.
+  if (all.contains("remaining_policies")) {
+    std::erase_if(all["remaining_policies"].get_ref<json::array_t&>(), [&](const json& id) {
+      return std::find(policies.begin(), policies.end(), id) != policies.end();
+    });
+  }
+  for (const char* const name : {"claims_after_end", "remaining_policies"}) {
+    for (const json& id : part.value(name, json::array())) all[name].push_back(id);
   }
 }
 
@@ -547,6 +554,12 @@ void print_changed(const json& answer) {
     fmt::print("claim {} was decided for a stay that ended after the last day; have it checked\n",
                short_id(claim));
   }
+  const json remaining = answer.value("remaining_policies", json::array());
+  for (std::size_t i = 0; i < std::min(remaining.size(), kLifeRefusalsShown); ++i) {
+    fmt::print("policy {} of the same person was not ended and goes on after the last day\n",
+               short_id(remaining[i]));
+  }
+  if (remaining.size() > kLifeRefusalsShown) fmt::print("  ... --json shows all\n");
 }
 
 void add_policy_life_commands(CLI::App& policy_group, Context& context) {

@@ -26,6 +26,7 @@ struct PublishOptions {
   std::string id;
   std::uint32_t version = 0;  ///< 0: not given
   std::string output{};
+  bool foreign_lists = false;
 };
 
 json publish_body(const Bytes& content, const char* id_name, const PublishOptions& options) {
@@ -40,7 +41,8 @@ Result<json> publish_product(Context& context, const PublishOptions& options) {
   TRY(const input::ProductFile file, input::read_product_file(text, options.file));
   TRY(contracts::check_product(file.product));
   TRY(const json lists, publish_lists(context, file.lists));
-  const json body = publish_body(contracts::encode_product(file.product), "product", options);
+  json body = publish_body(contracts::encode_product(file.product), "product", options);
+  if (options.foreign_lists) body["foreign_lists"] = true;
   TRY(json out, options.output.empty() ? context.post("/v1/products", body)
                                        : prepare_shared(context, body, options.output));
   if (!lists.empty()) out["lists"] = lists;
@@ -156,6 +158,9 @@ Result<json> publish_lists(Context& context, const std::vector<input::ListFile>&
                    row.contains("publisher_name")
                        ? "list {catalog} is kept by {publisher_name}, now in version {version:d}\n"
                        : "list {catalog} version {version:d} published\n");
+      if (!versions.empty() && !row.contains("publisher_name")) {
+        fmt::print("from tomorrow it counts for all products that name this list\n");
+      }
     }
     out.push_back(std::move(row));
   }
@@ -175,6 +180,8 @@ void add_publish_command(CLI::App& product_group, Context& context) {
   command->add_option("--output", options->output,
                       "for a product with sharers: publish nothing yet, and write the file that "
                       "they sign");
+  command->add_flag("--foreign-lists", options->foreign_lists,
+                    "accept lists that another insurer keeps, and can change");
 }
 
 void add_catalog_commands(CLI::App& app, Context& context) {
@@ -183,7 +190,7 @@ void add_catalog_commands(CLI::App& app, Context& context) {
       group->add_subcommand("publish", "Publish a code map, or the next version of a list");
   command->footer(
       "For a bureau, regulator or operator; lists also for an insurer. A version of a list counts\n"
-      "for services from today on, also under policies that exist.\n\nExamples:\n"
+      "for services from tomorrow on, also under policies that exist.\n\nExamples:\n"
       "  baolian catalog publish special-drugs.json\n"
       "  baolian catalog publish examples/catalog/icd10-clinical-to-insurance.json");
   const auto options = std::make_shared<PublishOptions>();

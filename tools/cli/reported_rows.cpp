@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -64,6 +65,11 @@ std::size_t print_reporters(const json& answer) {
 
 void print_reported(const json& answer) {
   const std::size_t without_row = print_reporters(answer);
+  const json rows = answer.value("reported", json::array());
+  const auto is_folded = [](const json& row) { return number_at(row, "count") > 1; };
+  if (std::any_of(rows.begin(), rows.end(), is_folded)) {
+    fmt::print("a row with several accesses counts in full; they are known only by their hour\n");
+  }
   if (const std::uint64_t count = number_at(answer, "reported_listed"); count > 0) {
     fmt::print("{} in the results of a search; --all shows them\n",
                counted(count, "time", "times"));

@@ -393,7 +393,13 @@ std::string case_text(const json& one, const std::string& currency) {
   if (name == "money_kept") {
     const std::string amount =
         one.contains("kept_fen") ? money_at(one, "kept_fen", currency) : "money";
-    return amount + " was kept: 'claim money-back' or 'claim close-case'";
+    const std::uint64_t taken_over = one.value("taken_over_fen", std::uint64_t{0});
+    if (taken_over == 0) return amount + " was kept: 'claim money-back' or 'claim close-case'";
+    if (taken_over == number_at(one, "kept_fen")) {
+      return "nothing is owed: another bill takes over the kept " + amount + "; 'claim close-case'";
+    }
+    return money(number_at(one, "kept_fen") - taken_over, currency) +
+           " is owed: another bill takes over the rest of the kept " + amount;
   }
   if (name == "bill_corrected") return "the hospital corrected the bill after the decision";
   if (is_signed) return "signed; waits for the hospital";

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <map>
 #include <thread>
+#include <vector>
 
 #include "cli/person_file.h"
 #include "cli/short_ids.h"
@@ -50,34 +51,6 @@ Result<std::uint64_t> counter_amount(const Context& context, std::string text, c
   return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
 }
 
-/// The id of the stay with this number or id. Of several with one number it is the newest, unless
-/// that is reversed or the command cannot be undone.
-Result<std::string> counter_stay(Context& context, const std::string& text,
-                                 bool may_choose = true) {
-  TRY(const json found, context.post("/v1/stays/query", {{"number", text}, {"all", true}}));
-  const json& stays = found["stays"];
-  if (stays.empty()) {
-    TRY(const std::string id, whole_id(context, "encounter", /*must_exist=*/false, text));
-    if (Hash::from_hex_text(id)) return id;
-    return fail(Errc::not_found,
-                "no stay has this number or id; 'baolian counter show' lists the open ones");
-  }
-  if (stays.size() > 1) {
-    const std::string several = fmt::format("{} stays have this number", stays.size());
-    std::string ids;
-    for (const json& one : stays) {
-      ids += fmt::format("{}{} of {}{}", ids.empty() ? "" : ", ", short_id(one["id"]),
-                         table_time(number_at(one, "reported_ms")),
-                         one.value("reversed", false) ? " (reversed)" : "");
-    }
-    if (!may_choose || stays[0].value("reversed", false)) {
-      return fail(Errc::bad_argument, several + "; give the id of one: " + ids);
-    }
-    fmt::print(stderr, "note: {}, and this is the newest. Their ids: {}\n", several, ids);
-  }
-  return exact_text_at(stays[0], "id");
-}
-
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
   json body = {{"person", {{"value", person}}}};
@@ -97,8 +70,10 @@ void print_cover(const json& answer) {
   for (const json& policy : answer["policies"]) {
     std::string state = text_at(policy, "state");
     if (state == "consent_missing") {
-      state = "consent missing: let the person sign, then 'baolian consent give --grantee " +
-              text_at(policy, "insurer") + "'";
+      state =
+          "consent missing: let the person sign, then 'baolian consent give --person-file - "
+          "--form NUMBER --grantee " +
+          text_at(policy, "insurer") + "'";
     }
     table.add_row({text_at(policy, "insurer_name"), product_name_of(policy),
                    words.contains(state) ? words.at(state) : state});
@@ -126,6 +101,7 @@ Result<json> ask_preview(Context& context, const SettleOptions& options) {
 void print_previewed_split(const json& answer) {
   for (const json& fault : answer["faults"]) print_filled(fault, "FAULT: {text}\n");
   fmt::print("{}", split_text(answer));
+  if (answer["payers"].empty()) fmt::print("no policy of this person covers the stay\n");
 }
 
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
@@ -135,18 +111,21 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
     TRY(const std::uint64_t refund, counter_amount(context, options.refund, "--refund"));
     target += fmt::format("&refund={}", refund);
   }
-  return post_counter_bill(context, options, target + "&base_cost_item=");
+  auto out = post_counter_bill(context, options, target + "&base_cost_item=");
+  if (out || out.error().code != Errc::closed) return out;
+  return fail(Errc::closed,
+              "the node did not answer, and the bill may be reported. Send the same "
+              "file again when the node is back (" +
+                  out.error().context + ")");
 }
 
 void print_split(const json& split) {
   if (split.value("repeated", false)) fmt::print("reported before; this is how it stands\n");
   fmt::print("{}", split_text(split));
   if (!exact_text_at(split, "message").empty()) print_filled(split, "note: {message}\n");
-  // Only while the patient is at the counter is this surely the newest stay with its number.
   const bool is_at_counter = split.value("at_counter", false);
-  const std::string stay = is_at_counter && !split.value("reversed", false)
-                               ? text_at(split, "number")
-                               : exact_text_at(split, "stay").substr(0, 12);
+  // Another stay may have the same number, or get it before the command is run.
+  const std::string stay = exact_text_at(split, "stay").substr(0, 12);
   const auto due = split.value("due_now_fen", std::int64_t{0});
   if (is_at_counter) {
     fmt::print("when {}: baolian counter leave {}\n",
@@ -156,8 +135,8 @@ void print_split(const json& split) {
   }
 }
 
-Result<json> read_split(Context& context, const std::string& stay) {
-  TRY(const std::string id, counter_stay(context, stay));
+Result<json> read_split(Context& context, const std::string& stay, StayUse use) {
+  TRY(const std::string id, named_stay(context, stay, use));
   TRY(json out, context.get("/v1/stays/" + id));
   if (out.contains("payers")) return out;
   return fail(Errc::not_authorized,
@@ -166,7 +145,7 @@ Result<json> read_split(Context& context, const std::string& stay) {
 }
 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
-  if (!options.stay.empty()) return read_split(context, options.stay);
+  if (!options.stay.empty()) return read_split(context, options.stay, StayUse::look);
   TRY(ApiClient client, context.connect());
   return client.request_list("/v1/stays?state=open", "stays");
 }
@@ -188,7 +167,7 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
     TRY(body[is_paid_out ? "paid_out_fen" : "paid_fen"],
         counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
   }
-  TRY(const std::string id, counter_stay(context, options.stay));
+  TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   return context.post("/v1/stays/" + id + "/leave", body);
 }
 
@@ -198,7 +177,7 @@ Result<json> reverse_bill(Context& context, const SettleOptions& options) {
     TRY(body["refund_fen"], counter_amount(context, options.refund, "--refund"));
   }
   if (options.wrong_person) body["wrong_person"] = true;
-  TRY(const std::string id, counter_stay(context, options.stay, /*may_choose=*/false));
+  TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   return context.post(fmt::format("/v1/stays/{}/reverse?wait_ms={}", id, options.wait_ms), body);
 }
 
@@ -217,7 +196,7 @@ Result<json> fetch_letter(Context& context, const SettleOptions& options, const 
 /// insurer's failure must not lose the letters of the others.
 Result<json> gather_printout(Context& context, const SettleOptions& options) {
   constexpr std::size_t kLettersMax = 256;
-  TRY(json out, read_split(context, options.stay));
+  TRY(json out, read_split(context, options.stay, StayUse::hand_over));
   context.request_id.clear();  // each letter is a request of its own
   json letters = json::array();
   json missing = json::array();
@@ -361,6 +340,36 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
 }
 
 }  // namespace
+
+Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
+                               const std::string& kinds) {
+  TRY(const json found,
+      context.post("/v1/stays/query", {{"number", text}, {"all", use == StayUse::change}}));
+  const json& stays = found["stays"];
+  if (stays.empty()) {
+    TRY(const std::string id, whole_id(context, kinds, /*must_exist=*/false, text));
+    if (Hash::from_hex_text(id)) return id;
+    return fail(Errc::not_found, "no stay has this number or id; 'baolian stay list' shows them");
+  }
+  if (stays.size() == 1) return exact_text_at(stays[0], "id");
+  std::vector<std::string> valid;
+  std::string ids;
+  for (const json& one : stays) {
+    const bool is_reversed = one.value("reversed", false);
+    if (!is_reversed) valid.push_back(exact_text_at(one, "id"));
+    ids += fmt::format("{}{} reported {}{}", ids.empty() ? "" : ", ",
+                       exact_text_at(one, "id").substr(0, 12),
+                       table_time(number_at(one, "reported_ms")), is_reversed ? " (reversed)" : "");
+  }
+  if (use == StayUse::look && valid.size() == 1) {
+    fmt::print(stderr, "note: this is the only valid stay with this number. All: {}\n", ids);
+    return valid.front();
+  }
+  return fail(Errc::bad_argument,
+              fmt::format("{} stays have this number; give the id of one: {}. 'baolian stay "
+                          "payers ID' names its days",
+                          stays.size(), ids));
+}
 
 void add_settlement_commands(CLI::App& app, Context& context) {
   CLI::App& group = *add_group(app, "counter", "Settle a bill with all insurers at the counter");

@@ -124,6 +124,7 @@ std::string sharers_text(const json& sharers) {
 Result<json> prepare_shared(const Context& context, json body, const std::string& output) {
   TRY(const json shown, context.post(kRegistrationTarget, body));
   TRY(const Profile profile, context.profile());
+  body.erase("foreign_lists");
   body["chain_id"] = profile.chain_id.hex();
   body["institution"] = shown["institution"];
   body["product"] = shown["product"];

@@ -34,7 +34,7 @@ class SplitScreen {
   std::string text() const {
     const std::int64_t total = signed_at(split_, "total");
     const std::int64_t funds = signed_at(split_, "public");
-    std::string out = heading() + "\n";
+    std::string out = heading() + "\n" + person_and_days();
     out += is_total_known()
                ? say({"费用总额 {}    医保基金支付 {}    医保结算后余额 {}\n",
                       "bill {}    public funds {}    open {}\n"},
@@ -53,6 +53,11 @@ class SplitScreen {
     if (split_.value("consent_missing", false)) {
       out += say({"另有保单尚未授权；患者授权后将自动提交理赔申请\n",
                   "consent missing: a further policy gets its claim once the person consents\n"});
+    }
+    if (split_.value("premium_pending", false)) {
+      out +=
+          say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",
+               "premium pending: a further policy gets its claim once its premium is debited\n"});
     }
     return out + surplus() + correction() + cash() + assumption();
   }
@@ -103,6 +108,13 @@ class SplitScreen {
     return out;
   }
 
+  std::string person_and_days() const {
+    if (exact_text_at(split_, "admitted").empty()) return "";
+    return say(
+        {"证件号码 {}，{} 至 {}\n", "person {}, {} to {}\n"},
+        {text_at(split_, "person"), text_at(split_, "admitted"), text_at(split_, "discharged")});
+  }
+
   std::string state(const json& payer) const {
     static const std::map<std::string, contracts::Words> kStates = {
         {"agreed", {"已核定", "agreed"}},
@@ -129,7 +141,8 @@ class SplitScreen {
     add(difference > 0, difference, {"比更正前多 {}", "{} more than before"});
     add(difference < 0, -difference, {"比更正前少 {}", "{} less than before"});
     const std::int64_t by_bank = signed_at(payer, "by_bank_fen");
-    add(by_bank != 0, by_bank, {"其中 {} 转账给患者", "{} by bank to the patient"});
+    add(by_bank > 0, by_bank, {"其中 {} 转账给患者", "{} by bank to the patient"});
+    add(by_bank < 0, -by_bank, {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
     const std::int64_t benefit = signed_at(payer, "benefit_fen");
     add(benefit != 0, benefit, {"其中 {} 为定额给付", "{} is a fixed benefit"});
     const std::int64_t kept = signed_at(payer, "kept_fen");
@@ -178,7 +191,7 @@ class SplitScreen {
                                              : say({"，保险公司核定后可能减少\n",
                                                     ", or less once all insurers have decided\n"}));
     }
-    if (!is_given(split_, "patient_gets_back_fen")) return "";
+    if (signed_at(split_, "patient_gets_back_fen") == 0) return "";
     return say({"因账单更正，应退还患者 {}，其中已确定 {}\n",
                 "after the correction the patient gets back {}, of which {} is certain\n"},
                {amount(signed_at(split_, "patient_gets_back_fen")),

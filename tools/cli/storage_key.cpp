@@ -115,7 +115,8 @@ void print_storage_step(const json& answer) {
   if (step == "removed") {
     return print_filled(answer,
                         "the old key is removed; storage key {key:d} is the only one. "
-                        "Make a backup now.\n");
+                        "Make a backup now. If the node's folder has node.keystore.old, delete it: "
+                        "it may hold the old key.\n");
   }
   if (step == "encrypting") {
     return fmt::print(

@@ -326,6 +326,10 @@ void print_report(const ledger::EvidenceReport& report, const VerifyOptions& opt
     }
   }
   const bool is_english = language == ledger::Language::en;
+  if (!options.facts && !report.facts().empty()) {
+    fmt::print("\n{}\n", is_english ? "--facts shows all that each entry contains."
+                                    : "使用 --facts 可显示每条记录的全部内容。");
+  }
   fmt::print("\n{}\n", is_english ? "What this does not prove:" : "本证据不证明：");
   for (const std::string& line : report.limits()) fmt::print("- {}\n", input::printable(line));
   fmt::print("\n");

@@ -29,8 +29,9 @@ void ReplicaEngine::need_bodies(const Slot& slot, Content& content,
     const Hash digest = content.digest;
     return on_content(*slots_.find(slot.height), digest);
   }
+  const bool is_decided = slot.is_decided() && slot.decision->digest == content.digest;
   out_.effects->push_back(NeedBodies{content.digest, slot.height, content.transactions,
-                                     content.source, std::move(inline_bodies)});
+                                     content.source, std::move(inline_bodies), is_decided});
 }
 
 CheckResult ReplicaEngine::on_bodies(BodiesInput& input) {

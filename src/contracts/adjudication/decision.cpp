@@ -12,7 +12,10 @@ namespace {
 Accumulators looked_at(const DecisionInput& input) {
   std::set<std::uint16_t> liabilities;
   for (const Liability& liability : input.product.liabilities) {
-    if (is_computed(input, liability)) liabilities.insert(liability.id);
+    // A benefit that is used up sends no bill to an adjuster, and a verifier must see why.
+    const bool is_used = liability.terms.benefit.has_value() &&
+                         input.accumulators.value(liability_accumulator(liability.id)) > 0;
+    if (is_used || is_computed(input, liability)) liabilities.insert(liability.id);
   }
   if (const auto& standing = input.settlement.standing) {
     for (const Liability& liability : input.product.liabilities) {

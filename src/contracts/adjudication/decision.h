@@ -345,6 +345,9 @@ struct SettlementFacts {
   bool is_confirmed = false;
   std::uint64_t restored = 0;
   TermFacts terms{};
+  /// What other bills have taken over of the kept part of `standing`. Not encoded: the kept amounts
+  /// of the resulting decision give the same decision in its place.
+  std::vector<KeptAmount> falls_last{};
 
   FIELDS(SettlementFacts){
       FIELD(earlier, at_most(64), "in the order of payers"),

@@ -55,6 +55,12 @@ class Explanation {
     out_ += '\n';
   }
   std::string money(std::uint64_t minor) const { return money_text(product_, minor, language_); }
+  /// With a kept part, the claim pays more than its lines.
+  std::string paid_text(const DecisionLine& one) const {
+    return filled(
+        pick(decision_.kept() > 0 ? Words{"应赔 {}", "{} is due"} : Words{"实付 {}", "{} is paid"}),
+        {money(one.paid)});
+  }
   std::string name(const BothLanguages& both) const {
     return language_ == Language::zh ? both.zh : both.en;
   }
@@ -113,6 +119,12 @@ class Explanation {
     if (now == before) {
       line({"本案赔付合计 {}，与此前相同。", "This claim pays {} in all, as before."},
            {money(now)});
+      if (now > 0) {
+        line({"本次不另行付款。此前的赔款仍按原方式支付：已在医院或药店结算，或转入您的银行账户。",
+              "Nothing more is paid. The earlier payout goes the way it did: it is settled with "
+              "the hospital or pharmacy, or goes to your bank account."},
+             {});
+      }
     } else {
       line(now > before ? Words{"本案赔付合计 {}，此前为 {}，增加 {}。",
                                 "This claim pays {} in all instead of {}: {} more."}
@@ -124,21 +136,24 @@ class Explanation {
     for (const KeptAmount& one : change.kept) set_off += is_set_off(one) ? one.amount : 0;
     if (decision_.kept() > set_off) {
       line({"其中 {} 按最新账单已不应赔付，但未予扣回。该金额占用本保单年度的赔付限额，"
-            "但不从此后的账单中抵扣；保险公司可能请您退回。",
+            "但不从此后的账单中抵扣。",
             "{} of it is no longer due and was not taken back. It counts towards the limits of "
-            "this policy year, but is not set off against later bills. The insurer may ask you to "
-            "pay it back."},
+            "this policy year, but is not set off against later bills."},
            {money(decision_.kept() - set_off)});
     }
-    if (set_off == 0) return;
-    line(
-        {"其中 {} "
-         "按最新账单已不应赔付，但未予扣回。该金额计入本保单年度已赔付金额，此后同一保障的账单相应"
-         "少赔；"
-         "保险公司也可能请您退回。",
-         "{} of it is no longer due and was not taken back. It counts as paid in this policy year, "
-         "so later bills of the same cover pay less. The insurer may also ask you to pay it back."},
-        {money(set_off)});
+    if (set_off > 0) {
+      line({"其中 {} 按最新账单已不应赔付，但未予扣回。该金额计入本保单年度已赔付金额，"
+            "此后同一保障的账单相应少赔。",
+            "{} of it is no longer due and was not taken back. It counts as paid in this policy "
+            "year, so later bills of the same cover pay less."},
+           {money(set_off)});
+    }
+    if (decision_.kept() == 0) return;
+    line({"本年度其他账单已因此少赔的，少赔部分与该金额相抵，您无需退回；"
+          "如有剩余，保险公司可能请您退回。",
+          "If another bill of the year has already paid less for this reason, it takes that much "
+          "over, and you owe nothing for it. The insurer may ask you to pay back any rest."},
+         {});
   }
 
   void summary() {
@@ -255,6 +270,9 @@ class Explanation {
     if (code != ReasonCode::outside_cover && !is_waiting) return "";
     for (const TraceStep& step : decision_.trace) {
       if (step.rule != 2) continue;
+      if (traced(step, "cover_to_day").value_or(0) < traced(step, "cover_from_day").value_or(0)) {
+        return filled(pick({"（该保单自始未生效）", " (the policy never began)"}), {});
+      }
       const auto day = [&](std::string_view of) {
         return civil_date_text(static_cast<std::uint32_t>(traced(step, of).value_or(0)));
       };
@@ -278,11 +296,6 @@ class Explanation {
 
   std::string shortfall_text(const Shortfall& one) const {
     // An adjuster may have entered a smaller expense for any reason, and has stated it.
-    if (one.kind == ShortfallKind::set_off) {
-      return filled(pick({"{} 已在本年度其他账单中多赔，本次抵扣",
-                          "{} was paid too much for other bills of the year and is set off"}),
-                    {money(one.amount)});
-    }
     if (one.liability == nullptr && !person_said_.empty()) {
       return filled(pick({"{} 未计入可赔付的费用", "{} was not counted as a covered expense"}),
                     {money(one.amount)});
@@ -345,13 +358,28 @@ class Explanation {
         return filled(pick({"产品按比例赔付（{}），{} 由您承担",
                             "the product pays a share ({}); {} remains with you"}),
                       {ratios_text(group), money(one.amount)});
+      case ShortfallKind::set_off:
+        return filled(pick(set_off_words()), {money(one.amount)});
       case ShortfallKind::liability_limit:
       case ShortfallKind::total_limit:
       case ShortfallKind::not_covered:
-      case ShortfallKind::set_off:
         break;
     }
     return "";
+  }
+
+  /// A claim that is decided again counts as the last of its year. Bills that came after it were
+  /// rightly paid at the ratios that it had opened for them.
+  Words set_off_words() const {
+    if (!decision_.replacement) {
+      return {"{} 已在本年度其他账单中多赔，本次抵扣",
+              "{} was paid too much for other bills of the year and is set off"};
+    }
+    return {
+        "扣除 {}：本年度其他账单的赔付高于不计本账单时的应赔金额"
+        "（例如免赔额或较低比例的部分已由本账单承担）",
+        "{} is deducted because the other bills of the year got more than they would without this "
+        "one, for example because this bill bore the deductible or a lower tier"};
   }
 
   /// The tiers of the group that this bill's expense was paid by.
@@ -411,8 +439,17 @@ class Explanation {
              {name(found->name)});
       }
     }
-    line({"  本保单年度已赔付由 {} 增至 {}，总限额 {}。",
-          "  Paid in this policy year: {} before, {} now; the total limit is {}."},
+    if (decision_.kept() > 0) {
+      line({"  另有此前已赔付、未予扣回的 {}。",
+            "  In addition, {} of the earlier payout stays paid."},
+           {money(decision_.kept())});
+    }
+    line(decision_.replacement
+             ? Words{"  本保单年度其他理赔已赔付 {}，连同本案共 {}，总限额 {}。",
+                     "  Paid in this policy year: {} for other claims, {} with this one; the total "
+                     "limit is {}."}
+             : Words{"  本保单年度已赔付由 {} 增至 {}，总限额 {}。",
+                     "  Paid in this policy year: {} before, {} now; the total limit is {}."},
          {money(decision_.before.total_paid), money(decision_.after.total_paid),
           money(product_.total_limit)});
   }
@@ -420,13 +457,13 @@ class Explanation {
   void benefit_line(const DecisionLine& one, const Liability& liability) {
     const Benefit& benefit = *liability.terms.benefit;
     if (benefit.per == BenefitUnit::day && one.eligible % benefit.amount == 0) {
-      line({"  责任“{}”：每日 {}，给付 {} 天，计 {}，实付 {}。",
-            "  {}: {} a day times {} gives {}; {} is paid."},
-           {name(liability.name), money(benefit.amount),
-            std::to_string(one.eligible / benefit.amount), money(one.eligible), money(one.paid)});
+      line(
+          {"  责任“{}”：每日 {}，给付 {} 天，计 {}，{}。", "  {}: {} a day times {} gives {}; {}."},
+          {name(liability.name), money(benefit.amount),
+           std::to_string(one.eligible / benefit.amount), money(one.eligible), paid_text(one)});
     } else {
-      line({"  责任“{}”：定额给付 {}，实付 {}。", "  {}: a fixed benefit of {}; {} is paid."},
-           {name(liability.name), money(one.eligible), money(one.paid)});
+      line({"  责任“{}”：定额给付 {}，{}。", "  {}: a fixed benefit of {}; {}."},
+           {name(liability.name), money(one.eligible), paid_text(one)});
     }
     if (benefit.days_of_stay > 0 &&
         payload_.discharged_day - payload_.admitted_day > benefit.days_of_stay) {
@@ -452,9 +489,9 @@ class Explanation {
     if (found->terms.benefit) return benefit_line(one, *found);
     const DeductibleGroup* group = product_.find_group(found->group);
     if (group == nullptr) {
-      line({"  票据 {}，责任“{}”：工作人员认定的费用 {}，实付 {}。",
-            "  Invoice {}, {}: the insurer's staff recognized {}; {} is paid."},
-           {number_of(one.invoice), name(found->name), money(one.eligible), money(one.paid)});
+      line({"  票据 {}，责任“{}”：工作人员认定的费用 {}，{}。",
+            "  Invoice {}, {}: the insurer's staff recognized {}; {}."},
+           {number_of(one.invoice), name(found->name), money(one.eligible), paid_text(one)});
       return;
     }
     line({"  票据 {}，责任“{}”：属于保障范围的费用 {}，计入 {}。",
@@ -477,13 +514,13 @@ class Explanation {
            {money(part.after), tiers_text(group->pre_existing_tiers)});
     }
     if (due_by_terms(*group, product_.rounding, one, part) != one.by_tiers) {
-      line({"    本年度其他账单经过更正，多赔或少赔的部分在本次一并结算。",
-            "    Another bill of the year was corrected; what it paid too much or too little is "
-            "set off here."},
+      line({"    本账单的赔付按全年累计费用的应赔金额，减去其他账单已核定的赔付计算。",
+            "    This bill gets what the whole expense of the year gives, less what the other "
+            "bills were granted."},
            {});
     }
-    line({"    按比例计算为 {}，实付 {}。", "    That gives {}; {} is paid."},
-         {money(one.by_tiers), money(one.paid)});
+    line({"    按比例计算为 {}，{}。", "    That gives {}; {}."},
+         {money(one.by_tiers), paid_text(one)});
   }
 
   const Product product_;

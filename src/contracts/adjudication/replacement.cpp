@@ -97,10 +97,18 @@ void replace_standing(const DecisionInput& input, Decision& decision) {
     paid_earlier[paid_earlier.empty() ? first : paid_earlier.begin()->first] += facts.restored;
     to_keep += facts.restored;
   }
-  for (const auto& [liability, paid_before] : paid_earlier) {
-    const std::uint64_t part = std::min(to_keep, fall(paid_before, paid_now[liability]));
+  std::map<std::uint16_t, std::uint64_t> kept;
+  const auto keep = [&](std::uint16_t id, std::uint64_t most) {
+    const std::uint64_t more =
+        std::min({to_keep, most, fall(paid_earlier[id], paid_now[id] + kept[id])});
+    kept[id] += more;
+    to_keep -= more;
+  };
+  // If what other bills have taken over fell first, they would pay it out again.
+  for (const KeptAmount& one : facts.falls_last) keep(one.liability, one.amount);
+  for (const auto& [liability, paid_before] : paid_earlier) keep(liability, paid_before);
+  for (const auto& [liability, part] : kept) {
     if (part == 0) continue;
-    to_keep -= part;
     out.kept.push_back({liability, part});
     book(input.product, {.liability = liability, .by_tiers = part, .paid = part}, 0, decision);
   }

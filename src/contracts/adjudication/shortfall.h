@@ -16,7 +16,7 @@ enum class ShortfallKind : std::uint8_t {
   share,                   ///< only a share is paid above the deductible
   liability_limit,
   total_limit,
-  set_off,  ///< other bills of the year were granted more than is due after a correction
+  set_off,  ///< other bills of the year were granted more than is due without this one
 };
 
 /// Whether the reason is a limit, not a term of a deductible group.
@@ -45,7 +45,7 @@ std::vector<Shortfall> shortfalls(const Product& product, const Decision& decisi
 
 struct PreExistingPart;
 
-/// What a line pays by the tiers if no other bill of the year was corrected.
+/// What a line pays by the tiers if no bill of the year was corrected.
 std::uint64_t due_by_terms(const DeductibleGroup& group, Rounding rounding,
                            const DecisionLine& line, const PreExistingPart& part);
 

@@ -8,6 +8,8 @@ namespace {
 using ledger::InstitutionKind;
 using ledger::Role;
 
+constexpr std::uint32_t kListsADayMax = 1'000;
+
 Code check_version(const OperationContext& context, const CatalogPublish& content) {
   if (context.state.read(keys::catalog(content.catalog, content.catalog_version))) {
     return Code::catalog_exists;
@@ -19,6 +21,16 @@ Code check_version(const OperationContext& context, const CatalogPublish& conten
   const bool continues = before && before->publisher == context.sender.institution;
   if (!continues) return Code::catalog_version_not_next;
   return before->kind == content.kind ? Code::applied : Code::catalog_kind_differs;
+}
+
+/// Every node fetches all lists and reads their rows for each decision.
+Code count_list(OperationContext& context) {
+  Bytes key = keys::lists_of_day(context.sender.institution);
+  auto lists = context.state.read_as<ListsOfDay>(key).value_or(ListsOfDay{});
+  if (lists.day != context.today()) lists = {{}, context.today(), 0};
+  if (++lists.count > kListsADayMax) return Code::too_many_lists;
+  context.state.write_as(std::move(key), lists);
+  return Code::applied;
 }
 
 }  // namespace
@@ -34,6 +46,7 @@ Code publish_catalog(OperationContext& context, const CatalogPublish& content) {
   }
   if (content.content.is_zero()) return Code::catalog_empty;
   TRY_CODE(check_version(context, content));
+  if (!is_map) TRY_CODE(count_list(context));
   context.state.write_as(keys::catalog(content.catalog, content.catalog_version),
                          CatalogState{.version = {},
                                       .publisher = context.sender.institution,

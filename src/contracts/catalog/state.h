@@ -21,4 +21,13 @@ struct CatalogState {
   ADDED_FIELD(kind, "of a list");
 };
 
+/// How many versions of lists an institution published on the last day on which it did so.
+struct ListsOfDay {
+  Version<1> version;
+  std::uint32_t day = 0;
+  std::uint32_t count = 0;
+
+  FIELDS(ListsOfDay){FIELD(day, "civil day"), FIELD(count, "versions published on that day")};
+};
+
 }  // namespace baolian::contracts

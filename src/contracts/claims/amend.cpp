@@ -7,6 +7,7 @@
 #include "contracts/claims/replacement.h"
 #include "contracts/claims/report.h"
 #include "contracts/membership/membership.h"
+#include "contracts/parameters.h"
 #include "contracts/records/records.h"
 #include "core/seeded_bug.h"
 
@@ -17,6 +18,10 @@ using ledger::LogKind;
 using ledger::Role;
 
 constexpr std::size_t kClaimRecordsMax = 64;
+/// Enough for a bill each week of the two years. A version can take three decisions (paper, person,
+/// payout), and all of them must fit into the first half of kDecisionsMax.
+constexpr std::uint16_t kBillVersionsMax = 128;
+static_assert(3 * (kBillVersionsMax + 1) < kDecisionsMax / 2);
 
 struct LiveClaim {
   ClaimId id;
@@ -71,6 +76,11 @@ Code check_next_bill(const OperationContext& context, const EncounterState& enco
   if (content.payload.record != encounter.payload.record ||
       content.payload.version != encounter.payload.version + 1 ||
       content.payload.level > encounter.payload.level) {
+    return Code::payload_version_wrong;
+  }
+  // A wrong last version can still be reversed.
+  if (context.rules().limits_bill_versions && encounter.payload.version >= kBillVersionsMax &&
+      (encounter.payload.version > kBillVersionsMax || !content.invoices.empty())) {
     return Code::payload_version_wrong;
   }
   const bool is_filed = encounter.care_subject || !content.filings.empty();

@@ -6,6 +6,16 @@
 #include "contracts/consent/consent.h"
 
 namespace baolian::contracts {
+namespace {
+
+/// Whether the insurer's time to confirm the bill runs, or is over and not recorded as missed yet.
+/// Since version 3 the insurer cannot start it again by a further request.
+bool awaits_receipt(const OperationContext& context, const ClaimId& id, const ClaimState& claim) {
+  return context.rules().has_settlement && claim.due_kind == DeadlineKind::insurer_receive &&
+         context.state.read(keys::deadline(claim.due, id, claim.due_kind)).has_value();
+}
+
+}  // namespace
 
 using ledger::LogKind;
 
@@ -100,7 +110,7 @@ void payload_granted(OperationContext& context, const ClaimId& id, const RecordR
                        (context.rules().tracks_deliveries && context.now() > claim->due);
   const bool starts_release =
       claim->phase == ClaimPhase::filed && claim->payload == record && is_next;
-  if (!starts_release) return;
+  if (!starts_release || awaits_receipt(context, id, *claim)) return;
   write_claim(context, id, std::move(*claim), DeadlineKind::hospital_release,
               context.after(ParameterId::hospital_release_ms));
 }
@@ -110,6 +120,7 @@ void payload_released(OperationContext& context, const ClaimId& id, const Record
   auto claim = find_claim(context.state, id);
   ASSERT(claim.has_value());
   if (claim->phase != ClaimPhase::filed || claim->payload != record) return;
+  if (awaits_receipt(context, id, *claim)) return;
   write_claim(context, id, std::move(*claim), DeadlineKind::insurer_receive,
               context.after(ParameterId::release_end_ms));
 }

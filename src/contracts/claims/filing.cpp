@@ -6,6 +6,7 @@
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
+#include "contracts/policies/policies.h"
 #include "crypto/commitment.h"
 
 namespace baolian::contracts {
@@ -58,6 +59,10 @@ Matches find_policies(const OperationContext& context, const EncounterId& tag,
     ASSERT(policy.has_value());
     if (policy->phase != PolicyPhase::active) continue;
     if (civil_month(policy->from_day) > encounter.last_month) continue;
+    if (context.rules().binds_consents_to_policies &&
+        !serves_policy(context.state, consent, id, *policy)) {
+      continue;
+    }
     if (is_filed(context, tag, id)) {
       out.none = Code::already_filed;
       continue;

@@ -40,6 +40,10 @@ Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived&
   Bytes key = keys::missing_delivery(content.claim);
   const auto before = context.state.read_as<MissingDelivery>(key);
   if (before && before->grant == content.grant) return Code::delivery_already_missed;
+  if (before && context.rules().orders_missing_deliveries) {
+    const auto reported = find_grant(context.state, before->grant);
+    if (reported && grant->granted_at <= reported->granted_at) return Code::delivery_already_missed;
+  }
 
   const TimeMs due = context.after(ParameterId::hospital_release_ms);
   context.state.write_as(std::move(key), MissingDelivery{{}, content.grant, {}});

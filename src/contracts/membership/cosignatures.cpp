@@ -133,7 +133,9 @@ Code check_one(OperationContext& context, const Cosignature& cosignature) {
   if (!member) return Code::cosigner_unknown;
   const bool is_suspended =
       context.rules().has_governance && !may_act(standing_of(context.state, member->institution));
-  if (!member->is_valid_at(context.now()) || is_suspended) return Code::cosigner_not_valid;
+  if (!is_key_valid(context.block, context.state, *member) || is_suspended) {
+    return Code::cosigner_not_valid;
+  }
   auto institution = find_institution(context.state, member->institution);
   ASSERT(institution.has_value());
   TRY_CODE(check_role(context, cosignature.capacity, *member, *institution));

@@ -32,12 +32,9 @@ std::size_t count_valid(const std::vector<InstitutionId>& votes,
 /// than those who were asked.
 Code check_open(const OperationContext& context, const ProposalState& proposal) {
   if (proposal.outcome != ProposalOutcome::open) return Code::proposal_closed;
-  const auto governance = context.state.read_as<GovernanceState>(keys::governance());
-  ASSERT(governance.has_value());
-  const bool is_late = context.now() > proposal.expires_at;
-  const bool has_other_voters = governance->validators_since > proposal.validators_since &&
-                                governance->validators_since <= context.block.epoch.epoch;
-  return is_late || has_other_voters ? Code::proposal_expired : Code::applied;
+  const bool has_ended = context.now() > proposal.expires_at ||
+                         has_other_voters(context.state, context.block.epoch, proposal);
+  return has_ended ? Code::proposal_expired : Code::applied;
 }
 
 void close(OperationContext& context, const ProposalId& id, ProposalState& proposal,
@@ -162,7 +159,8 @@ std::optional<std::size_t> count_signers(const OperationContext& context, const 
   for (const AdministratorSignature& one : signatures) {
     const auto member = find_member(context.state, one.key);
     const bool may_sign = member && member->has(Role::security_admin) &&
-                          member->is_valid_at(context.now()) && has(voters, member->institution);
+                          is_key_valid(block, context.state, *member) &&
+                          has(voters, member->institution);
     const bool is_signed = may_sign && block.verifier.verify_object(
                                            one.key, crypto::ObjectType::governance, block.chain_id,
                                            block.epoch.epoch, body, one.signature);
@@ -176,6 +174,22 @@ bool is_enough(const crypto::EpochRecord& epoch, std::size_t approvals, std::siz
   if (seeded_bug(Bug::gov_simple_majority)) return 2 * approvals > voters;
   const std::uint64_t percent = parameter(epoch, ParameterId::approval_percent);
   return 3 * approvals > 2 * voters && 100 * approvals >= percent * voters;
+}
+
+bool has_other_voters(const ledger::StateReader& state, const crypto::EpochRecord& epoch,
+                      const ProposalState& proposal) {
+  const auto governance = ledger::read_as<GovernanceState>(state, keys::governance());
+  ASSERT(governance.has_value());
+  if (governance->validators_since <= epoch.epoch) {
+    return governance->validators_since > proposal.validators_since;
+  }
+  if (!Rules{epoch.protocol_version}.guards_proposals) return false;
+  // A pending change has replaced the number of the last one that took effect.
+  for (Epoch at = proposal.validators_since; at < epoch.epoch; at = at.next()) {
+    const auto earlier = ledger::read_as<crypto::EpochRecord>(state, keys::epoch(at));
+    if (earlier && earlier->validators != epoch.validators) return true;
+  }
+  return false;
 }
 
 Code propose_changes(OperationContext& context, const MembershipPropose& content) {

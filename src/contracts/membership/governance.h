@@ -19,6 +19,10 @@ inline constexpr std::uint64_t kOldKeyMs = 10ULL * 60'000;
 /// A node counts as synced if it is at most this many blocks behind.
 inline constexpr std::uint64_t kSyncedLagMax = 64;
 
+/// Whether the validators have changed between the proposal and this epoch. That ends it.
+bool has_other_voters(const ledger::StateReader& state, const crypto::EpochRecord& epoch,
+                      const ProposalState& proposal);
+
 Code propose_changes(OperationContext& context, const MembershipPropose& content);
 Code approve_proposal(OperationContext& context, const MembershipApprove& content);
 Code reject_proposal(OperationContext& context, const MembershipReject& content);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "contracts/membership/governance.h"
+
 namespace baolian::contracts {
 
 using ledger::Capacity;
@@ -25,6 +27,16 @@ std::optional<MemberState> find_member(const ledger::StateReader& state,
   const auto key = ledger::read_as<MemberKey>(state, keys::member_id(institution, member));
   if (!key) return std::nullopt;
   return find_member(state, key->signing_key);
+}
+
+bool is_key_valid(const BlockContext& block, const ledger::StateReader& state,
+                  const MemberState& of_key) {
+  if (!of_key.is_valid_at(block.time)) return false;
+  const bool may_be_replaced = of_key.member.valid_to <= block.time + kOldKeyMs;
+  if (!may_be_replaced || !Rules{block.epoch.protocol_version}.suspension_ends_old_keys)
+    return true;
+  const auto present = find_member(state, of_key.institution, of_key.member.id);
+  return present && present->is_valid_at(block.time);
 }
 
 Standing standing_of(const ledger::StateReader& state, const InstitutionId& id) {

@@ -13,6 +13,9 @@ namespace baolian::contracts {
 std::optional<MemberState> find_member(const ledger::StateReader& state, const PublicKey& key);
 std::optional<MemberState> find_member(const ledger::StateReader& state,
                                        const InstitutionId& institution, const MemberId& member);
+/// Whether the key of this row may sign in this block.
+bool is_key_valid(const BlockContext& block, const ledger::StateReader& state,
+                  const MemberState& of_key);
 
 /// What the institution may do; active if the state has no other row.
 Standing standing_of(const ledger::StateReader& state, const InstitutionId& id);

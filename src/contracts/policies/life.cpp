@@ -59,20 +59,13 @@ Code answer_premium(OperationContext& context, PremiumAnswer answer, PolicyState
   return Code::applied;
 }
 
-/// Whether no claim can have been filed, as for a mistyped number, and the time for a consent is
-/// over. Any consent of the subject files claims under all its policies.
-bool lacks_consent(const OperationContext& context, const PolicyState& policy) {
-  if (context.now() < policy.enrolled_at + kConsentWaitMs) return false;
+/// Whether no consent can serve the policy, as for a mistyped number, and the time for one is over.
+/// A policy of protocol version 2 can have paid under the consent of another one.
+bool lacks_consent(const OperationContext& context, const PolicyId& id, const PolicyState& policy) {
+  if (context.state.read(keys::policy_total(id))) return false;
   const Bytes given = keys::subject_consents(policy.subject);
-  if (!context.state.scan(given, given, 1).empty()) return false;
-  const Bytes prefix = keys::subject_policies(policy.subject);
-  const auto rows = context.state.scan(prefix, prefix, kPoliciesPerSubjectMax + 1);
-  return rows.size() <= kPoliciesPerSubjectMax &&
-         std::ranges::none_of(rows, [&](const ledger::KeyValue& row) {
-           const auto one = find_policy(context.state, keys::last_id<PolicyId>(row.key));
-           ASSERT(one.has_value());
-           return one->consent.attested_at != TimeMs{};
-         });
+  return context.now() >= policy.enrolled_at + kConsentWaitMs &&
+         policy.consent.attested_at == TimeMs{} && context.state.scan(given, given, 1).empty();
 }
 
 /// Whether the policy is in the count of persons. Enrolments of earlier protocol versions are not,
@@ -91,7 +84,8 @@ Code check_end(const OperationContext& context, const PolicyState& policy, const
   if (!context.person_keys.empty()) {
     TRY_CODE(check_person_consents(context, consent_of(line.policy, policy).terms));
   }
-  if (is_pending || (never_began && lacks_consent(context, policy))) return Code::applied;
+  if (is_pending) return Code::applied;
+  if (never_began && lacks_consent(context, line.policy, policy)) return Code::applied;
   if (has_officer(context)) return Code::applied;
   // No day of cover before tomorrow is lost.
   if (std::max(line.last_day + 1, policy.from_day) <= context.today()) return Code::last_day_wrong;

@@ -173,6 +173,13 @@ bool takes_place(const PolicyState& policy, std::uint32_t since, std::uint64_t c
   return policy.to_day >= since || (is_ended && policy.from_day + cover_days_min > since);
 }
 
+bool serves_policy(const ledger::StateReader& state, const ConsentState& consent,
+                   const PolicyId& id, const PolicyState& policy) {
+  if (consent.terms.id == enrolment_consent(id)) return true;
+  return policy.enrolled_at <= consent.given_at &&
+         state.read(keys::consent(consent.terms.id)).has_value();
+}
+
 bool is_group_product(const ledger::StateReader& state, const PolicyState& policy) {
   const auto product = find_product(state, policy.product, policy.product_version);
   return product && product->premium_sources == std::vector{PremiumSource::policyholder};

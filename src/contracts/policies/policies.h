@@ -21,6 +21,12 @@ std::optional<PolicyId> find_overlap(const ledger::StateReader& state, const Pro
 /// ended early keeps its place for the shortest cover.
 bool takes_place(const PolicyState& policy, std::uint32_t since, std::uint64_t cover_days_min);
 
+/// Whether a claim under the policy may rest on this consent of its subject. The consent of an
+/// enrolment serves its own policy, any other one the policies that existed when it was given.
+/// Otherwise an insurer could get bills through a policy that it adds without asking the person.
+bool serves_policy(const ledger::StateReader& state, const ConsentState& consent,
+                   const PolicyId& id, const PolicyState& policy);
+
 /// Whether the public terms say that a policyholder pays for everyone. Only then the insurer ends
 /// the policy of a person who leaves without a further signature.
 bool is_group_product(const ledger::StateReader& state, const PolicyState& policy);

@@ -14,7 +14,13 @@ Code deny(OperationContext& context, const RecordsRequest& content,
   deny_reading(context, {content.record, content.originator.institution, content.basis, subject},
                code);
   if (context.rules().handles_claims_in_parts && content.basis.kind == BasisKind::claim) {
-    withdraw_if_revoked(context, id_cast<ClaimId>(content.basis.id));
+    const auto id = id_cast<ClaimId>(content.basis.id);
+    if (context.rules().only_insurer_request_withdraws) {
+      // The denial of another reader has no entry in the claim's log.
+      const auto claim = find_claim(context.state, id);
+      if (!claim || claim->insurer() != content.originator.institution) return Code::applied;
+    }
+    withdraw_if_revoked(context, id);
   }
   return Code::applied;
 }

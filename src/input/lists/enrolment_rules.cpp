@@ -87,8 +87,8 @@ constexpr std::array<LineWords, static_cast<std::size_t>(LineCode::other_last_da
      "该人员在本公司的保单数量已达上限"},
     {"died",
      "a policy of this person was ended because of death; if that was wrong, use baolian policy "
-     "enrol --person",
-     "该人员已登记死亡；如登记有误，请单独投保"},
+     "enrol --again",
+     "该人员已登记死亡；如登记有误，请用 baolian policy enrol --again 单独投保"},
     {"unknown_change",
      "the column of changes says neither that the person joins nor leaves; write 增员, or leave "
      "the column out with --columns change=-",

@@ -80,6 +80,7 @@ Result<void> take_answer(const nlohmann::json& answer, std::vector<ListLine*> se
     line.result = LineResult::insured;
     line.note = {LineCode::already};
   }
+  counts.without_consent += answer.value("skipped_without_consent", std::uint64_t{0});
   std::erase_if(sent, [](const ListLine* line) {
     return line->result == LineResult::refused || line->note.code == LineCode::already;
   });

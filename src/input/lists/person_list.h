@@ -28,7 +28,7 @@ struct ListCounts {
       FIELD(already, "persons who had the policy"),
       FIELD(repeated, "lines of persons who are listed before"),
       FIELD(refused, "lines"),
-      FIELD(without_consent, "new policies whose consent the bureau has not confirmed"),
+      FIELD(without_consent, "new and earlier policies whose consent has no effect"),
   };
 };
 

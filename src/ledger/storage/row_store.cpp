@@ -12,6 +12,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "core/file.h"
 #include "ledger/storage/rocksdb_rows.h"
 
 namespace baolian::ledger {
@@ -111,12 +112,14 @@ bool RowStore::exists(const std::string& directory) {
 }
 
 Result<std::unique_ptr<RowStore>> RowStore::open(const std::string& directory, Access access) {
+  const bool needs_log = access != Access::read_without_log;
+  if (!needs_log) access = Access::read;
   if (exists(directory)) {
     // RocksDB would open the store without its log, and lose what only the log had.
     std::error_code error;
     const bool has_name = std::filesystem::exists(directory + "/CURRENT", error);
     if (!error && !has_name) return lacks(directory, "the file CURRENT");
-    if (!error && !has_file(directory, ".log")) return lacks(directory, "the log");
+    if (!error && needs_log && !has_file(directory, ".log")) return lacks(directory, "the log");
   } else if (access != Access::create) {
     return fail(Errc::not_found, directory + " has no store");
   }
@@ -129,6 +132,11 @@ Result<std::unique_ptr<RowStore>> RowStore::open(const std::string& directory, A
   std::unique_ptr<rocksdb::DB> database(opened);
   if (access != Access::read) TRY(check_blob_files(*database));
   return std::unique_ptr<RowStore>(new RowStore(std::move(database), access));
+}
+
+Result<void> RowStore::check(const std::string& directory) {
+  TRY(const auto store, open(directory, Access::read));
+  return check_blob_files(*store->database_);
 }
 
 Error RowStore::noted(Error error) const {
@@ -228,7 +236,13 @@ Result<void> RowStore::copy_to(const std::string& directory) const {
   constexpr std::uint64_t kAlwaysLog = ~std::uint64_t{0};
   if (status.ok()) status = checkpoint->CreateCheckpoint(directory, kAlwaysLog);
   if (!status.ok()) return row_error(status, directory);
-  return ok();
+  if (has_file(directory, ".log")) return ok();
+  // RocksDB leaves an empty log out, and open() would take it for a lost one.
+  if (has_file(database_->GetName(), ".log")) return files::create_file(directory + kEmptyLog, {});
+  std::error_code ignored;
+  std::filesystem::remove_all(directory, ignored);
+  return fail(Errc::io_failed, "the log in " + database_->GetName() +
+                                   " was deleted: restart the node, which saves its newest rows");
 }
 
 }  // namespace baolian::ledger

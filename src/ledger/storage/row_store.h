@@ -28,7 +28,11 @@ class RowStore {
     create,  ///< as write, but makes the store if it is missing
     write,   ///< one process at a time
     read,    ///< sees the moment of opening, also while a node writes; changes nothing
+    /// As read, for a copy of which the caller knows that its missing log was empty.
+    read_without_log,
   };
+  /// Stands in a copy for an empty log. RocksDB removes it at the first opening for writing.
+  static constexpr const char* kEmptyLog = "/000001.log";
   /// A row to write; without a value: a row to erase.
   struct Change {
     Bytes key;
@@ -40,6 +44,9 @@ class RowStore {
   static Result<std::unique_ptr<RowStore>> open(const std::string& directory, Access access);
   /// Whether the folder has files of a store, whole or not.
   static bool exists(const std::string& directory);
+  /// Whether a store that no process writes has all its files and opens. Changes nothing. Returns:
+  /// as open().
+  static Result<void> check(const std::string& directory);
   /// Flushes the write-ahead log: the next start could not tell an emptied log from a crash.
   ~RowStore();
   RowStore(const RowStore&) = delete;

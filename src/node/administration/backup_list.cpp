@@ -89,17 +89,21 @@ Result<void> note_backup_check(const std::string& data_directory, TimeMs made, b
 }
 
 Finding examine_backups(const std::string& data_directory, TimeMs now) {
-  constexpr std::uint64_t kHoursMax = 26;  // a daily backup, and the time that it takes
-  const Words daily{"run 'baolian backup' on the node's host, at least once a day",
-                    "请在节点主机上运行 baolian backup，每天至少一次"};
   const auto backups = read_backup_list(data_directory);
   if (!backups) {
     return {"backup",
             untranslated(backups.error().context),
             {"let the node's user read this file", "请让节点的系统用户能读取此文件"}};
   }
-  if (backups->empty()) return {"backup", {"no backup is known", "没有备份记录"}, daily};
-  const ListedBackup& last = backups->front();
+  return examine_newest_backup(backups->empty() ? nullptr : &backups->front(), now);
+}
+
+Finding examine_newest_backup(const ListedBackup* newest, TimeMs now) {
+  constexpr std::uint64_t kHoursMax = 26;  // a daily backup, and the time that it takes
+  const Words daily{"run 'baolian backup' on the node's host, at least once a day",
+                    "请在节点主机上运行 baolian backup，每天至少一次"};
+  if (newest == nullptr) return {"backup", {"no backup is known", "没有备份记录"}, daily};
+  const ListedBackup& last = *newest;
   if (last.damaged) {
     return {"backup",
             {"the newest backup is damaged", "最近一次备份已损坏"},

@@ -39,5 +39,7 @@ Result<void> note_backup(const std::string& data_directory, TimeMs made, std::ui
 Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole);
 
 Finding examine_backups(const std::string& data_directory, TimeMs now);
+/// `newest`: null if no backup is known.
+Finding examine_newest_backup(const ListedBackup* newest, TimeMs now);
 
 }  // namespace baolian::node

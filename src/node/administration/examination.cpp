@@ -106,6 +106,7 @@ bool is_key_refused(const json& status) {
 Finding examine_peers(const json& status) {
   std::string missing;
   std::size_t count = 0;
+  bool all_answer = true;
   const json peers = status.value("peers", json::array());
   for (const json& peer : peers) {
     const bool answers = peer.value("answers", peer.value("connected", false));
@@ -113,6 +114,7 @@ Finding examine_peers(const json& status) {
         peer, answers || exact_text_at(peer, "problem").empty() ? "no_vote_because" : "problem");
     if (answers && why.empty()) continue;
     ++count;
+    all_answer = all_answer && answers;
     missing +=
         fmt::format("{}{} ({}{}{})", missing.empty() ? "" : "; ", text_at(peer, "name"),
                     text_at(peer, "address"), why.empty() ? "" : ": ", input::printable(why));
@@ -123,6 +125,11 @@ Finding examine_peers(const json& status) {
   const Words found =
       words("{} of {} do not answer, or do not vote: {}",
             "{1} 个节点中有 {0} 个无应答或未参与共识：{2}", count, peers.size(), missing);
+  if (all_answer) {
+    return {"peers", found,
+            Words{"the connections work; tell those institutions the reason",
+                  "连接正常，请将上述原因告知相关机构"}};
+  }
   if (is_key_refused(status)) {
     return {
         "peers", found,

@@ -321,11 +321,13 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
   std::vector<Words> out = names_and_addresses_in_use(changes, view);
   for (const json& row : view.answer.value("nodes", json::array())) {
     if (row.value("protocol_version_max", 0) >= changes.protocol_version) continue;
-    out.push_back(
-        words("the node of {} is not connected, or its program lacks this version and would stop; "
-              "update it before the vote",
-              "{}的节点未连接，或其程序不支持该版本，届时将停止运行；请在表决前升级",
-              text_at(row, "institution_name")));
+    const Words why =
+        row.value("connected", false)
+            ? Words{"has not reported a program with this version", "尚未报告其程序支持该版本"}
+            : Words{"is not connected, so its program is not known", "未连接，无法得知其程序版本"};
+    out.push_back(words("the node of {} {}. An older program would stop: ask before the vote",
+                        "{}的节点{}。旧程序届时将停止运行，请在表决前向对方确认",
+                        text_at(row, "institution_name"), why));
   }
   if (changes.protocol_version != 0) {
     out.push_back(words("no vote leads back from protocol version {}",

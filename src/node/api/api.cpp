@@ -112,6 +112,20 @@ bool waits_for_entry(const ApiRoute& route, const net::HttpRequest& request) {
   return route.records_access && (!is_list || request.query.contains("amounts"));
 }
 
+/// Routes that judge a request by the state, and bind no request id. A write that binds one waits
+/// in accept_work(), and a report of stays in DischargeReporter, which keeps its order of arrival.
+constexpr std::string_view kPathsJudgedByState[] = {
+    "/v1/claims/*/to-person",     "/v1/counter/preview",  "/v1/discharges/check",
+    "/v1/policies/changes/check", "/v1/policies/confirm", "/v1/policies/import",
+    "/v1/policies/past/check",    "/v1/stays/*/reverse"};
+
+/// Otherwise an answer could be final, and an older request could still take effect after it.
+Result<void> follow_earlier_writes(Submitter& submitter, const Monitor& monitor) {
+  if (!submitter.has_unanswered()) return ok();
+  TRY(monitor.expect_blocks());
+  return submitter.wait_for_unanswered();
+}
+
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
 
 /// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
@@ -490,10 +504,11 @@ net::HttpResponse Api::answer_signed(Job& job) {
 Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const {
   auto accepted = route.records_access ? ok() : parts_.monitor.accept_work();
   if (accepted) accepted = parts_.monitor.expect_blocks();
-  if (accepted) return ok();
+  if (accepted && !services_.submitter.has_unanswered()) return ok();
   const auto earlier = services_.submitter.outcome_of(id);
-  const bool is_new = !earlier && earlier.error().code == Errc::not_found;
-  return is_new ? std::move(accepted) : ok();
+  if (earlier || earlier.error().code != Errc::not_found) return ok();
+  if (!accepted) return accepted;
+  return follow_earlier_writes(services_.submitter, parts_.monitor);
 }
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
@@ -525,6 +540,9 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
   // An answer that waits for its entry on the chain would wait in vain.
   if (accepted && route.method == "GET" && waits_for_entry(route, call.http)) {
     accepted = parts_.monitor.expect_blocks();
+  }
+  if (accepted && std::ranges::count(kPathsJudgedByState, route.path) > 0) {
+    accepted = follow_earlier_writes(services_.submitter, parts_.monitor);
   }
   if (accepted) accepted = log_token_write(route, call);
   auto body = accepted ? kept_.answer(route, call) : Result<std::string>(accepted.error());

@@ -37,7 +37,7 @@ class AttestationApi {
 };
 
 /// The "consents" of a person, and how many are left out.
-Result<nlohmann::json> consents_json(const Services& services, const std::string& person,
+Result<nlohmann::json> consents_json(const ApiCall& call, const std::string& person,
                                      const std::optional<InstitutionId>& grantee);
 
 }  // namespace baolian::node

@@ -112,6 +112,7 @@ Fields enrolment_fields() {
   return scope_fields() + Fields{{"product"},
                                  {"version", Field::number},
                                  {"skip_enrolled", Field::flag},
+                                 {"again", Field::flag},
                                  {"attest", Field::flag},
                                  {"consent_to"},
                                  {"holder"},

@@ -179,7 +179,10 @@ Result<bool> flag_or(const json& object, const char* name, bool fallback) {
 
 Result<Bytes> base64_member(const json& object, const char* name) {
   TRY(const std::string encoded, text(object, name));
-  return crypto::base64_decode(encoded);
+  auto bytes = crypto::base64_decode(encoded);
+  if (bytes) return bytes;
+  return bad_body(std::string("'") + name +
+                  "' must be base64 with padding, without line breaks or spaces");
 }
 
 Result<Bytes> hex_member(const json& object, const char* name) {

@@ -88,8 +88,8 @@ Result<std::optional<CaseKey>> read_case_cursor(const ApiCall& call) {
 }
 
 /// Adds the amounts to the cases of kept money, once the access to each claim is recorded.
-Result<void> add_kept_amounts(const ApiCall& call, const std::map<ClaimId, std::uint64_t>& kept,
-                              json& out) {
+Result<void> add_kept_amounts(const Staff& staff, const ApiCall& call,
+                              const std::map<ClaimId, std::uint64_t>& kept, json& out) {
   out["currency"] = call.services.genesis.currency;
   if (kept.empty()) return ok();
   std::vector<ClaimId> ids;
@@ -98,7 +98,10 @@ Result<void> add_kept_amounts(const ApiCall& call, const std::map<ClaimId, std::
   out["access_height"] = view.height.value;
   for (json& row : out["cases"]) {
     TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
-    if (row["case"] == "money_kept" && view.shows(id)) row["kept_fen"] = kept.at(id);
+    if (row["case"] != "money_kept" || !view.shows(id)) continue;
+    row["kept_fen"] = kept.at(id);
+    const auto taken_over = kept_money_taken_over(staff.services, staff.contents, id);
+    if (taken_over) row["taken_over_fen"] = *taken_over;
   }
   return ok();
 }
@@ -138,7 +141,7 @@ Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
     out["next"] = std::to_string(key.first.value) + "." + key.second.hex();
     return true;
   }));
-  if (with_amounts == 1) TRY(add_kept_amounts(call, kept, out));
+  if (with_amounts == 1) TRY(add_kept_amounts(staff, call, kept, out));
   return out.dump();
 }
 
@@ -266,8 +269,8 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}},
        .records_access = true,
        .answer = "cases:[Case={claim case state:ClaimState signed:bool work product_name "
-                 "product_name_en reporter_name filed_ms:int due_ms?:int kept_fen?:int}] "
-                 "next:text|null currency? access_height?:int",
+                 "product_name_en reporter_name filed_ms:int due_ms?:int kept_fen?:int "
+                 "taken_over_fen?:int}] next:text|null currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
       {.method = "POST",
        .path = "/v1/claims/*/close-case",

@@ -211,6 +211,11 @@ Result<void> add_listed_payouts(const ApiCall& call, json& out) {
   if (decided.empty()) return ok();
   TRY(const ClaimView view,
       services.access.view_claims(call.member, decided, "payouts of listed claims"));
+  for (const auto& denial : view.denied) {
+    if (contracts::Code{denial.second} != contracts::Code::originator_role) continue;
+    return node::refuse(Errc::rejected, contracts::Code::originator_role,
+                        "your role may not see payouts; list the claims without amounts");
+  }
   out["access_height"] = view.height.value;
   for (std::size_t i = 0; i < decided.size(); ++i) {
     if (view.shows(decided[i])) payouts[i].first->update(payouts[i].second);

@@ -14,6 +14,7 @@
 #include "node/attestation/authorization_codes.h"
 #include "node/attestation/chosen_pseudonyms.h"
 #include "node/attestation/shown_persons.h"
+#include "node/base/attested_consents.h"
 #include "node/base/refusal.h"
 #include "node/discharges/reported_stays.h"
 #include "node/discharges/tag_scope.h"
@@ -199,6 +200,26 @@ json for_employee(const ApiCall& call, const ledger::Operation& operation) {
   json out = to_sign(call, operation);
   out["nonce"] = std::to_string((used ? used->highest.value : 0) + 1 + prepared++ % 64);
   return out;
+}
+
+void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out) {
+  const auto given = contracts::find_event<contracts::ConsentGiven>(receipt);
+  if (given && given->subject.audience == given->grantee) {
+    const Bytes policies = contracts::keys::subject_policies(given->subject);
+    if (services.state().scan(policies, policies, 1).empty()) {
+      out["note"] =
+          "the person has no policy at this insurer, and the consent serves no later one. Give it "
+          "again after the enrolment";
+    }
+  }
+  const auto revoked = contracts::find_event<contracts::ConsentRevoked>(receipt);
+  if (!revoked) return;
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp;
+  std::size_t others = 0;
+  services.consents.for_each(revoked->subject, [&](const contracts::ConsentState& consent) {
+    if (consent.terms.grantee == revoked->grantee && is_effective(consent, now)) ++others;
+  });
+  if (others > 0) out["other_consents"] = others;
 }
 
 Result<ConsentRequest> read_consent(const Services& services, const json& body,

@@ -85,6 +85,10 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
 /// As to_sign(), with a fresh nonce of the caller's key.
 json for_employee(const ApiCall& call, const ledger::Operation& operation);
 
+/// Adds what a person would not expect after the operation: "note" if a consent to an insurer
+/// serves no policy, "other_consents" if consents to the grantee outlast a revocation.
+void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out);
+
 /// Writes such a request with the signature of an attestor, or returns it for the person's or the
 /// employee's own. `about`: the consent or claim. `content`: everything but the evidence.
 /// `needs_attestor` is false if the chain lets this institution decide alone.
@@ -117,6 +121,7 @@ Result<std::string> write_request(const ApiCall& call, Content content, const Ha
   json out = write_fields(*written, watch.ms());
   const auto asked = contracts::find_event<contracts::ReviewRequested>(written->outcome.receipt);
   if (asked) out["due_ms"] = asked->due.value;
+  add_consent_effects(services, written->outcome.receipt, out);
   return out.dump();
 }
 

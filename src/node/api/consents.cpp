@@ -11,6 +11,7 @@
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/shown_persons.h"
+#include "node/claims/public_contents.h"
 #include "node/records/record_access.h"
 #include "node/store/tables.h"
 
@@ -110,6 +111,7 @@ Result<std::string> give_consent(const ApiCall& call) {
                            ? "attested"
                            : "grantee_attested";
   if (!reason.empty()) out["reason"] = reason;
+  api::add_consent_effects(call.services, written->outcome.receipt, out);
   return out.dump();
 }
 
@@ -183,22 +185,37 @@ Result<std::string> consent_form(const ApiCall& call) {
   return out.dump();
 }
 
+/// Tells the consents of two enrolments at one insurer apart.
+void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out) {
+  const ledger::StateReader& state = call.services.state();
+  const PolicyId id = contracts::enrolled_policy(consent);
+  const auto policy = contracts::find_policy(state, id);
+  if (!policy) return;
+  out["policy"] = id.hex();
+  const auto terms = contracts::find_product(state, policy->product, policy->product_version);
+  if (!terms) return;
+  if (const auto product = call.node.contents.product(terms->content)) {
+    out["product_name"] = product->name.zh;
+    out["product_name_en"] = product->name.en;
+  }
+}
+
 Result<std::string> query_consents(const ApiCall& call) {
   TRY(const std::string person, api::person_number(call.services, call.body));
   const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
   TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
-  TRY(json out,
-      consents_json(call.services, person, is_for_all ? std::nullopt : std::optional(grantee)));
+  TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee)));
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }
 
 }  // namespace
 
-Result<json> consents_json(const Services& services, const std::string& person,
+Result<json> consents_json(const ApiCall& call, const std::string& person,
                            const std::optional<InstitutionId>& grantee) {
+  const Services& services = call.services;
   // An idle chain makes no blocks.
   const TimeMs now =
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
@@ -221,6 +238,7 @@ Result<json> consents_json(const Services& services, const std::string& person,
                           {"attestation", std::string(enum_name(consent.attestation))},
                           {"state", consent_state(consent, now)}});
       if (consent.revoked_at.value != 0) consents.back()["revoked_ms"] = consent.revoked_at.value;
+      add_served_policy(call, terms.id, consents.back());
     }
   }
   json out = {{"consents", consents}};
@@ -247,7 +265,7 @@ std::vector<ApiRoute> consent_routes() {
                                                {"guardian"},
                                                {"code"},
                                                {"person_signs", Field::flag}},
-       .answer = "...Written? request_id to_sign?:ToSign consent? attestation? reason?",
+       .answer = "...Written? request_id to_sign?:ToSign consent? attestation? reason? note?",
        .handler = give_consent},
       {.method = "POST",
        .path = "/v1/consents/query",
@@ -257,6 +275,7 @@ std::vector<ApiRoute> consent_routes() {
        .answer =
            "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
+           "policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
            "not_confirmed_left_out?:int consents_left_out?:int access_height?:int",
        .handler = query_consents},

@@ -16,6 +16,7 @@
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/chosen_pseudonyms.h"
 #include "node/claims/public_contents.h"
+#include "node/discharges/claim_filer.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/reported_deaths.h"
 #include "node/submit/idempotent_submission.h"
@@ -506,6 +507,12 @@ Result<void> leave_out_enrolled(const Services& services, const json& body,
   for (std::size_t i = 0; i < request.lines.size(); ++i) {
     const EnrolmentRequest::Line& line = request.lines[i];
     const EarlierPolicies earlier = earlier_policies(services, request, i);
+    if (earlier.has_died && !is_list && !body.value("again", false)) {
+      return bad_body("this insurer has recorded the death of person " +
+                      std::to_string(line.place) +
+                      ". Nobody was enrolled. If that record is wrong, use 'baolian policy enrol "
+                      "--again' ('again' in a request)");
+    }
     LineCode code = earlier.overlaps ? LineCode::already : LineCode::none;
     if (is_list) code = code_for_list(earlier, body.value("again", false));
     if (code != LineCode::none && code != LineCode::already) {
@@ -587,6 +594,8 @@ Result<json> enrol_list_part(const ApiCall& call, const json& body) {
             [](const json& one, const json& other) { return one["line"] < other["line"]; });
   out["refused"] = std::move(request.refused);
   out["skipped"] = request.skipped;
+  out["skipped_without_consent"] = std::ranges::count_if(
+      request.policies_had, [&](const auto& had) { return !has_confirmed_consent(services, had); });
   out["skipped_enrolled"] = request.skipped.size();
   return out;
 }
@@ -601,12 +610,11 @@ std::vector<ApiRoute> policy_routes() {
        .path = "/v1/policies",
        .summary = "Enrols persons in a product.",
        .roles = {Role::claims_adjuster, Role::data_officer},
-       .members =
-           api::enrolment_fields() + Fields{{"refuse_lines", Field::flag}, {"again", Field::flag}},
+       .members = api::enrolment_fields() + Fields{{"refuse_lines", Field::flag}},
        .allows_token = true,
        .answer = "...Written? height:int certified_ms:int attested:bool skipped_enrolled:int "
                  "policies:[text] consents:[text] lines?:[EnrolmentLine] pending:int "
-                 "refused?:[{line:int code reason}] skipped?:[int]",
+                 "refused?:[{line:int code reason}] skipped?:[int] skipped_without_consent?:int",
        .handler = api::enrol_persons},
   };
 }

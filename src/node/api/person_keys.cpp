@@ -191,6 +191,7 @@ Result<std::string> send_cosigned(const ApiCall& call) {
     out["consent"] = given->consent.hex();
     out["attestation"] = std::string(enum_name(given->attestation));
   }
+  api::add_consent_effects(call.services, outcome.receipt, out);
   return out.dump();
 }
 
@@ -215,7 +216,7 @@ std::vector<ApiRoute> person_key_routes() {
        .summary = "Sends an operation that a person or an employee has signed.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance},
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
-       .answer = "...Written consent? attestation? due_ms?:int",
+       .answer = "...Written consent? attestation? due_ms?:int note? other_consents?:int",
        .handler = send_cosigned},
   };
 }

@@ -101,6 +101,30 @@ Result<Publication> read_publication(const ApiCall& call, const InstitutionId& l
   return out;
 }
 
+/// An id belongs to whoever publishes it first, and the next version of a list changes the cover of
+/// policies that exist.
+Result<void> check_list_keepers(const ApiCall& call, const Publication& publication) {
+  TRY(const bool is_allowed, api::flag_or(call.body, "foreign_lists", false));
+  if (is_allowed) return ok();
+  const ledger::StateReader& state = call.services.state();
+  for (const CatalogId& id : publication.product.lists()) {
+    const auto first = ledger::read_as<contracts::CatalogState>(state, keys::catalog(id, 1));
+    if (!first || first->publisher == call.services.self ||
+        std::ranges::count(publication.registration.sharers, first->publisher,
+                           &contracts::Sharer::institution) > 0) {
+      continue;
+    }
+    const auto keeper = contracts::find_institution(state, first->publisher);
+    if (!keeper || !keeper->is(ledger::InstitutionKind::insurer)) continue;
+    return fail(Errc::bad_argument,
+                "the list " + id.hex() + " is kept by another insurer, " + keeper->name +
+                    ", which could change what this product covers. For a list of your own, give "
+                    "its file another \"publisher\" and no \"id\". To accept that one, use "
+                    "'baolian product publish --foreign-lists' ('foreign_lists' in a request)");
+  }
+  return ok();
+}
+
 /// The chain would refuse it too, but without naming the sharer.
 Result<void> check_sharers_signed(const Services& services,
                                   const contracts::ProductRegister& content,
@@ -137,6 +161,8 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call)
   if (!written) {
     TRY(check_sharers_signed(call.services, content, operation.cosignatures));
     TRY(check_published_once(call.services, content));
+    // The lists of a shared product are checked before its sharers sign.
+    if (content.sharers.empty()) TRY(check_list_keepers(call, publication));
     TRY(call.node.contents.put(publication.bytes));
     TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
     written = {std::move(outcome), content, /*repeated=*/false};
@@ -155,6 +181,7 @@ Result<std::string> show_registration(const ApiCall& call) {
   const contracts::ProductRegister& content = publication.registration;
   if (content.sharers.empty()) return api::bad_body("the product has no sharers: nobody signs it");
   if (lead == services.self) TRY(check_published_once(services, content));
+  if (!call.body.contains("institution")) TRY(check_list_keepers(call, publication));
   json sharers = json::array();
   json own_share;
   for (const contracts::Sharer& one : content.sharers) {
@@ -326,6 +353,7 @@ std::vector<ApiRoute> product_routes() {
                    {"product"},
                    {"version", Field::number},
                    {"cosignatures", Field::texts},
+                   {"foreign_lists", Field::flag},
                    {"content_hash"},
                    {"cover_basis"},
                    {"per_claim_authorization", Field::flag},
@@ -339,8 +367,11 @@ std::vector<ApiRoute> product_routes() {
        .path = "/v1/products/registration",
        .summary = "What the sharers of a product sign. Stores nothing.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .members =
-           {required({"content_base64"}), {"product"}, {"version", Field::number}, {"institution"}},
+       .members = {required({"content_base64"}),
+                   {"product"},
+                   {"version", Field::number},
+                   {"institution"},
+                   {"foreign_lists", Field::flag}},
        .answer = "institution institution_name product version:int content name:{zh en} terms "
                  "sharers:[{institution name share:int}] own_share:int|null may_sign:bool "
                  "registration_base64 signature_ms:int",

@@ -128,6 +128,8 @@ Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRe
   const Services& services = call.services;
   const auto facts = record_facts(services.state(), record);
   if (!facts || !facts->record.subject) return std::optional<ConsentId>();
+  TRY(call.node.index.wait_for_records());
+  const bool is_source = is_source_of_bill(services, record.record);
   const auto now = services.chain.header(services.chain.height())->timestamp;
   contracts::ConsentUse use;
   use.custodian = facts->record.custodian;
@@ -144,7 +146,8 @@ Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRe
     const contracts::ConsentTerms& terms = consent.terms;
     if (terms.grantee != services.self || terms.encounter) return;
     const bool for_this = has(terms.purposes, purpose) && has(terms.classes, use.record_class) &&
-                          use.level <= terms.level_ceiling && !contracts::is_excepted(terms, use);
+                          use.level <= terms.level_ceiling && !contracts::is_excepted(terms, use) &&
+                          (!is_source || includes_bills(terms, use.custodian, purpose));
     if (for_this && !effective && is_effective(consent, now)) effective = terms.id;
     if (for_this) fitting = terms.id;
     any = terms.id;
@@ -179,14 +182,18 @@ Result<contracts::Basis> basis_of(const ApiCall& call, const NamedRecord& named,
                consent ? contracts::id_cast<Hash>(*consent) : Hash{}};
 }
 
-/// Why a consent does not open this record although the chain would allow it; empty if it does. The
-/// consent is then left out of `basis`, so that the chain refuses and records the attempt.
-Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& record, bool is_copy,
+/// Why a consent does not open this record, where the chain would allow it or could not tell why
+/// not; else empty. The consent is then left out of `basis`, so that the chain refuses and records
+/// the attempt.
+Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& record,
+                                        contracts::Purpose purpose, bool is_copy,
                                         contracts::Basis& basis) {
   const Services& services = call.services;
   const auto facts = record_facts(services.state(), record);
   if (!facts || basis.kind != contracts::BasisKind::consent) return std::string();
   TRY(call.node.index.wait_for_records());
+  const auto named =
+      contracts::find_consent(services.state(), contracts::id_cast<ConsentId>(basis.id));
   std::string out;
   if (is_paper_of_claim(services, record)) {
     out = "this paper was brought for a claim, and opens only under that claim";
@@ -199,11 +206,17 @@ Result<std::string> check_consent_basis(const ApiCall& call, const RecordRef& re
     out =
         "the hospital corrected this report, and nothing shows that it is about the person who "
         "consented. Request the present one from the hospital";
+  } else if (!facts->record.subject) {
+    out =
+        "no claim was filed for this bill, so the chain does not know whose it is, and no consent "
+        "opens it. The hospital can store a copy for the person with 'baolian record put'";
+  } else if (is_source_of_bill(services, record.record) &&
+             (!named || (named->revoked_at == TimeMs{} &&
+                         !includes_bills(named->terms, facts->record.custodian, purpose)))) {
+    out = "this document has the whole bill; it needs a consent with the classes document and bill";
   }
   if (!out.empty()) basis.id = {};
-  const auto named =
-      contracts::find_consent(services.state(), contracts::id_cast<ConsentId>(basis.id));
-  if (named && facts->record.subject) call.node.matcher.link(facts->record, named->terms.subject);
+  if (named && out.empty()) call.node.matcher.link(facts->record, named->terms.subject);
   return out;
 }
 
@@ -406,7 +419,8 @@ Result<std::string> read_record(const ApiCall& call) {
     content.basis = {contracts::BasisKind::care, registration};
   } else {
     TRY(content.basis, basis_of(call, named, content.purpose, is_not_over));
-    TRY(advice, check_consent_basis(call, content.record, /*is_copy=*/true, content.basis));
+    TRY(advice, check_consent_basis(call, content.record, content.purpose, /*is_copy=*/true,
+                                    content.basis));
   }
   content.mode = mode_of(call.member);
   content.originator = {call.services.self, call.member.member.id,
@@ -455,7 +469,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   content.record = named.record;
   TRY(content.basis, basis_of(call, named, content.purpose, contracts::is_readable));
   TRY(const std::string advice,
-      check_consent_basis(call, content.record, /*is_copy=*/false, content.basis));
+      check_consent_basis(call, content.record, content.purpose, /*is_copy=*/false, content.basis));
   content.mode = mode_of(call.member);
   content.recipient = call.services.vault_member;
   content.originator = {call.services.self, call.member.member.id,

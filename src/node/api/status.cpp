@@ -1,4 +1,5 @@
 #include <array>
+#include <set>
 
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
@@ -126,6 +127,16 @@ json machine_of(const NodeFacts& facts) {
            facts.certificate ? json(facts.certificate->last.value) : json(nullptr)}};
 }
 
+/// Owners of the founding pseudonym keys that are no members now.
+std::set<InstitutionId> removed_institutions(const Services& services) {
+  std::set<InstitutionId> out;
+  const ledger::Members members = services.members();
+  for (const ledger::KeyCheck& key : services.genesis.subject_key_checks) {
+    if (members.institution(key.audience) == nullptr) out.insert(key.audience);
+  }
+  return out;
+}
+
 Result<std::string> show_status(const ApiCall& call) {
   const Replica::Status replica = call.node.replica.status();
   const NodeFacts facts = call.node.monitor.facts();
@@ -143,7 +154,8 @@ Result<std::string> show_status(const ApiCall& call) {
   };
   warn(call.services.submitter.warnings());
   if (const auto own = call.services.members().institution(call.services.self)) {
-    warn(missing_key_warnings(call.services.genesis, *own, call.services.subjects));
+    const std::set<InstitutionId> removed = removed_institutions(call.services);
+    warn(missing_key_warnings(call.services.genesis, *own, call.services.subjects, removed));
     if (!call.services.pseudonyms.are_evaluated()) {
       warn(joined_key_warnings(call.services.genesis, call.services.members(), *own,
                                call.services.subjects));

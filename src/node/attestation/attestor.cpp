@@ -184,7 +184,7 @@ namespace {
 InstitutionId beneficiary_of_key(const contracts::SubjectId& subject, const InstitutionId& from,
                                  const InstitutionId& attestor) {
   if (!subject.is_care()) return subject.audience;
-  // The chain itself prevents an attestor from using a key that it attested.
+  // The chain and key_counts_for() prevent an attestor from using a key that it attested.
   return from == attestor ? InstitutionId{} : from;
 }
 

@@ -1,31 +1,29 @@
 #include "node/attestation/chosen_pseudonyms.h"
 
+#include <map>
 #include <numeric>
 
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
 #include "node/base/attested_consents.h"
 #include "node/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
 namespace {
 
-/// The days between a period and the nearest cover under this pseudonym; nullopt: it has none for
-/// which a bill can still come.
-std::optional<std::uint32_t> days_to_cover(const Services& services,
-                                           const contracts::SubjectId& subject, std::uint32_t first,
-                                           std::uint32_t last) {
+/// The policies under this pseudonym that cover `first_day` or a later day.
+std::map<PolicyId, contracts::PolicyState> policies_since(const Services& services,
+                                                          const contracts::SubjectId& subject,
+                                                          std::uint32_t first_day) {
   namespace keys = contracts::keys;
-  std::optional<std::uint32_t> out;
-  const Bytes from =
-      keys::subject_policies_from(subject, PersonScope::of_stay(first, last).first_day);
-  for (const auto& row : services.state().scan(keys::subject_policies(subject), from,
+  std::map<PolicyId, contracts::PolicyState> out;
+  for (const auto& row : services.state().scan(keys::subject_policies(subject),
+                                               keys::subject_policies_from(subject, first_day),
                                                contracts::kPoliciesScannedMax)) {
-    const auto policy = contracts::find_policy(services.state(), keys::last_id<PolicyId>(row.key));
-    if (!policy) continue;
-    const std::uint32_t days =
-        policy->from_day > last ? policy->from_day - last : first - std::min(first, policy->to_day);
-    out = std::min(out.value_or(days), days);
+    const auto id = keys::last_id<PolicyId>(row.key);
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (policy && policy->holds_its_days()) out.emplace(id, *policy);
   }
   return out;
 }
@@ -114,14 +112,19 @@ Result<contracts::SubjectId> subject_of_consent(const Services& services, std::s
   const std::uint32_t last =
       reported ? contracts::first_day_of_month(reported->last_month + 1U) - 1 : today;
   std::map<std::tuple<bool, bool, std::uint32_t>, contracts::SubjectId> ranked;
+  const std::uint32_t since = PersonScope::of_stay(first, last).first_day;
   for (const contracts::SubjectId& subject : person.lasting(audience)) {
-    const auto days = days_to_cover(services, subject, first, last);
-    if (!days) continue;
-    bool has_consent = false;
-    services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
-      has_consent |= consent.terms.encounter == stay && is_effective(consent, services.clock());
-    });
-    ranked[{stay && *days > 0, has_consent, *days}] = subject;
+    for (const auto& one : policies_since(services, subject, since)) {
+      const contracts::PolicyState& policy = one.second;
+      const std::uint32_t days =
+          policy.from_day > last ? policy.from_day - last : first - std::min(first, policy.to_day);
+      bool has_consent = false;
+      services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
+        has_consent |= consent.terms.encounter == stay && is_effective(consent, services.clock()) &&
+                       contracts::serves_policy(services.state(), consent, one.first, policy);
+      });
+      ranked[{stay && days > 0, has_consent, days}] = subject;
+    }
   }
   if (ranked.empty()) return person.lasting(audience, today);
   return ranked.begin()->second;

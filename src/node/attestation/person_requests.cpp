@@ -1,5 +1,6 @@
 /// The attestor's check of requests that end or question something: the revocation of a consent,
 /// the withdrawal of a claim, a review. And whose consent it is.
+#include "attestation/attestation_decision.h"
 #include "crypto/hash.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/attestor.h"
@@ -71,9 +72,9 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   auto key = key_for(act.subject.audience);
   if (!key && !is_consent) key = key_for(kCare);
   if (!key || !person.has(act.subject)) return unknown;
-  if (is_consent && key->attested_by == act.affected) {
+  if (!key_counts_for(act, key->attested_by)) {
     return fail(Errc::not_authorized,
-                "attestor_is_grantee: the institution that would read has registered this key; "
+                "attestor_is_grantee: the institution that this concerns has registered this key; "
                 "sign at another counter");
   }
   TRY(count_signature(from));

@@ -301,6 +301,10 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
     const auto* why = contracts::find_code(row.code);
     out["code"] = std::string(contracts::code_name(row.code));
     out["why"] = why == nullptr ? std::string() : std::string(why->sentence);
+    if (contracts::Code{row.code} == contracts::Code::consent_of_other_subject &&
+        row.basis.id.is_zero()) {
+      out["why"] = "No claim was filed for the bill, so no consent opens it.";
+    }
   }
   return out;
 }

@@ -1,13 +1,19 @@
 #include "node/audit/person_accesses.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
+#include <utility>
 
+#include "contracts/calendar.h"
+#include "contracts/claims/claims.h"
 #include "contracts/operations.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/corrected_reports.h"
 #include "node/records/record_index.h"
+#include "node/records/search_words.h"
+#include "node/store/stored_bills.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -21,6 +27,30 @@ using ledger::LogKind;
 using Place = std::pair<Height, std::uint32_t>;
 Place place_of(const AccessRow& row) { return {row.height, row.leaf}; }
 
+/// What this hospital keeps of a stay that it reported.
+struct AuditedStay {
+  contracts::EncounterState state;
+  std::string number;
+  std::pair<std::uint32_t, std::uint32_t> days;  ///< first and last
+  bool names_wrong_person = false;
+};
+
+/// nullopt also if the stay's last version is newer than the backup of a restored node.
+std::optional<AuditedStay> audited_stay(const Services& services, const EncounterId& id) {
+  const auto stay = contracts::find_encounter(services.state(), id);
+  if (!stay || stay->reporter != services.self) return std::nullopt;
+  const auto totals = services.store.find(kBillTotals, stay->record_list);
+  const auto times = services.store.find(kStayTimes, stay->record_list);
+  if (!totals || !times) return std::nullopt;
+  const auto day = [&](TimeMs time) {
+    return contracts::civil_day(time, services.genesis.utc_offset_minutes);
+  };
+  return AuditedStay{*stay,
+                     totals->number,
+                     {day(times->admitted), day(times->discharged)},
+                     totals->versions.back().is_of_other_person};
+}
+
 /// Finds the records of a person that the lists about the person do not cover.
 class PersonRecords {
  public:
@@ -29,6 +59,8 @@ class PersonRecords {
   bool has_others = false;  ///< the person has records that are no bills
   bool has_claim = false;
   std::set<InstitutionId> left_out;
+  std::set<RecordId> inherited;
+  std::set<RecordId> in_doubt;
 
   PersonRecords(const Services& services, const RecordsOfVisits& person)
       : services_(services), person_(person) {}
@@ -42,6 +74,7 @@ class PersonRecords {
       each_access(services_.chain, log_of(LogKind::denials_by_institution, id),
                   [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
+    TRY(add_own_reversals());
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
       if (person_.has(one.person)) bills.insert(one.record);
       // A hospital knows its corrections, unless it has lost rows.
@@ -91,12 +124,87 @@ class PersonRecords {
     return ok();
   }
 
+  /// A reversal and the bill for the right person can come in any order, and the second may never
+  /// come. So they are connected when somebody asks.
+  Result<void> add_own_reversals() {
+    TRY(const auto rows, services_.store.scan_of(kUnassignedRecords, services_.self));
+    for (const auto& row : rows) {
+      const auto id = stay_of_bill(services_, row.key.second);
+      if (!id || !is_reversed_stay(services_.state(), *id)) continue;
+      TRY(add_reversal(*id, row.key.second));
+    }
+    std::erase_if(in_doubt, [&](const RecordId& bill) {
+      return bills.contains(bill) || !was_accessed(services_.chain, bill);
+    });
+    return ok();
+  }
+
+  /// The right person's stay is the one with the same number and a common day, as at the counter.
+  Result<void> add_reversal(const EncounterId& id, const RecordId& bill) {
+    const auto reversed = audited_stay(services_, id);
+    if (!reversed) {
+      in_doubt.insert(bill);
+      return ok();
+    }
+    TRY(const std::vector<Hash> namesakes, stays_with_number(services_, reversed->number));
+    bool has_own = false;
+    bool has_foreign = false;
+    for (const Hash& one : namesakes) {
+      const auto other_id = contracts::id_cast<EncounterId>(one);
+      const auto other = audited_stay(services_, other_id);
+      if (other_id == id || !other || other->names_wrong_person) continue;
+      if (other->days.first > reversed->days.second || reversed->days.first > other->days.second) {
+        continue;
+      }
+      (is_of_person(other->state.payload.record) ? has_own : has_foreign) = true;
+    }
+    if (!reversed->names_wrong_person) {
+      // Nobody has said that the person was wrong, but a stay like it suggests so.
+      if (has_own || has_stay_on(reversed->days)) in_doubt.insert(bill);
+    } else if (has_own && !has_foreign) {
+      inherit(reversed->state);
+    } else if (has_own || !has_foreign) {
+      in_doubt.insert(bill);
+    }
+    return ok();
+  }
+
+  bool is_of_person(const RecordId& id) const {
+    const auto record = contracts::find_record(services_.state(), id);
+    return record && person_.has(person_of_record(services_, id, *record));
+  }
+
+  bool has_stay_on(const std::pair<std::uint32_t, std::uint32_t>& days) const {
+    return std::ranges::any_of(person_.records, [&](const RecordId& record) {
+      const auto id = stay_of_bill(services_, record);
+      const auto stay = id ? audited_stay(services_, *id) : std::nullopt;
+      return stay && stay->days == days;
+    });
+  }
+
+  /// The bill, the sources of its versions and the papers of its claims.
+  void inherit(const contracts::EncounterState& stay) {
+    inherited.insert(stay.payload.record);
+    for (const contracts::RecordRef& one : stay.records) inherited.insert(one.record);
+    for (const ClaimId& id : claims_of_record(services_, stay.payload.record)) {
+      const auto claim = contracts::find_claim(services_.state(), id);
+      if (!claim) continue;
+      for (const RecordId& record : records_of(*claim)) inherited.insert(record);
+      has_claim = true;
+    }
+    bills.insert(inherited.begin(), inherited.end());
+  }
+
   const Services& services_;
   const RecordsOfVisits& person_;
   std::set<RecordId> own_corrections_;
 };
 
 }  // namespace
+
+audit::json reversed_bills_row(const Services& services) {
+  return audit::left_out_row(services, "reversed_bills", services.self);
+}
 
 void add_lost_keys(const Services& services, audit::json& left_out) {
   const auto calendar = services.pseudonyms.calendar();
@@ -120,6 +228,8 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
   TRY(records.find());
   PersonAccesses out;
   out.left_out = {records.left_out.begin(), records.left_out.end()};
+  out.inherited = records.inherited;
+  out.in_doubt = records.in_doubt;
   out.has_claim = records.has_claim;
   for (const SubjectId& visit : person.visits) {
     out.lists.push_back({LogKind::reads_of_subject, contracts::subject_log_id(visit)});

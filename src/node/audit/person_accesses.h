@@ -8,6 +8,7 @@
 /// found in the lists of all institutions, which name the record.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "node/audit/access_rows.h"
@@ -21,6 +22,10 @@ struct PersonAccesses {
   std::vector<ledger::LogId> lists;  ///< complete lists that have the accesses
   /// Reported bills without a claim that were accessed and whose persons this node does not know.
   std::vector<InstitutionId> left_out;
+  /// Of stays that this hospital reversed for their wrong person, and reported again for this one.
+  std::set<RecordId> inherited;
+  /// Bills that this hospital reversed and that may be the person's. Their accesses are left out.
+  std::set<RecordId> in_doubt;
   bool has_claim = false;
   std::size_t unproved = 0;  ///< refusals that are only in lists about many persons
 };
@@ -30,6 +35,8 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
                                      const audit::Window& window);
 /// Whether the chain or this institution connects a record with the person.
 Result<bool> has_record(const Services& services, const RecordsOfVisits& person);
+/// The row of `left_out` for PersonAccesses::in_doubt, without the ids.
+audit::json reversed_bills_row(const Services& services);
 /// Says in `left_out` if this node cannot derive the pseudonyms of some years.
 void add_lost_keys(const Services& services, audit::json& left_out);
 

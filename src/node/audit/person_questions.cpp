@@ -66,6 +66,11 @@ json left_out_json(const Services& services, const PersonAccesses& found,
   for (const InstitutionId& id : found.left_out) {
     out.push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
+  if (!found.in_doubt.empty()) {
+    json row = reversed_bills_row(services);
+    for (const RecordId& bill : found.in_doubt) row["records"].push_back(bill.hex());
+    out.push_back(std::move(row));
+  }
   if (found.has_claim) audit::add_letter_readers(services, out);
   return out;
 }

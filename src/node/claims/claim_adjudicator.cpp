@@ -622,6 +622,7 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look) {
   TRY(look.accumulators, open_all(drafted));
   TRY(add_history(drafted));
   look.file.settlement = drafted.file.settlement;
+  look.against_bureau = drafted.against_bureau;
   look.is_at_counter = drafted.is_at_counter;
   look.is_hospital_silent = drafted.is_hospital_silent;
   look.standings = drafted.kept.file.standings;

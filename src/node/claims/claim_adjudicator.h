@@ -57,6 +57,12 @@ struct Proposal {
   BalanceOpening benefit;               ///< opens its fixed benefits
 };
 
+/// What adjusters ruled about the person's history in another claim of the same unbroken cover.
+struct HistoryRuling {
+  ClaimId claim;
+  bool is_pre_existing = false;
+};
+
 /// A claim as an adjuster sees it, with all that is needed to try rulings.
 struct CaseLook {
   CaseFile file;
@@ -67,6 +73,7 @@ struct CaseLook {
   std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
   bool is_at_counter = false;
   bool is_hospital_silent = false;
+  std::optional<HistoryRuling> against_bureau{};
 };
 
 /// Who gets the difference if this decision is made now.
@@ -82,6 +89,11 @@ bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows);
 
 /// What is kept of the claim's payout; 0 after an adjuster has closed that case.
 std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows);
+
+/// How much of the kept part other decided claims of the policy would pay if the person returned
+/// it. The person does not owe that much. Fails if an opening or the product is missing.
+Result<std::uint64_t> kept_money_taken_over(const Services& services,
+                                            const PublicContents& contents, const ClaimId& id);
 
 /// The sums of a policy year. Returns: Errc::vault_corrupt if this node lacks an opening.
 Result<contracts::Accumulators> open_year_sums(const Services& services, const PolicyId& policy,
@@ -183,6 +195,7 @@ class ClaimAdjudicator {
     std::optional<DecisionFile> standing;  ///< of the payout that it replaces
     bool is_at_counter = false;
     bool is_hospital_silent = false;
+    std::optional<HistoryRuling> against_bureau{};
   };
   /// Serializes decisions of a policy. Parallel ones would change the same total and be refused.
   class PolicyTurn {

@@ -90,7 +90,11 @@ void add_reporter_facts(const Services& services, const claims::ClaimRows& rows,
                         claims::LocalFacts& facts) {
   const bool was_silent = rows.claim.has_flag(contracts::FlagRule::silent_countersigner);
   for (const claims::DecisionRow& one : rows.decisions) {
-    if (!one.payable || (!one.payable->settled && !was_silent)) continue;
+    if (!one.payable) continue;
+    // Before protocol version 3 the reporter signed itself, so only a lost disk takes the amounts.
+    if (!one.payable->settled && !was_silent && services.records.contains(rows.claim.payload)) {
+      continue;
+    }
     if (const auto amounts = services.openings.amounts(services.state(), rows.id, one.number)) {
       facts.decisions[one.number].payout = amounts->by_bank();
     } else {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "claims/decision_sums.h"
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
-#include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/base/decision_id.h"
@@ -153,7 +153,10 @@ Result<ledger::Cosignature> Countersignatures::usable(
     const Result<ledger::Cosignature>& answer) const {
   if (!answer) return answer;
   const auto member = member_of_key(services_.state(), answer->key);
+  // A replaced key ends with the suspension of its member.
+  const auto present = member ? member_by_id(services_.state(), signer, member->member.id) : member;
   const bool may_sign = member && member->institution == signer && member->is_valid_at(now()) &&
+                        present && present->is_valid_at(now()) &&
                         (member->has(ledger::Role::gateway) || member->has(ledger::Role::agent)) &&
                         contracts::may_act(contracts::standing_of(services_.state(), signer));
   ledger::Operation operation;
@@ -240,7 +243,7 @@ Result<std::optional<claims::PayoutTerms>> Countersignatures::ask_balances_of(
   std::erase_if(sums.sums,
                 [&](const SumOpening& one) { return services_.openings.sum(one.sum).has_value(); });
   for (const SumOpening& one : sums.sums) {
-    TRY(const GroupElement sum, crypto::pedersen_commit(one.opening.amount, one.opening.blinding));
+    TRY(const GroupElement sum, claims::sum_of(one.opening));
     if (sum != one.sum) return fail(Errc::bad_commitment, "a balance was opened wrongly");
   }
   if (!sums.sums.empty()) services_.openings.keep(sums);

@@ -116,7 +116,7 @@ Result<BalanceOpening> check_line(const Services& services, const claims::ClaimO
     return fail(Errc::bad_amount, "a payout is above what remains of its invoice");
   }
   const crypto::Scalar blinding = crypto::subtract(before->blinding, payout.blinding);
-  // No other insurer would accept the opening of such a balance, so none could decide its claim.
+  // Such a balance would hide nothing.
   if (blinding.is_zero())
     return fail(Errc::bad_commitment, "a payout has the blinding factor of its balance");
   return BalanceOpening{before->amount - payout.amount, blinding};

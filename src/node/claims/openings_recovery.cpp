@@ -115,6 +115,11 @@ void assume_payment(const Services& services, const EncounterId& stay) {
   if (!money) return;  // this follows the last decision that arrives
   const claims::BillVersion& bill = money->versions.back();
   if (bill.open == 0 && !reported->invoices.empty()) return;  // no insurer has decided on it
+  // What a clerk has recorded for this bill stands.
+  const auto kept = find_receipt(services, stay);
+  if (kept && !kept->is_assumed && kept->departure && kept->departure->version == bill.number) {
+    return;
+  }
   CounterReceipt receipt = receipt_without_answer(bill, /*is_waiting=*/false);
   receipt.departure->decisions = static_cast<std::uint32_t>(money->payouts.size());
   receipt.paid = money->due_to_hospital();

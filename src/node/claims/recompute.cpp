@@ -111,8 +111,10 @@ Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecisio
                                         std::to_string(file.payload.invoices.size()) +
                                         ": it is not the decision about this bill");
   }
-  const contracts::DecisionInput input =
+  contracts::DecisionInput input =
       file.input(kept.file.standings, decided.before, kept.file.ruling, decided.engine);
+  // The division of the kept part depends on other claims, which a verifier does not open.
+  if (decided.replacement) input.settlement.falls_last = decided.replacement->kept;
   // The insurer wrote these, and the engine relies on them.
   if (input.settlement.standing && !fits_product(*input.settlement.standing, file.product)) {
     return fail(Errc::bad_argument,

@@ -1,6 +1,7 @@
 /// ClaimAdjudicator on chains of protocol version 3: the order of payers, decisions that replace,
 /// and the payee (docs/settlement.md).
 #include <algorithm>
+#include <set>
 
 #include "claims/kept_parts.h"
 #include "claims/stay_money.h"
@@ -13,6 +14,7 @@
 #include "node/claims/held_payments.h"
 #include "node/claims/standing_decisions.h"
 #include "node/claims/term_facts.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/letter.h"
 #include "node/store/tables.h"
@@ -95,6 +97,129 @@ std::vector<claims::ClaimOfStay> other_claims_of_policy(const Services& services
   return out;
 }
 
+/// A ruling is not stored with its answer, so it shows as one that no bureau gave.
+bool is_history_ruled(const SettlementFile& decided) {
+  const std::optional<bool>& used = decided.facts.terms.is_pre_existing;
+  return used.has_value() && (!decided.history || decided.history->is_pre_existing != *used);
+}
+
+/// The history is that of the person before the first day of unbroken cover, so a ruling concerns
+/// the earlier and the later policies of that cover too.
+Result<std::optional<HistoryRuling>> find_history_ruling(const Services& services,
+                                                         const CaseFile& file,
+                                                         bool is_pre_existing) {
+  const PolicyId& own = file.claim.policy;
+  const std::vector<PolicyId>& earlier = file.settlement.terms.earlier_policies;
+  std::set<PolicyId> policies(earlier.begin(), earlier.end());
+  policies.insert(own);
+  const Person person = services.pseudonyms.known(file.payload.person.value);
+  for (const contracts::SubjectId& subject : person.lasting(services.self)) {
+    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
+                         [&](const ledger::KeyValue& row) {
+                           policies.insert(contracts::keys::last_id<PolicyId>(row.key));
+                         });
+  }
+  for (const PolicyId& policy : policies) {
+    for (const auto& other : other_claims_of_policy(services, file.id, policy)) {
+      const auto payout = contracts::find_payout(services.state(), other.id);
+      if (!payout || other.claim.product != file.claim.product) continue;
+      const auto decided = standing_file(services, other.id, *payout);
+      if (!decided && decided.error().code == Errc::not_found) continue;
+      if (!decided) return decided.error();
+      const contracts::TermFacts& terms = decided->settlement->facts.terms;
+      const bool is_same_cover = policy == own || std::ranges::count(earlier, policy) > 0 ||
+                                 std::ranges::count(terms.earlier_policies, own) > 0;
+      if (is_same_cover && is_history_ruled(*decided->settlement) &&
+          *terms.is_pre_existing == is_pre_existing) {
+        return std::optional<HistoryRuling>(HistoryRuling{other.id, is_pre_existing});
+      }
+    }
+  }
+  return std::optional<HistoryRuling>();
+}
+
+/// A claim's payout, with what is needed to compute it again from other sums of the year.
+struct StandingPayout {
+  contracts::Product product;  ///< for the policy's class
+  contracts::Decision decision;
+  std::vector<contracts::InvoiceBalance> invoices;
+
+  Result<contracts::Decision> with_sums(const contracts::Accumulators& sums) const {
+    return contracts::pay_expenses(product, decision.engine, contracts::without(sums, decision),
+                                   invoices, contracts::expense_lines(decision));
+  }
+};
+
+/// nullopt: the newest bill has no payout.
+Result<std::optional<StandingPayout>> standing_payout(const Services& services,
+                                                      const PublicContents& contents,
+                                                      const claims::ClaimOfStay& claim) {
+  const auto payout = claims::current_payout(services.state(), claim);
+  const auto state =
+      contracts::find_product(services.state(), claim.claim.product, claim.claim.product_version);
+  const auto policy = contracts::find_policy(services.state(), claim.claim.policy);
+  if (!payout || !state || !policy) return std::optional<StandingPayout>();
+  TRY(const DecisionFile file, standing_file(services, claim.id, *payout));
+  TRY(const auto decision, decode<contracts::Decision>(file.decision));
+  TRY(const contracts::Product product, contents.product(state->content));
+  return std::optional<StandingPayout>(
+      StandingPayout{product.for_class(policy->premium_class), decision, file.standings});
+}
+
+/// The sums of the year if the person returned this amount.
+contracts::Accumulators without_kept_amount(contracts::Accumulators sums,
+                                            const contracts::Product& product,
+                                            const contracts::KeptAmount& kept) {
+  const auto lower = [&](std::uint16_t id) {
+    if (sums.has(id)) sums.set(id, sums.value(id) - std::min(sums.value(id), kept.amount));
+  };
+  sums.total_paid -= std::min(sums.total_paid, kept.amount);
+  lower(contracts::liability_accumulator(kept.liability));
+  if (const contracts::Liability* const liability = product.find_liability(kept.liability)) {
+    lower(contracts::granted_accumulator(liability->group));
+  }
+  return sums;
+}
+
+/// How much more these claims would pay in all if the year had these sums.
+Result<std::uint64_t> rise_of_payouts(const std::vector<StandingPayout>& payouts,
+                                      contracts::Accumulators sums) {
+  std::uint64_t out = 0;
+  for (const StandingPayout& standing : payouts) {
+    TRY(const contracts::Decision now, standing.with_sums(sums));
+    if (now.payable <= standing.decision.payable) continue;
+    out += now.payable - standing.decision.payable;
+    sums.total_paid = now.after.total_paid;
+    for (const auto& value : now.after.values) sums.set(value.id, value.amount);
+  }
+  return out;
+}
+
+/// For each kept amount of the claim's decision, what other claims would pay if it were returned.
+Result<std::vector<contracts::KeptAmount>> amounts_taken_over(const Services& services,
+                                                              const PublicContents& contents,
+                                                              const claims::ClaimOfStay& own,
+                                                              const contracts::Product& product,
+                                                              const contracts::Decision& decision) {
+  std::vector<contracts::KeptAmount> out;
+  if (decision.kept() == 0) return out;
+  std::vector<StandingPayout> others;
+  for (const auto& other : other_claims_of_policy(services, own.id, own.claim.policy)) {
+    TRY(const auto standing, standing_payout(services, contents, other));
+    if (standing) others.push_back(*standing);
+  }
+  TRY(contracts::Accumulators sums, open_year_sums(services, own.claim.policy, product));
+  // A rise that is only waiting for its decision does not come from the kept part.
+  TRY(std::uint64_t counted, rise_of_payouts(others, sums));
+  for (const contracts::KeptAmount& one : decision.replacement->kept) {
+    sums = without_kept_amount(std::move(sums), product, one);
+    TRY(const std::uint64_t rise, rise_of_payouts(others, sums));
+    out.push_back({one.liability, std::min(one.amount, rise - std::min(rise, counted))});
+    counted += out.back().amount;
+  }
+  return out;
+}
+
 /// Without the payer's product and lists, its payout counts against all items.
 contracts::EarlierPayer payer_of(const Services& services, const PublicContents& contents,
                                  const contracts::ClaimState& claim, const CaseFile& file) {
@@ -143,28 +268,40 @@ std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows&
              : 0;
 }
 
+Result<std::uint64_t> kept_money_taken_over(const Services& services,
+                                            const PublicContents& contents, const ClaimId& id) {
+  std::uint64_t out = 0;
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim) return out;
+  TRY(const auto own, standing_payout(services, contents, {id, *claim}));
+  if (!own) return out;
+  TRY(const auto amounts,
+      amounts_taken_over(services, contents, {id, *claim}, own->product, own->decision));
+  for (const contracts::KeptAmount& one : amounts) out += one.amount;
+  return out;
+}
+
 void ClaimAdjudicator::keep_checked(const ClaimId& id, const Hash& grounds) const {
   Changes changes;
   changes.put(kCheckedPayouts, id, grounds);
   services_.store.commit_later(std::move(changes));
 }
 
-/// From the expenses of the last decision, so that a bill is opened only if its payout changes.
+/// From the expenses of the last decision, so that a bill is opened only if its payout may change.
 Result<bool> ClaimAdjudicator::pays_more(const claims::ClaimOfStay& claim) const {
-  const auto payout = claims::current_payout(services_.state(), claim);
-  const auto state =
-      contracts::find_product(services_.state(), claim.claim.product, claim.claim.product_version);
-  const auto policy = contracts::find_policy(services_.state(), claim.claim.policy);
-  if (!payout || !state || !policy) return false;
-  TRY(const DecisionFile file, standing_file(services_, claim.id, *payout));
-  TRY(const auto standing, decode<contracts::Decision>(file.decision));
-  TRY(const contracts::Product product, contents_.product(state->content));
+  TRY(const auto standing, standing_payout(services_, contents_, claim));
+  if (!standing) return false;
+  const contracts::Product& product = standing->product;
   TRY(const contracts::Accumulators sums, open_year_sums(services_, claim.claim.policy, product));
-  TRY(const contracts::Decision now,
-      contracts::pay_expenses(product.for_class(policy->premium_class), standing.engine,
-                              contracts::without(sums, standing), file.standings,
-                              contracts::expense_lines(standing)));
-  return now.payable > standing.payable;
+  // A benefit that adjusters decide has no line while it is used up, so only the bill can tell.
+  const auto is_released = [&](const contracts::Liability& one) {
+    const std::uint16_t id = contracts::liability_accumulator(one.id);
+    return one.terms.benefit && one.decider == contracts::Decider::person &&
+           sums.value(id) < standing->decision.before.value(id);
+  };
+  if (std::ranges::any_of(product.liabilities, is_released)) return true;
+  TRY(const contracts::Decision now, standing->with_sums(sums));
+  return now.payable > standing->decision.payable;
 }
 
 /// Returns: Errc::busy while an older claim of the policy comes first.
@@ -219,6 +356,11 @@ Result<void> ClaimAdjudicator::open_settlement(Draft& draft) {
     own.history = draft.standing->settlement->history;
     file.settlement.terms.is_pre_existing = draft.standing->settlement->facts.terms.is_pre_existing;
     file.settlement.available = 0;
+    const auto taken_over = amounts_taken_over(services_, contents_, {file.id, file.claim},
+                                               file.product, *file.settlement.standing);
+    // A lost opening of another claim must not stop this one.
+    if (!taken_over && taken_over.error().code == Errc::busy) return taken_over.error();
+    if (taken_over) file.settlement.falls_last = *taken_over;
   }
   if (draft.standing || file.payload.details.is_at_counter || file.claim.payload.version > 1) {
     const auto terms = signatures_.ask_terms(file.id, file.claim, file.height);
@@ -268,6 +410,7 @@ void ClaimAdjudicator::add_earlier_payers(Draft& draft, const std::vector<Invoic
 }
 
 /// An adjuster's word comes first, then what the standing payout rests on, then a bureau's answer.
+/// That answer does not count if adjusters have ruled the opposite in another claim.
 /// Returns: Errc::busy while the bureau has time; Errc::bad_argument if the adjuster must answer.
 Result<void> ClaimAdjudicator::add_history(Draft& draft) const {
   constexpr std::uint64_t kHistoryWaitMs = 3 * 24 * 3'600'000ULL;
@@ -280,27 +423,37 @@ Result<void> ClaimAdjudicator::add_history(Draft& draft) const {
     return fail(Errc::bad_argument, "the product names no pre-existing diseases");
   }
   if (is_entered) known = ruling->is_pre_existing;
-  if (known.has_value() || (ruling && ruling->verdict != contracts::ReviewDecision::accept)) {
+  if (is_entered || (ruling && ruling->verdict != contracts::ReviewDecision::accept)) return ok();
+  const bool is_reopened =
+      file.settlement.is_corrected || file.claim.phase == contracts::ClaimPhase::in_review;
+  if (known.has_value() && (!is_reopened || is_history_ruled(*draft.standing->settlement))) {
     return ok();
   }
   const contracts::DecisionInput input = file.input(draft.kept.file.standings, {}, ruling);
   TRY(contracts::check_ruling(input));
   if (!ask_history_ || !contracts::needs_history(input)) return ok();
-  const Result<HistoryAnswer> answer = ask_history_(file.id, file.payload.person.value);
-  if (answer) {
+  const std::string enter = "; enter --pre-existing yes or no ('pre_existing' in a request)";
+  if (!known.has_value()) {
+    const Result<HistoryAnswer> answer = ask_history_(file.id, file.payload.person.value);
+    if (!answer) {
+      const std::string unknown = "no bureau has answered (" + answer.error().context + ")";
+      if (ruling) return fail(Errc::bad_argument, unknown + enter);
+      const bool has_time = file.claim.phase == contracts::ClaimPhase::opened &&
+                            services_.clock() < file.claim.opened_at + kHistoryWaitMs;
+      if (!has_time) return ok();
+      return fail(Errc::busy, unknown + "; after three days an adjuster decides");
+    }
     known = answer->is_pre_existing;
     draft.kept.file.settlement->history = *answer;
-    return ok();
   }
-  const std::string unknown = "no bureau has answered (" + answer.error().context + ")";
-  if (ruling) {
-    return fail(Errc::bad_argument,
-                unknown + "; enter --pre-existing yes or no ('pre_existing' in a request)");
-  }
-  const bool has_time = file.claim.phase == contracts::ClaimPhase::opened &&
-                        services_.clock() < file.claim.opened_at + kHistoryWaitMs;
-  if (!has_time) return ok();
-  return fail(Errc::busy, unknown + "; after three days an adjuster decides");
+  TRY(draft.against_bureau, find_history_ruling(services_, file, !*known));
+  if (!draft.against_bureau) return ok();
+  known.reset();
+  if (!ruling) return ok();
+  return fail(Errc::bad_argument, "in claim " + draft.against_bureau->claim.hex().substr(0, 8) +
+                                      " of this person, adjusters ruled --pre-existing " +
+                                      (draft.against_bureau->is_pre_existing ? "yes" : "no") +
+                                      ", and the bureau says the opposite" + enter);
 }
 
 /// Gives the draft the ruling of the payout that it replaces. Returns true if that does not fit the
@@ -313,6 +466,7 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
     draft.kept.file.ruling = draft.standing->ruling;
     return false;
   }
+  if (draft.against_bureau) return true;
   // What papers said about the earlier bill is not known of this one.
   if (!draft.standing->settlement->supplements.empty()) return true;
   const auto earlier = case_as_decided(services_, contents_, file, *draft.standing);

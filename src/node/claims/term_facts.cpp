@@ -213,19 +213,22 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
   const TermFacts& stated = decided.settlement->facts.terms;
   const contracts::PolicyFacts& days = decided.settlement->policy;
   const bool has_ended = policy->life.ended_at != TimeMs{};
+  const auto posted = contracts::find_decision(services.state(), content.claim, content.number);
+  const TimeMs decided_at = posted ? posted->decided_at : services.clock();
+  // A policy that never began keeps its days on the chain; open_case() gives it none.
+  const bool has_no_days = !policy->holds_its_days() && policy->life.ended_at <= decided_at &&
+                           days.to_day == policy->from_day - 1;
   const bool are_days_right =
       days.from_day == policy->from_day &&
-      (has_ended ? days.to_day >= policy->to_day : days.to_day == policy->to_day) &&
+      (has_ended ? has_no_days || days.to_day >= policy->to_day : days.to_day == policy->to_day) &&
       days.enrolled_day ==
           contracts::civil_day(policy->enrolled_at, services.genesis.utc_offset_minutes);
   const auto counts = [&](const UsedList& used, const CatalogId& id) {
     return used.catalog == id &&
            does_list_count(services, contents, used, service_day(file.product, file.payload));
   };
-  const auto posted = contracts::find_decision(services.state(), content.claim, content.number);
   TermFacts found;
-  TRY(find_unbroken_cover(services, file, *policy, posted ? posted->decided_at : services.clock(),
-                          found));
+  TRY(find_unbroken_cover(services, file, *policy, decided_at, found));
   return are_days_right && stated.premium_class == policy->premium_class &&
          stated.reporter == file.claim.reporter &&
          stated.reporter_name == institution_name(services.state(), file.claim.reporter) &&
@@ -251,6 +254,7 @@ Result<void> check_benefit(const Services& services, const PublicContents& conte
     for (const contracts::Liability& one : of_class.liabilities) {
       highest += one.terms.benefit ? one.limit : 0;
     }
+    highest = std::min(highest, product.total_limit);
   }
   // An unchanged bill never pays less, also if a version of a list has arrived late.
   const auto payout = contracts::find_payout(state, content.claim);

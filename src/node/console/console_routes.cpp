@@ -66,10 +66,14 @@ json feed_events_json(const Services& services, const auto& events) {
 
 Result<std::string> feed_page_text(const Services& services, const Result<Feed::Page>& page) {
   if (!page) return page.error();
-  return json{{"events", feed_events_json(services, page->events)},
+  json out = {{"events", feed_events_json(services, page->events)},
               {"next", page->next.text()},
-              {"more", page->has_more}}
-      .dump();
+              {"more", page->has_more}};
+  if (const Height newest = services.chain.certified_height(); page->next.height > newest) {
+    out["note"] = "'after' lies beyond block " + std::to_string(newest.value) +
+                  ", the newest of this node: the node is behind, or the value is wrong";
+  }
+  return out.dump();
 }
 
 Result<std::string> list_feed(Feed& feed, const ApiCall& call) {
@@ -142,7 +146,8 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
            "product? policies?:int "
            "reporter? reporter_name? insurer? insurer_name? reader? reader_name? custodian? "
            "custodian_name? grantee? grantee_name? reported_ms?:int code? roles?:[Role] "
-           "read_by?:'person'|'program' purpose?:Purpose basis? basis_id? month?}] next more:bool",
+           "read_by?:'person'|'program' purpose?:Purpose basis? basis_id? month?}] next more:bool "
+           "note?",
        .handler = [&feed](const ApiCall& call) { return list_feed(feed, call); }},
       {.method = "GET",
        .path = "/v1/overview",

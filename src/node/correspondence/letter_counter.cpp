@@ -134,7 +134,10 @@ Result<crypto::Secret> LetterCounter::exchange(const InstitutionId& insurer, Byt
   }
   if (reply->reason == kLetterLater) return fail(Errc::not_certified, reply->reason);
   if (reply->sealed.empty()) {
-    return fail(Errc::not_authorized, "the insurer gave no letter: " + reply->reason);
+    // Replies have no error code; these words are those of LetterOutbox.
+    const bool has_none = reply->reason.starts_with("the claim has no ");
+    return fail(has_none ? Errc::not_found : Errc::not_authorized,
+                "the insurer gave no letter: " + reply->reason);
   }
   return crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed);
 }

@@ -45,10 +45,10 @@ Words money_words(MoneyWay way) {
   }
   return {
       "本次差额由保险公司与医院或药店结算，不经过您的银行账户；由其据此向您退款或补收费用。"
-      "已离院或离店的，请携带本通知到其结算窗口领取应退款项或补交费用。",
+      "已离院或离店且尚有款项未结清的，请携带本通知到其结算窗口领取应退款项或补交费用。",
       "The difference is settled with the hospital or pharmacy, which pays or charges you "
-      "accordingly. It does not go through your bank account. If you have left already, "
-      "take this letter to its counter and collect or pay the amount there."};
+      "accordingly. It does not go through your bank account. If you have left already and "
+      "an amount is still open, take this letter to its counter and collect or pay it there."};
 }
 
 }  // namespace

@@ -5,6 +5,8 @@
 
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/explain_words.h"
+#include "node/discharges/bill_versions.h"
+#include "node/discharges/stay_facts.h"
 #include "node/store/stored_bills.h"
 
 namespace baolian::node {
@@ -65,28 +67,27 @@ std::vector<BillFault> find_faults(const contracts::ClaimPayload& bill,
   return out;
 }
 
-std::vector<BillFault> version_faults(const BillTotals& reported,
-                                      const contracts::ClaimPayload& bill, const Hash& hash) {
+std::vector<BillFault> version_faults(const BillTotals& reported, const fhir::Discharge& next) {
+  const contracts::ClaimPayload& bill = next.payload;
+  const Hash hash = hashes_of(bill).bill;
   std::vector<BillFault> out;
   const auto add = [&](std::string code, std::string text, std::string text_zh) {
     out.push_back({std::move(code), std::move(text), std::move(text_zh), {}, {}});
   };
-  if (bill.invoices.empty() || (!reported.bills.empty() && reported.bills.back() == hash)) {
-    return out;
-  }
-  if (std::ranges::count(reported.bills, hash) > 0) {
+  if (!reported.bills.empty() && reported.bills.back() == hash) return out;
+  const bool is_reversal = bill.invoices.empty();
+  if (!is_reversal && std::ranges::count(reported.bills, hash) > 0) {
     add("earlier_version", "this is an earlier version of the bill, and a newer one is reported",
         "这是该账单的旧版本，此后已上报过更新的版本");
-  } else if (bill.details.is_interim && !reported.is_interim &&
+  } else if (!is_reversal && bill.details.is_interim && !reported.is_interim &&
              reported.versions.back().total > 0) {
     add("interim_after_final", "this is an interim bill, and the final bill is reported",
         "这是中途结算账单，而出院结算账单已经上报");
   }
-  for (const std::string& number : reported.interim_invoices) {
-    if (std::ranges::count(bill.invoices, number, &contracts::Invoice::number) > 0) continue;
-    add("interim_invoice_missing",
-        "invoice " + number + " of the interim bill is missing, so it would count as reversed",
-        "缺少中途结算的票据 " + number + "，上报后该票据将视为已冲红");
+  for (const std::string& number : dropped_invoices(reported, next)) {
+    add("invoice_missing",
+        "invoice " + number + " of the reported bill is missing, so it would count as reversed",
+        "缺少已上报的票据 " + number + "，上报后该票据将视为已冲红");
   }
   return out;
 }

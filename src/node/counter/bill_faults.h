@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "fhir/fhir.h"
 #include "node/counter/counter_messages.h"
 
 namespace baolian::node {
@@ -35,10 +36,8 @@ std::vector<contracts::InvoiceBalance> open_amounts(const contracts::ClaimPayloa
 std::vector<BillFault> find_faults(const contracts::ClaimPayload& bill,
                                    std::vector<contracts::Product> products, std::uint16_t engine);
 
-/// What suggests that the bill is not meant to replace the one that has these totals. `hash`: its
-/// BillHashes::bill.
-std::vector<BillFault> version_faults(const BillTotals& reported,
-                                      const contracts::ClaimPayload& bill, const Hash& hash);
+/// What suggests that the bill is not meant to replace the one that has these totals.
+std::vector<BillFault> version_faults(const BillTotals& reported, const fhir::Discharge& next);
 
 BillFault bureau_fault(SettlementPart part);
 

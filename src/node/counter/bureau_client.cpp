@@ -17,8 +17,11 @@ bool is_usable(const Services& services, const InstitutionId& bureau,
   const TimeMs now = expiry_base(services.chain, services.clock());
   const TimeMs needed_until = now + BureauDesk::kSignatureMs / 2;
   const auto signer = member_of_key(services.state(), signature.key);
+  // A replaced key ends with the suspension of its member.
+  const auto present = signer ? member_by_id(services.state(), bureau, signer->member.id) : signer;
   return signer && signer->institution == bureau && signer->has(ledger::Role::agent) &&
-         signer->is_valid_at(now) && signer->is_valid_at(needed_until) &&
+         signer->is_valid_at(now) && signer->is_valid_at(needed_until) && present &&
+         present->is_valid_at(needed_until) &&
          signature.capacity == ledger::Capacity::countersigner && signature.nonce == Nonce{} &&
          signature.not_after >= needed_until &&
          ledger::check_cosignature(operation, signature, services.self, services.chain.chain_id(),

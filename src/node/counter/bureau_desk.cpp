@@ -1,11 +1,15 @@
 #include "node/counter/bureau_desk.h"
 
+#include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "contracts/claims/encounter_id.h"
 #include "contracts/operations.h"
+#include "core/normalized_text.h"
 #include "node/base/json_file.h"
 #include "node/correspondence/program_run.h"
+#include "node/store/signed_settlements.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -35,6 +39,27 @@ std::optional<Commitment> settlement_in(const ledger::Operation& operation) {
   }
   const auto amendment = contracts::content_of<contracts::ClaimsAmend>(operation);
   return amendment ? amendment->settlement : std::nullopt;
+}
+
+/// Requires: settlement_in() has found one.
+SignedSettlement stay_to_sign(const InstitutionId& hospital, const ledger::Operation& operation,
+                              TimeMs until) {
+  if (const auto report = contracts::content_of<contracts::ClaimsReport>(operation)) {
+    return {{}, contracts::encounter_id(hospital, report->encounter), 1, until};
+  }
+  const auto amendment = contracts::content_of<contracts::ClaimsAmend>(operation);
+  ASSERT(amendment.has_value());
+  return {{}, amendment->encounter, amendment->payload.version, until};
+}
+
+/// Whether the stay has invoices, or can still get some with a signature of this bureau. The time
+/// is that of the chain, so a node that is behind releases nothing early.
+bool keeps_settlement(const Services& services, const SignedSettlement& known) {
+  const auto last = services.chain.header(services.chain.height());
+  const auto stay = contracts::find_encounter(services.state(), known.encounter);
+  if (stay && !stay->invoices.empty()) return true;
+  const bool is_used_up = stay && stay->payload.version >= known.bill_version;
+  return !is_used_up && (!last || last->timestamp <= known.until);
 }
 
 }  // namespace
@@ -86,6 +111,27 @@ Result<std::optional<PublicSettlement>> BureauDesk::look_up(const InstitutionId&
   return read_settlement(output);
 }
 
+/// Otherwise a hospital could report one real settlement under any number of stays.
+Result<void> BureauDesk::bind_to_stay(const InstitutionId& hospital,
+                                      const SettlementQuestion& question, TimeMs until) const {
+  const PublicSettlement& settlement = question.settlement;
+  const std::string name =
+      vault::normalize_person_id(settlement.person) + ' ' + normalized(settlement.number);
+  const Salt key = services_.keys.keyed_hash("settlement", as_bytes(name));
+  SignedSettlement next = stay_to_sign(hospital, *question.operation, until);
+  const std::lock_guard lock(mutex_);
+  TRY(const auto known, services_.store.get(kSignedSettlements, key));
+  if (known && known->encounter == next.encounter) {
+    next.bill_version = std::max(next.bill_version, known->bill_version);
+    next.until = std::max(next.until, known->until);
+  } else if (known && keeps_settlement(services_, *known)) {
+    return fail(Errc::already_exists,
+                "it has confirmed this settlement for another stay, which is not reversed");
+  }
+  services_.store.put(kSignedSettlements, key, next);
+  return ok();
+}
+
 Result<SettlementAnswer> BureauDesk::answer(const InstitutionId& hospital,
                                             const SettlementQuestion& question) const {
   const auto own = contracts::find_institution(services_.state(), services_.self);
@@ -109,10 +155,11 @@ Result<SettlementAnswer> BureauDesk::answer(const InstitutionId& hospital,
   if (!*known) return fail(Errc::not_found, "it knows no settlement with this number");
   SettlementAnswer out{{}, settlement_differences(question.settlement, **known), std::nullopt};
   if (out.differences.empty() && question.operation) {
+    const TimeMs until = expiry_base(services_.chain, services_.clock()) + kSignatureMs;
+    TRY(bind_to_stay(hospital, question, until));
     out.cosignature =
         ledger::cosign(*question.operation, ledger::Capacity::countersigner, hospital, Nonce{},
-                       expiry_base(services_.chain, services_.clock()) + kSignatureMs,
-                       services_.chain.chain_id(), services_.agent_key());
+                       until, services_.chain.chain_id(), services_.agent_key());
   }
   return out;
 }

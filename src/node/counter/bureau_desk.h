@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -34,7 +35,8 @@ class BureauDesk {
       : services_(services), report_(std::move(report)) {}
 
   /// Returns: Errc::not_found without a program or a settlement of this number;
-  /// Errc::bad_commitment for an operation about another one; Errc::io_failed if the program fails.
+  /// Errc::bad_commitment for an operation about another one; Errc::io_failed if the program fails;
+  /// Errc::already_exists if another stay has the settlement.
   Result<SettlementAnswer> answer(const InstitutionId& hospital,
                                   const SettlementQuestion& question) const;
   /// Kills the runs of the program.
@@ -43,10 +45,13 @@ class BureauDesk {
  private:
   Result<std::optional<contracts::PublicSettlement>> look_up(const InstitutionId& hospital,
                                                              const std::string& number) const;
+  Result<void> bind_to_stay(const InstitutionId& hospital, const SettlementQuestion& question,
+                            TimeMs until) const;
 
   const Services& services_;
   const Report report_;
   std::atomic<bool> stopping_ = false;
+  mutable std::mutex mutex_;  // guards the rows of kSignedSettlements
 };
 
 }  // namespace baolian::node

@@ -110,9 +110,78 @@ Result<fhir::Discharge> only_bill(const ApiCall& call, fhir::BaseCostItem base_c
   return std::move(file.discharges.front());
 }
 
+/// Why the report would be rejected, also with `anyway`.
+std::optional<BillFault> rejection_fault(const ApiCall& call, const ReportedStays::Place& place,
+                                         const fhir::Discharge& discharge) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  if (!call.services.rules().has_settlement || bill.invoices.empty()) return std::nullopt;
+  if (place.is_ambiguous && place.earlier && place.earlier->bill == Hash{}) {
+    const std::string lost = place.earlier->encounter.hex().substr(0, 12);
+    return BillFault{"stay_ambiguous",
+                     "stay " + lost +
+                         " has this number, and its bill was lost with a disk; send "
+                         "that bill again first, or give another stay a number of its own",
+                     "就诊 " + lost +
+                         " 使用同一就诊号，其账单已因磁盘故障丢失；请先重新发送该账单，如为另一次就"
+                         "诊，请改用新的就诊号",
+                     {},
+                     {}};
+  }
+  if (place.is_ambiguous) {
+    return BillFault{"stay_ambiguous",
+                     "the bill may correct either of two stays with this number; check its person, "
+                     "days and invoice number",
+                     "该就诊号下有两次就诊，无法确定更正哪一次；请核对患者、日期和票据号码",
+                     {},
+                     {}};
+  }
+  if (place.earlier && is_repetition(*place.earlier, bill)) return std::nullopt;
+  const auto other = call.node.discharges.reported_as(discharge, place);
+  if (!other) return std::nullopt;
+  return BillFault{
+      "invoice_already_reported",
+      taken_invoice_advice(*other),
+      "该账单的票据已随就诊号 " + *other + " 上报；如需更正，请用该就诊号发送，或先将其冲红",
+      {},
+      {}};
+}
+
+/// The clerk confirms a second stay once, and not again with each correction of its amounts.
+std::optional<BillFault> second_stay_fault(const Services& services, const ReportedStays& stays,
+                                           const ReportedStays::Place& place,
+                                           const fhir::Discharge& discharge) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  if (bill.invoices.empty()) return std::nullopt;
+  StayFacts outline = outline_of(services, bill, discharge.numbered_by_id);
+  // An invoice that this bill replaces may still be valid in another stay.
+  for (const std::string& one : discharge.void_invoices) outline.numbers.insert(bare_number(one));
+  if (place.earlier && !place.earlier->state.invoices.empty()) {
+    const auto times = services.store.find(kStayTimes, place.earlier->state.record_list);
+    const auto person = ClaimantIndex(services.store).find(place.earlier->encounter);
+    if (times && times->admitted == bill.admitted && times->discharged == bill.discharged &&
+        person && *person == outline.person) {
+      return std::nullopt;
+    }
+  }
+  const auto other =
+      stays.find_second_stay(outline, contracts::encounter_id(services.self, place.tag), {});
+  if (!other) return std::nullopt;
+  return BillFault{"second_stay",
+                   second_stay_text(*other) +
+                       ", so insurers would pay both. Unless they are two stays, first reverse "
+                       "that one ('baolian counter reverse " +
+                       other->stay.hex().substr(0, 12) + "'), or send this bill as its correction",
+                   "该患者的就诊 " + other->number +
+                       (other->has_time ? " 与本次时间重叠" : " 的票据与本次同号或已被本次替换") +
+                       "，上报后两次都会赔付；如系同一次就诊，请更正原账单，或先将其冲红",
+                   {},
+                   {}};
+}
+
 CheckedBill checked_bill(const Previewer& previews, const ReportedStays& stays,
-                         const ReportedStays::Place& place, const contracts::ClaimPayload& bill) {
+                         const ReportedStays::Place& place, const fhir::Discharge& discharge) {
   const Services& services = previews.services;
+  const contracts::ClaimPayload& bill = discharge.payload;
   CheckedBill out = previews.check(bill, contracts::encounter_id(services.self, place.tag));
   const auto reported = place.earlier
                             ? services.store.find(kBillTotals, place.earlier->state.record_list)
@@ -137,7 +206,7 @@ CheckedBill checked_bill(const Previewer& previews, const ReportedStays& stays,
                           {},
                           {}});
   }
-  for (BillFault& one : version_faults(*reported, bill, hashes_of(bill).bill)) {
+  for (BillFault& one : version_faults(*reported, discharge)) {
     out.faults.push_back(std::move(one));
   }
   return out;
@@ -148,9 +217,9 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
   const Services& services = call.services;
   contracts::RecordsRead reading;
   reading.record = {reported.payload.record, reported.payload.version};
-  // A data officer reads for administration. A clinician reads at the patient's request.
-  reading.purpose = call.member.has(Role::data_officer) ? contracts::Purpose::hoperat
-                                                        : contracts::Purpose::patrqt;
+  // Nobody states a purpose, so it is the ordinary one of the role.
+  reading.purpose =
+      call.member.has(Role::data_officer) ? contracts::Purpose::hoperat : contracts::Purpose::treat;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(stay)};
   reading.vault = services.vault_member;
   reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
@@ -158,6 +227,11 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
                      ? contracts::ReadMode::automatic
                      : contracts::ReadMode::human;
   return reading;
+}
+
+/// For a stay of this hospital: a wrong id is not the cause if its amounts are not found.
+Error amounts_error(const Error& error) {
+  return error.code == Errc::not_found ? fail(Errc::busy, error.context) : error;
 }
 
 Result<void> check_bill_was_read(const ledger::Receipt& receipt) {
@@ -183,16 +257,16 @@ Result<void> record_looks(Counter& counter, const ApiCall& call,
   const Services& services = call.services;
   for (auto next = stays.begin(); next != stays.end();) {
     std::vector<ledger::Operation> readings;
-    std::vector<std::pair<EncounterId, Commitment>> bills;
+    std::vector<Commitment> bills;
     for (; next != stays.end() && readings.size() < kLooksAtOnce; ++next) {
       const auto reported = contracts::find_encounter(services.state(), *next);
       if (!reported || reported->reporter != services.self) {
         return fail(Errc::not_found, "this hospital has no such stay");
       }
-      if (counter.note_look(call, *next, false)) continue;
+      if (counter.note_look(call, reported->payload.commitment, false)) continue;
       readings.push_back(contracts::make_operation(own_bill_reading(call, *next, *reported),
                                                    crypto::random_id<RequestId>()));
-      bills.emplace_back(*next, reported->payload.commitment);
+      bills.push_back(reported->payload.commitment);
     }
     if (readings.empty()) break;
     TRY(call.node.monitor.expect_blocks());
@@ -200,10 +274,7 @@ Result<void> record_looks(Counter& counter, const ApiCall& call,
         services.submitter.submit_and_wait(services.gateway_key(), std::move(readings)));
     for (std::size_t i = 0; i < bills.size(); ++i) {
       TRY(check_bill_was_read(outcomes[i].receipt));
-      // A version that came meanwhile has no entry yet.
-      const auto& [stay, bill] = bills[i];
-      const auto newest = contracts::find_encounter(services.state(), stay);
-      counter.note_look(call, stay, newest && newest->payload.commitment == bill);
+      counter.note_look(call, bills[i], true);
     }
   }
   return ok();
@@ -227,17 +298,16 @@ void Counter::add_reasons(Split& split, Steady::time_point end) const {
 }
 
 Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& stay) const {
-  TRY(Split out, splits_.read(stay));
+  Result<Split> out = splits_.read(stay);
+  if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
-  add_reasons(out, Steady::now() + kReasonsWait);
+  add_reasons(*out, Steady::now() + kReasonsWait);
   return out;
 }
 
-bool Counter::note_look(const ApiCall& call, const EncounterId& stay, bool is_recorded) {
-  const auto reported = contracts::find_encounter(call.services.state(), stay);
-  if (!reported) return false;
+bool Counter::note_look(const ApiCall& call, const Commitment& bill, bool is_recorded) {
   const TimeMs now = call.services.clock();
-  const std::pair key(call.member.member.id, reported->payload.commitment);
+  const std::pair key(call.member.member.id, bill);
   const std::lock_guard lock(mutex_);
   std::erase_if(looks_, [&](const auto& one) { return one.second + kLookMs < now; });
   if (is_recorded) looks_.emplace(key, now);
@@ -312,23 +382,30 @@ Result<Preview> Counter::preview(const ApiCall& call) const {
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
   const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
   const EncounterId stay = contracts::encounter_id(services.self, place.tag);
-  Preview out = previews_.preview(bill, checked_bill(previews_, reported_, place, bill), recorded,
-                                  place.earlier ? stay : EncounterId{});
+  CheckedBill checked = checked_bill(previews_, reported_, place, draft);
+  auto fault = rejection_fault(call, place, draft);
+  if (!fault) fault = second_stay_fault(services, reported_, place, draft);
+  if (fault) checked.faults.push_back(*std::move(fault));
+  Preview out = previews_.preview(bill, checked, recorded, place.earlier ? stay : EncounterId{});
   keep_preview(services, stay, out);
   return out;
 }
 
-Result<void> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const {
+Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const {
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
   TagScope tags(call.services);
   TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item, tags));
-  if (anyway == 1) return ok();
   const contracts::ClaimPayload& bill = discharge.payload;
+  const Hash hash = hashes_of(bill).bill;
+  if (anyway == 1) return hash;
   const ReportedStays::Place place = reported_.place_of(bill, {}, call.services.clock());
   // A client that got no answer sends the same bill again.
-  if (place.earlier && is_repetition(*place.earlier, bill)) return ok();
-  const CheckedBill checked = checked_bill(previews_, reported_, place, bill);
-  if (checked.faults.empty()) return ok();
+  if (place.earlier && is_repetition(*place.earlier, bill)) return hash;
+  CheckedBill checked = checked_bill(previews_, reported_, place, discharge);
+  // A rejection names the other stay itself, and does not offer `anyway`.
+  const auto second = second_stay_fault(call.services, reported_, place, discharge);
+  if (second && !rejection_fault(call, place, discharge)) checked.faults.push_back(*second);
+  if (checked.faults.empty()) return hash;
   return faults_error(checked.faults);
 }
 
@@ -340,11 +417,11 @@ Result<std::string> Counter::settle(const ApiCall& call) {
   if (call.http.query.contains("refund")) {
     TRY(refund, api::query_number(call.http, "refund", 0));
   }
-  TRY(check_bill(call, base_cost_item));
+  TRY(const Hash sent, check_bill(call, base_cost_item));
   TRY(const DischargeReport report,
       call.node.discharges.settle(call.http.body, base_cost_item, call.node.monitor.expect_blocks(),
                                   refund));
-  return answer_report(call, report.outcomes.front(), end);
+  return answer_report(call, report.outcomes.front(), end, sent);
 }
 
 Result<std::string> Counter::reverse(const ApiCall& call) {
@@ -364,7 +441,7 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
   TRY(call.node.monitor.expect_blocks());
   const contracts::RecordRef record{reported->payload.record, reported->payload.version};
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
-  note_look(call, stay, true);
+  note_look(call, reported->payload.commitment, true);
   TRY(const crypto::Secret plain, services.access.open_read(record, read.outcome));
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
   DischargeOutcome outcome;
@@ -378,11 +455,12 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
     TRY(const DischargeReport report, call.node.discharges.reverse_stay(stay, bill, ok(), options));
     outcome = report.outcomes.front();
   }
-  return answer_report(call, outcome, end);
+  return answer_report(call, outcome, end, std::nullopt);
 }
 
 Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeOutcome& outcome,
-                                           Steady::time_point end) {
+                                           Steady::time_point end,
+                                           const std::optional<Hash>& sent) {
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;
     for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;
@@ -402,7 +480,14 @@ Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeO
   json out = api::answer_json(split);
   out["repeated"] = outcome.is_repeated;
   out["corrected"] = outcome.is_corrected;
-  out["message"] = outcome.message;
+  std::string message = outcome.message;
+  const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
+  if (newest && !newest->has_decision && newest->bill != sent) {
+    add_to_message(message,
+                   "another request has replaced this bill meanwhile, so check whether the split "
+                   "shows the right one");
+  }
+  out["message"] = message;
   return out.dump();
 }
 
@@ -422,7 +507,7 @@ Result<std::string> Counter::leave(const ApiCall& call) {
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  TRY(stays_.leave(stay, paid));
+  if (const Result<void> left = stays_.leave(stay, paid); !left) return amounts_error(left.error());
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (!recorded) {

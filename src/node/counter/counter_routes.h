@@ -4,6 +4,7 @@
 #include <chrono>
 #include <map>
 #include <mutex>
+#include <optional>
 
 #include "node/api/api_json.h"
 #include "node/api/api_route.h"
@@ -41,17 +42,20 @@ class Counter {
   /// The members of a Split in the notation of answer_shape.h. `is_optional`: all or none.
   static std::string split_shape(bool is_optional = false);
 
-  /// Returns whether the member has a look at this version already.
-  bool note_look(const ApiCall& call, const EncounterId& stay, bool is_recorded);
+  /// Returns whether the member has a look at this version of a bill already.
+  bool note_look(const ApiCall& call, const Commitment& bill, bool is_recorded);
 
  private:
   Result<Cover> cover(const ApiCall& call) const;
   Result<Preview> preview(const ApiCall& call) const;
   Result<std::string> settle(const ApiCall& call);
   Result<std::string> reverse(const ApiCall& call);
-  Result<void> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const;
+  /// Returns the BillHashes::bill of the request's bill if it may be reported.
+  Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const;
+  /// `sent`: of check_bill(); none for a reversal.
   Result<std::string> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
-                                    std::chrono::steady_clock::time_point end);
+                                    std::chrono::steady_clock::time_point end,
+                                    const std::optional<Hash>& sent);
   /// Asks the insurers that wait for a paper or a person why, but not after `end`.
   void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
   Result<std::string> leave(const ApiCall& call);

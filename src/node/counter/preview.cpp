@@ -144,7 +144,9 @@ class PreviewRound {
       set_reason(out,
                  {{"以医保部门确认医保结算为前提", "if a bureau confirms the public settlement"}});
     }
-    if (out.pays_fen != 0U) return;
+    if (out.pays_fen != 0U || payer.product->cover_basis == contracts::CoverBasis::item_date) {
+      return;
+    }
     set_reason(out, outside_cover_text(payer.days.from_day, payer.days.to_day, bill.admitted_day,
                                        bill.discharged_day));
   }

@@ -6,6 +6,7 @@
 #include "contracts/adjudication/payout.h"
 #include "contracts/events.h"
 #include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
 #include "node/base/attested_consents.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/discharges/claim_filer.h"
@@ -32,8 +33,9 @@ PreviewAllowance::Questions questions_in(const ledger::Chain& chain, Height heig
 
 /// The question does not name the stay. A consent for one stay is taken down by its hospital, so
 /// it counts for that hospital's questions.
-bool allows_preview(const Services& services, const contracts::PolicyState& policy,
-                    const contracts::ProductState& product, const InstitutionId& hospital) {
+bool allows_preview(const Services& services, const PolicyId& id,
+                    const contracts::PolicyState& policy, const contracts::ProductState& product,
+                    const InstitutionId& hospital) {
   const TimeMs now = services.chain.header(services.chain.height())->timestamp;
   bool out = false;
   services.consents.for_each(policy.subject, [&](const contracts::ConsentState& consent) {
@@ -41,7 +43,8 @@ bool allows_preview(const Services& services, const contracts::PolicyState& poli
                           ? consent.submitted_by == hospital
                           : product.authorization != contracts::ClaimAuthorization::per_claim;
     out = out || (fits && covers_bills(consent, hospital, now) &&
-                  consent.terms.automatic != contracts::AutomaticReading::refused);
+                  consent.terms.automatic != contracts::AutomaticReading::refused &&
+                  contracts::serves_policy(services.state(), consent, id, policy));
   });
   return out;
 }
@@ -98,7 +101,7 @@ Result<PreviewAnswer> PreviewDesk::answer(const InstitutionId& hospital,
       question.first_day > policy->to_day) {
     return fail(Errc::not_authorized, "this insurer has no such policy on these days");
   }
-  if (!allows_preview(services_, *policy, *terms, hospital)) {
+  if (!allows_preview(services_, question.policy, *policy, *terms, hospital)) {
     return fail(Errc::not_authorized, "the person has not consented");
   }
   if (services_.store.has(kHeldPolicies, question.policy)) return PreviewAnswer{{}, true, {}};

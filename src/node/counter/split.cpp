@@ -6,6 +6,8 @@
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "node/claims/stay_ledger.h"
+#include "node/correspondence/claimant_index.h"
+#include "node/correspondence/notice_channel.h"
 #include "node/counter/kept_previews.h"
 #include "node/counter/waiting_reasons.h"
 #include "node/discharges/reported_stays.h"
@@ -95,6 +97,12 @@ bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& on
 void add_days_of_policy(const Services& services, const StayTimes& times, SplitPayer& payer) {
   const auto policy = contracts::find_policy(services.state(), payer.policy);
   if (!policy || payer.state != PayerState::agreed || payer.pays_fen != 0U) return;
+  // By the dates of items, a policy pays for its part of a stay.
+  const auto claim = contracts::find_claim(services.state(), payer.claim);
+  const auto product =
+      claim ? contracts::find_product(services.state(), claim->product, claim->product_version)
+            : std::nullopt;
+  if (product && product->cover_basis == contracts::CoverBasis::item_date) return;
   const auto day = [&](TimeMs time) {
     return contracts::civil_day(time, services.genesis.utc_offset_minutes);
   };
@@ -103,6 +111,18 @@ void add_days_of_policy(const Services& services, const StayTimes& times, SplitP
     payer.reason = text->en;
     payer.reason_zh = text->zh;
   }
+}
+
+/// Several stays can have one number, so the clerk must see whose this is.
+void add_person_and_days(const Services& services, const std::optional<StayTimes>& times,
+                         Split& out) {
+  if (const auto person = ClaimantIndex(services.store).find(out.stay)) {
+    out.person = masked_recipient(*person);
+  }
+  if (!times) return;
+  const auto offset = services.genesis.utc_offset_minutes;
+  out.admitted = contracts::civil_date_text(contracts::civil_day(times->admitted, offset));
+  out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
 void add_correction(const claims::StayMoney& money, Split& out) {
@@ -153,6 +173,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   bool is_final = true;
   const claims::PatientAccount account = patient_account(services, stay, money);
   const auto times = services.store.find(kStayTimes, reported->record_list);
+  add_person_and_days(services, times, out);
   for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
     SplitPayer& payer = out.payers.emplace_back(split_payer(*this, one, money));
     if (payer.state == PayerState::no_answer && !out.complete &&
@@ -170,7 +191,9 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   }
   out.complete = out.complete && is_final;
   const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
-  out.consent_missing = waiting && filer.find(*waiting).lacks_consent;
+  const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
+  out.consent_missing = left.lacks_consent;
+  out.premium_pending = left.awaits_premium;
   out.patient_pays_fen = money.patients_share();
   out.paid_fen = account.paid;
   out.paid_is_assumed = account.is_assumed;

@@ -61,6 +61,9 @@ struct SplitPayer {
 struct Split {
   EncounterId stay;
   std::string number;
+  std::string person;
+  std::string admitted;
+  std::string discharged;
   contracts::ReportKind kind{contracts::ReportKind::inpatient_discharge};
   std::uint32_t bill_version = 1;
   bool interim = false;
@@ -68,6 +71,7 @@ struct Split {
   bool at_counter = false;
   bool complete = false;
   bool consent_missing = false;
+  bool premium_pending = false;
   std::string currency;
   std::uint64_t total = 0;
   std::uint64_t public_funds = 0;
@@ -86,6 +90,9 @@ struct Split {
   FIELDS(Split){
       FIELD(stay, "id of the encounter"),
       FIELD(number, at_most(128), "of the stay, as written"),
+      FIELD(person, at_most(128), "the end of the person's number; empty if not known"),
+      FIELD(admitted, at_most(16), "civil date; empty if not known"),
+      FIELD(discharged, at_most(16), "the same"),
       FIELD(kind, "of the bill"),
       FIELD(bill_version, "from 1"),
       FIELD(interim, "the stay goes on"),
@@ -93,6 +100,7 @@ struct Split {
       FIELD(at_counter, "the patient has not left"),
       FIELD(complete, "all insurers with a claim have decided on the newest bill"),
       FIELD(consent_missing, "a further policy gets its claim once the patient consents"),
+      FIELD(premium_pending, "a further policy gets its claim once its premium is debited"),
       FIELD(currency, at_most(8), "ISO 4217"),
       FIELD(total, "of the bill, minor units"),
       field("public", &Split::public_funds, "paid by public funds, minor units"),

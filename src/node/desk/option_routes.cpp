@@ -159,6 +159,17 @@ Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruli
 json doubts_json(const CaseLook& look) {
   json out = json::array();
   if (look.verdicts.empty()) return out;
+  if (const auto& ruled = look.against_bureau) {
+    const std::string claim = ruled->claim.hex().substr(0, 8);
+    const std::string zh = ruled->is_pre_existing ? "属于" : "不属于";
+    const std::string en = ruled->is_pre_existing ? "was" : "was not";
+    out.push_back(
+        {{"code", "history_ruled"},
+         {"text_zh",
+          "该被保险人的理赔 " + claim + " 已由理赔员认定" + zh + "既往症，与医保部门的答复相反"},
+         {"text_en", "in claim " + claim + ", adjusters ruled that the person " + en +
+                         " treated before the cover began; the bureau says the opposite"}});
+  }
   std::set<contracts::DecisionReason> doubts(look.doubts.begin(), look.doubts.end());
   for (const auto& one : desk::all_doubts(input_of(look))) doubts.insert(one);
   for (const contracts::DecisionReason& one : doubts) {

@@ -32,6 +32,11 @@ using ClaimSet = std::set<ClaimId>;
 
 constexpr Roles kSearchRoles = {Role::claims_adjuster, Role::clinician, Role::data_officer,
                                 Role::compliance, Role::auditor};
+/// Those to whom view_payouts() shows a payout, at an insurer and at a hospital.
+constexpr Roles kInsurerPayoutRoles = {Role::claims_adjuster, Role::compliance, Role::auditor,
+                                       Role::gateway};
+constexpr Roles kReporterPayoutRoles = {Role::claims_adjuster, Role::data_officer, Role::compliance,
+                                        Role::gateway};
 constexpr std::size_t kSearchPage = 50;
 constexpr std::size_t kSearchTextMax = 128;  // of an entry of the staff log
 
@@ -113,6 +118,12 @@ Result<SearchTerms> read_search_terms(const ApiCall& call) {
 Result<Height> record_search(const ApiCall& call, const SearchTerms& terms) {
   if (terms.person.empty() && terms.stay.empty() && terms.amount == 0) return Height{};
   TRY(kSearchRoles.require(call.member));
+  // The chain would refuse each hit to other roles, and "no claim" would be a wrong answer.
+  if (terms.amount > 0 && !terms.is_one_text) {
+    const bool is_insurer = api::is_own_kind(call.services, ledger::InstitutionKind::insurer);
+    const Roles& roles = is_insurer ? kInsurerPayoutRoles : kReporterPayoutRoles;
+    TRY(roles.require(call.member));
+  }
   const std::string about = !terms.person.empty() ? terms.person
                             : !terms.stay.empty() ? terms.stay
                                                   : "a payout";

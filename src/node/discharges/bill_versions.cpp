@@ -3,6 +3,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <set>
 
 #include "contracts/adjudication/payout.h"
 #include "fhir/money.h"
@@ -117,9 +118,7 @@ Result<BillTotals> add_version(const Services& services,
                    open_before - std::min(open_before, next.open), out));
     bill.details.refund = out.versions.back().refund;
   }
-  for (const contracts::Invoice& invoice : bill.invoices) {
-    if (bill.details.is_interim) out.interim_invoices.push_back(invoice.number);
-  }
+  for (const contracts::Invoice& invoice : bill.invoices) out.invoices.push_back(invoice.number);
   out.number = bill.encounter_number;
   out.is_interim = bill.details.is_interim;
   bill.details.is_at_counter = out.was_at_counter && !has_left;
@@ -193,6 +192,33 @@ std::string wrong_person_advice(const EncounterId& other) {
   return "another person's stay has this number on these days. If it named the wrong person, run "
          "'baolian counter reverse " +
          other.hex().substr(0, 12) + " --wrong-person'";
+}
+
+std::string taken_invoice_advice(const std::string& number) {
+  return "an invoice of this bill was reported with stay " + number +
+         ". To correct that stay, send the bill under its number, or reverse it first";
+}
+
+std::string second_stay_text(const SecondStay& other) {
+  return "stay " + other.number + " of this person " +
+         (other.has_time ? "overlaps this one in time"
+                         : "has the same invoice number, or one that this bill replaces");
+}
+
+std::vector<std::string> dropped_invoices(const BillTotals& reported, const fhir::Discharge& next) {
+  std::vector<std::string> out;
+  // A reversal without a file means all invoices. A file may cancel only one, or a replaced one.
+  if (next.payload.invoices.empty() && next.void_invoices.empty()) return out;
+  std::set<std::string> named = bare_numbers(next.payload);
+  for (const std::string& number : next.void_invoices) named.insert(bare_number(number));
+  for (const std::string& number : reported.invoices) {
+    if (!named.contains(bare_number(number))) out.push_back(number);
+  }
+  return out;
+}
+
+void add_to_message(std::string& message, const std::string& sentence) {
+  message += (message.empty() ? "" : "; ") + sentence;
 }
 
 }  // namespace baolian::node

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "contracts/claims/payload.h"
 #include "fhir/fhir.h"
@@ -29,6 +31,17 @@ Result<BillTotals> add_version(const Services& services,
 bool is_of_wrong_person(const Services& services, const contracts::EncounterState& stay);
 
 std::string wrong_person_advice(const EncounterId& other);
+/// For a bill that is refused because the stay with this number has one of its invoices.
+std::string taken_invoice_advice(const std::string& number);
+/// What the other stay has in common with a bill.
+std::string second_stay_text(const SecondStay& other);
+
+/// The invoices of the reported bill that the file has neither as valid nor as cancelled. They
+/// would count as reversed, although the file may only be meant to add to them.
+std::vector<std::string> dropped_invoices(const BillTotals& reported, const fhir::Discharge& next);
+
+/// Adds a sentence to the message of an outcome.
+void add_to_message(std::string& message, const std::string& sentence);
 
 /// The version that reverses a stay of `person`. It has nothing else of `bill` but its times.
 fhir::Discharge reversal_of(const contracts::ClaimPayload& bill, const std::string& person);

@@ -3,6 +3,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
@@ -10,6 +11,7 @@
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/life.h"
+#include "contracts/policies/policies.h"
 #include "crypto/random.h"
 #include "node/base/attested_consents.h"
 #include "node/correspondence/service_counters.h"
@@ -29,6 +31,9 @@ constexpr std::uint64_t kLookPauseMs = 200;
 constexpr std::uint64_t kAfterFilingMs = 1'000;
 constexpr std::size_t kStaysATurn = 1'000;  // about 40 ms
 constexpr std::uint64_t kClearEveryMs = 86'400'000;
+constexpr std::uint64_t kFiledRoundEveryMs = 60 * kMinuteMs;
+constexpr std::size_t kFiledStaysATurn = 50;
+constexpr std::size_t kFilingsOfReportMax = 32;
 
 /// Pseudonyms of the persons whose policies or consents the operation changed. A consent that only
 /// its grantee signed has no effect, and anybody can give thousands of them.
@@ -69,19 +74,21 @@ TimeMs refused_until(const ledger::Receipt& refusal, TimeMs now) {
   return may_pass ? now + 60 * kMinuteMs : TimeMs{UINT64_MAX};
 }
 
+struct UnfiledPolicy {
+  PolicyId id;
+  contracts::PolicyState state;
+  bool is_per_claim = false;  ///< it needs a consent for this very stay
+};
+
 /// Policies of one insurer that cover a day of the stay and have no claim for it.
 struct UnfiledPolicies {
-  std::vector<PolicyId> policies;
+  std::vector<UnfiledPolicy> policies;
   std::vector<PolicyId> pending;       ///< they would, once their premium is debited
-  bool is_per_claim = false;           ///< one of them needs a consent for this very stay
   std::optional<TimeMs> withdrawn_at;  ///< the last withdrawal of a claim for this stay
 };
 
-struct CoveringConsent {
-  ConsentId id;
-  bool is_of_stay = false;  ///< given for this very stay
-  bool may_program_read = false;
-};
+/// The consents that cover a stay, the preferred one first.
+using RankedConsents = std::multimap<int, contracts::ConsentState, std::greater<>>;
 
 /// Time of the claim's withdrawal, which is the last entry of its log.
 TimeMs withdrawal_time(const Services& services, const ClaimId& claim) {
@@ -125,25 +132,23 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
             std::max(out.withdrawn_at.value_or(TimeMs{}), withdrawal_time(services, filed->claim));
       }
     }
-    out.policies.push_back(id);
     const auto product = contracts::find_product(state, policy->product, policy->product_version);
-    out.is_per_claim |=
+    const bool is_per_claim =
         product && product->authorization == contracts::ClaimAuthorization::per_claim;
+    out.policies.push_back({id, *policy, is_per_claim});
   }
   return out;
 }
 
-/// Finds a consent that covers the stay. Prefers a consent for this stay to a general one, because
-/// some products require it. Then prefers one that this hospital or a medical-insurance bureau
-/// attested, because any other hospital could revoke its own, and one that lets programs read. If
-/// the person withdrew the claim, the consent must be for this stay and later than that: a general
-/// one does not say that the person wants this claim again.
-std::optional<CoveringConsent> consent_for(const Services& services, const UnfiledEncounter& stay,
-                                           const SubjectId& subject,
-                                           std::optional<TimeMs> withdrawn_at) {
+/// Prefers a consent for this stay to a general one, because some products require it. Then prefers
+/// one that this hospital or a medical-insurance bureau attested, because any other hospital could
+/// revoke its own, and one that lets programs read. If the person withdrew the claim, the consent
+/// must be for this stay and later than that: a general one does not say that the person wants this
+/// claim again.
+RankedConsents consents_for(const Services& services, const UnfiledEncounter& stay,
+                            const SubjectId& subject, std::optional<TimeMs> withdrawn_at) {
   const TimeMs now = services.chain.header(services.chain.height())->timestamp;
-  std::optional<CoveringConsent> best;
-  int rank_of_best = -1;
+  RankedConsents out;
   services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
     const auto& terms = consent.terms;
     const bool is_of_stay = terms.encounter == stay.encounter;
@@ -155,12 +160,44 @@ std::optional<CoveringConsent> consent_for(const Services& services, const Unfil
         consent.attested_by == services.self ||
         (attestor && attestor->is(ledger::InstitutionKind::medical_insurance));
     const bool may_program_read = terms.automatic != contracts::AutomaticReading::refused;
-    const int rank = (is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) + (may_program_read ? 1 : 0);
-    if (rank <= rank_of_best) return;
-    best = CoveringConsent{terms.id, is_of_stay, may_program_read};
-    rank_of_best = rank;
+    out.emplace((is_of_stay ? 4 : 0) + (is_known_here ? 2 : 0) + (may_program_read ? 1 : 0),
+                consent);
   });
-  return best;
+  return out;
+}
+
+/// By the rule of protocol version 3, also on earlier chains, which would accept more.
+bool may_file_under(const Services& services, const contracts::ConsentState& consent,
+                    const UnfiledPolicy& policy) {
+  return (consent.terms.encounter || !policy.is_per_claim) &&
+         contracts::serves_policy(services.state(), consent, policy.id, policy.state);
+}
+
+/// Adds the filings that give these policies their claims. Returns whether each has a consent.
+bool choose_filings(const Services& services, const RankedConsents& consents,
+                    const std::vector<UnfiledPolicy>& policies,
+                    std::vector<contracts::Filing>& out) {
+  std::vector<UnfiledPolicy> left = policies;
+  const auto takes_some = [&](const contracts::ConsentState& consent) {
+    return std::erase_if(left, [&](const UnfiledPolicy& one) {
+             return may_file_under(services, consent, one);
+           }) > 0;
+  };
+  // Before version 3 the first filing of a pseudonym takes all its policies.
+  const bool needs_several = services.rules().binds_consents_to_policies;
+  std::map<ConsentId, const contracts::ConsentState*> chosen;
+  for (const auto& [rank, consent] : consents) {
+    if (takes_some(consent) && (needs_several || chosen.empty())) {
+      chosen.emplace(consent.terms.id, &consent);
+    }
+  }
+  const bool has_all = left.empty();
+  // The chain takes the filings in this order, and refuses one for which no policy is left.
+  left = policies;
+  for (const auto& [id, consent] : chosen) {
+    if (takes_some(*consent)) out.push_back({consent->terms.subject, id});
+  }
+  return has_all;
 }
 
 Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
@@ -187,24 +224,39 @@ bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& h
          terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
 }
 
+bool has_confirmed_consent(const Services& services, const PolicyId& id) {
+  const ledger::StateReader& state = services.state();
+  const auto policy = contracts::find_policy(state, id);
+  if (!policy) return false;
+  // An idle chain makes no blocks.
+  const TimeMs now =
+      std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
+  if (covers_bills(contracts::consent_of(id, *policy), InstitutionId{}, now)) return true;
+  // A guardian consents at a counter, and so does a person who has revoked.
+  return ledger::find_row(
+      state, keys::subject_consents(policy->subject), [&](const ledger::KeyValue& row) {
+        const auto one = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
+        return one && one->attested_at > policy->consent.revoked_at &&
+               covers_bills(*one, InstitutionId{}, now) &&
+               contracts::serves_policy(state, *one, id, *policy);
+      });
+}
+
 std::vector<CoveringPolicy> covering_policies(const Services& services,
                                               const UnfiledEncounter& stay) {
-  const ledger::StateReader& state = services.state();
   std::vector<CoveringPolicy> out;
   for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
     if (subject.audience.is_zero()) continue;
     const UnfiledPolicies found = find_unfiled(services, stay, subject, /*is_correction=*/true);
     if (found.policies.empty()) continue;
-    const auto consent = consent_for(services, stay, subject, found.withdrawn_at);
-    for (const PolicyId& id : found.policies) {
-      const auto policy = contracts::find_policy(state, id);
-      const auto product =
-          policy ? contracts::find_product(state, policy->product, policy->product_version)
-                 : std::nullopt;
-      if (!product) continue;
-      const bool is_per_claim = product->authorization == contracts::ClaimAuthorization::per_claim;
-      const bool has_consent = consent && (consent->is_of_stay || !is_per_claim);
-      out.push_back({id, *policy, has_consent, has_consent && consent->may_program_read});
+    const RankedConsents consents = consents_for(services, stay, subject, found.withdrawn_at);
+    for (const UnfiledPolicy& policy : found.policies) {
+      const auto best = std::ranges::find_if(
+          consents, [&](const auto& one) { return may_file_under(services, one.second, policy); });
+      const bool has_consent = best != consents.end();
+      const bool may_program_read =
+          has_consent && best->second.terms.automatic != contracts::AutomaticReading::refused;
+      out.push_back({policy.id, policy.state, has_consent, may_program_read});
     }
   }
   return out;
@@ -245,9 +297,13 @@ bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
 }
 
 ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_correction) const {
+  return find_for(person_of_stay(services_, stay), stay, is_correction);
+}
+
+ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEncounter& stay,
+                                          bool is_correction) const {
   Fileable out;
   if (!is_correction && is_of_other_person(stay)) return out;
-  const Person person = person_of_stay(services_, stay);
   out.lacks_secrets = !person.is_complete;
   for (const SubjectId& subject : person.lasting()) {
     const InstitutionId& audience = subject.audience;
@@ -263,14 +319,13 @@ ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_corr
       continue;
     }
     out.policies += unfiled.policies.size();
-    if (const auto consent = consent_for(services_, stay, subject, unfiled.withdrawn_at)) {
-      out.filings.push_back({subject, consent->id});
-      out.lacks_consent |= unfiled.is_per_claim && !consent->is_of_stay;
-    } else if (!unfiled.withdrawn_at) {
-      out.lacks_consent = true;
-    }
+    const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawn_at);
+    const bool has_all = choose_filings(services_, consents, unfiled.policies, out.filings);
+    out.lacks_consent |= !has_all && !unfiled.withdrawn_at;
   }
   std::sort(out.filings.begin(), out.filings.end());
+  // The next look at the stay files the others.
+  out.filings.resize(std::min(out.filings.size(), kFilingsOfReportMax));
   return out;
 }
 
@@ -417,6 +472,9 @@ void ClaimFiler::invite(const contracts::Reported& event) {
 void ClaimFiler::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   bring_back(event);
   if (const auto reported = contracts::event_as<contracts::Reported>(event)) invite(*reported);
+  if (event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled)) {
+    next_filed_round_ = TimeMs{};
+  }
   if (stays_.size() == 0) return;
   for (const SubjectId& subject : subjects_of(services_.state(), event, leaf)) {
     for (const UnfiledEncounter& stay : stays_.of_subject(subject)) {
@@ -432,8 +490,33 @@ void ClaimFiler::look_at_due(TimeMs now) {
   }
 }
 
+/// A policy can begin before its enrolment, and so cover a stay that was put aside. A round through
+/// all of them follows each enrolment, the start of the node, and each hour for missed blocks.
+void ClaimFiler::look_at_filed(TimeMs now) {
+  if (!Backoff::is_due(next_filed_turn_.value, now.value, kLookPauseMs)) return;
+  if (!filed_turn_) {
+    if (!Backoff::is_due(next_filed_round_.value, now.value, kFiledRoundEveryMs)) return;
+    next_filed_round_ = now + kFiledRoundEveryMs;
+  }
+  next_filed_turn_ = now + kLookPauseMs;
+  const TimeMs block_time = services_.chain.header(services_.chain.height())->timestamp;
+  for (const UnfiledEncounter& stay : stays_.take_filed_turn(filed_turn_, kFiledStaysATurn)) {
+    const auto encounter = contracts::find_encounter(services_.state(), stay.encounter);
+    if (!encounter || encounter->record_list != stay.list() || encounter->lapses_at < block_time) {
+      continue;
+    }
+    // Asks no evaluators: after an insurer has joined, that would use up the day's limit.
+    const Fileable fileable =
+        find_for(services_.pseudonyms.known(stay.person), stay, /*is_correction=*/false);
+    if (fileable.policies == 0 && !fileable.awaits_premium) continue;
+    stays_.bring_back(stay.encounter, encounter->lapses_at);
+    look_at(stay);
+  }
+}
+
 void ClaimFiler::work(TimeMs now) {
   look_at_due(now);
+  look_at_filed(now);
   if (Backoff::is_due(next_clearing_.value, now.value, kClearEveryMs)) {
     next_clearing_ = now + kClearEveryMs;
     // Not by this machine's clock, which may be years ahead.

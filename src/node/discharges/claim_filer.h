@@ -16,6 +16,7 @@
 #include "node/correspondence/claimant_index.h"
 #include "node/correspondence/notification_outbox.h"
 #include "node/discharges/unfiled_encounters.h"
+#include "node/pseudonyms/person.h"
 #include "node/submit/schedule.h"
 #include "node/submit/submitter.h"
 
@@ -32,6 +33,10 @@ std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
 /// be for one stay only.
 bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& hospital,
                   TimeMs block_time);
+
+/// Whether a consent that serves the policy has effect and lets its insurer read bills. Only then
+/// may the premium be debited.
+bool has_confirmed_consent(const Services& services, const PolicyId& id);
 
 /// A policy that covers a day of a stay.
 struct CoveringPolicy {
@@ -58,8 +63,8 @@ class ClaimFiler {
 
   /// The claims of a stay that can be filed now.
   struct Fileable {
-    /// One per insurer that has a policy without a claim for the stay, and a consent that covers
-    /// it. After the person withdrew a claim, only a later consent for this one stay counts.
+    /// For the policies without a claim for the stay that a consent serves. After the person
+    /// withdrew a claim, only a later consent for this one stay counts.
     std::vector<contracts::Filing> filings;
     std::size_t policies = 0;    ///< of all insurers, that cover the stay and have no claim for it
     bool lacks_consent = false;  ///< for one of them; false if the person withdrew that claim
@@ -86,7 +91,7 @@ class ClaimFiler {
   /// Looks at the stays that an event or the end of a filing has named.
   void look_at_due(TimeMs now);
   /// Also looks at all stays in turn. This finds what no event shows: a consent whose period
-  /// begins, a report that lapses, or a block that was missed.
+  /// begins, a report that lapses, a block that was missed, or a new policy for a filed stay.
   void work(TimeMs now);
 
  private:
@@ -95,6 +100,8 @@ class ClaimFiler {
     Fileable of;
     TimeMs until;
   };
+  Fileable find_for(const Person& person, const UnfiledEncounter& stay, bool is_correction) const;
+  void look_at_filed(TimeMs now);
   bool is_of_other_person(const UnfiledEncounter& stay) const;
   void forget(const UnfiledEncounter& stay);
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
@@ -112,7 +119,10 @@ class ClaimFiler {
   Schedule<Commitment> looks_;        ///< by UnfiledEncounter::list()
   TimeMs next_turn_;
   TimeMs next_clearing_;
-  Commitment turn_;   ///< the last stay that work() looked at
+  TimeMs next_filed_turn_;
+  TimeMs next_filed_round_;
+  std::optional<UnfiledEncounters::FiledKey> filed_turn_;  ///< nullopt between two rounds
+  Commitment turn_;                                        ///< the last stay that work() looked at
   std::mutex mutex_;  // guards the members below, both by UnfiledEncounter::list()
   std::set<Commitment> under_way_;
   std::map<Commitment, Refusal> refused_;

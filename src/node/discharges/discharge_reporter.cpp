@@ -47,6 +47,41 @@ void refuse_late(DischargeOutcome& outcome) {
          "with you");
 }
 
+/// For a stay without a report: true if this file or a newer one cancels it. Older files may still
+/// wait for the network, so the cancellation is kept.
+bool refuse_cancelled(const ReportedStays& reported, const contracts::ClaimPayload& bill,
+                      TimeMs arrived, TimeMs latest, DischargeOutcome& outcome) {
+  const TimeMs cancelled = reported.cancelled_at(bill, latest);
+  if (!bill.invoices.empty() && cancelled <= arrived) return false;
+  reported.keep_cancelled(bill, std::max(cancelled, arrived));
+  reject(outcome, contracts::Code::encounter_unknown,
+         bill.invoices.empty()
+             ? "all invoices of the stay are cancelled, and no report of it is there to reverse; "
+               "no earlier file with this stay will be reported"
+             : "a newer file has cancelled this stay, so it is not reported");
+  return true;
+}
+
+/// A stay is judged by the state, which lacks a report that has no outcome yet. The error lets the
+/// file be kept.
+Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& network) {
+  if (!submitter.has_unanswered()) return ok();
+  if (!network) return network.error();
+  if (submitter.wait_for_unanswered()) return ok();
+  return fail(Errc::not_certified, "an earlier write of this node has no outcome yet");
+}
+
+/// For a rejection by the chain of which this node knows only the code.
+std::string rejection_message(std::uint16_t code) {
+  if (contracts::Code{code} == contracts::Code::invoice_already_reported) {
+    return "an invoice of this bill was reported with another stay; check its code and number, or "
+           "correct that stay first";
+  }
+  const contracts::CodeEntry* const known = contracts::find_code(code);
+  if (known == nullptr) return "the chain refused the report";
+  return std::string(known->sentence) + " " + std::string(known->advice);
+}
+
 fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base_cost_item) {
   const ledger::Genesis& genesis = services.genesis;
   fhir::FhirOptions out;
@@ -68,6 +103,44 @@ bool is_final(const Services& services, const ReportedStays::Place& place) {
          (!takes_corrections(services, *place.earlier) || place.earlier->has_decision);
 }
 
+/// Whether the stay has a valid bill that was lost with a disk. This node cannot tell a correction
+/// of it from the same bill.
+bool has_lost_bill(const ReportedStays::Place& place) {
+  return place.earlier && place.earlier->bill == Hash{} && !place.earlier->state.invoices.empty();
+}
+
+std::string ambiguity_message(const ReportedStays::Place& place) {
+  if (!place.earlier || place.earlier->bill != Hash{}) {
+    return "the bill may correct either of two stays with this number; check its person, days and "
+           "invoice number";
+  }
+  return "stay " + place.earlier->encounter.hex().substr(0, 12) +
+         " has this number, and its bill was lost with a disk. This node cannot tell whether this "
+         "bill replaces it. Send the lost bill again unchanged, and then this one; or give another "
+         "stay a number of its own";
+}
+
+/// Rejects a bill that may be that of another stay. No sign here is sure enough to reverse the
+/// report that the bill was to correct. `outline`: of outline_of().
+bool refuse_likely_copy(const Services& services, const ReportedStays& reported,
+                        const UnfiledEncounters& stays, const contracts::ClaimPayload& bill,
+                        const StayFacts& outline, const ReportedStays::Place& place,
+                        const StaysOfFile& others, DischargeOutcome& outcome) {
+  const EncounterId own = contracts::encounter_id(services.self, place.tag);
+  // A lost bill was compared with the others when it came first.
+  if (!has_lost_bill(place) && is_old_copy(services, stays, bill, own)) {
+    reject(outcome, contracts::Code::encounter_already_reported,
+           "a stay of this person with the same days was reported, and this node cannot compare "
+           "the two bills. After a restore, send the lost bills again, and then "
+           "this one. If it is still rejected and is another stay, speak with the insurer");
+    return true;
+  }
+  const auto second = reported.find_second_stay(outline, own, others);
+  if (!second || !second->is_certain()) return false;
+  reject(outcome, contracts::Code::invoice_already_reported, taken_invoice_advice(second->number));
+  return true;
+}
+
 bool is_wrong_persons_stay(const Services& services, const EncounterId& id) {
   const auto stay = contracts::find_encounter(services.state(), id);
   return stay && stay->reporter == services.self && is_of_wrong_person(services, *stay);
@@ -79,6 +152,33 @@ bool waits_for_invoice(const Services& services, const contracts::ClaimsReport& 
     const auto held = contracts::find_invoice(services.state(), one.tag, services.self);
     return held && is_wrong_persons_stay(services, held->encounter);
   });
+}
+
+/// Names the stay that has an invoice of a refused report; empty if there is none.
+std::string holder_message(const Services& services, const ReportedStays& reported,
+                           const contracts::ClaimsReport& report) {
+  if (waits_for_invoice(services, report)) {
+    return "the invoice was reported for another person, and that bill is reversed. It is free "
+           "once that person's insurers have decided again; send this bill again then";
+  }
+  std::vector<InvoiceTag> tags;
+  for (const auto& invoice : report.invoices) tags.push_back(invoice.tag);
+  const EncounterId own = contracts::encounter_id(services.self, report.encounter);
+  const auto holder = reported.holder_of(tags, own);
+  return holder ? taken_invoice_advice(*holder) : "";
+}
+
+/// Runs after the report, so that the later one of two simultaneous stays sees the other.
+void note_second_stay(const ReportedStays& reported, StayFacts outline,
+                      const std::vector<std::string>& void_invoices, DischargeOutcome& outcome) {
+  if (outline.person.empty() || outcome.outcome == "rejected") return;
+  for (const std::string& number : void_invoices) outline.numbers.insert(bare_number(number));
+  const auto other = reported.find_second_stay(outline, outcome.encounter, {});
+  if (!other) return;
+  outcome.has_second_stay = true;
+  add_to_message(outcome.message,
+                 second_stay_text(*other) + " (its id: " + other->stay.hex().substr(0, 12) +
+                     "), so insurers pay both. If they are one stay, reverse the wrong one");
 }
 
 /// The discharges that pass `check`. The report lists the others as skipped.
@@ -165,8 +265,10 @@ Result<void> DischargeReporter::confirm_report(const EarlierReport& report,
 struct DischargeReporter::Open {
   Prepared prepared;
   DischargeOutcome outcome;
+  StayFacts outline;        ///< of the bill; empty for a reversal
   bool is_settled = false;  ///< the outcome is known; nothing must be sent
   bool is_new = false;      ///< the chain had none of its invoices
+  std::vector<std::string> void_invoices;
   std::future<Result<std::vector<OperationOutcome>>> answer;
 };
 
@@ -184,7 +286,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   if (out.outcome == "unfiled") out.message = wait_for_keys();
   const auto other =
       services_.rules().has_settlement ? stores_.reported.find_other_person(payload) : std::nullopt;
-  if (other) out.message += (out.message.empty() ? "" : "; ") + wrong_person_advice(*other);
+  if (other) add_to_message(out.message, wrong_person_advice(*other));
   out.encounter_number = payload.encounter_number;
   out.encounter = earlier.encounter;
   out.payload = earlier.state.payload.record;
@@ -225,9 +327,7 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
            ": person, days, items, amounts and invoices are equal. It counts under that number "
            "only";
   }
-  if (!is_old_copy(services_, stores_.stays, bill, stay)) return "";
-  return "an earlier program of this node reported a stay of this person with the same period and "
-         "amounts. If this is another stay, speak with the insurer";
+  return "";
 }
 
 /// Tells the chain that the earlier report was wrong, and sends no new one.
@@ -245,26 +345,28 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
                                                             const Source& source,
                                                             StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
-  const std::string number = bill.encounter_number;
   const ReportedStays::Place place = stores_.reported.place_of(bill, others, source.arrived);
   const std::optional<EarlierReport>& earlier = place.earlier;
   const BillHashes hashes = hashes_of(bill);
   Open out;
-  out.outcome.encounter_number = number;
+  out.outcome.encounter_number = bill.encounter_number;
   out.is_settled = true;
-  if (bill.invoices.empty() && !earlier) {
-    reject(out.outcome, contracts::Code::encounter_unknown,
-           "all invoices of the stay are cancelled, and no report of it is there to reverse");
+  if (!bill.invoices.empty()) out.outline = outline_of(services_, bill, discharge.numbered_by_id);
+  out.void_invoices = discharge.void_invoices;
+  // Calls that wait do not go on in their order of arrival. An arrival after the present time
+  // only shows that the clock was set back.
+  const TimeMs latest = source.was_kept ? ReportedStays::kForEver : services_.clock();
+  if (!earlier && refuse_cancelled(stores_.reported, bill, source.arrived, latest, out.outcome)) {
+    stores_.reported.forget_refused(hashes.stripped,
+                                    contracts::encounter_id(services_.self, place.tag));
     return out;
   }
   if (place.is_ambiguous) {
-    reject(out.outcome, contracts::Code::encounter_already_reported,
-           "the bill may correct either of two stays with this number; check its person, days and "
-           "invoice number");
+    reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
     return out;
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
-  const bool is_newer = earlier && source.was_kept && earlier->arrived > source.arrived;
+  const bool is_newer = earlier && earlier->arrived > source.arrived && earlier->arrived <= latest;
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
   const bool is_same =
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
@@ -275,6 +377,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     if (!is_newer) TRY(confirm_report(*earlier, bill));
     TRY(check_repeated(*earlier, source));
     out.outcome = first_result(*earlier, bill);
+    if (!is_same) out.outcome.message = "a newer file has this stay; this is its result";
     return out;
   }
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
@@ -287,6 +390,18 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     if (out.is_settled) refuse_late(out.outcome);
     return out;
   }
+  return open_new_bill(std::move(out), std::move(discharge), place, hashes, named, source, others);
+}
+
+/// For a bill that the stay has not had: refuses a copy, or prepares the report or the correction.
+Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
+    Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
+    const BillHashes& hashes, const fhir::NamedCodes& named, const Source& source,
+    StaysOfFile& others) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const std::string number = bill.encounter_number;
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  const bool can_correct = earlier && takes_corrections(services_, *earlier);
   const bool amends = can_correct && services_.rules().has_settlement;
   const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
@@ -297,11 +412,19 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
       !invoices.empty() && (!is_known || others.bills.contains(hashes.stripped));
   if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
     reject(out.outcome, contracts::Code::encounter_already_reported, why);
-    if (!can_correct || (amends && earlier->state.invoices.empty())) return out;
+    if (has_lost_bill(place)) others.corrected.erase(stay);
+    if (!can_correct || has_lost_bill(place) || (amends && earlier->state.invoices.empty())) {
+      return out;
+    }
     TRY(out.prepared,
         amends ? reverse(bill, place, source) : take_back(*earlier, bill, hashes.bill));
     out.prepared.is_copy = true;
     out.is_settled = false;
+    return out;
+  }
+  if (may_be_copy && refuse_likely_copy(services_, stores_.reported, stores_.stays, bill,
+                                        out.outline, place, others, out.outcome)) {
+    others.corrected.erase(stay);
     return out;
   }
   out.is_settled = false;
@@ -318,6 +441,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
+  others.persons.emplace(out.outline.person, std::pair(number, out.outline));
   if (!services_.rules().has_second_formats) {
     TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
   }
@@ -325,8 +449,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
                          ? stores_.reported.find_other_person(bill)
                          : std::nullopt;
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source));
-  if (other)
-    out.prepared.note += (out.prepared.note.empty() ? "" : "; ") + wrong_person_advice(*other);
+  if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
   out.is_new = !earlier && !is_known;
   return out;
 }
@@ -407,6 +530,10 @@ bool DischargeReporter::Turn::take(const std::vector<fhir::Discharge>& discharge
     for (const std::string& key : identifier_keys(discharge)) {
       tags.insert(crypto::sha256(as_bytes(key)));
     }
+    // So does find_second_stay().
+    for (const std::string& number : bare_numbers(discharge.payload)) {
+      tags.insert(crypto::sha256(as_bytes(identifier_key(discharge.payload, number))));
+    }
     // The chain would take a copy under another number, and two spellings of one invoice.
     const Hash stripped = hashes_of(discharge.payload).stripped;
     tags.insert(stripped);
@@ -455,6 +582,18 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
 }
 
+std::optional<std::string> DischargeReporter::reported_as(const fhir::Discharge& discharge,
+                                                          const ReportedStays::Place& place) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const ReportedStays& reported = stores_.reported;
+  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  if (auto holder = reported.holder_of(invoice_tags(discharge, place.tag, {}), stay)) return holder;
+  if (auto copy = reported.find_copy(bill, hashes_of(bill).stripped, stay, {})) return copy;
+  const auto second =
+      reported.find_second_stay(outline_of(services_, bill, discharge.numbered_by_id), stay, {});
+  return second && second->is_certain() ? std::optional(second->number) : std::nullopt;
+}
+
 Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
   if (source.reversal != nullptr) return fhir::DischargeFile{{*source.reversal}, {}, {}};
   return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
@@ -479,6 +618,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
   if (!Turn::of_thread->take(discharges)) {
     return fail(Errc::busy, "another request reports the same stay and waits for the network");
   }
+  TRY(wait_for_earlier_reports(services_.submitter, source.network));
   discharges = skip_refused(std::move(discharges), out, [&](const fhir::Discharge& one) {
     return stores_.reported.check_number(one);
   });
@@ -513,6 +653,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
         if (!first_error) first_error = outcomes.error();
       }
     }
+    note_second_stay(stores_.reported, next.outline, next.void_invoices, next.outcome);
     next.outcome.started = started;
     next.outcome.certified_ms = watch.ms();
     out.outcomes.push_back(std::move(next.outcome));
@@ -584,11 +725,10 @@ void DischargeReporter::conclude(const Prepared& prepared,
       result.message =
           "a report with this number exists, and this bill cannot replace it. For a correction, "
           "speak with the insurer; give another stay a number of its own";
-    } else if (is_duplicate(result.code) && waits_for_invoice(services_, prepared.report)) {
-      result.message =
-          "the invoice was reported for another person, and that bill is reversed. It is free once "
-          "that person's insurers have decided again; send this bill again then";
+    } else if (is_duplicate(result.code) && services_.rules().has_settlement) {
+      result.message = holder_message(services_, stores_.reported, prepared.report);
     }
+    if (result.message.empty()) result.message = rejection_message(reported.receipt.code);
     stores_.reported.forget_refused(prepared.hashes.stripped, prepared.stay.encounter);
     stores_.stays.forget(prepared.stay);
     return;

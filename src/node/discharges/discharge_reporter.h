@@ -5,6 +5,7 @@
 #include <condition_variable>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -39,9 +40,10 @@ struct DischargeOutcome {
   std::string outcome;  ///< filed, invited (insured, no consent), unfiled (not insured), rejected
   std::string code;     ///< of a rejection
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
-  bool is_repeated = false;    ///< same content as an earlier report, whose result this is
-  bool is_corrected = false;   ///< replaces an earlier report
-  bool was_overtaken = false;  ///< it was new when it was sent, and refused as known
+  bool is_repeated = false;      ///< the result is that of an equal report, or of a newer file
+  bool is_corrected = false;     ///< replaces an earlier report
+  bool was_overtaken = false;    ///< it was new when it was sent, and refused as known
+  bool has_second_stay = false;  ///< the message names it
   /// The stay was reversed because the bill names another person. These were its invoices.
   std::optional<std::vector<InvoiceTag>> reversed;
   EncounterId encounter;
@@ -113,6 +115,11 @@ class DischargeReporter {
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
                                     TagScope& tags, std::uint32_t days_ahead = 0);
 
+  /// The number of the stay because of which report() would reject this one of check(): it has the
+  /// same bill, or one of its invoices. Requires: the TagScope of check().
+  std::optional<std::string> reported_as(const fhir::Discharge& discharge,
+                                         const ReportedStays::Place& place) const;
+
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
 
@@ -126,7 +133,7 @@ class DischargeReporter {
   /// The stays that one call reports. No other call reports them at the same time.
   class Turn;
   using Tag = std::variant<InvoiceTag, Hash>;
-  /// A file. If it was kept, later files may have replaced what it says about a stay.
+  /// A file. While it waited, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;
     fhir::BaseCostItem base_cost_item;
@@ -156,6 +163,9 @@ class DischargeReporter {
                              const Hash& hash) const;
   Result<Open> open_one(fhir::Discharge discharge, const fhir::NamedCodes& named,
                         const Source& source, StaysOfFile& others);
+  Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
+                             const BillHashes& hashes, const fhir::NamedCodes& named,
+                             const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
                            const Source& source);

@@ -6,6 +6,7 @@
 #include "contracts/calendar.h"
 #include "contracts/state_keys.h"
 #include "node/base/attested_consents.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
@@ -36,19 +37,51 @@ std::set<EncounterId> stays_since(const Services& services, const UnfiledEncount
     add_claim(contracts::id_cast<ClaimId>(request->basis.id));
     return false;
   };
-  for (const auto& subject : services.subjects.subjects_of(bill.person.value)) {
+  const Person person = services.pseudonyms.known(bill.person.value);
+  for (const auto& subject : person.lasting()) {
     for (const UnfiledEncounter& stay : stays.of_subject(subject)) out.insert(stay.encounter);
     services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
       ledger::for_each_row(services.state(), keys::consent_claims(consent.terms.id),
                            [&](const auto& row) { add_claim(keys::last_id<ClaimId>(row.key)); });
     });
   }
-  if (const auto care = services.subjects.subject(InstitutionId{}, bill.person.value)) {
-    find_entry(services.chain,
-               {ledger::LogKind::reads_of_subject, contracts::subject_log_id(*care)},
+  std::set<contracts::SubjectId> visits;
+  if (const auto old = services.subjects.subject(kCare, person.number)) visits.insert(*old);
+  if (const auto visit = person.visit(bill.admitted_day)) visits.insert(*visit);
+  for (const contracts::SubjectId& care : visits) {
+    find_entry(services.chain, {ledger::LogKind::reads_of_subject, contracts::subject_log_id(care)},
                contracts::RecordsRequest::kKind, add_request, earliest_report(bill));
   }
   return out;
+}
+
+/// Whether the day tags of a filed report are those of this bill. They are on the chain, so they
+/// tell the period also of a stay whose rows are gone.
+bool has_tagged_days(const Services& services, const contracts::EncounterState& report,
+                     const contracts::ClaimPayload& bill) {
+  const Person person = services.pseudonyms.known(bill.person.value);
+  const auto is_reported = [&](const DayTag& tag) {
+    return std::ranges::count(report.day_tags, tag) > 0;
+  };
+  const auto has_day = [&](std::uint32_t day) {
+    // The report may be older than the evaluators' keys of this day.
+    if (services.subjects.can_tag() && is_reported(services.subjects.day_tag(person.number, day))) {
+      return true;
+    }
+    const auto tags = person.day_tags(day, day);
+    return tags && std::ranges::any_of(*tags, is_reported);
+  };
+  return has_day(bill.admitted_day) && has_day(bill.discharged_day) &&
+         !has_day(bill.admitted_day - 1) && !has_day(bill.discharged_day + 1);
+}
+
+/// Whether the bill was lost with a disk, and no decision has brought its amounts back.
+bool lacks_amounts(const Services& services, const contracts::EncounterState& report) {
+  return !services.records.contains({report.payload.record, report.payload.version}) &&
+         std::ranges::any_of(report.invoices, [&](const InvoiceTag& tag) {
+           const auto invoice = contracts::find_invoice(services.state(), tag, report.reporter);
+           return invoice && !services.openings.sum(invoice->reported);
+         });
 }
 
 }  // namespace
@@ -83,10 +116,14 @@ bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
     if (!report || report->reporter != services.self) return false;
     const auto hashes = services.store.find(kBills, report->record_list);
     if (hashes && !hashes->stripped.is_zero()) return false;
+    if (!has_same_amounts(services, *report, bill) && !lacks_amounts(services, *report)) {
+      return false;
+    }
+    // Months are not enough: equal bills on other days are ordinary, as in dialysis.
     const auto stay = stays.find(report->record_list, id, report->lapses_at);
-    const bool has_days = !stay || (stay->admitted_day == bill.admitted_day &&
-                                    stay->discharged_day == bill.discharged_day);
-    return has_days && has_same_amounts(services, *report, bill);
+    return (stay && stay->admitted_day == bill.admitted_day &&
+            stay->discharged_day == bill.discharged_day) ||
+           has_tagged_days(services, *report, bill);
   });
 }
 

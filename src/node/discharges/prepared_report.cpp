@@ -40,6 +40,19 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   return lines;
 }
 
+void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
+                           const fhir::Discharge& next, std::string& note) {
+  const auto reported = services.store.find(kBillTotals, amended.record_list);
+  if (!reported) return;
+  std::string numbers;
+  for (const std::string& number : dropped_invoices(*reported, next)) {
+    numbers += (numbers.empty() ? "" : ", ") + number;
+  }
+  if (numbers.empty()) return;
+  add_to_message(note, "invoices of the earlier bill are missing and now count as reversed: " +
+                           numbers + ". If they are valid, send the stay with all its invoices");
+}
+
 }  // namespace
 
 /// The source bundle and the bill are two records. The report registers the bill. `amended`: the
@@ -155,6 +168,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   TRY(add_filings(amended, out));
   if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
+  if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
   Changes changes;
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);

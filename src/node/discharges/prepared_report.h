@@ -55,7 +55,7 @@ struct DischargeReporter::Prepared {
   contracts::ClaimsReport report;
   std::vector<ledger::Operation> operations;  // registrations first, the report last
   std::vector<std::string> problems;
-  std::string note;                       ///< why no bureau has confirmed the bill
+  std::string note;                       ///< for the clerk, once the bill is reported
   std::optional<EarlierReport> corrects;  ///< the report that claims.amend_discharge takes back
   std::optional<EarlierReport> amends;    ///< the report of which this is the next version
   std::optional<BillTotals> totals;       ///< since protocol version 3

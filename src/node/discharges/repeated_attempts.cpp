@@ -28,6 +28,13 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
   }
   if (reported > 0)
     spdlog::info("{} discharges that waited for the network were reported", reported);
+  if (const auto count =
+          std::ranges::count(report.outcomes, true, &DischargeOutcome::has_second_stay)) {
+    spdlog::warn(
+        "{} discharges that waited for the network may double another stay of their person; send "
+        "the newest version of the stays in the file of {} again, and the answer names them",
+        count, fhir::format_time(arrived, 0));
+  }
   for (const auto& [code, count] : refused) {
     spdlog::warn(
         "{} discharges that waited for the network were refused with {}; send the newest version "
@@ -158,7 +165,11 @@ void DischargeReporter::send_unsent() {
     }
     const auto report =
         report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
-    if (!report && (is_unanswered(report.error()) || report.error().code == Errc::busy)) {
+    if (!report && report.error().code == Errc::busy) {
+      send_unsent_later();  // only a stay of this file waits
+      continue;
+    }
+    if (!report && is_unanswered(report.error())) {
       failed_at_ = services_.chain.certified_height();
       next_attempt_ = services_.clock() + kUnsentPauseMs;
       return send_unsent_later();

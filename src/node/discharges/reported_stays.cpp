@@ -12,6 +12,7 @@
 #include "node/discharges/bill_versions.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/records/search_words.h"
 #include "node/store/tables.h"
 
@@ -21,6 +22,7 @@ namespace {
 namespace keys = contracts::keys;
 
 constexpr std::size_t kReportsOfBlockMax = 100'000;
+constexpr std::size_t kDayTagsMax = 64;
 
 /// The name does not show the number or the sign: it depends on a key of this node.
 Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
@@ -29,8 +31,29 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
-Salt invoice_name(const Services& services, const Hash& bill, const std::string& bare_number) {
-  return name_of(services, "", "invoice\n" + bill.hex() + bare_number);
+Salt invoice_name(const Services& services, const Hash& bill, const std::string& bare) {
+  return name_of(services, "", "invoice\n" + bill.hex() + bare);
+}
+
+/// Names that do not depend on the number of the stay: one for each of its invoice numbers, then
+/// one for each of its months.
+std::vector<Salt> names_by_person(const Services& services, const StayFacts& facts) {
+  std::vector<Salt> out;
+  for (const std::string& number : facts.numbers) {
+    out.push_back(name_of(services, number, "invoice of person\n" + facts.person));
+  }
+  const std::uint32_t last = contracts::civil_month(facts.discharged_day);
+  for (std::uint32_t month = contracts::civil_month(facts.admitted_day); month <= last; ++month) {
+    out.push_back(name_of(services, std::to_string(month), "month of person\n" + facts.person));
+  }
+  return out;
+}
+
+/// For a message. The first digits of the id if the number is not known.
+std::string number_or_id(const Services& services, const EncounterId& id,
+                         const contracts::EncounterState& stay) {
+  const std::string number = stay_number(services, id, stay.record_list);
+  return number.empty() ? id.hex().substr(0, 12) : number;
 }
 
 /// Whether a new bill has an invoice number of a kept version, and days that only touch its days.
@@ -51,6 +74,11 @@ Salt local_invoice_name(const Services& services, const contracts::ClaimPayload&
 
 Salt identifier_name(const Services& services, const std::string& key) {
   return name_of(services, "", "identifier\n" + key);
+}
+
+/// Takes the place of the record list in kOtherVersions, for stays that have no report.
+Commitment cancelled_name(const Services& services, const contracts::ClaimPayload& bill) {
+  return contracts::id_cast<Commitment>(name_of(services, bill.encounter_number, "cancelled"));
 }
 
 /// A name for each Likeness: a stay that is like this bill has one of them too.
@@ -177,6 +205,55 @@ bool is_version(const Services& services, const Hash& stripped, const EncounterI
       [&](const EncounterTag& tag) { return contracts::encounter_id(services.self, tag) == stay; });
 }
 
+/// Whether the bill and its days were lost with a disk, so that only the chain knows the stay.
+bool is_lost(const EarlierReport& report, const StayFacts& present) {
+  return report.bill == Hash{} && !present.has_days;
+}
+
+/// What the chain shows of a bill with the number of a lost stay; nullopt: it may be that stay or
+/// another one.
+std::optional<Likeness> likeness_to_lost(const Services& services, const EarlierReport& report,
+                                         const StayFacts& facts, const StayFacts& present) {
+  const contracts::EncounterState& lost = report.state;
+  const auto is_shared = [&](const InvoiceTag& tag) { return present.invoices.contains(tag); };
+  const bool has_invoice = std::ranges::any_of(facts.invoices, is_shared);
+  const Person person = services.pseudonyms.known(facts.person);
+  const auto is_tagged = [&](std::uint32_t day) {
+    const auto tags = person.day_tags(day, day);
+    // The report may be older than the evaluators' keys of this day.
+    return std::ranges::any_of(lost.day_tags, [&](const DayTag& tag) {
+      return (tags && std::ranges::count(*tags, tag) > 0) ||
+             (services.subjects.can_tag() && services.subjects.day_tag(person.number, day) == tag);
+    });
+  };
+  const std::uint32_t first = facts.admitted_day, last = facts.discharged_day;
+  const auto common = std::ranges::count_if(vault::tagged_days(first, last), is_tagged);
+  if (has_invoice) return common > 0 ? Likeness::invoice_person_and_time : Likeness::one_sign;
+  if (common > 0) {
+    // A readmission shares the day of the discharge.
+    const bool touches =
+        common == 1 && (first != last || is_tagged(first - 1) != is_tagged(last + 1));
+    return touches ? std::nullopt : std::optional(Likeness::one_sign);
+  }
+  const bool has_month = contracts::civil_month(first) <= lost.last_month &&
+                         lost.first_month <= contracts::civil_month(last);
+  if (!has_month || (!present.person.empty() && present.person != facts.person)) {
+    return Likeness::none;
+  }
+  if (lost.care_subject) {
+    // The middle of a very long stay has no tags.
+    const bool may_hide = lost.day_tags.size() == kDayTagsMax && person.has(*lost.care_subject);
+    return may_hide || !person.day_tags(first, last) ? std::nullopt : std::optional(Likeness::none);
+  }
+  if (first > contracts::civil_day(lost.reported_at, services.genesis.utc_offset_minutes)) {
+    return Likeness::none;
+  }
+  // Nothing was filed, so the chain has no person and no days. Without two codes no bill could ever
+  // prove to be this stay, and no claim is lost if it is another one.
+  const bool can_prove = !facts.invoices.empty() && !lost.invoices.empty();
+  return can_prove ? std::nullopt : std::optional(Likeness::one_sign);
+}
+
 }  // namespace
 
 std::string stay_number(const Services& services, const EncounterId& id,
@@ -224,6 +301,9 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   changes.put(kBills, record_list, hashes);
   changes.put(kStayTimes, record_list, StayTimes{{}, bill.admitted, bill.discharged});
   put_names(services_, bill, hashes.bill, stay, changes);
+  for (const Salt& name : names_by_person(services_, outline_of(services_, bill))) {
+    changes.put(kStaysOfSigns, {name, stay}, Mark());
+  }
   for (std::size_t i = 0; i < invoices.size(); ++i) {
     const contracts::Invoice& invoice = bill.invoices[i];
     const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);
@@ -247,9 +327,10 @@ void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay
 void ReportedStays::put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
                                   const EncounterTag& stay, Changes& changes) const {
   // The chain may refuse this report because of the valid one, which must stay known.
-  if (find_copy(bill, stripped, {}, {})) return;
+  const EncounterId id = contracts::encounter_id(services_.self, stay);
+  if (find_copy(bill, stripped, id, {})) return;
   changes.put(kStaysOfBills, copy_name(services_, stripped),
-              KeptStay{{}, contracts::encounter_id(services_.self, stay), bill.encounter_number});
+              KeptStay{{}, id, bill.encounter_number});
 }
 
 void ReportedStays::keep_version(const Place& place, const contracts::ClaimPayload& bill,
@@ -271,6 +352,31 @@ void ReportedStays::keep_version(const Place& place, const contracts::ClaimPaylo
     changes.put(kStaysOfSigns, {replaced, place.tag}, Mark());
   }
   services_.store.commit(std::move(changes));
+}
+
+void ReportedStays::keep_cancelled(const contracts::ClaimPayload& bill, TimeMs cancelled) const {
+  StayFacts facts = facts_of(services_, bill);
+  const std::vector<InvoiceTag> invoices = coded_invoices(services_, bill);
+  facts.invoices = {invoices.begin(), invoices.end()};
+  Changes changes;
+  changes.put(kOtherVersions, {cancelled_name(services_, bill), *facts.bill},
+              row_of(facts, cancelled));
+  services_.store.commit(std::move(changes));
+}
+
+TimeMs ReportedStays::cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const {
+  TimeMs out{};
+  const auto versions = services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill));
+  if (!versions || versions->empty()) return out;
+  const StayFacts facts = facts_of(services_, bill);
+  for (const auto& [key, one] : *versions) {
+    StayFacts other = facts_of_row(services_, one);
+    other.bill = key.second;
+    if (one.until <= latest && likeness(bill, facts, other) != Likeness::none) {
+      out = std::max(out, one.until);
+    }
+  }
+  return out;
 }
 
 void ReportedStays::keep_corrected(const EarlierReport& report) const {
@@ -299,6 +405,9 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
   if (!kept || kept->encounter.is_zero() || kept->encounter == own) return std::nullopt;
   const KeptStay& stay = *kept;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
+  // A lost stay had the bill before its reversed copy.
+  const auto lost = reported && reported->invoices.empty() ? report_of(own) : std::nullopt;
+  if (lost && lost->bill == Hash{} && !lost->state.invoices.empty()) return std::nullopt;
   const auto present = reported ? facts_of_report(stay.encounter, *reported)
                                 : last_corrected(services_, stay.encounter);
   const bool was_version = is_version(services_, stripped, stay.encounter);
@@ -360,11 +469,11 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   // report replaces it, whatever it says.
   const bool has_bill =
       services_.records.contains({out.state.payload.record, out.state.payload.version});
-  const bool is_lost =
+  const bool is_gone =
       !out.bill &&
       (!has_bill ||
        (out.claims.empty() && !stays_.find(out.state.record_list, encounter, out.state.lapses_at)));
-  if (is_lost && !out.has_decision) out.bill = Hash{};
+  if (is_gone && !out.has_decision) out.bill = Hash{};
   return out;
 }
 
@@ -403,8 +512,12 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
     return Likeness::none;
   }
   Likeness out = likeness(bill, facts, present);
-  if (!present.bill && facts.person != present.person &&
-      has_same_amounts(services_, report.state, bill)) {
+  if (is_lost(report, present)) {
+    out = likeness_to_lost(services_, report, facts, present).value_or(Likeness::none);
+    const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, facts.stripped));
+    if (kept && kept->encounter == report.encounter) out = std::max(out, Likeness::one_sign);
+  } else if (!present.bill && facts.person != present.person &&
+             has_same_amounts(services_, report.state, bill)) {
     out = std::max(out, Likeness::one_sign);
   }
   out = std::max(out, likeness_by_name(services_, tag, bill, facts, present));
@@ -450,10 +563,12 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   if (best != Likeness::none) return out;
   for (const EncounterTag& tag : tags) {
     auto earlier = file.stays.contains(tag) ? std::nullopt : report_of(tag);
-    if (earlier &&
-        was_reversed_as_other(services_, *earlier,
-                              facts_of_report(earlier->encounter, earlier->state).person, bill)) {
-      return {tag, std::move(earlier)};
+    if (!earlier) continue;
+    const StayFacts present = facts_of_report(earlier->encounter, earlier->state);
+    const bool is_open =
+        is_lost(*earlier, present) && !likeness_to_lost(services_, *earlier, facts, present);
+    if (is_open || was_reversed_as_other(services_, *earlier, present.person, bill)) {
+      return {tag, std::move(earlier), is_open};
     }
   }
   const auto is_taken = [&](const EncounterTag& tag) {
@@ -485,6 +600,58 @@ std::optional<EncounterId> ReportedStays::find_other_person(
     if (!other.person.empty() && other.person != vault::normalize_person_id(bill.person.value) &&
         other.admitted_day <= bill.discharged_day && bill.admitted_day <= other.discharged_day) {
       return report->encounter;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<SecondStay> ReportedStays::find_second_stay(const StayFacts& outline,
+                                                          const EncounterId& own,
+                                                          const StaysOfFile& file) const {
+  if (!services_.rules().has_settlement) return std::nullopt;
+  for (auto [at, end] = file.persons.equal_range(outline.person); at != end; ++at) {
+    const StayFacts& other = at->second.second;
+    const auto is_shared = [&](const std::string& one) { return other.numbers.contains(one); };
+    if (has_same_time(outline, other) && std::ranges::any_of(outline.numbers, is_shared)) {
+      return SecondStay{{}, at->second.first, true, true};
+    }
+  }
+  std::optional<SecondStay> out;
+  const std::vector<Salt> names = names_by_person(services_, outline);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    for (const EncounterTag& tag : stays_named(services_, names[i])) {
+      // All certain ones are among those of the invoice numbers.
+      if (out && i >= outline.numbers.size()) return out;
+      const EncounterId id = contracts::encounter_id(services_.self, tag);
+      const auto stay = contracts::find_encounter(services_.state(), id);
+      if (id == own || file.corrected.contains(id) || !stay || stay->invoices.empty()) continue;
+      StayFacts other = facts_of_report(id, *stay);
+      if (other.person != outline.person || !other.bill) continue;
+      if (other.times) {  // of a lapsed report, the days are those of its whole months
+        const auto offset = services_.genesis.utc_offset_minutes;
+        other.admitted_day = contracts::civil_day(other.times->admitted, offset);
+        other.discharged_day = contracts::civil_day(other.times->discharged, offset);
+      }
+      const auto is_shared = [&](const std::string& one) {
+        return services_.store.has(kStaysOfSigns, {invoice_name(services_, *other.bill, one), tag});
+      };
+      const SecondStay found{id, number_or_id(services_, id, *stay), has_same_time(outline, other),
+                             std::ranges::any_of(outline.numbers, is_shared)};
+      if (found.is_certain()) return found;
+      if (!out && (found.has_time || found.has_invoice)) out = found;
+    }
+  }
+  return out;
+}
+
+std::optional<std::string> ReportedStays::holder_of(const std::vector<InvoiceTag>& invoices,
+                                                    const EncounterId& own) const {
+  for (const InvoiceTag& tag : invoices) {
+    const auto invoice = contracts::find_invoice(services_.state(), tag, services_.self);
+    if (!invoice || invoice->encounter == own) continue;
+    const auto stay = contracts::find_encounter(services_.state(), invoice->encounter);
+    if (stay && stay->reporter == services_.self) {
+      return number_or_id(services_, invoice->encounter, *stay);
     }
   }
   return std::nullopt;

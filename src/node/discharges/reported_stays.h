@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "contracts/claims/payload.h"
@@ -54,6 +55,19 @@ struct StaysOfFile {
   std::set<EncounterId> corrected;
   std::set<InvoiceTag> invoices;
   std::map<Hash, std::string> bills;  ///< number of the stay, by BillHashes::stripped
+  /// Number and outline of each stay, by its person.
+  std::multimap<std::string, std::pair<std::string, StayFacts>> persons;
+};
+
+/// Another valid stay of the same person at this hospital, which a bill may report once more.
+struct SecondStay {
+  EncounterId stay;          ///< zeros: it is in the same file
+  std::string number;        ///< as written
+  bool has_time = false;     ///< the two overlap
+  bool has_invoice = false;  ///< they share an invoice number, whatever its code and zeros
+
+  /// Either sign alone also fits two real stays, so a person decides. Both together do not.
+  bool is_certain() const { return has_time && has_invoice; }
 };
 
 class ReportedStays {
@@ -89,6 +103,12 @@ class ReportedStays {
   /// Another person's stay with the number of this bill and one of its days, on which an insurer
   /// may have paid. Those known to name the wrong person do not count.
   std::optional<EncounterId> find_other_person(const contracts::ClaimPayload& bill) const;
+  /// A certain one if there is any. Since protocol version 3. `outline`: of outline_of().
+  std::optional<SecondStay> find_second_stay(const StayFacts& outline, const EncounterId& own,
+                                             const StaysOfFile& file) const;
+  /// The number of another stay of this hospital than `own` that has one of these invoices.
+  std::optional<std::string> holder_of(const std::vector<InvoiceTag>& invoices,
+                                       const EncounterId& own) const;
   /// Stays that are being corrected do not count: they may give their invoices back.
   bool has_invoice_of_another(const std::vector<InvoiceTag>& invoices, const EncounterId& own,
                               const StaysOfFile& file) const;
@@ -103,6 +123,10 @@ class ReportedStays {
   /// Another version of the stay than the earlier report. place_of() finds the stay by it for files
   /// that arrived before `until`. Requires: place.earlier.
   void keep_version(const Place& place, const contracts::ClaimPayload& bill, TimeMs until) const;
+  /// A stay without a report was cancelled, and this bill is the cancellation or an older version.
+  void keep_cancelled(const contracts::ClaimPayload& bill, TimeMs cancelled) const;
+  /// When the last such cancellation of the bill's stay arrived, up to `latest`; zero: never.
+  TimeMs cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const;
   /// Before a correction of this report is sent.
   void keep_corrected(const EarlierReport& report) const;
   /// Whether this is the last bill that came too late, of which the insurers were told.

@@ -17,12 +17,6 @@ Hash bill_hash(const contracts::ClaimPayload& bill) {
 
 bool is_one_day(const StayFacts& stay) { return stay.admitted_day == stay.discharged_day; }
 
-/// Without the leading zeros that programs add and lose.
-std::string bare_number(const contracts::Invoice& invoice) {
-  const std::string number = normalized(invoice.number);
-  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
-}
-
 bool know_times(const StayFacts& earlier, const StayFacts& later) {
   return earlier.times && later.times && !earlier.ends_with_date && !later.begins_with_date;
 }
@@ -104,7 +98,7 @@ BillHashes hashes_of(const contracts::ClaimPayload& bill) {
   stripped.discharged = TimeMs{bill.discharged_day};
   for (contracts::Invoice& invoice : stripped.invoices) {
     invoice.code.clear();
-    invoice.number = bare_number(invoice);
+    invoice.number = bare_number(invoice.number);
   }
   return {{}, bill_hash(bill), bill_hash(stripped)};
 }
@@ -136,9 +130,14 @@ bool may_be_readmission(const StayFacts& a, const StayFacts& b) {
   return touch(a, b) && (!is_one_day(a) || !is_one_day(b) || !has_same_time(a, b));
 }
 
+std::string bare_number(std::string_view written) {
+  const std::string number = normalized(written);
+  return number.substr(std::min(number.find_first_not_of('0'), number.size()));
+}
+
 std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill) {
   std::set<std::string> out;
-  for (const contracts::Invoice& invoice : bill.invoices) out.insert(bare_number(invoice));
+  for (const contracts::Invoice& invoice : bill.invoices) out.insert(bare_number(invoice.number));
   return out;
 }
 
@@ -152,16 +151,25 @@ std::vector<InvoiceTag> coded_invoices(const Services& services,
   return out;
 }
 
-StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
+StayFacts outline_of(const Services& services, const contracts::ClaimPayload& bill,
+                     const std::vector<std::size_t>& numbered_by_id) {
   StayFacts out;
   out.person = vault::normalize_person_id(bill.person.value);
   out.admitted_day = bill.admitted_day;
   out.discharged_day = bill.discharged_day;
   set_times(services, {{}, bill.admitted, bill.discharged}, out);
+  for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
+    if (std::ranges::count(numbered_by_id, i) > 0) continue;
+    out.numbers.insert(bare_number(bill.invoices[i].number));
+  }
+  return out;
+}
+
+StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill) {
+  StayFacts out = outline_of(services, bill);
   const BillHashes hashes = hashes_of(bill);
   out.bill = hashes.bill;
   out.stripped = hashes.stripped;
-  out.numbers = bare_numbers(bill);
   for (const contracts::Invoice& invoice : bill.invoices) {
     const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
     if (spellings.empty()) continue;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "contracts/claims/payload.h"
@@ -18,6 +19,8 @@ namespace baolian::node {
 contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill);
 BillHashes hashes_of(const contracts::ClaimPayload& bill);
 
+/// Without the leading zeros that programs add and lose.
+std::string bare_number(std::string_view written);
 /// The invoice numbers without codes and leading zeros. They prove little, but a readmission does
 /// not get the number of the stay before it.
 std::set<std::string> bare_numbers(const contracts::ClaimPayload& bill);
@@ -41,6 +44,10 @@ struct StayFacts {
   std::set<std::string> numbers;  ///< of a new bill: bare_numbers()
 };
 StayFacts facts_of(const Services& services, const contracts::ClaimPayload& bill);
+/// Only person, times and `numbers`, without those of these invoices: ids of Claims may repeat in
+/// each file.
+StayFacts outline_of(const Services& services, const contracts::ClaimPayload& bill,
+                     const std::vector<std::size_t>& numbered_by_id = {});
 /// A time of midnight stands for a date: it may have been at any time of that day.
 void set_times(const Services& services, const StayTimes& times, StayFacts& facts);
 

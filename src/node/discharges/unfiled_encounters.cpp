@@ -126,4 +126,16 @@ std::vector<UnfiledEncounter> UnfiledEncounters::take_turn(const Commitment& lis
   return out;
 }
 
+std::vector<UnfiledEncounter> UnfiledEncounters::take_filed_turn(std::optional<FiledKey>& after,
+                                                                 std::size_t count) const {
+  std::vector<UnfiledEncounter> out;
+  const auto page = store_.keys(kFiledStays, std::exchange(after, std::nullopt), count);
+  if (!page) return out;
+  for (const FiledKey& key : *page) {
+    if (auto stay = store_.find(kFiledStays, key)) out.push_back(*std::move(stay));
+  }
+  if (page->size() == count) after = page->back();
+  return out;
+}
+
 }  // namespace baolian::node

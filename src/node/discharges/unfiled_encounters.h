@@ -4,8 +4,8 @@
 /// A hospital may have 100,000 of them, of which a new consent concerns one. They are therefore
 /// indexed by the pseudonym that an insurer's policies and consents use on the chain.
 ///
-/// Once all claims of a stay are filed, it is put aside. If a claim is withdrawn, it can be
-/// filed again until the report lapses.
+/// Once all claims of a stay are filed, it is put aside. If a claim is withdrawn or a further
+/// policy covers the stay, it comes back until the report lapses.
 ///
 /// Persistence: rows of the local store; only their number is in memory.
 #pragma once
@@ -15,6 +15,7 @@
 #include <mutex>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "contracts/operations.h"
@@ -69,8 +70,8 @@ class UnfiledEncounters {
   /// Moves an entry to the stays whose claims are all filed. bring_back() can restore it until
   /// `lapses_at`.
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
-  /// Restores an entry after a claim of the stay was withdrawn. Does nothing if it was not put
-  /// aside. Requires: the `lapses_at` of put_aside().
+  /// Restores an entry that was put aside, if there is one. Requires: the `lapses_at` of
+  /// put_aside().
   void bring_back(const EncounterId& encounter, TimeMs lapses_at);
   /// Deletes entries that were put aside and have lapsed.
   void forget_lapsed(TimeMs now) const;
@@ -87,6 +88,11 @@ class UnfiledEncounters {
   std::vector<UnfiledEncounter> of_subject(const contracts::SubjectId& subject) const;
   /// At most `count` entries after `list`, in ascending order. Zeros: from the first one.
   std::vector<UnfiledEncounter> take_turn(const Commitment& list, std::size_t count) const;
+  using FiledKey = std::pair<TimeMs, EncounterId>;
+  /// The same for entries that were put aside. Moves `after` on; nullopt is before the first entry
+  /// and behind the last.
+  std::vector<UnfiledEncounter> take_filed_turn(std::optional<FiledKey>& after,
+                                                std::size_t count) const;
 
  private:
   Hash hash_of(const contracts::SubjectId& subject) const;

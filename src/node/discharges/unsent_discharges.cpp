@@ -31,7 +31,7 @@ Result<void> UnsentDischarges::keep(std::string_view content, fhir::BaseCostItem
   const std::string name = fmt::format("{:0{}}", arrived.value, kTimeDigits) + ending;
   TRY(files_.put(name, as_bytes(content)));
   for (const std::string& other : names) {
-    if (other != name && other.ends_with(ending)) (void)files_.erase(other);
+    if (other < name && other.ends_with(ending)) (void)files_.erase(other);
   }
   return ok();
 }

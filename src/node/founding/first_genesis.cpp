@@ -171,8 +171,10 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
                                "https://github.com/synthetichealth/synthea"};
   genesis.person_id_systems.insert(genesis.person_id_systems.end(), terms.person_id_systems.begin(),
                                    terms.person_id_systems.end());
-  genesis.attestor_kinds = {InstitutionKind::hospital, InstitutionKind::medical_insurance,
-                            InstitutionKind::operator_};
+  genesis.attestor_kinds = {InstitutionKind::hospital, InstitutionKind::medical_insurance};
+  // An operator sees no persons. But the same cards must give the same genesis of a released
+  // version with every program.
+  if (terms.protocol_version < 3) genesis.attestor_kinds.push_back(InstitutionKind::operator_);
   genesis.second_generator = std::string(crypto::domain::kPedersenH);
   TRY(ledger::check_genesis(genesis));
   return genesis;

@@ -155,7 +155,8 @@ std::vector<std::string> joined_key_warnings(const ledger::Genesis& genesis,
 
 std::vector<std::string> missing_key_warnings(const ledger::Genesis& genesis,
                                               const ledger::Institution& self,
-                                              const vault::SubjectKeys& held) {
+                                              const vault::SubjectKeys& held,
+                                              const std::set<InstitutionId>& removed) {
   std::vector<std::string> out;
   std::string shared;
   for (const PseudonymKey& key : missing_keys(genesis, self, held)) {
@@ -163,7 +164,7 @@ std::vector<std::string> missing_key_warnings(const ledger::Genesis& genesis,
       shared += (shared.empty() ? "" : " ") + key.name;
       continue;
     }
-    out.push_back(insurer_key_warning(key.name));
+    if (!removed.contains(key.insurer)) out.push_back(insurer_key_warning(key.name));
   }
   if (shared.empty()) return out;
   out.push_back("the pseudonym keys " + shared +

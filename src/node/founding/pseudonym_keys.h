@@ -13,6 +13,7 @@
 /// keys except the last, whose check value is in the insurer's card.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,10 +52,12 @@ bool may_hold(const ledger::Institution& institution, const PseudonymKey& key);
 std::vector<PseudonymKey> missing_keys(const ledger::Genesis& genesis,
                                        const ledger::Institution& self,
                                        const vault::SubjectKeys& held);
-/// One sentence for each missing key: what does not work without it, and how to get it.
+/// One sentence for each missing key: what does not work without it, and how to get it. No claim
+/// waits for the key of an insurer in `removed`.
 std::vector<std::string> missing_key_warnings(const ledger::Genesis& genesis,
                                               const ledger::Institution& self,
-                                              const vault::SubjectKeys& held);
+                                              const vault::SubjectKeys& held,
+                                              const std::set<InstitutionId>& removed = {});
 
 /// The same for insurers that joined later. `members`: those of the present network.
 std::vector<std::string> joined_key_warnings(const ledger::Genesis& genesis,

@@ -38,11 +38,8 @@ json named(const Services& services, const std::vector<InstitutionId>& ids) {
 std::string expired_because(const Services& services, const ProposalState& proposal) {
   if (proposal.outcome != contracts::ProposalOutcome::open) return "";
   if (services.clock() > proposal.expires_at) return "its time is over";
-  const auto governance =
-      ledger::read_as<contracts::GovernanceState>(services.state(), keys::governance());
-  const bool has_other_voters = governance &&
-                                governance->validators_since > proposal.validators_since &&
-                                governance->validators_since <= services.members().epoch().epoch;
+  const bool has_other_voters =
+      contracts::has_other_voters(services.state(), services.members().epoch(), proposal);
   return has_other_voters ? "the validators have changed since" : "";
 }
 

@@ -15,7 +15,8 @@ constexpr const char* kSharedObjects[] = {
     // to_sign()
     "ToSign={kind:int content institution cosignatures:[text]}",
     // write_request()
-    "WrittenOrToSign={...Written? request_id to_sign?:ToSign nonce? due_ms?:int}",
+    "WrittenOrToSign={...Written? request_id to_sign?:ToSign nonce? due_ms?:int "
+    "other_consents?:int}",
     // note_state()
     "EnrolmentLine={policy state reason?}",
     // payout_change_json(), without payable_fen
@@ -58,7 +59,7 @@ constexpr const char* kSharedObjects[] = {
     "height:int leaf:int}",
     // left_out_row()
     "LeftOut={what institution:text|null institution_name:text|null standing? from_ms?:int "
-    "to_ms?:int}",
+    "to_ms?:int records?:[text]}",
     // add_gaps() and its callers
     "Coverage={...Period lists:[ChainList] left_out:[LeftOut] unreadable:int missing:int "
     "more_from_ms:int|null}",

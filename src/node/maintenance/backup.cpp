@@ -18,6 +18,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "ledger/members.h"
+#include "ledger/storage/row_store.h"
 #include "node/administration/backup_list.h"
 #include "node/base/genesis_file.h"
 #include "node/base/start_check.h"
@@ -63,7 +64,7 @@ bool never_copied(const std::string& name) {
   return name == "log" || name == "log.key" || name.starts_with("log-of-") ||
          name.starts_with("peers.bin") || name == "snapshots" || name == "reindex.tmp" ||
          name == kBackupList || name == "old-files" || name == "report-index" ||
-         name.starts_with("local.") || name.starts_with("store");
+         name == "lost+found" || name.starts_with("local.") || name.starts_with("store");
 }
 
 /// 0 to 2 in the order of copying.
@@ -203,11 +204,13 @@ class BackupRun {
     return fail(Errc::busy, "another backup is being written to " + options_.directory);
   }
 
-  /// Removes what an interrupted run left. The lock shows that no other run writes it.
+  /// Removes what an interrupted run left. The lock shows that no other run writes it. The folder
+  /// may also have files of other programs.
   void remove_unfinished() const {
     for (const std::string& name : entries_of(options_.directory)) {
       std::error_code ignored;
-      if (name.ends_with(kUnfinished)) fs::remove_all(options_.directory + "/" + name, ignored);
+      if (!name.starts_with(plain_name() + "-") || !name.ends_with(kUnfinished)) continue;
+      fs::remove_all(options_.directory + "/" + name, ignored);
     }
   }
 
@@ -234,6 +237,14 @@ class BackupRun {
     return files::sync_directory(options_.directory);
   }
 
+  /// The damaged file may be a link that all backups until that check share.
+  bool was_damage_found_since(TimeMs time) const {
+    const auto listed = read_backup_list(data_);
+    return listed && std::ranges::any_of(*listed, [&](const ListedBackup& one) {
+             return one.damaged && one.checked_ms && *one.checked_ms >= time;
+           });
+  }
+
   void find_earlier() {
     for (const std::string& name : entries_of(options_.directory)) {
       const std::string path = options_.directory + "/" + name;
@@ -245,7 +256,7 @@ class BackupRun {
     }
     if (earlier_.name.empty()) return;
     const auto sums = read_backup_sums(earlier_.path, earlier_.info);
-    if (!sums) {
+    if (!sums || was_damage_found_since(TimeMs{earlier_.info.started_ms})) {
       earlier_ = {};
       return;
     }
@@ -256,14 +267,19 @@ class BackupRun {
     summary_.earlier = earlier_.name;
   }
 
-  /// For example hospital-a-20261222T081500Z.
-  std::string new_name() const {
+  std::string plain_name() const {
     std::string out;
     for (const char c : info_.name.empty() ? std::string("node") : info_.name) {
       const bool is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
                             (c >= '0' && c <= '9') || c == '-' || c == '_';
       out.push_back(is_plain ? c : '_');
     }
+    return out;
+  }
+
+  /// For example hospital-a-20261222T081500Z.
+  std::string new_name() const {
+    std::string out = plain_name();
     const auto seconds = static_cast<std::time_t>(info_.started_ms / 1000);
     struct tm utc {};
     ::gmtime_r(&seconds, &utc);
@@ -303,7 +319,20 @@ class BackupRun {
     if (keystore.hash != sums_["config/keystore"].hash) {
       return fail(Errc::busy, "the keystore was changed during the backup: run it again");
     }
+    TRY(check_copied_store());
     return finish();
+  }
+
+  Result<void> check_copied_store() const {
+    const std::string copy = partial_ + "/data/local";
+    if (!ledger::RowStore::exists(copy)) return ok();
+    const auto whole = ledger::RowStore::check(copy);
+    if (whole) return ok();
+    return fail(whole.error().code,
+                fmt::format("no backup was made and none was removed, because the copy of {}/local "
+                            "does not open. {}{}",
+                            data_, earlier_.name.empty() ? "" : "First try again with --full. ",
+                            whole.error().context));
   }
 
   Result<void> copy_certificates() {
@@ -399,6 +428,7 @@ class BackupRun {
     if (::stat(to.c_str(), &have) == 0) {
       if (is_same(now, have)) return ok();
       TRY(files::remove_file(to));  // never write into it: it may be a link
+      sums_.erase(below);
     }
     if (link_earlier(below, to, now)) return ok();
     auto copied = copy_hashed(from, to);

@@ -57,7 +57,9 @@ struct BackupSummary {
 using BackupProgress = std::function<void(std::uint64_t done, std::uint64_t total)>;
 
 /// Returns: Errc::busy if another backup is being written there; Errc::io_failed with the file;
-/// Errc::config_invalid if the folder of backups is inside of the data directory.
+/// Errc::config_invalid if the folder of backups is inside of the data directory;
+/// Errc::store_corrupt if the copy of the local store does not open. After an error of the copy,
+/// no older backup is removed.
 Result<BackupSummary> make_backup(const BackupOptions& options, const BackupProgress& progress);
 
 /// Content of backup.json.

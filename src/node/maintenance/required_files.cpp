@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "contracts/catalog/state.h"
 #include "contracts/claims/state.h"
@@ -174,11 +175,11 @@ class RequiredCheck {
   }
 
   void check_records() {
-    int gateways = 0;
+    std::set<MemberId> gateways;  // a member has a row for each key that it ever had
     each<contracts::MemberState>("member/", [&](BytesView, const auto& member) {
-      if (is_gateway_of(member, self_)) ++gateways;
+      if (is_gateway_of(member, self_)) gateways.insert(member.member.id);
     });
-    if (gateways > 1) own_records_.may_be_elsewhere();
+    if (gateways.size() > 1) own_records_.may_be_elsewhere();
     each<contracts::RecordState>("record/", [&](BytesView key, const auto& record) {
       if (record.custodian != self_) return;
       const auto id = keys::last_id<RecordId>(key);
@@ -353,12 +354,12 @@ std::optional<std::string> missing_records_warning(const std::string& data_direc
                                                    const ledger::StateReader& state,
                                                    const InstitutionId& self) {
   const Bytes members = to_bytes("member/");
-  const auto is_gateway = [&self](const ledger::KeyValue& row) {
+  std::set<MemberId> gateways;
+  for (const ledger::KeyValue& row : state.scan(members, members, kRowsAtStart)) {
     const auto member = decode<contracts::MemberState>(row.value);
-    return member && is_gateway_of(*member, self);
-  };
-  const auto rows = state.scan(members, members, kRowsAtStart);
-  if (std::count_if(rows.begin(), rows.end(), is_gateway) > 1) return std::nullopt;
+    if (member && is_gateway_of(*member, self)) gateways.insert(member->member.id);
+  }
+  if (gateways.size() > 1) return std::nullopt;
   // Record ids are random, so the first rows are a fair sample of all records.
   const Bytes prefix = to_bytes("record/");
   std::uint64_t own = 0;

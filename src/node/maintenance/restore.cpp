@@ -38,7 +38,9 @@ constexpr const char* kLocal = "/local";
 Result<void> check_empty(const std::string& directory) {
   std::error_code error;
   if (!fs::exists(directory, error)) return ok();
-  if (fs::is_directory(directory, error) && fs::is_empty(directory, error)) return ok();
+  // A new disk that is mounted there has a folder of its file system.
+  const auto names = files::names_in(directory, "");
+  if (names && (names->empty() || *names == std::vector<std::string>{"lost+found"})) return ok();
   return fail(Errc::already_exists,
               directory +
                   " is not empty, and nothing is overwritten: name another folder, or move "
@@ -61,9 +63,13 @@ Result<void> note_restored_log(const std::string& data, const BackupInfo& info) 
                              as_bytes(std::to_string(info.started_ms)));
 }
 
+/// Its owner can write the store. The owner of the data directory cannot open a store that root has
+/// just restored.
+std::string store_file(const std::string& data) { return data + kLocal + "/CURRENT"; }
+
 Result<void> change_store(const std::string& data, const std::vector<RowStore::Change>& changes) {
   if (changes.empty()) return ok();
-  const AsOwner owner(data);
+  const AsOwner owner(store_file(data));
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
   store->commit(changes);
   return ok();
@@ -72,13 +78,50 @@ Result<void> change_store(const std::string& data, const std::vector<RowStore::C
 /// No restore brings one-time codes or tokens back: nothing shows which were used or ended since.
 Result<void> erase_credentials(const std::string& data) {
   std::vector<RowStore::Change> changes;
-  if (const auto store = RowStore::open(data + kLocal, RowStore::Access::read)) {
-    for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
-      TRY(const auto rows, (*store)->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
-      for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
-    }
+  TRY(auto store, RowStore::open(data + kLocal, RowStore::Access::read));
+  for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
+    TRY(const auto rows, store->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
+    for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
   }
+  store.reset();
   return change_store(data, changes);
+}
+
+bool is_in(const std::string& path, const std::string& file_or_folder) {
+  return path == file_or_folder || path.starts_with(file_or_folder + "/");
+}
+
+/// Earlier programs left an empty log out of the copy of a running node's store. A log that was
+/// lost afterwards is in the list. A stopped node's store that had lost its log has a LOCK.
+bool omits_empty_log(const std::vector<BackedUpFile>& listed) {
+  return std::ranges::none_of(listed, [](const BackedUpFile& file) {
+    return is_in(file.path, "data/local") &&
+           (file.path.ends_with(".log") || file.path.ends_with("/LOCK"));
+  });
+}
+
+RowStore::Access access_to_store(const std::vector<BackedUpFile>& listed) {
+  return omits_empty_log(listed) ? RowStore::Access::read_without_log : RowStore::Access::read;
+}
+
+/// Prepares a store whose files were just restored. One that does not open is removed: no other
+/// backup could complete it.
+Result<void> complete_store(const std::vector<BackedUpFile>& listed, const std::string& data,
+                            RestoreSummary& summary) {
+  const std::string local = data + kLocal;
+  const auto is_local = [](const std::string& path) { return is_in(path, "data/local"); };
+  if (std::ranges::none_of(summary.damaged, is_local)) {
+    if (!RowStore::exists(local)) return ok();
+    if (omits_empty_log(listed)) TRY(files::replace_file(local + RowStore::kEmptyLog, {}));
+    if (RowStore::check(local)) return erase_credentials(data);
+    summary.damaged.emplace_back("data/local");
+  }
+  for (const BackedUpFile& file : listed) {
+    std::error_code error;
+    if (!is_local(file.path)) continue;
+    if (fs::remove(data + "/" + file.path.substr(kDataFolder.size()), error)) --summary.files;
+  }
+  return files::remove_file(local + RowStore::kEmptyLog);
 }
 
 /// Writes files of a backup back.
@@ -221,7 +264,7 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
     const std::string& folder = file.path.starts_with(kDataFolder) ? data : target.directory;
     TRY(run.put(file, folder + file.path.substr(file.path.find('/'))));
   }
-  TRY(erase_credentials(data));
+  TRY(complete_store(listed, data, run.summary()));
   TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
   TRY(write_config(backup, target, data, run.summary()));
@@ -250,6 +293,7 @@ bool is_in_store(const std::string& folder) {
 /// The changes to kLosses that a restore of this backup makes. They erase each loss that came after
 /// the backup, and add the losses that the backup itself has.
 Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
+                                                   RowStore::Access access,
                                                    const std::string& data) {
   std::vector<RowStore::Change> out;
   if (!RowStore::exists(data + kLocal)) return out;
@@ -258,7 +302,7 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
   TRY(const auto losses, store->scan({table, {}, {}}, kRowsOfPage));
   std::unique_ptr<RowStore> old;  // a backup of format 1 has none
   if (!losses.empty() && RowStore::exists(backup + "/data/local")) {
-    TRY(old, RowStore::open(backup + "/data/local", RowStore::Access::read));
+    TRY(old, RowStore::open(backup + "/data/local", access));
   }
   for (const ledger::KeyValue& row : losses) {
     if (!old || !old->has(row.key)) out.push_back({row.key, std::nullopt});
@@ -270,10 +314,11 @@ Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
 }
 
 /// Adds rows that the node's store lacks. They need no decryption: the node has their key.
-Result<void> restore_rows(const std::string& backup, const std::string& data,
-                          const std::vector<std::string>& folders, RestoreSummary& summary) {
-  TRY(const auto old, RowStore::open(backup + "/data/local", RowStore::Access::read));
-  const AsOwner owner(data);
+Result<void> restore_rows(const std::string& backup, RowStore::Access access,
+                          const std::string& data, const std::vector<std::string>& folders,
+                          RestoreSummary& summary) {
+  TRY(const auto old, RowStore::open(backup + "/data/local", access));
+  const AsOwner owner(store_file(data));
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::write));
   for (const TableInfo& table : kTables) {
     if (table.number == kCodes.number) continue;  // see erase_credentials()
@@ -321,19 +366,13 @@ std::string normal_folder(const std::string& typed) {
   return out;
 }
 
-bool is_in(const std::string& path, const std::string& file_or_folder) {
-  return path == file_or_folder || path.starts_with(file_or_folder + "/");
-}
-
-/// Without one of its files the store does not open, so no other backup could complete it.
-void remove_half_store(const std::vector<BackedUpFile>& listed, const std::string& data,
-                       RestoreSummary& summary) {
-  const auto is_local = [](const std::string& path) { return is_in(path, "data/local"); };
-  if (std::none_of(summary.damaged.begin(), summary.damaged.end(), is_local)) return;
+/// RocksDB takes a log that was cut off for that of a crash, and leaves its last rows out.
+void compare_logs(const std::string& backup, const std::vector<BackedUpFile>& listed,
+                  RestoreSummary& summary) {
   for (const BackedUpFile& file : listed) {
-    std::error_code error;
-    if (!is_local(file.path)) continue;
-    if (fs::remove(data + "/" + file.path.substr(kDataFolder.size()), error)) --summary.files;
+    if (!is_in(file.path, "data/local") || !file.path.ends_with(".log")) continue;
+    const auto read = hash_file(backup + "/" + file.path);
+    if (!read || read->hash != file.hash) summary.damaged.push_back(file.path);
   }
 }
 
@@ -385,7 +424,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   std::vector<RowStore::Change> losses;
   if (asked.empty()) {
     for (const std::string& folder : lost_folders(listed, data)) folders.push_back(folder);
-    TRY(losses, losses_after(backup, data));
+    TRY(losses, losses_after(backup, access_to_store(listed), data));
     for (const TableInfo& table : kTables) {
       if (!losses.empty()) folders.emplace_back(table.folder);
     }
@@ -399,7 +438,11 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     TRY(make_folders(data));
     TRY(files::replace_file(data + kOldTokensMark, {}));
   }
-  if (adds_rows) TRY(restore_rows(backup, data, folders, run.summary()));
+  if (adds_rows) {
+    compare_logs(backup, listed, run.summary());
+    if (!run.summary().damaged.empty()) losses.clear();
+    TRY(restore_rows(backup, access_to_store(listed), data, folders, run.summary()));
+  }
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
     const std::string below = file.path.substr(kDataFolder.size());
@@ -411,8 +454,7 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     if (is_wanted) TRY(run.put(file, data + "/" + below));
   }
   if (!had_store) {
-    remove_half_store(listed, data, run.summary());
-    TRY(erase_credentials(data));
+    TRY(complete_store(listed, data, run.summary()));
     std::error_code ignored;  // the node removes it too
     fs::remove(data + kOldTokensMark, ignored);
   }
@@ -442,7 +484,8 @@ Result<BackupInfo> check_backup(const std::string& backup,
   }
   const vault::StorageKeys* const opener = key ? &*key : nullptr;
   verify_vault(backup + "/data/vault", nullptr, opener, report);
-  static_cast<void>(verify_local_data(backup + "/data", opener, report));
+  const auto access = listed ? access_to_store(*listed) : RowStore::Access::read;
+  static_cast<void>(verify_local_data(backup + "/data", opener, report, access));
   return info;
 }
 

@@ -19,7 +19,7 @@ struct RestoreSummary {
   std::uint64_t files = 0;
   std::uint64_t bytes = 0;
   std::uint64_t present = 0;         ///< files that were there and stay as they are
-  std::vector<std::string> damaged;  ///< files of the backup that were changed; left out
+  std::vector<std::string> damaged;  ///< files of the backup, not whole; left out
   bool needs_passphrase = false;  ///< the configuration names a passphrase file, not in the backup
 };
 

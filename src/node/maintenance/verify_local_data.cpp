@@ -120,13 +120,13 @@ std::string table_name(const Bytes& row_key) {
 }
 
 /// Reads each row of the local store, so that RocksDB checks all blocks in use.
-void check_local(const std::string& data, const vault::StorageKeys* key, LocalData& opened,
-                 AuditReport& report) {
+void check_local(const std::string& data, ledger::RowStore::Access access,
+                 const vault::StorageKeys* key, LocalData& opened, AuditReport& report) {
   const std::string path = data + "/local";
   if (!is_directory(path)) return;  // of an earlier program
-  auto store = ledger::RowStore::open(path, ledger::RowStore::Access::read);
+  auto store = ledger::RowStore::open(path, access);
   for (int attempt = 1; !store && attempt < kOpenAttempts; ++attempt) {
-    store = ledger::RowStore::open(path, ledger::RowStore::Access::read);
+    store = ledger::RowStore::open(path, access);
   }
   if (!store) return found(report, "local/", store.error().context);
   opened.local = *std::move(store);
@@ -192,12 +192,12 @@ void check_peers(const std::string& data, AuditReport& report) {
 }  // namespace
 
 LocalData verify_local_data(const std::string& data_directory, const vault::StorageKeys* key,
-                            AuditReport& report) {
+                            AuditReport& report, ledger::RowStore::Access access) {
   report.begin("other files", 0);
   LocalData out;
   out.were_opened = key != nullptr;
   for (const SealedBook& book : kSealedBooks) check_sealed(data_directory, book, key, out, report);
-  check_local(data_directory, key, out, report);
+  check_local(data_directory, access, key, out, report);
   check_contents(data_directory, report);
   check_outbox(data_directory, report);
   check_peers(data_directory, report);

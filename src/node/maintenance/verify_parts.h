@@ -62,6 +62,7 @@ void verify_snapshots(const std::string& directory, const ledger::ChainAuditConf
 /// Checks all other durable files below the data directory: encrypted directories, public contents,
 /// the outbox and the data about peers. `key` as above. Returns what other checks need of them.
 LocalData verify_local_data(const std::string& data_directory, const vault::StorageKeys* key,
-                            ledger::AuditReport& report);
+                            ledger::AuditReport& report,
+                            ledger::RowStore::Access access = ledger::RowStore::Access::read);
 
 }  // namespace baolian::node

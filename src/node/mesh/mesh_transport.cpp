@@ -417,10 +417,17 @@ std::vector<std::string> MeshTransport::warnings() const {
   const std::uint64_t now_ms = steady_ms();
   std::vector<std::string> out;
   if (const auto why = replica_.silent_because(); !why.empty()) out.emplace_back(why);
-  const std::vector<ReplicaId> by = refusals_.refused_by(now_ms);
+  std::vector<ReplicaId> by = refusals_.refused_by(now_ms);
+  const auto refused = refusals_.refused(now_ms);
+  const auto nodes = known();
+  // Nothing is left to do about a key that was replaced or removed.
+  std::erase_if(by, [&](ReplicaId peer) { return (*nodes)[peer].has_left; });
   if (!by.empty()) out.push_back(refusal_text(by));
-  for (const auto& [peer, reason] : refusals_.refused(now_ms)) {
-    out.push_back("this node refuses that of " + (*known())[peer].name + ": " + reason);
+  for (const auto& [peer, reason] : refused) {
+    const Known& one = (*nodes)[peer];
+    const bool is_about_votes = reason.find("its votes are ignored") != std::string::npos;
+    if (one.has_left || (is_about_votes && !one.votes)) continue;
+    out.push_back("this node refuses that of " + one.name + ": " + reason);
   }
   return out;
 }

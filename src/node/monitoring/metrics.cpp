@@ -154,6 +154,10 @@ void write_machine(const MetricFigures& figures, MetricPage& page) {
                "When the certificate of public_api_listen expires.",
                certificate->last.value / 1'000);
   }
+  page.gauge("baolian_backup_timestamp_seconds", "When the newest backup was made; 0: never.",
+             figures.newest_backup.value / 1'000);
+  page.gauge("baolian_backup_damaged", "1 if the newest backup has failed its check.",
+             flag(figures.is_backup_damaged));
   page.gauge("baolian_warnings", "Warnings that `baolian node status` shows now.",
              figures.warnings);
   page.begin("gauge", "baolian_build_info", "Version of the program.");

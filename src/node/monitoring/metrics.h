@@ -23,6 +23,8 @@ struct MetricFigures {
   std::uint64_t operations_expired = 0;
   std::uint64_t log_syncs = 0;
   std::size_t warnings = 0;
+  TimeMs newest_backup;  ///< zero: none is known
+  bool is_backup_damaged = false;
   std::string version;
   std::string commit;
 };

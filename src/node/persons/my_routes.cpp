@@ -99,6 +99,7 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
   TRY(PersonAccesses found, find_accesses(services, owner.records, window));
   std::set<InstitutionId> corrected;
   std::erase_if(found.accesses.rows, [&](const AccessRow& row) {
+    if (found.inherited.contains(row.record.record)) return false;
     const Whose whose = whose_record(services, owner, row.record.record);
     const auto record = contracts::find_record(services.state(), row.record.record);
     if (whose != Whose::own && record) corrected.insert(record->custodian);
@@ -115,6 +116,7 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
   for (const InstitutionId& id : found.left_out) {
     out["left_out"].push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
+  if (!found.in_doubt.empty()) out["left_out"].push_back(reversed_bills_row(services));
   if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);
   const auto is_own = [&](const contracts::ClaimState& claim) {
     const auto stay = contracts::find_encounter(services.state(), claim.encounter);
@@ -146,7 +148,7 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
 }
 
 Result<std::string> my_consents(const ApiCall& call, const PhoneOwner& owner) {
-  TRY(const json out, consents_json(call.services, owner.number, std::nullopt));
+  TRY(const json out, consents_json(call, owner.number, std::nullopt));
   return out.dump();
 }
 

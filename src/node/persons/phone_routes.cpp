@@ -314,7 +314,9 @@ ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) 
           at_least](const ApiCall& call) -> Result<std::string> {
     auto owner = phones.owner_of(call.key);
     if (!owner || (owner->admission && at_least == PhoneStage::registered)) {
-      return fail(Errc::not_authorized, "this key is not registered for a person at this node");
+      return fail(Errc::not_authorized,
+                  "this key is not registered at this node for a person and the audience care; a "
+                  "key for an insurer only signs consents and requests to that insurer");
     }
     TRY(phones.count_request(owner->key));
     if (!contracts::may_act(contracts::standing_of(call.services.state(), call.services.self))) {

@@ -166,9 +166,15 @@ Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
     for (const Hash& one : further) {
       const auto id = contracts::id_cast<EncounterId>(one);
       const auto stay = contracts::find_encounter(services.state(), id);
-      if (wants_all && stay && stay->reporter == services.self && !std::ranges::count(found, id))
+      if (stay && stay->reporter == services.self && !std::ranges::count(found, id))
         found.push_back(id);
     }
+    // Once the right person has a stay, the number means that one.
+    const auto is_wrong = [&](const EncounterId& id) {
+      const auto stay = contracts::find_encounter(services.state(), id);
+      return stay && is_of_wrong_person(services, *stay);
+    };
+    if (!wants_all && !std::ranges::all_of(found, is_wrong)) std::erase_if(found, is_wrong);
   }
   json stays = json::array();
   for (const EncounterId& id : found) {
@@ -245,7 +251,7 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   TRY(const EarlierReport asked, stay_in_path(parts, call));
   TRY(call.node.monitor.expect_blocks());
   TRY(const RecordReading read, read_own_bill(call, asked.encounter, asked.state));
-  parts.counter.note_look(call, asked.encounter, true);
+  parts.counter.note_look(call, asked.state.payload.commitment, true);
   TRY(const crypto::Secret plain,
       services.access.open_read({asked.state.payload.record, asked.state.payload.version},
                                 read.outcome));
@@ -321,7 +327,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .handler = std::bind_front(list_stays, parts)},
       {.method = "POST",
        .path = "/v1/stays/query",
-       .summary = "The stays of a person, or the stay with a number.",
+       .summary = "The stays of a person, or those with a number.",
        .roles = {Role::clinician, Role::data_officer},
        .members = {api::person_field(), {"number"}, {"all", Field::flag}},
        .answer = "stays:[Stay] next:null",

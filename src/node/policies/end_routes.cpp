@@ -90,7 +90,7 @@ Result<EndRequest> read_end(const ApiCall& call) {
   return out;
 }
 
-Result<bool> judge_end(const Services& services, const EndRequest& end,
+Result<bool> judge_end(const Services& services, const EndRequest& end, const PolicyId& id,
                        const contracts::PolicyState& policy) {
   if (!policy.holds_its_days()) return false;
   if (end.reason == EndReason::unpaid && policy.phase != contracts::PolicyPhase::pending) {
@@ -104,6 +104,11 @@ Result<bool> judge_end(const Services& services, const EndRequest& end,
     if (policy.consent.attested_at != TimeMs{} ||
         !services.state().scan(others, others, 1).empty()) {
       return api::bad_body("the person has given a consent");
+    }
+    if (services.state().read(contracts::keys::policy_total(id))) {
+      return api::bad_body(
+          "this policy has payouts or opening balances; get its consent with 'baolian policy "
+          "confirm', or end it for another reason");
     }
     if (services.clock() < policy.enrolled_at + contracts::kConsentWaitMs) {
       return api::bad_body("the person has 30 days from the enrolment to consent");
@@ -145,7 +150,7 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const EndRequest& end, 
     const auto id = contracts::keys::last_id<PolicyId>(row.key);
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || (!product.is_zero() && policy->product != product)) continue;
-    if (const auto fits = judge_end(services, end, *policy); !fits || !*fits) continue;
+    if (const auto fits = judge_end(services, end, id, *policy); !fits || !*fits) continue;
     if (end.reason == EndReason::unpaid) {
       const auto refusal = services.store.find(kPremiumRefusals, id);
       if (!refusal || api::civil_today(services) <= refusal->pay_by()) continue;
@@ -221,13 +226,14 @@ Result<std::string> end_policies_early(const ApiCall& call) {
   TRY(const auto before, changed_before(call, id));
   if (before) return before->dump();
   TRY(const EndRequest end, read_end(call));
-  const auto judge = [&](const PolicyId&, const contracts::PolicyState& policy) {
-    return judge_end(call.services, end, policy);
+  const auto judge = [&](const PolicyId& policy, const contracts::PolicyState& state) {
+    return judge_end(call.services, end, policy, state);
   };
   api::json next;
-  TRY(PolicyChoice choice,
-      end.takes_all ? choose_overdue(call, end, next)
-                    : choose_policies(call, kEndLinesMax, /*takes_several=*/true, judge));
+  TRY(PolicyChoice choice, end.takes_all
+                               ? choose_overdue(call, end, next)
+                               : choose_policies(call, kEndLinesMax, /*takes_several=*/true, judge,
+                                                 /*takes_person=*/end.reason == EndReason::death));
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }

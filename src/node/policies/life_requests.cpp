@@ -14,6 +14,7 @@
 #include "node/claims/claim_index.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/enrolled_policies.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -44,6 +45,47 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services, con
   }
   if (out.empty()) return fail(Errc::not_found, "this insurer has no such policy");
   std::ranges::sort(out, {}, [](const ChosenPolicy& one) { return one.state.enrolled_at; });
+  return out;
+}
+
+/// This policy and all others of its person at this insurer, the oldest first.
+Result<std::vector<ChosenPolicy>> policies_of_same_person(const Services& services,
+                                                          const PolicyId& id) {
+  std::vector<ChosenPolicy> out;
+  const auto named = contracts::find_policy(services.state(), id);
+  if (!named) return out;
+  TRY(const auto enrolled, services.store.get(kEnrolledPolicies, id));
+  Subjects subjects;
+  if (enrolled) subjects = services.pseudonyms.known(enrolled->person).lasting(services.self);
+  if (std::ranges::count(subjects, named->subject) == 0) subjects.push_back(named->subject);
+  std::set<PolicyId> ids = {id};
+  for (const contracts::SubjectId& subject : subjects) {
+    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
+                         [&](const ledger::KeyValue& row) {
+                           ids.insert(contracts::keys::last_id<PolicyId>(row.key));
+                         });
+  }
+  for (const PolicyId& one : ids) {
+    const auto policy = contracts::find_policy(services.state(), one);
+    if (policy) out.push_back({0, one, *policy});
+  }
+  std::ranges::sort(out, {}, [](const ChosenPolicy& one) { return one.state.enrolled_at; });
+  return out;
+}
+
+/// Policies of the same persons that go on after the new last day, such as a renewal.
+Result<api::json> remaining_policies(const Services& services,
+                                     const contracts::PoliciesEnd& content) {
+  std::set<PolicyId> ids;
+  for (const contracts::EndLine& line : content.lines) {
+    TRY(const auto all, policies_of_same_person(services, line.policy));
+    for (const ChosenPolicy& one : all) {
+      if (one.state.holds_its_days() && one.state.to_day > line.last_day) ids.insert(one.id);
+    }
+  }
+  for (const contracts::EndLine& line : content.lines) ids.erase(line.policy);
+  api::json out = api::json::array();
+  for (const PolicyId& id : ids) out.push_back(id.hex());
   return out;
 }
 
@@ -98,6 +140,7 @@ Result<api::json> written_change(const ApiCall& call, const ledger::Operation& o
   for (const PolicyId& id : changed_policies(operation)) out["policies"].push_back(id.hex());
   if (const auto end = contracts::content_of<contracts::PoliciesEnd>(operation)) {
     TRY(out["claims_after_end"], claims_after_end(call, *end));
+    TRY(out["remaining_policies"], remaining_policies(call.services, *end));
   }
   return out;
 }
@@ -119,7 +162,7 @@ void PolicyChoice::refuse(std::size_t index, const Error& why) {
 }
 
 Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max, bool takes_several,
-                                     const JudgePolicy& judge) {
+                                     const JudgePolicy& judge, bool takes_person) {
   TRY(const ProductId product, api::id_or(call.body, "product", ProductId{}));
   const api::json& lines = api::list_member(call.body, "lines");
   if (lines.empty() || lines.size() > lines_max) {
@@ -128,7 +171,10 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
   PolicyChoice out;
   std::set<PolicyId> seen;
   const auto take = [&](std::size_t index) -> Result<void> {
-    TRY(const auto all, policies_of_line(call.services, lines[index], product));
+    TRY(auto all, policies_of_line(call.services, lines[index], product));
+    if (takes_person && (lines[index].contains("policy") || !product.is_zero())) {
+      TRY(all, policies_of_same_person(call.services, all.back().id));
+    }
     TRY(const auto fitting, fitting_policies(all, judge));
     if (fitting.size() > 1 && !takes_several) {
       return api::bad_body("the person has several such policies; name the product or the policy");
@@ -146,7 +192,7 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
     if (const auto taken = take(index); !taken) out.refuse(index, taken.error());
   }
   if (out.policies.size() > contracts::kPolicyLinesMax) {
-    return api::bad_body("these persons have more than 1,000 policies; name a product");
+    return api::bad_body("these persons have more than 1,000 policies; send fewer at once");
   }
   // The order of a list would show who belongs together.
   std::ranges::sort(out.policies, {}, &ChosenPolicy::id);

@@ -16,7 +16,7 @@ namespace baolian::node {
 /// The members of changed_json(), for ApiRoute::answer.
 inline constexpr const char* kChangedShape =
     "...Written? policies:[text] unchanged:int refused:[{index:int reason}] "
-    "claims_after_end?:[text] ";
+    "claims_after_end?:[text] remaining_policies?:[text] ";
 inline constexpr const char* kForOfficerShape =
     "for_officer?:{kind request_id institution content_base64 forms_base64 own_base64?} ";
 
@@ -41,8 +41,9 @@ struct PolicyChoice {
 /// True: the request changes this policy. False: it did so before. An error says why it cannot.
 using JudgePolicy = std::function<Result<bool>(const PolicyId&, const contracts::PolicyState&)>;
 /// Reads "product" and "lines". `takes_several`: a person stands for all policies that fit.
+/// `takes_person`: a line stands for its person, whatever policy or product it names.
 Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max, bool takes_several,
-                                     const JudgePolicy& judge);
+                                     const JudgePolicy& judge, bool takes_person = false);
 /// Refuses the lines of policies whose person cannot be shown to an officer, so that they do not
 /// stop the others. Returns: the errors of LocalStore::get().
 Result<void> refuse_without_forms(const Services& services, PolicyChoice& choice);

@@ -5,7 +5,6 @@
 #include <memory>
 #include <set>
 
-#include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
@@ -17,10 +16,12 @@
 namespace baolian::node {
 namespace {
 
-/// An attestor confirms the consent of an enrolment only if its form names the person of the
-/// pseudonym. Without that, only the evaluators' answers show whose policy it is.
-bool needs_proof(const contracts::PolicyState& policy) {
-  return policy.consent.attested_at == TimeMs{};
+/// A bureau confirms the consent of an enrolment only if its form names the person of the
+/// pseudonym. A person's key or a hospital can confirm it without the form. Then only the
+/// evaluators' answers show whose policy it is.
+bool needs_proof(const Services& services, const contracts::PolicyState& policy) {
+  const auto attestor = contracts::find_institution(services.state(), policy.consent.attested_by);
+  return !attestor || !attestor->is(ledger::InstitutionKind::medical_insurance);
 }
 
 std::map<std::string, std::shared_ptr<const Person>> proved_persons(const Services& services,
@@ -41,7 +42,7 @@ Result<ShownPolicies> show_policies(const Services& services, const std::vector<
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy) continue;
     wanted.emplace(policy->consent.evidence, id);
-    if (needs_proof(*policy)) to_prove.insert(id);
+    if (needs_proof(services, *policy)) to_prove.insert(id);
   }
   ShownPolicies out;
   ShownForms unconfirmed;
@@ -79,31 +80,13 @@ std::map<PolicyId, std::string> persons_of_policies(const Services& services,
       continue;
     }
     const std::string number = vault::normalize_person_id(one.form.form.person);
-    if (needs_proof(*policy)) {
+    if (needs_proof(services, *policy)) {
       if (!proved) proved = proved_persons(services, shown.proof);
       if (!proved->contains(number) || !proved->at(number)->has(policy->subject)) continue;
     }
     out.emplace(one.policy, number);
   }
   return out;
-}
-
-bool has_confirmed_consent(const Services& services, const PolicyId& policy) {
-  const auto found = contracts::find_policy(services.state(), policy);
-  if (!found) return false;
-  const contracts::EnrolmentConsent& own = found->consent;
-  if (own.attested_at != TimeMs{} && own.revoked_at == TimeMs{}) return true;
-  // A guardian consents at a counter, and so does a person who has revoked.
-  bool is_given = false;
-  ledger::for_each_row(
-      services.state(), contracts::keys::subject_consents(found->subject),
-      [&](const ledger::KeyValue& row) {
-        const auto one =
-            contracts::find_consent(services.state(), contracts::keys::last_id<ConsentId>(row.key));
-        is_given = is_given || (one && one->attested_at > own.revoked_at &&
-                                one->revoked_at == TimeMs{} && one->terms.to > services.clock());
-      });
-  return is_given;
 }
 
 std::vector<InstitutionId> bureaus_for(const Services& services, const PolicyId& policy) {

@@ -48,10 +48,6 @@ std::map<PolicyId, std::string> persons_of_policies(const Services& services,
                                                     const InstitutionId& insurer,
                                                     const ShownPolicies& shown);
 
-/// Whether the consent of the enrolment, or one that was given apart from it, is confirmed and not
-/// revoked. Only then may the premium be debited.
-bool has_confirmed_consent(const Services& services, const PolicyId& policy);
-
 /// The bureaus that may act; first the one that confirmed the consent of this policy.
 std::vector<InstitutionId> bureaus_for(const Services& services, const PolicyId& policy);
 /// Seals to an institution's node. Returns: Errc::not_found if it has no vault.

@@ -12,6 +12,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/api/consent_request.h"
+#include "node/discharges/claim_filer.h"
 #include "node/policies/premium_messages.h"
 #include "node/submit/backoff.h"
 #include "node/submit/submitter.h"

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <thread>
 
+#include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
@@ -14,6 +15,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/api/consent_request.h"
+#include "node/discharges/claim_filer.h"
 #include "node/store/enrolled_policies.h"
 #include "node/submit/backoff.h"
 #include "node/submit/readiness.h"
@@ -34,10 +36,13 @@ bool waits_for_debit(const Services& services, const PolicyId& id) {
          !services.store.has(kPremiumRefusals, id);
 }
 
+/// By block time, not by the clock: a node that is catching up may not have seen the debit yet.
 bool is_late_for_debit(const Services& services, const PolicyId& id) {
+  const std::int16_t zone = services.genesis.utc_offset_minutes;
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp;
   const auto policy = contracts::find_policy(services.state(), id);
-  return policy && api::civil_today(services) > contracts::policies::last_debit_day(
-                                                    *policy, services.genesis.utc_offset_minutes);
+  return policy &&
+         contracts::civil_day(now, zone) > contracts::policies::last_debit_day(*policy, zone);
 }
 
 /// By the first consent. A premium that this misses waits for the end of the pause.

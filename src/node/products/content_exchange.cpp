@@ -101,6 +101,9 @@ Result<void> ContentExchange::store(BytesView bytes, const InstitutionId& publis
 
 void ContentExchange::work(TimeMs now) {
   for (const Hash& content : contents_.take_lost()) want_again(content);
+  // One institution can name any number of contents. They must not take up this thread.
+  if (walked_at_ <= now && now < walked_at_ + wanted_.size() / 10) return;
+  walked_at_ = now;
   for (auto& [content, wanted] : wanted_) {
     if (now < wanted.asked_at + wanted.pause_ms) continue;
     const InstitutionId publisher = wanted.publishers[wanted.asked++ % wanted.publishers.size()];
@@ -117,6 +120,7 @@ void ContentExchange::work(TimeMs now) {
 
 /// Claims do not wait for ever: one institution could stop them. So the operator must know.
 std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
+  std::map<InstitutionId, std::size_t> missing;
   for (const auto& [content, wanted] : wanted_) {
     const std::uint64_t patience_ms = wanted.was_here ? kLostMs : kMapOnItsWayMs;
     if (wanted.since == TimeMs{} || now < wanted.since + patience_ms) continue;
@@ -125,13 +129,17 @@ std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
              ".content was lost or damaged, and no other node has sent it; claims that need it "
              "wait. Restore it: `baolian restore BACKUP --missing`";
     }
-    return "a product, code map or list that " +
-           institution_name(services_.state(), wanted.publishers.front()) +
-           " published has not arrived (" + content.hex().substr(0, 12) +
-           "); claims are decided by the older code map or list. Ask that institution to start its "
-           "node";
+    ++missing[wanted.publishers.front()];
   }
-  return std::nullopt;
+  if (missing.empty()) return std::nullopt;
+  std::string counts;
+  for (const auto& [publisher, count] : missing) {
+    counts += (counts.empty() ? "" : ", ") + std::to_string(count) + " of " +
+              institution_name(services_.state(), publisher);
+  }
+  return "a published product, code map or list has not arrived (" + counts +
+         "); claims are decided by the older code map or list. Ask each publisher to start its "
+         "node";
 }
 
 }  // namespace baolian::node

@@ -65,6 +65,7 @@ class ContentExchange {
   const Report report_;
   std::optional<std::string> reported_;
   std::map<Hash, Wanted> wanted_;
+  TimeMs walked_at_;                                      ///< when work() last went through wanted_
   std::map<InstitutionId, std::uintmax_t> stored_bytes_;  ///< by publisher
   std::mutex mutex_;                                      // guards answered_ms_
   std::map<std::pair<InstitutionId, Hash>, std::uint64_t> answered_ms_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
 #include "node/records/record_index.h"
 #include "node/store/tables.h"
 
@@ -73,6 +74,23 @@ bool is_paper_of_claim(const Services& services, const contracts::RecordRef& rec
            const auto claim = contracts::find_claim(state, id);
            return claim && contracts::names_record(*claim, record);
          });
+}
+
+bool is_source_of_bill(const Services& services, const RecordId& record) {
+  const auto kept = contracts::find_record(services.state(), record);
+  if (!kept || kept->record_class != contracts::RecordClass::document) return false;
+  // A node registers papers in the class of bills, so a stay has no other documents.
+  return services.store.has(kStaysOfRecords, record) || !claims_of_record(services, record).empty();
+}
+
+bool includes_bills(const contracts::ConsentTerms& terms, const InstitutionId& custodian,
+                    contracts::Purpose purpose) {
+  contracts::ConsentUse use;
+  use.custodian = custodian;
+  use.record_class = contracts::RecordClass::bill;
+  use.purpose = purpose;
+  return std::ranges::count(terms.classes, use.record_class) > 0 &&
+         !contracts::is_excepted(terms, use);
 }
 
 }  // namespace baolian::node

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 
+#include "contracts/consent/operations.h"
 #include "node/base/services.h"
 
 namespace baolian::node {
@@ -34,5 +35,11 @@ bool may_be_of_other_person(const Services& services, const RecordId& record,
 /// Whether an insurer or authority took this record at its counter. They do not care for patients,
 /// so it opens only under the claim for which it was brought. A correction cannot mislead then.
 bool is_paper_of_claim(const Services& services, const contracts::RecordRef& record);
+
+/// Whether the record is the source of a bill. Its class is `document`, but it has the whole bill.
+bool is_source_of_bill(const Services& services, const RecordId& record);
+/// Whether the consent opens this custodian's bills for the purpose. A source needs that too.
+bool includes_bills(const contracts::ConsentTerms& terms, const InstitutionId& custodian,
+                    contracts::Purpose purpose);
 
 }  // namespace baolian::node

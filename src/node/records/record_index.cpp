@@ -52,8 +52,13 @@ void add_claim(const ledger::StateReader& state, const ClaimId& id, const ClaimS
 }
 
 /// If all claims were withdrawn before a correction, none names the records of the new version.
-void add_amended_stay(const EncounterId& id, const EncounterState& stay, Changes& changes) {
+void add_amended_stay(const Services& services, const EncounterId& id, const EncounterState& stay,
+                      Changes& changes) {
   if (stay.payload.version == 1) return;
+  // A reversed bill may be of another person than the one whom it names.
+  if (stay.reporter == services.self && stay.invoices.empty()) {
+    changes.put(kUnassignedRecords, {services.self, stay.payload.record}, {});
+  }
   for (const auto& one : stay.records) changes.put(kStaysOfRecords, one.record, id);
 }
 
@@ -96,7 +101,7 @@ void build_record_index(const Services& services) {
     const auto stay = decode<EncounterState>(row.value);
     if (!stay) return;
     const auto id = keys::last_id<EncounterId>(row.key);
-    add_amended_stay(id, *stay, changes);
+    add_amended_stay(services, id, *stay, changes);
     if (stay->reporter == services.self) changes.put(kStaysOfRecords, stay->payload.record, id);
   });
   read("record/", [&](const ledger::KeyValue& row) {
@@ -134,7 +139,7 @@ void index_records(const Services& services, const ledger::Event& event) {
     if (reported->reporter == services.self) add_own_stay(services, reported->encounter);
   } else if (const auto amended = event_as<contracts::EncounterAmended>(event)) {
     const auto stay = contracts::find_encounter(services.state(), amended->encounter);
-    if (stay) add_amended_stay(amended->encounter, *stay, changes);
+    if (stay) add_amended_stay(services, amended->encounter, *stay, changes);
   }
   const auto kind = static_cast<contracts::EventKind>(event.kind);
   const bool is_filing = kind == contracts::Filed::kKind;

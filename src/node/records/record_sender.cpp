@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "contracts/consent/consent.h"
 #include "contracts/operations.h"
 #include "node/mesh/institution_messages.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -32,11 +33,16 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
 
 /// A consent does not open a claim's paper, nor a record that was reported under its person's
 /// number by mistake. The chain keeps the first report's pseudonym; only this institution knows of
-/// the correction.
+/// the correction. The source of a bill needs a consent that includes bills.
 bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
   if (grant.basis.kind != contracts::BasisKind::consent) return false;
   if (is_paper_of_claim(services_, grant.record)) return true;
   if (is_of_reversed_stay(services_, grant.record.record)) return true;
+  if (is_source_of_bill(services_, grant.record.record)) {
+    const auto consent =
+        contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(grant.basis.id));
+    if (!consent || !includes_bills(consent->terms, grant.custodian, grant.purpose)) return true;
+  }
   auto persons = claimants_.later_persons(grant.record.record);
   // A paper that came after the correction has no row of its own.
   for (const ClaimId& id : claims_of_record(services_, grant.record.record)) {
@@ -63,8 +69,10 @@ void RecordSender::release(const GrantId& grant) {
   const auto view = grant_view(services_.state(), grant);
   if (!view || view->grant.phase != contracts::GrantPhase::granted) return;
   if (is_withheld(view->grant)) {
-    spdlog::warn("record {} is not sent: it is a claim's paper, or of a corrected report",
-                 view->grant.record.record.hex());
+    spdlog::warn(
+        "record {} is not sent: it is a claim's paper, or of a corrected report, or the consent "
+        "does not include bills",
+        view->grant.record.record.hex());
     return;  // the chain ends the grant at its deadline
   }
   const std::optional<bool> is_same = matcher_.is_same_person(view->grant);

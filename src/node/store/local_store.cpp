@@ -54,7 +54,7 @@ Result<std::unique_ptr<LocalStore>> LocalStore::open(const std::string& director
       ledger::RowStore::open(directory, ledger::RowStore::Access::write));
   TRY(check_storage_key(*rows, key, directory));
   std::unique_ptr<LocalStore> out(new LocalStore(std::move(rows), std::move(key)));
-  // A copy has no log as long as it is empty, and a store without a log counts as damaged.
+  // For check_storage_key(): from now on the store has rows under the present key.
   Changes opened;
   opened.put_plain({kOpenedTable}, {});
   out->commit(std::move(opened));

@@ -73,7 +73,7 @@ struct BillTotals {
   bool was_at_counter = false;
   std::int64_t never_paid = 0;
   std::vector<Hash> bills;
-  std::vector<std::string> interim_invoices;
+  std::vector<std::string> invoices;
 
   FIELDS(BillTotals){
       FIELD(versions, between(1, 1U << 16U), "this one last"),
@@ -82,9 +82,8 @@ struct BillTotals {
       FIELD(was_at_counter, "the patient waited for this version or an earlier one"),
       FIELD(never_paid, "of what the receipt has, the part that stated refunds deny, minor units"),
       FIELD(bills, at_most(1U << 16U), "BillHashes::bill of all versions"),
-      FIELD(interim_invoices,
-            list_of_bytes(contracts::kInvoicesMax, contracts::kIdentifierBytesMax),
-            "numbers, if the stay goes on"),
+      FIELD(invoices, list_of_bytes(contracts::kInvoicesMax, contracts::kIdentifierBytesMax),
+            "numbers, as written"),
   };
 };
 

@@ -8,6 +8,7 @@
 #include "node/store/paid_policies.h"
 #include "node/store/policy_life.h"
 #include "node/store/reported_deaths.h"
+#include "node/store/signed_settlements.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -110,6 +111,7 @@ inline constexpr std::array kTables = {
     info_of(kMoneyBack, "", true),
     info_of(kAccountReceipts, "", true),
     info_of(kHistoryAnswers, "", true),
+    info_of(kSignedSettlements, "", true),
     info_of(kEnrolledPolicies, "", true),
     info_of(kPoliciesOfHolders, "", true),
 };

@@ -278,7 +278,7 @@ inline constexpr Table<RecordId, EncounterId> kStaysOfRecords{58, "stays_of_reco
 inline constexpr Table<RecordId, Mark> kHeldRecords{59, "held_records"};
 /// By a hash of the person's care pseudonym, under a key of this node.
 inline constexpr Table<std::pair<Salt, RecordId>, Mark> kRecordsOfPersons{61, "records_of_persons"};
-/// Records that were accessed while this node knew no person of them, by custodian.
+/// By custodian: records that were accessed without a known person, and own reversed bills.
 inline constexpr Table<std::pair<InstitutionId, RecordId>, Mark> kUnassignedRecords{
     62, "unassigned_records"};
 /// Claims that are withdrawn, void or corrected too late: their report may have been corrected.

@@ -22,6 +22,8 @@ constexpr auto kPollEvery = std::chrono::milliseconds(200);
 constexpr std::chrono::microseconds kGatherEach{750};
 constexpr std::chrono::microseconds kGatherMax{50'000};
 constexpr std::uint64_t kSendRefusedMs = 200;
+/// InFlight::send_at_ms of a transaction that is sent only if somebody waits for its outcome.
+constexpr std::uint64_t kSendOnDemand = UINT64_MAX;
 /// Upper limit for the fields of a transaction beside its operations, including the signature.
 constexpr std::size_t kBodyBytesMax = 256;
 constexpr std::size_t kCosignaturesMax = 4;
@@ -94,6 +96,22 @@ std::vector<OperationOutcome> slice(const std::vector<OperationOutcome>& all,
   return out;
 }
 
+/// False if the nonce is used, or if the chain refuses the transaction as it is. Then no block may
+/// ever answer it: a snapshot has replaced its block, or no pool takes it.
+bool can_take_effect(const ledger::Chain& chain, const OutboxRecord& record, TimeMs now) {
+  using contracts::NonceWindow;
+  using contracts::ParameterId;
+  const auto window =
+      ledger::read_as<NonceWindow>(chain.state(), contracts::keys::nonce(record.sender));
+  if (window && window->ask(record.nonce) != NonceWindow::Answer::fresh) return false;
+  const auto& epoch = chain.epoch_at(chain.height().next());
+  const std::uint64_t life_ms = contracts::parameter(epoch, ParameterId::transaction_expiry_max_ms);
+  if (record.expires_at > expiry_base(chain, now) + life_ms) return false;
+  const auto transaction = decode<ledger::Transaction>(record.transaction);
+  return transaction && contracts::declared_weight(epoch, transaction->body) <=
+                            contracts::parameter(epoch, ParameterId::transaction_weight_max);
+}
+
 }  // namespace
 
 Submitter::Submitter(Config config, Ports ports, const ledger::Chain& chain,
@@ -118,13 +136,27 @@ void Submitter::start() {
   {
     const MutexLock outbox_lock(outbox_mutex_);
     const MutexLock lock(mutex_);
+    const auto newest = chain_.header(chain_.certified_height());
+    std::optional<InFlight> last_expired;
     for (auto& record : outbox_->take_unresolved()) {
-      if (record.expires_at < now || chain_.find_transaction(record.tx_id)) continue;
+      const bool is_over = newest && record.expires_at < std::min(now, newest->timestamp);
+      if (is_over || chain_.find_transaction(record.tx_id)) continue;
       InFlight open;
       open.hash = ledger::tx_hash(record.transaction);
       open.record = std::move(record);
       open.record.request_ids.clear();  // counts() has only the operations of this run
-      add_flight(std::move(open));
+      if (open.record.expires_at >= now) {
+        add_flight(std::move(open));
+      } else {
+        last_expired = std::move(open);
+      }
+    }
+    // Blocks that this node lacks may have expired ones. The last of them stands for all.
+    if (last_expired) {
+      last_expired->send_at_ms = kSendOnDemand;
+      last_expired->send_after_ms = config_.resend_ms;
+      const TxId id = last_expired->record.tx_id;
+      in_flight_.emplace(id, *std::move(last_expired));
     }
   }
   // Send the stored bytes. A newly signed transaction could execute the operations a second time.
@@ -141,6 +173,7 @@ void Submitter::stop() {
     stopping_ = true;
   }
   wake_.notify_all();
+  resolved_.notify_all();
   if (thread_.joinable()) thread_.join();
   std::vector<Answer> answers;
   {
@@ -188,6 +221,35 @@ void Submitter::submit(const crypto::Signer& signer, std::vector<ledger::Operati
   }
   if (refused) return done(unsent_error("too many operations wait"));
   wake_.notify_one();
+}
+
+bool Submitter::is_any_unanswered() const {
+  for (const auto& [id, flight] : in_flight_) {
+    if (flight.parts.empty() && can_take_effect(chain_, flight.record, ports_.clock())) return true;
+  }
+  return stopping_;
+}
+
+bool Submitter::has_unanswered() const {
+  const MutexLock lock(mutex_);
+  return is_any_unanswered();
+}
+
+Result<void> Submitter::wait_for_unanswered() {
+  const auto deadline =
+      std::chrono::steady_clock::now() + std::chrono::milliseconds(config_.unanswered_wait_ms);
+  const MutexLock lock(mutex_);
+  // An idle chain makes no block whose time would show that a transaction has expired.
+  for (auto& [id, flight] : in_flight_) {
+    if (flight.send_at_ms == kSendOnDemand) flight.send_at_ms = 0;
+  }
+  while (is_any_unanswered()) {
+    if (stopping_) return unsent_error("the node is stopping");
+    if (!resolved_.wait_until(mutex_, deadline)) {
+      return unsent_error("an earlier write of this node has no outcome yet");
+    }
+  }
+  return ok();
 }
 
 Result<void> Submitter::begin_request(const RequestId& id, const RequestContent& content) {
@@ -576,6 +638,7 @@ void Submitter::on_certified(Height height) {
   for (const auto& id : executed_up_to(height)) resolve(id);
   expire(header->timestamp);
   wake_.notify_one();
+  resolved_.notify_all();
 }
 
 void Submitter::resolve(const TxId& id) {

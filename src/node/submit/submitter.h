@@ -55,6 +55,7 @@ class Submitter {
     std::uint64_t answer_ms = 5'000;  ///< after the expiry; then the outcome is reported as unknown
     std::uint64_t resend_ms = 2'000;  ///< pause before the first resend; it doubles each time
     std::uint64_t resend_max_ms = 16'000;
+    std::uint64_t unanswered_wait_ms = 20'000;  ///< of wait_for_unanswered()
     /// How long after a transaction's expiry its request ids are recognized, by block time.
     std::uint64_t request_ids_kept_ms = 30ULL * 24 * 3600 * 1000;
   };
@@ -94,6 +95,14 @@ class Submitter {
   /// reports certified heights: it would wait for itself.
   Result<std::vector<OperationOutcome>> submit_and_wait(const crypto::Signer& signer,
                                                         std::vector<ledger::Operation> operations);
+
+  /// Whether a transaction without a caller has no outcome yet: one of an earlier run, or one whose
+  /// caller got Errc::not_certified. Until then the state may lack a change that was asked for
+  /// earlier, and a new transaction may overtake it. Also true while the node stops.
+  bool has_unanswered() const;
+  /// Waits until there is none. Not on the thread that reports certified heights. Returns:
+  /// Errc::busy.
+  Result<void> wait_for_unanswered();
 
   /// Declares the content of a request until end_request(). The outbox stores it with an operation
   /// that is sent under this id in the meantime. If the id was used for other content, submit() and
@@ -165,6 +174,7 @@ class Submitter {
 
   Result<void> accept(Job& job) EXCLUDES(mutex_);
   bool is_conflict(const RequestId& id, const OutboxPlace& earlier) const REQUIRES(mutex_);
+  bool is_any_unanswered() const REQUIRES(mutex_);
   void run();
   std::optional<std::vector<Job>> wait_for_jobs();
   const PublicKey* next_sender(Instant now, Instant& until) REQUIRES(mutex_);
@@ -197,6 +207,7 @@ class Submitter {
   std::unique_ptr<Outbox> outbox_ PT_GUARDED_BY(outbox_mutex_);
   mutable Mutex mutex_;
   ConditionVariable wake_;
+  ConditionVariable resolved_;  // for wait_for_unanswered()
   std::map<PublicKey, std::deque<Job>> waiting_ GUARDED_BY(mutex_);
   std::set<RequestId> unsent_ GUARDED_BY(mutex_);  // of jobs that are not in the outbox yet
   std::map<RequestId, Asked> asked_ GUARDED_BY(mutex_);

@@ -262,7 +262,12 @@ TEST_CASE("engine 4: a corrected bill brings the year to what is due", "[engine4
     const Accumulators before = year.sums;
     CHECK(year.correct(first, of_yuan(9'150), 0).payable == 630 * kYuan);
     CHECK(year.sums == before);
-    CHECK(year.says("This claim pays 630.00 CNY in all, as before."));
+    CHECK(year.says("This claim pays 630.00 CNY in all, as before.\nNothing more is paid."));
+    // 20 % of the deductible, which the second bill did not have to reach.
+    CHECK(year.says("1,200.00 CNY is deducted because the other bills of the year got more"));
+    CHECK_FALSE(year.says("too much"));
+    CHECK_FALSE(year.says("Another bill"));
+    CHECK(year.says("1,850.00 CNY for other claims, 2,480.00 CNY with this one"));
   }
   CHECK(year.says("The hospital has corrected the bill."));
 }
@@ -293,6 +298,8 @@ TEST_CASE("engine 4: a payout falls only as far as money is available", "[engine
   CHECK(kept.invoice_payouts == std::vector<std::uint64_t>{800 * kYuan});
   CHECK(year.says("1,500.00 CNY of it is no longer due and was not taken back."));
   CHECK(year.says("so later bills of the same cover pay less"));
+  CHECK(year.says("it takes that much over, and you owe nothing for it"));
+  CHECK(year.says("800.00 CNY is due.\n  In addition, 1,500.00 CNY of the earlier payout"));
   CHECK(year.says("9,200.00 CNY of the bill's expenses is not paid"));
   SECTION("later bills pay less") { CHECK(year.decide(of_yuan(10'000)).payable == 500 * kYuan); }
   SECTION("more money becomes available") {

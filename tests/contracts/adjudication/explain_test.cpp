@@ -127,6 +127,8 @@ TEST_CASE("explain: a stay outside of the cover is told with the days of the cov
   CHECK(has(zh, "不在保障期间内（保障期间 2026-04-01 至 2026-12-31）"));
   CHECK(has(zh, "本次赔付 0.00 元。"));
   CHECK(has(zh, "本决定已生效"));
+  one.policy.to_day = one.policy.from_day - 1;
+  CHECK(has(explained(one, Language::zh), "不在保障期间内（该保单自始未生效）"));
 }
 
 TEST_CASE("explain: what is missing, who decides, and the way open to the person",

@@ -262,9 +262,23 @@ TEST_CASE("terms: a kept daily benefit is neither set off nor an expense", "[eng
   const Decision kept = policy.correct(first, shorter, 0);
   CHECK(kept.kept() == 250 * kYuan);
   CHECK(policy.says("is not set off against later bills"));
+  CHECK(policy.says("it takes that much over, and you owe nothing for it"));
   CHECK(!policy.says("pay less"));
   CHECK(policy.says("400.00 CNY of the bill's expenses is not paid"));
   CHECK(policy.decide(shorter).benefit() == 250 * kYuan);
+}
+
+TEST_CASE("terms: a decision shows that an adjuster's benefit was used up", "[engine4][terms]") {
+  Product product = with_benefits();
+  product.liabilities[2].decider = Decider::person;
+  Policy policy(product);
+  Case one = policy.case_of(stay(1'000 * kYuan, "C34"));
+  CHECK(one.decide().outcome == Outcome::needs_person);
+  one.accumulators.set(liability_accumulator(3), 3'000 * kYuan);
+  const Decision decided = one.decide();
+  CHECK(decided.outcome == Outcome::payable);
+  one.accumulators = decided.before;  // all that a verifier has
+  CHECK(one.decide() == decided);
 }
 
 TEST_CASE("terms: what is kept under two ratios is set off later", "[engine4][terms]") {
@@ -357,6 +371,30 @@ TEST_CASE("terms: a yearly benefit is paid once, and a reversal takes it back",
   CHECK(later.kept() == 2'800 * kYuan);
   CHECK(later.benefit() == 0);
   CHECK(policy.decide(stay(100, "C34")).benefit() == 700 * kYuan);
+}
+
+TEST_CASE("terms: what another bill has taken over of a kept part falls last", "[engine4][terms]") {
+  Policy policy(with_benefits());
+  const Decision first = policy.decide(stay(600 * kYuan, "C34"));
+  const Decision kept = policy.correct(first, cancelled(), 1'500 * kYuan);
+  REQUIRE(kept.kept() == 2'100 * kYuan);
+  REQUIRE(policy.decide(stay(100, "C34")).benefit() == 1'500 * kYuan);
+  for (const bool is_by_bank : {true, false}) {
+    for (const std::uint64_t back : {200 * kYuan, 600 * kYuan, 700 * kYuan}) {
+      Case one = policy.case_of(cancelled());
+      one.accumulators = without(policy.sums, kept);
+      one.settlement.standing = kept;
+      one.settlement.available = is_by_bank ? 0 : back;
+      one.settlement.returned = is_by_bank ? back : 0;
+      one.settlement.falls_last = {{1, 0}, {3, 1'500 * kYuan}};
+      const Decision lowered = one.decide();
+      REQUIRE(lowered.kept() == 2'100 * kYuan - back);
+      CHECK(lowered.after.value(liability_accumulator(3)) ==
+            (back > 600 * kYuan ? 2'900 : 3'000) * kYuan);
+      one.settlement.falls_last = lowered.replacement->kept;  // all that a verifier has
+      CHECK(one.decide() == lowered);
+    }
+  }
 }
 
 TEST_CASE("terms: a person enters a benefit, at most that of the terms", "[engine4][terms]") {

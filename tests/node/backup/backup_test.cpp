@@ -1,14 +1,17 @@
 /// Backups of a node: what is in them, that they are consistent while files are written, and that
 /// what is restored is what was there.
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
+#include <nlohmann/json.hpp>
 #include <thread>
 
 #include "core/file.h"
 #include "crypto/keystore.h"
 #include "ledger/genesis_json.h"
+#include "node/administration/backup_list.h"
 #include "node/base/node_keys.h"
 #include "node/fixture.h"
 #include "node/load_checked.h"
@@ -157,6 +160,12 @@ TEST_CASE("backup: unchanged files are links, changed ones leave the earlier bac
   CHECK(read(fs::path(second.path) / "data/agents.cursor") == "18\n");
   fs::remove_all(first.path);  // each backup is complete by itself
   CHECK(hospital.damages(second.path) == 0);
+  // A new backup must not inherit the damage that a check has found.
+  const TimeMs made{second.finished_ms};
+  REQUIRE(note_backup(hospital.data.string(), made, second.bytes).has_value());
+  REQUIRE(note_backup_check(hospital.data.string(), made, /*is_whole=*/false).has_value());
+  const BackupSummary third = hospital.backup();
+  CHECK(third.copied_files == third.files);
 }
 
 TEST_CASE("backup: a changed, a missing and an added line are found", "[backup]") {
@@ -246,6 +255,7 @@ TEST_CASE("restore: a node that has no data yet", "[backup]") {
   fs::create_directories(hospital.data);
   const fs::path to = hospital.root.path / "restored";
   const fs::path data = hospital.root.path / "other disk/data";
+  if (GENERATE(false, true)) fs::create_directories(data / "lost+found");
   const auto restored = restore_node(hospital.backup().path, {to.string(), data.string()}, {});
   INFO((restored ? "" : restored.error().context));
   REQUIRE(restored.has_value());
@@ -321,6 +331,104 @@ TEST_CASE("restore: rows that the local store lacks come back, and no others", "
   CHECK(LocalStore::open(path, hospital.key()).value()->has(kPersons, other));
 }
 
+/// Removes files of the store from a backup and from its list, as if they were never copied.
+void never_copy(const fs::path& backup, const std::vector<std::string>& endings) {
+  const BackupInfo info = read_backup_info(backup.string()).value();
+  const std::vector<BackedUpFile> listed = read_backup_sums(backup.string(), info).value();
+  std::string sums;
+  for (const BackedUpFile& file : listed) {
+    const auto ends = [&](const std::string& ending) { return file.path.ends_with(ending); };
+    if (file.path.starts_with("data/local/") && std::ranges::any_of(endings, ends)) {
+      fs::remove(backup / file.path);
+    } else {
+      sums += file.hash.hex() + "  " + file.path + "\n";
+    }
+  }
+  write(backup / "SHA256SUMS", sums);
+  nlohmann::json described = nlohmann::json::parse(read(backup / "backup.json"));
+  described["sha256sums"] = crypto::sha256(as_bytes(sums)).hex();
+  write(backup / "backup.json", described.dump());
+}
+
+TEST_CASE("restore: a store whose empty log was left out, but none that lost its log", "[backup]") {
+  const Hospital hospital;
+  const std::string path = (hospital.data / "local").string();
+  const Hash claim = Hash::from(Bytes(32, 1));
+  LocalStore::open(path, hospital.key()).value()->put(kPersons, claim, std::string("a person"));
+  const std::string backup = hospital.backup().path;
+  const fs::path to = hospital.root.path / "restored";
+  const auto has_row = [&](const fs::path& folder) {
+    const auto store = LocalStore::open(folder.string(), hospital.key());
+    return store && (*store)->has(kPersons, claim);
+  };
+  SECTION("the copy of a running node") {
+    never_copy(backup, {".log", "LOCK", "IDENTITY"});
+    CHECK(hospital.damages(backup) == 0);
+    CHECK(restore_node(backup, {to.string(), ""}, {}).value().damaged.empty());
+    CHECK(has_row(to / "data/local"));
+    LocalStore::open(path, hospital.key()).value()->erase(kPersons, claim);
+    REQUIRE(restore_missing(backup, hospital.config, {"recipients"}, {}).has_value());
+    CHECK(has_row(path));
+    fs::remove_all(path);
+    REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
+    CHECK(has_row(path));
+  }
+  SECTION("the files of a stopped node") {
+    never_copy(backup, {".log"});
+    CHECK(hospital.damages(backup) == 1);
+    CHECK(restore_node(backup, {to.string(), ""}, {}).value().damaged ==
+          std::vector<std::string>{"data/local"});
+    CHECK_FALSE(ledger::RowStore::exists((to / "data/local").string()));
+  }
+}
+
+TEST_CASE("backup: a store that does not open is no backup, and older ones stay", "[backup]") {
+  const Hospital hospital;
+  const fs::path path = hospital.data / "local";
+  LocalStore::open(path.string(), hospital.key())
+      .value()
+      ->put(kPersons, Hash::from(Bytes(32, 1)), std::string(2'000, '1'));
+  const fs::path old = hospital.backup().path;
+  nlohmann::json described = nlohmann::json::parse(read(old / "backup.json"));
+  described["finished_ms"] = 1;
+  write(old / "backup.json", described.dump());
+  const std::string ending = GENERATE(".log", ".sst", ".blob");
+  CAPTURE(ending);
+  const std::vector<std::string> names = files::names_in(path.string(), ending).value();
+  for (const std::string& name : names) fs::remove(path / (name + ending));
+  BackupOptions options;
+  options.config = hospital.config;
+  options.config_file = hospital.config_file;
+  options.directory = old.parent_path().string();
+  options.keep_days = 1;
+  CHECK_FALSE(make_backup(options, {}).has_value());
+  CHECK(files::names_in(options.directory, "").value() ==
+        std::vector<std::string>{old.filename().string(), "lock"});
+}
+
+TEST_CASE("restore: tokens end, also if root restores into the folder of the node's user",
+          "[backup]") {
+  const Hospital hospital;
+  const std::string path = (hospital.data / "local").string();
+  const Bytes token = {kTokens.number, 1};
+  LocalStore::open(path, hospital.key()).value().reset();
+  ledger::RowStore::open(path, ledger::RowStore::Access::write)
+      .value()
+      ->commit({{token, Bytes{1}}});
+  const std::string backup = hospital.backup().path;
+  fs::remove_all(hospital.data);
+  fs::create_directories(hospital.data);
+  if (::geteuid() == 0) REQUIRE(::chown(hospital.data.c_str(), 65534, 65534) == 0);
+  if (GENERATE(false, true)) {
+    const RestoreTarget target{(hospital.root.path / "restored").string(), hospital.data.string()};
+    REQUIRE(restore_node(backup, target, {}).has_value());
+  }
+  for (int again = 0; again < 2; ++again) {
+    REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
+  }
+  CHECK_FALSE(ledger::RowStore::open(path, ledger::RowStore::Access::read).value()->has(token));
+}
+
 TEST_CASE("backup: what a file refers to is in the backup, also while both are written",
           "[backup]") {
   const Hospital hospital;
@@ -362,8 +470,11 @@ TEST_CASE(
   CHECK(make_backup(options, {}).error().code == Errc::config_invalid);
   const fs::path left = hospital.root.path / "backups/hospital-a-20260101T000000Z.partial";
   write(left / "data/x", "of a killed run");
+  const fs::path foreign = hospital.root.path / "backups/database.partial";
+  write(foreign, "of another program");
   const std::string made = hospital.backup().path;
   CHECK_FALSE(fs::exists(left));
+  CHECK(fs::exists(foreign));
   CHECK(read_backup_info(made).has_value());
   const auto folder = read_backup_info((hospital.root.path / "backups").string());
   REQUIRE_FALSE(folder.has_value());

@@ -119,12 +119,13 @@ TEST_CASE("required files: records that another system of the institution may ke
           "[required-files]") {
   Node node;
   node.add_record(1, kSelf);
-  for (std::uint8_t number = 1; number <= 2; ++number) {
+  for (std::uint8_t number = 1; number <= 3; ++number) {
     CHECK(node.part("records registered here").missing == 1);
     CHECK(node.report.damage_count() == 1);
     CHECK(node.warning().has_value());
     contracts::MemberState member;
     member.institution = kSelf;
+    member.member.id.bytes[0] = number < 3 ? 1 : 2;  // the first member has had two keys
     member.member.roles = {ledger::Role::gateway};
     node.put(keys::member(id_of<PublicKey>(number)), member);
   }

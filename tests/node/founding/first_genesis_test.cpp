@@ -48,6 +48,14 @@ TEST_CASE("a genesis has the validators that the cards or the terms name", "[fou
   check_refused(founders().cards(), terms, "hospital-c");
 }
 
+TEST_CASE("operators attest only in a genesis of version 1 or 2", "[founding]") {
+  using Kind = ledger::InstitutionKind;
+  CHECK(build_genesis(founders().cards(), {}).value().attestor_kinds ==
+        std::vector{Kind::hospital, Kind::medical_insurance});
+  CHECK(build_genesis(founders().cards(), with_shared_keys()).value().attestor_kinds ==
+        std::vector{Kind::hospital, Kind::medical_insurance, Kind::operator_});
+}
+
 TEST_CASE("cards that do not fit together are refused", "[founding]") {
   const std::vector<InstitutionCard> all = founders().cards();
   check_refused({}, {}, "name the cards");

@@ -57,6 +57,10 @@ TEST_CASE("each node starts with its own keys and knows which ones it lacks", "[
   const auto warnings = missing_key_warnings(genesis(), institution(kHospitalA), held);
   REQUIRE(warnings.size() == 2);
   CHECK_THAT(warnings[0] + warnings[1], Catch::Contains(a) && Catch::Contains(b));
+  const auto left =
+      missing_key_warnings(genesis(), institution(kHospitalA), held, {institution(kInsurerB).id});
+  REQUIRE(left.size() == 1);
+  CHECK_THAT(left[0], Catch::Contains(a));
 }
 
 TEST_CASE("keys go from holder to holder until nobody lacks one", "[founding]") {

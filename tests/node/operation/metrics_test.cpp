@@ -31,6 +31,8 @@ TEST_CASE("metrics: what the alerts need is there", "[operation]") {
   figures.facts.peers[2].clock_ms = 1'500;
   figures.view_changes = 3;
   figures.operations_rejected = 7;
+  figures.newest_backup = TimeMs{61'500};
+  figures.is_backup_damaged = true;
   const auto found = samples(metrics_text(figures));
   CHECK(found.at("baolian_ready") == "1");
   CHECK(found.at("baolian_height_certified") == "100");
@@ -42,6 +44,8 @@ TEST_CASE("metrics: what the alerts need is there", "[operation]") {
   CHECK(found.at("baolian_quorum_reachable") == "1");
   CHECK(found.at("baolian_view_changes_total") == "3");
   CHECK(found.at("baolian_operations_total{outcome=\"rejected\"}") == "7");
+  CHECK(found.at("baolian_backup_timestamp_seconds") == "61");
+  CHECK(found.at("baolian_backup_damaged") == "1");
   const auto peer = [](const char* name, const char* institution, int number) {
     return std::string(name) + "{peer=\"" + institution + "\",address=\"10.0.0." +
            std::to_string(number) + ":7100\"}";

@@ -57,6 +57,10 @@ export const gapWords = defineWords({
     `对未立案或已更正账单的访问。只有上报机构知道这类账单属于谁，请向其查询：${names}。`,
     `Accesses to bills for which no claim was filed, or that were corrected. Only the institution that reported such a bill knows whose it is. Ask ${names}.`,
   ],
+  reversed_bills: (records: string) => [
+    `对已冲红且身份可能有误的账单的访问。请核实其中是否有此人的账单，再按病历查询：${records}。`,
+    `Accesses to reversed bills that may have named the wrong person. Find out whether one is this person's, and ask about its record: ${records}.`,
+  ],
   letters_and_decisions: (names: string) => [
     `医保、监管机构的工作人员送达信函、查看理赔决定的记录。请向${names || '该机构'}查询。`,
     `An authority's own staff who handed out letters or read decisions. Ask ${names || 'that authority'}.`,

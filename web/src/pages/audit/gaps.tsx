@@ -16,11 +16,13 @@ export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unread
 function leftOutTexts(all: LeftOut[]): string[] {
   const name = ({ institution_name: text, standing }: LeftOut) =>
     standing === 'suspended' || standing === 'removed' ? gapWords.mute(text ?? '') : (text ?? '');
-  return all.map(({ what, from_ms: from, to_ms: to }) => {
+  return all.map(({ what, from_ms: from, to_ms: to, records }) => {
     switch (what) {
       case 'bills_without_claim':
       case 'letters_and_decisions':
         return gapWords[what](listed(all.filter((one) => one.what === what).map(name)));
+      case 'reversed_bills':
+        return gapWords.reversed_bills(listed((records ?? []).map((id) => id.slice(0, 8))));
       case 'denials_elsewhere':
       case 'visits_under_old_keys':
       case 'visits_under_destroyed_keys':

@@ -36,7 +36,7 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
-import { type Consent, canRevoke, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
+import { type Consent, canRevoke, consentText, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
 import { sendForPerson } from './requests';
 import { settleWords } from './settle_words';
@@ -143,8 +143,9 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
   const isForClaims = terms.purposes.includes('HPAYMT') && isKind('hospital', 'pharmacy');
   const [confirmed, setConfirmed] = useState('');
   const equal = given.find(
-    ({ state, grantee, purposes, classes }) =>
+    ({ state, policy, grantee, purposes, classes }) =>
       state === 'effective' &&
+      !policy && // an enrolment's consent serves no other policy
       grantee === terms.grantee &&
       terms.purposes.every((one) => purposes.includes(one)) &&
       terms.classes.every((one) => classes.includes(one)),
@@ -274,7 +275,7 @@ export function Consents({ person }: ForPerson) {
             empty={personWords.noConsents}
             columns={[
               { title: words.grantee, cell: (row) => <b>{row.grantee_name}</b> },
-              { title: words.scope, cell: scopeText },
+              { title: words.scope, cell: consentText },
               {
                 title: words.period,
                 cell: (row) => (

@@ -34,8 +34,8 @@ export const settleWords = defineWords({
   settle: ['结算', 'Settle'],
   settleAnyway: ['不更正，仍然结算', 'Settle anyway'],
   anywayAdvice: [
-    '请在医院系统中更正后重新选择文件。不更正也可以结算，但保险公司会要求补材料，患者要先垫付。',
-    'Correct the bill in your system and select it again. Otherwise insurers ask for papers, and the patient pays their part first.',
+    '请在医院系统中更正后重新选择文件。仍然结算会有上述后果；保险公司要求补材料时，患者要先垫付。',
+    'Correct the bill and select it again, or accept what the faults say. If insurers ask for papers, the patient pays first.',
   ],
   reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
   correct: ['更正账单', 'Correct the bill'],
@@ -106,7 +106,7 @@ export const settleWords = defineWords({
   paidOut: (sum: string) => [`登记退款 ${sum}`, `Record: ${sum} paid back`],
   otherAmount: ['实际金额不同', 'Another amount'],
   actualAmount: ['实际金额', 'Actual amount'],
-  aboveReceived: ['退款不能超过患者已付的金额。', 'That is more than the patient has paid.'],
+  aboveReceived: ['该金额超过了患者已付和应退的金额。', 'That is more than the patient has paid, and more than is due.'],
   laterByBank: (names: string) => [
     `${names}以后赔付的钱，直接汇到患者的银行卡。`,
     `What ${names} pays later goes to the patient by bank.`,
@@ -124,6 +124,7 @@ export const settleWords = defineWords({
   noOpen: ['没有未结事项。', 'No stay has an open point.'],
   stillHere: ['尚未办理离院', 'The patient has not left'],
   lacksConsent: ['另有保单缺少同意书', 'A further policy lacks a consent'],
+  lacksPremium: ['另有保单保费未到账，扣费成功后自动理赔', 'A further policy gets its claim once its premium is debited'],
   dueNow: ['应收（负数为应退）', 'Due; minus: to pay back'],
 });
 

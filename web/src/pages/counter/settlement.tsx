@@ -113,8 +113,8 @@ function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
   const leave = async (client: Client) => {
     if (fen === null) throw badInput(settleWords.badAmount);
     const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
-    if (paid_fen < 0 && typed !== undefined) throw badInput(settleWords.aboveReceived);
-    const body = { paid_fen: paid_fen < 0 ? undefined : paid_fen };
+    if (isRefund && paid_fen < 0 && fen > -split.due_now_fen) throw badInput(settleWords.aboveReceived);
+    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen } : { paid_fen };
     // The patient has left also if the node cannot show the split.
     await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body }).finally(onDone);
   };
@@ -244,6 +244,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
       {remark && <Notice>{remark}</Notice>}
       {split.reversed && <Notice>{settleWords.reversed}</Notice>}
       {split.interim && <Notice>{settleWords.interim}</Notice>}
+      {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
       {split.consent_missing && (
         <Notice tone="warn">
           {split.at_counter ? settleWords.consentMissing : settleWords.lacksConsent}{' '}

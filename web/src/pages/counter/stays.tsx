@@ -96,7 +96,7 @@ export function StaysOf({ person }: ForPerson) {
 /** The text may be a stay's number, a person's number, or whatever finds a claim. */
 async function search(text: string): Promise<Row[]> {
   const unlessUnfit = (error: { status: number }) => ([400, 404].includes(error.status) ? null : Promise.reject(error));
-  for (const body of [{ number: text }, { person: { value: text } }]) {
+  for (const body of [{ number: text, all: true }, { person: { value: text } }]) {
     const found = await api.post('/v1/stays/query', { body }).catch(unlessUnfit);
     if (found?.stays.length) return found.stays;
   }

@@ -212,7 +212,7 @@ export const bearerWords = defineWords({
   paid_earlier: ['此前已赔付', 'Earlier payouts'],
   own_share: ['个人：按比例', 'Person: own share'],
   deductible: ['个人：免赔额', 'Person: deductible'],
-  set_off: ['抵扣本年度多赔', 'Set off against earlier bills'],
+  set_off: ['已计入本年度其他账单', 'Paid with other bills of the year'],
   above_limit: ['个人：超限额', 'Person: above limit'],
   not_covered: ['个人：责任外', 'Person: not covered'],
 });

@@ -23,8 +23,8 @@ export const correctionWords = defineWords({
   prescription: (number: string) => [`处方 ${number}`, `prescription ${number}`],
 
   keptAdvice: [
-    '更正后这部分已不应赔付，但无法从医院的退费中扣回。可请本人退回；未退回的，在本年度以后的理赔中抵扣。',
-    "This part is no longer due, and the hospital's refund did not cover it. Ask the person to return it. Until then, later bills of the year pay less.",
+    '更正后这部分已不应赔付，但无法从医院的退费中扣回。本年度其他账单已因此少赔的，两者相抵，无需退回；其余可请本人退回。',
+    "This part is no longer due, and the hospital's refund did not cover it. What another bill of the year has paid less for this reason is not owed. Ask the person to return the rest.",
   ],
   returned: ['本人退回的金额', 'Amount that the person returned'],
   reference: ['银行流水号', "The bank's reference"],

@@ -2,7 +2,7 @@ import { shortDay, wordFor } from '../../core';
 import { Empty, Loaded, Notice } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { canRevoke, periodText, revocationEffect, StillHolds, scopeText } from './parts';
+import { canRevoke, consentText, periodText, revocationEffect, StillHolds } from './parts';
 import { RequestButton } from './request';
 import { consentStateWords, words } from './words';
 
@@ -31,13 +31,13 @@ export function Consents({ revision }: { revision: number }) {
                           class="small"
                           id={one.consent}
                           question={words.revokeQuestion(one.grantee_name)}
-                          about={`${scopeText(one)}\n${periodText(one)}`}
+                          about={`${consentText(one)}\n${periodText(one)}`}
                           effect={revocationEffect(one, consents)}
                           onDone={load.reload}
                         />
                       )}
                     </div>
-                    <p>{scopeText(one)}</p>
+                    <p>{consentText(one)}</p>
                     {canRevoke(one) && one.purposes.includes('HPAYMT') && <p class="soft small">{words.insurerLearns}</p>}
                     <p class="soft small">{periodText(one, shortDay)}</p>
                     <StillHolds one={one} all={consents} />

@@ -1,7 +1,7 @@
 // What the phone and the counter both show.
 
 import qrcode from 'qrcode-generator';
-import { amount, config, day, type GetAnswer, hasSettlement, listed, wordFor } from '../../core';
+import { amount, config, day, type GetAnswer, hasSettlement, inLanguage, listed, wordFor } from '../../core';
 import { classWords, purposeWords, words } from './words';
 
 const QUIET_ZONE = 4;
@@ -33,6 +33,11 @@ export type Consent = GetAnswer<'/v1/my/consents'>['consents'][number];
 
 export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: string[] }) =>
   words.scope(listed(classes.map((one) => wordFor(classWords, one))), listed(purposes.map((one) => wordFor(purposeWords, one))));
+/** With the product of an enrolment's consent, which tells two consents to one insurer apart. */
+export const consentText = (one: Consent) =>
+  one.product_name
+    ? `${inLanguage([one.product_name, one.product_name_en || one.product_name])} · ${scopeText(one)}`
+    : scopeText(one);
 export const periodText = ({ revoked_ms, to_ms }: Consent, pastDay = day) =>
   revoked_ms ? words.revokedOn(pastDay(revoked_ms)) : words.until(day(to_ms - 1));
 export const canRevoke = ({ state }: Consent) => state !== 'revoked' && state !== 'expired';

@@ -84,10 +84,14 @@ function reasonsFor({ state, premium_source: source = 'policyholder' }: Policy):
   return [...(source === 'policyholder' ? ['left' as const] : []), 'request', 'death', 'no_consent'];
 }
 
-function endedText({ for_officer, unchanged, claims_after_end: claims = [] }: PostAnswer<'/v1/policies/end'>) {
+function endedText(answer: PostAnswer<'/v1/policies/end'>) {
+  const { for_officer, unchanged, claims_after_end: claims = [], remaining_policies: others = [] } = answer;
   if (for_officer) return saveForOfficer(for_officer);
   if (unchanged) return () => words.endedBefore;
-  return () => words.ended + (claims.length ? words.claimsAfterEnd(claims.map(shortId).join(', ')) : '');
+  return () =>
+    words.ended +
+    (claims.length ? words.claimsAfterEnd(claims.map(shortId).join(', ')) : '') +
+    (others.length ? words.remaining(others.map(shortId).join(', ')) : '');
 }
 
 function End({ policy }: Props) {

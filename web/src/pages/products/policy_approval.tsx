@@ -41,28 +41,30 @@ async function readChanges(file: File): Promise<{ parts: Part[] }> {
 }
 
 export function SendChanges({ onChanged }: { onChanged: () => void }) {
-  const [sent, setSent] = useState({ policies: 0, claims: [] as string[] });
+  const [sent, setSent] = useState({ policies: 0, claims: [] as string[], others: [] as string[] });
   const write = useWrite();
   const send = (file: File) =>
     write.run(async (client) => {
       const { parts } = await readChanges(file);
       if (!parts.every((part) => part.cosignature)) throw badInput(enrolWords.notSigned);
-      const all = { policies: 0, claims: [] as string[] };
+      const all = { policies: 0, claims: [] as string[], others: [] as string[] };
       for (const { kind, request_id, content_base64, own_base64, cosignature = '' } of parts) {
         const body = { kind, request_id, content_base64, own_base64, cosignature };
         const answer = carriedOut(await client.post('/v1/policies/changes/send', { body }));
         all.policies += answer.policies.length + answer.unchanged;
         all.claims.push(...(answer.claims_after_end ?? []));
+        all.others = [...all.others.filter((id) => !answer.policies.includes(id)), ...(answer.remaining_policies ?? [])];
       }
       setSent(all);
       onChanged();
     });
   const claims = sent.claims.length ? words.claimsAfterEnd(sent.claims.map(shortId).join(', ')) : '';
+  const others = sent.others.length ? words.remaining(sent.others.map(shortId).join(', ')) : '';
   return (
     <>
       <FileButton label={enrolWords.sendSigned} onFile={send} />
       <div class="whole-row">
-        <WriteState write={write} done={words.changed(sent.policies) + claims} />
+        <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
       </div>
     </>
   );

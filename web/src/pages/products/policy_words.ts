@@ -49,6 +49,10 @@ export const policyWords = defineWords({
     `请复查截止日之后的理赔：${claims}。`,
     ` Review the claims after the last day: ${claims}.`,
   ],
+  remaining: (policies: string) => [
+    `同一被保险人的以下保单未终止，仍然有效：${policies}。`,
+    ` These policies of the same person go on: ${policies}.`,
+  ],
   endUnpaid: ['撤销逾期未缴费的保单', 'Cancel unpaid policies'],
   aboutUnpaid: [
     '撤销所选产品中扣款失败已满 7 天、仍未缴费的全部保单，不限投保单位。此操作不能撤销。',
