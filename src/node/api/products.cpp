@@ -101,8 +101,8 @@ Result<Publication> read_publication(const ApiCall& call, const InstitutionId& l
   return out;
 }
 
-/// An id belongs to whoever publishes it first, and the next version of a list changes the cover of
-/// policies that exist.
+/// The first publisher of a list owns its id, and each later version changes the cover of existing
+/// policies.
 Result<void> check_list_keepers(const ApiCall& call, const Publication& publication) {
   TRY(const bool is_allowed, api::flag_or(call.body, "foreign_lists", false));
   if (is_allowed) return ok();

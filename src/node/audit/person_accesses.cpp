@@ -125,7 +125,7 @@ class PersonRecords {
   }
 
   /// A reversal and the bill for the right person can come in any order, and the second may never
-  /// come. So they are connected when somebody asks.
+  /// come. So the node connects them for each question.
   Result<void> add_own_reversals() {
     TRY(const auto rows, services_.store.scan_of(kUnassignedRecords, services_.self));
     for (const auto& row : rows) {
@@ -159,7 +159,7 @@ class PersonRecords {
       (is_of_person(other->state.payload.record) ? has_own : has_foreign) = true;
     }
     if (!reversed->names_wrong_person) {
-      // Nobody has said that the person was wrong, but a stay like it suggests so.
+      // The reversal does not name a wrong person, but a similar stay of this person suggests one.
       if (has_own || has_stay_on(reversed->days)) in_doubt.insert(bill);
     } else if (has_own && !has_foreign) {
       inherit(reversed->state);

@@ -217,7 +217,7 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
   const Services& services = call.services;
   contracts::RecordsRead reading;
   reading.record = {reported.payload.record, reported.payload.version};
-  // Nobody states a purpose, so it is the ordinary one of the role.
+  // The request has no purpose, so the node records the usual one of the role.
   reading.purpose =
       call.member.has(Role::data_officer) ? contracts::Purpose::hoperat : contracts::Purpose::treat;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(stay)};
