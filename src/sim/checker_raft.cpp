@@ -16,6 +16,9 @@ using consensus::RecordType;
 
 namespace {
 
+/// A node that is stopped or leaves its epoch answers nothing, so one silence proves no fault.
+constexpr std::size_t kUnansweredMax = 3;
+
 std::string at_index(Height height) { return " at index " + std::to_string(height.value); }
 std::string in_term(View term) { return " in term " + std::to_string(term.value); }
 
@@ -24,6 +27,7 @@ std::string in_term(View term) { return " in term " + std::to_string(term.value)
 void RaftChecker::on_sent(node::ReplicaId from, std::optional<node::ReplicaId> to,
                           const MessageView& message) {
   if (message.kind == MessageKind::append_entries) return on_append(from, to, message);
+  if (to) note_answer(from, *to, message);
   if (message.kind == MessageKind::append_reply) return on_append_reply(from, message);
   if (message.kind == MessageKind::vote_reply) return on_vote(from, message);
 }
@@ -74,6 +78,7 @@ void RaftChecker::judge_commit(node::ReplicaId from, Epoch epoch, View term, Hei
 
 void RaftChecker::on_received(node::ReplicaId node, node::ReplicaId from,
                               const MessageView& message) {
+  note_lower_term(node, from, message);
   if (message.kind != MessageKind::append_reply) return;
   const auto reply = decode<raft::AppendReply>(message.body);
   if (!reply || !reply->matches) return;
@@ -84,6 +89,39 @@ void RaftChecker::on_received(node::ReplicaId node, node::ReplicaId from,
   if (led.term != reply->term) return;
   Height& matched = led.matched[from];
   matched = std::max(matched, reply->index);
+}
+
+/// R6: without answers the network stops only in rare runs, so the silence itself is reported.
+void RaftChecker::note_lower_term(node::ReplicaId node, node::ReplicaId from,
+                                  const MessageView& message) {
+  if (has_answered_lower_term_) return;
+  std::optional<View> term;
+  if (message.kind == MessageKind::append_entries) {
+    if (const auto append = decode<raft::AppendEntries>(message.body)) term = append->term;
+  } else if (message.kind == MessageKind::request_vote) {
+    if (const auto request = decode<raft::RequestVote>(message.body)) term = request->term;
+  }
+  const auto log = logs_.find({node, message.epoch});
+  // Nodes ignore an epoch that has ended.
+  if (!term || log == logs_.end() || committed_.upper_bound(message.epoch) != committed_.end())
+    return;
+  if (*term >= log->second.term) {
+    is_behind_.erase({node, from});
+    return;
+  }
+  is_behind_.insert({node, from});
+  ++of_lower_term_[node];
+  const auto is_silent = [](const auto& one) { return one.second > kUnansweredMax; };
+  if (std::ranges::count_if(of_lower_term_, is_silent) >= 2) {
+    report_("R6: " + name(node) + " and another node never answer a lower term");
+  }
+}
+
+void RaftChecker::note_answer(node::ReplicaId from, node::ReplicaId to,
+                              const MessageView& message) {
+  const bool is_answer =
+      message.kind == MessageKind::append_reply || message.kind == MessageKind::vote_reply;
+  if (is_answer && is_behind_.contains({from, to})) has_answered_lower_term_ = true;
 }
 
 /// R3: an index and term must have the same digest at all nodes.

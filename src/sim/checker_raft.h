@@ -1,12 +1,14 @@
 /// Checks the guarantees of Raft (RULES.md, Raft) from messages and records: one vote per term
 /// (R2), one leader per term, one entry per index and term; nothing is acknowledged before it is
 /// durable (R1, R3); nothing is committed unless a majority of disks has it (R1) and it is of the
-/// current term (R4); a leader does not send again what a follower has acknowledged (R5).
+/// current term (R4); a leader does not send again what a follower has acknowledged (R5); messages
+/// of a lower term get an answer (R6).
 #pragma once
 
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -60,6 +62,8 @@ class RaftChecker {
   void judge_commit(node::ReplicaId from, Epoch epoch, View term, Height commit);
   void on_append_reply(node::ReplicaId from, const MessageView& message);
   void on_vote(node::ReplicaId from, const MessageView& message);
+  void note_lower_term(node::ReplicaId node, node::ReplicaId from, const MessageView& message);
+  void note_answer(node::ReplicaId from, node::ReplicaId to, const MessageView& message);
   void learn_vote(const Key& key, View term, ValidatorIndex candidate);
   void learn_entry(Epoch epoch, const crypto::Vote& vote);
   static void put(Log& log, Height index, View term);
@@ -70,6 +74,10 @@ class RaftChecker {
   MembershipOf membership_of_;
   std::map<Key, Log> logs_;
   std::map<Key, Led> led_;
+  /// Receivers and senders whose last request had a lower term, and such requests by receiver.
+  std::set<std::pair<node::ReplicaId, node::ReplicaId>> is_behind_;
+  std::map<node::ReplicaId, std::size_t> of_lower_term_;
+  bool has_answered_lower_term_ = false;
   std::map<Epoch, Height> committed_;  ///< highest index that any leader reported as committed
   std::map<std::tuple<Epoch, View>, node::ReplicaId> leaders_;
   std::map<std::tuple<node::ReplicaId, Epoch, View>, ValidatorIndex> votes_;
