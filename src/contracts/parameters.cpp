@@ -158,6 +158,7 @@ constexpr std::array kDefaults3{
     weight_of(kWeightBase, OperationKind::policies_end, 1),
     weight_of(kWeightBase, OperationKind::policies_set_balances, 1),
     weight_of(kWeightBase, OperationKind::policies_premium, 1),
+    weight_of(kWeightBase, OperationKind::catalog_publish, 3),
     weight_of(kWeightBase, OperationKind::claims_report, 5),
     weight_of(kWeightBase, OperationKind::claims_decide, kReplacementWeight),
     weight_of(kWeightBase, OperationKind::claims_withdraw, 5),

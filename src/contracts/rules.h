@@ -79,7 +79,7 @@ struct Rules {
   bool limits_bill_versions = version >= 3;
   /// Of the denied requests for a claim with a revoked consent, only the insurer's withdraws it.
   bool only_insurer_request_withdraws = version >= 3;
-  /// Each further claims.not_received names a newer grant, so two grants cannot take turns.
+  /// A further claims.not_received needs a release that followed a missed deadline.
   bool orders_missing_deliveries = version >= 3;
   /// A bill has versions, and a decision replaces the earlier one of its claim. The reporter can be
   /// the payee, through a monthly account. Bills and products may have the fields of format 3.

@@ -48,7 +48,7 @@
 /// | accumulator/ policy, u16 id | AccumulatorState |
 /// | encounter_claim/ encounter, policy | ClaimPointer |
 /// | insurer_claim/ insurer, claim | empty |
-/// | deadline/ u64 time, claim, u8 kind | empty |
+/// | deadline/ u64 time, claim, u8 kind | empty; for a release in version 3 its GrantState |
 /// | deadline/ u64 time, hash of a key access_source/, u8 14 | DueReport |
 /// | question/ claim | QuestionState |
 /// | missing_delivery/ claim | MissingDelivery |

@@ -1,5 +1,6 @@
 /// docs/contracts.md, claims.amend and the bureau's signature: one test a rule.
 #include "contracts/consent/consent.h"
+#include "contracts/membership/membership.h"
 #include "contracts/voting_chain.h"
 
 namespace baolian::contracts::test::amending {
@@ -115,25 +116,86 @@ TEST_CASE("protocol 3: only the insurer's denied request withdraws a claim", "[c
   CHECK(claim_state(world, stay.claim).phase == ClaimPhase::withdrawn);
 }
 
-TEST_CASE("protocol 3: two grants cannot be reported as missing in turns", "[claims]") {
+TEST_CASE("protocol 3: a further report of a missing bill needs a missed deadline", "[claims]") {
   const bool is_old = GENERATE(true, false);
   VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});
   Books books(world);
   const Stay stay = books.file(1);
-  const auto missed = [&] {
+  const auto released = [&] {
     world.advance(kMinute);
     const Granted granted =
         world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>().value();
-    REQUIRE(world.run("A", release_of(world, granted, stay.report.payload.commitment)).applied());
-    const ClaimsNotReceived missing{{}, stay.claim, granted.grant};
-    REQUIRE(world.run("X", missing).applied());
-    return missing;
+    const RecordsRelease release = release_of(world, granted, stay.report.payload.commitment);
+    REQUIRE(world.run("A", release).applied());
+    return release;
   };
-  const ClaimsNotReceived first = missed();
-  missed();
-  CHECK(world.run("X", first).code() == (is_old ? Code::applied : Code::delivery_already_missed));
+  const auto report = [&](const RecordsRelease& release) {
+    return world.run("X", ClaimsNotReceived{{}, stay.claim, release.grant}).code();
+  };
+  const RecordsRelease first = released();
+  REQUIRE(report(first) == Code::applied);
+  const RecordsRelease second = released();
+  CHECK(report(second) == (is_old ? Code::applied : Code::delivery_already_missed));
+  if (is_old) return;
+  CHECK(claim_state(world, stay.claim).due_kind == DeadlineKind::hospital_deposit);
+  const RecordsDeposit deposit{{}, first.grant, stay.claim, first.wrap_hash, first.ciphertext_hash};
+  REQUIRE(world.run("A", deposit, {world.cosign("bureau", Capacity::countersigner, "A", deposit)})
+              .applied());
+  CHECK(report(second) == Code::delivery_already_missed);
+  CHECK(report(released()) == Code::delivery_already_missed);
+  world.advance(24 * kHour);
+  CHECK(report(released()) == Code::delivery_already_missed);
+  CHECK(world.sweep().event<AlarmsRaised>().value().alarms.at(0).debtor == world.institution("X"));
+  CHECK(report(released()) == Code::applied);
 }
 
+TEST_CASE("protocol 3: no deposit is owed for a delivery that arrived", "[claims]") {
+  const bool has_arrived = GENERATE(true, false);
+  VotingChain world;
+  Books books(world);
+  const Stay stay = books.file(1);
+  const Granted granted =
+      world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>().value();
+  REQUIRE(world.run("A", release_of(world, granted, stay.report.payload.commitment)).applied());
+  REQUIRE(world.run("X", ClaimsNotReceived{{}, stay.claim, granted.grant}).applied());
+  if (has_arrived) {
+    RecordsReceive wrong = receive_of(world, granted, make_id<Commitment>(999'999), "X");
+    wrong.result = ReceiveResult::mismatch;
+    REQUIRE(world.run("X", wrong).applied());
+  }
+  world.advance(25 * kHour);
+  CHECK(world.sweep().event<AlarmsRaised>().value().alarms.at(0).debtor ==
+        world.institution(has_arrived ? "X" : "A"));
+}
+
+TEST_CASE("protocol 3: a request that cannot be served counts against the insurer", "[claims]") {
+  const bool is_old = GENERATE(true, false);
+  const std::string fault = GENERATE("none", "originator", "vault", "key", "left later");
+  CAPTURE(is_old, fault);
+  VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});
+  Books books(world);
+  const Stay stay = books.file(1);
+  const PublicKey changed = world.actor(fault == "originator" ? "X" : "X.vault").key;
+  MemberState state = find_member(world.state(), changed).value();
+  if (fault == "key") {
+    std::fill(state.member.encryption_key.bytes.begin() + 1,
+              state.member.encryption_key.bytes.end(), std::uint8_t{0});
+  } else if (fault != "none") {
+    state.member.valid_to = world.now + (fault == "left later" ? kHour : kMinute);
+  }
+  world.state().write_as(keys::member(changed), state);
+  REQUIRE(world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>());
+  world.advance(25 * kHour);
+  if (!is_old && (fault == "none" || fault == "key")) {  // it does not hide the missed deadline
+    REQUIRE(world.run("X", insurer_request(world, stay.payload, stay.claim)).event<Granted>());
+  }
+  const Alarm alarm = world.sweep().event<AlarmsRaised>().value().alarms.at(0);
+  const bool is_reporters = is_old || fault == "none" || fault == "left later";
+  CHECK(alarm.debtor == world.institution(is_reporters ? "A" : "X"));
+  CHECK(alarm.kind ==
+        (is_reporters ? DeadlineKind::hospital_release : DeadlineKind::insurer_request));
+  CHECK(claim_state(world, stay.claim).due_kind == alarm.kind);
+}
 TEST_CASE("protocol 3: a further request does not move the time to confirm a bill", "[claims]") {
   const bool is_old = GENERATE(true, false);
   VotingChain world(is_old ? std::uint16_t{2} : std::uint16_t{3});

@@ -3,6 +3,7 @@
 
 #include "contracts/accounts/accounts.h"
 #include "contracts/city_chain.h"
+#include "contracts/membership/membership.h"
 
 namespace baolian::contracts::test::figuring {
 namespace {
@@ -144,6 +145,21 @@ TEST_CASE("lists: an institution publishes 1,000 versions a day", "[figures]") {
   CHECK(world.run("Y", other).applied());
   world.advance(kDay);
   CHECK(world.run("X", next).applied());
+}
+
+TEST_CASE("maps: they count as lists do, and no insurer publishes one", "[figures]") {
+  CityChain world;
+  for (std::uint32_t version = 1; version <= 1'000; ++version) {
+    REQUIRE(world.run("bureau", list_of(version, CatalogKind::code_map)).applied());
+  }
+  const CatalogPublish next = list_of(1'001, CatalogKind::code_map);
+  CHECK(world.run("bureau", next).code() == Code::too_many_lists);
+  world.advance(kDay);
+  InstitutionState both = find_institution(world.state(), world.institution("bureau")).value();
+  both.kinds.insert(both.kinds.begin(), ledger::InstitutionKind::insurer);
+  std::ranges::sort(both.kinds);
+  world.state().write_as(keys::institution(world.institution("bureau")), both);
+  CHECK(world.run("bureau", next).code() == Code::institution_kind_not_allowed);
 }
 
 TEST_CASE("benefits count in total, account and month, and for no invoice", "[figures]") {

@@ -237,6 +237,11 @@ TEST_CASE("replacement: the largest voided decision leaves no payout", "[replace
   REQUIRE(world.run("A", challenge).event<DecisionVoided>().has_value());
   CHECK_FALSE(find_payout(world.state(), stay.claim).has_value());
   CHECK(deadline_count(world) == 1);
+  REQUIRE(world.run("X", question_of(world, stay)).applied());
+  world.advance(2 * kDay);
+  ClaimsDecide again = before.propose(stay, {100}).content;
+  again.countersigning = Countersigning::uncountersigned;
+  CHECK(world.run("X.adjuster", again).code() == Code::countersignature_missing);
   const RunOutcome next = before.send_by_persons(stay, before.propose(stay, {100}));
   CHECK(next.event<ClaimDecided>().value().settled == Settled{PayeeKind::person, 0, 1});
   CHECK(before.agree());

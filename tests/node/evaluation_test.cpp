@@ -2,6 +2,7 @@
 
 #include "contracts/calendar.h"
 #include "crypto/random.h"
+#include "node/pseudonyms/cover_keys.h"
 #include "node/pseudonyms/key_parts.h"
 #include "node/pseudonyms/person.h"
 #include "support/catch.h"
@@ -173,6 +174,23 @@ TEST_CASE("keys that a vote retired are searched, and not used", "[pseudonyms]")
   CHECK(calendar.around(20'100, 20'200) == Days{20'100, 20'400, 20'454});
   CHECK(owed_keys(calendar, 20'819 + 150).empty());  // 31 May 2027
   CHECK(owed_keys(calendar, 20'819 + 151) == Days{21'184});
+}
+
+TEST_CASE("a policy is found only under keys of the year before its first day", "[pseudonyms]") {
+  const vault::SubjectKeys no_keys;
+  const Days years{kFoundingKeys, 20'089, 20'454, 20'819, 21'184};
+  Person person{"1", {}, true, std::make_shared<KeyCalendar>(calendar_of(years)), &no_keys, 21'000};
+  for (const std::uint32_t keys : years) {
+    person.secrets[{KeyUse::person, kInsurer, keys}] = crypto::random_id<NumberSecret>();
+  }
+  const auto is_found = [&](std::uint32_t keys) {
+    return is_found_at_stays(person, person.lasting(kInsurer, keys).value(), 21'001);
+  };
+  CHECK(is_found(20'819));
+  CHECK(is_found(20'454));
+  CHECK_FALSE(is_found(20'089));
+  CHECK_FALSE(is_found(21'184));
+  CHECK_FALSE(is_found_at_stays(person, {kInsurer, {}}, 21'001));
 }
 
 TEST_CASE("visits differ, and a list finds each of them", "[pseudonyms]") {

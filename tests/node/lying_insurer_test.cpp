@@ -95,7 +95,7 @@ class SettledStay {
   /// "signed", or the hospital's reason.
   std::string ask(std::uint64_t on_invoice, PayeeKind payee, std::uint64_t kept = 0) {
     CountersignBody body;
-    body.escrow = Bytes(64, 1);
+    body.escrow = Bytes(escrow_bytes, 1);
     body.payouts = {{on_invoice, crypto::new_blinding()}};
     if (claim_.next_decision > 1) body.others.push_back({kept, crypto::new_blinding()});
     asked_ = {};
@@ -152,6 +152,7 @@ class SettledStay {
     contracts::ClaimsDecide copy = asked_;
     copy.claim = claim;
     KeptDecision out;
+    out.escrow = Bytes(64, 2);
     do {
       out.file.payouts = {{0, crypto::new_blinding()}};
       copy.lines[0].payout = commitment_to(out.file.payouts[0]);
@@ -166,6 +167,7 @@ class SettledStay {
   test::HospitalNode node;
   DecisionCountersigner countersigner{node.services()};
   const EncounterId encounter = numbered<EncounterId>(2);
+  std::size_t escrow_bytes = 64;
 
  private:
   void write(const GroupElement& balance) {
@@ -210,6 +212,8 @@ TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersig
   const bool is_own_draft = GENERATE(false, true);
   stay.keep_copy(is_own_draft ? stay.id() : numbered<ClaimId>(8));
   CHECK(read_stay_money(services, stay.encounter).value().payouts.at(0).payout == 60'000);
+  const Commitment copied = contracts::find_decision(services.state(), stay.id(), 1)->decision;
+  CHECK(find_escrow(services.store, copied, escrow_hash(posted.escrow)).value() == posted.escrow);
   if (is_own_draft) {
     Changes changes;
     put_posted(services.store, changes, posted);
@@ -217,6 +221,15 @@ TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersig
   }
   stay.decide(70'000, kPerson);
   CHECK(services.openings.amounts(services.state(), stay.id(), 2).value().difference == 10'000);
+}
+
+TEST_CASE("settlement: one version of a bill takes few large escrows", "[countersign]") {
+  SettledStay stay(false);
+  stay.escrow_bytes = 3U << 20U;
+  for (int i = 0; i < 3; ++i) stay.decide(60'000, kPerson);
+  CHECK_THAT(stay.ask(60'000, kPerson), Contains("too many large decisions"));
+  stay.report(110'000);
+  CHECK(stay.ask(60'000, kHospital) == "signed");
 }
 
 TEST_CASE("settlement: a payout falls no further than money is available", "[countersign]") {

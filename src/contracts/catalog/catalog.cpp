@@ -23,7 +23,7 @@ Code check_version(const OperationContext& context, const CatalogPublish& conten
   return before->kind == content.kind ? Code::applied : Code::catalog_kind_differs;
 }
 
-/// Every node fetches all lists and reads their rows for each decision.
+/// Every node fetches all lists and maps, and reads their rows for each decision.
 Code count_list(OperationContext& context) {
   Bytes key = keys::lists_of_day(context.sender.institution);
   auto lists = context.state.read_as<ListsOfDay>(key).value_or(ListsOfDay{});
@@ -40,13 +40,16 @@ Code publish_catalog(OperationContext& context, const CatalogPublish& content) {
       require_role(context, {Role::gateway, Role::agent, Role::compliance, Role::data_officer}));
   // A map can switch off an exclusion, so no insurer publishes one.
   const bool is_map = content.kind == CatalogKind::code_map;
-  if (is_map || !context.sender_institution.is(InstitutionKind::insurer)) {
+  const bool is_insurer = context.sender_institution.is(InstitutionKind::insurer);
+  const bool has_lists = context.rules().manages_policies;
+  if (is_map && is_insurer && has_lists) return Code::institution_kind_not_allowed;
+  if (is_map || !is_insurer) {
     TRY_CODE(require_kind(context, {InstitutionKind::medical_insurance, InstitutionKind::regulator,
                                     InstitutionKind::operator_}));
   }
   if (content.content.is_zero()) return Code::catalog_empty;
   TRY_CODE(check_version(context, content));
-  if (!is_map) TRY_CODE(count_list(context));
+  if (has_lists) TRY_CODE(count_list(context));
   context.state.write_as(keys::catalog(content.catalog, content.catalog_version),
                          CatalogState{.version = {},
                                       .publisher = context.sender.institution,

@@ -8,10 +8,10 @@
 namespace baolian::contracts {
 namespace {
 
-/// Whether the insurer's time to confirm the bill runs, or is over and not recorded as missed yet.
-/// Since version 3 the insurer cannot start it again by a further request.
-bool awaits_receipt(const OperationContext& context, const ClaimId& id, const ClaimState& claim) {
-  return context.rules().has_settlement && claim.due_kind == DeadlineKind::insurer_receive &&
+/// Whether the claim's time runs, or is over and not recorded as missed yet. Since version 3 a
+/// further request or release cannot start it again, which would hide a missed deadline.
+bool keeps_deadline(const OperationContext& context, const ClaimId& id, const ClaimState& claim) {
+  return context.rules().has_settlement && claim.due_kind != DeadlineKind::insurer_request &&
          context.state.read(keys::deadline(claim.due, id, claim.due_kind)).has_value();
 }
 
@@ -101,7 +101,7 @@ void end_claim(OperationContext& context, const ClaimId& id, ClaimState claim, C
   write_claim(context, id, std::move(claim), DeadlineKind::none, {});
 }
 
-void payload_granted(OperationContext& context, const ClaimId& id, const RecordRef& record) {
+void payload_granted(OperationContext& context, const ClaimId& id, const GrantState& grant) {
   auto claim = find_claim(context.state, id);
   ASSERT(claim.has_value());
   // A second request does not extend the reporter's time. A request after a missed
@@ -109,10 +109,14 @@ void payload_granted(OperationContext& context, const ClaimId& id, const RecordR
   const bool is_next = claim->due_kind == DeadlineKind::insurer_request ||
                        (context.rules().tracks_deliveries && context.now() > claim->due);
   const bool starts_release =
-      claim->phase == ClaimPhase::filed && claim->payload == record && is_next;
-  if (!starts_release || awaits_receipt(context, id, *claim)) return;
-  write_claim(context, id, std::move(*claim), DeadlineKind::hospital_release,
-              context.after(ParameterId::hospital_release_ms));
+      claim->phase == ClaimPhase::filed && claim->payload == grant.record && is_next;
+  if (!starts_release || keeps_deadline(context, id, *claim)) return;
+  const TimeMs due = context.after(ParameterId::hospital_release_ms);
+  write_claim(context, id, std::move(*claim), DeadlineKind::hospital_release, due);
+  // The grant is erased long before the deadline, and the sweep needs it to name the debtor.
+  if (context.rules().has_settlement) {
+    context.state.write_as(keys::deadline(due, id, DeadlineKind::hospital_release), grant);
+  }
 }
 
 void payload_released(OperationContext& context, const ClaimId& id, const RecordRef& record) {
@@ -120,7 +124,8 @@ void payload_released(OperationContext& context, const ClaimId& id, const Record
   auto claim = find_claim(context.state, id);
   ASSERT(claim.has_value());
   if (claim->phase != ClaimPhase::filed || claim->payload != record) return;
-  if (awaits_receipt(context, id, *claim)) return;
+  const bool is_owed = claim->due_kind == DeadlineKind::hospital_release;
+  if (!is_owed && keeps_deadline(context, id, *claim)) return;
   write_claim(context, id, std::move(*claim), DeadlineKind::insurer_receive,
               context.after(ParameterId::release_end_ms));
 }

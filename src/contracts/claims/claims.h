@@ -71,7 +71,7 @@ TimeMs begin_review(OperationContext& context, const ClaimId& id, ClaimState cla
                     TimeMs decide_due);
 
 /// Call after a grant for the claim's bill: the reporter must release it.
-void payload_granted(OperationContext& context, const ClaimId& id, const RecordRef& record);
+void payload_granted(OperationContext& context, const ClaimId& id, const GrantState& grant);
 /// Call after the release of the claim's bill: the insurer must confirm its receipt. Since protocol
 /// version 2.
 void payload_released(OperationContext& context, const ClaimId& id, const RecordRef& record);

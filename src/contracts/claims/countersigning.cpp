@@ -156,7 +156,9 @@ Code check_countersignature(const OperationContext& context, const ClaimState& c
                             const ClaimsDecide& content) {
   const bool pays_reporter = content.settlement && content.settlement->payee != PayeeKind::person;
   if (content.countersigning == Countersigning::uncountersigned) {
-    if (pays_reporter || find_payout(context.state, content.claim)) {
+    // The flag stays after a void. Otherwise an insurer could freeze a stay again and again.
+    const bool was_alone = content.settlement && claim.has_flag(FlagRule::silent_countersigner);
+    if (pays_reporter || was_alone || find_payout(context.state, content.claim)) {
       return Code::countersignature_missing;
     }
     return has_countersigner(context) ? Code::decision_form : check_alone(context, claim, content);

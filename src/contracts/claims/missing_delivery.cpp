@@ -25,6 +25,15 @@ InstitutionId keeper_of(const OperationContext& context, const GrantState& grant
   return {};
 }
 
+/// Whether the insurer's time runs for a release after the last report. Such a time begins only
+/// after a missed deadline was recorded, so an insurer cannot report again and again unnoticed.
+bool is_delivered_anew(const OperationContext& context, const ClaimState& claim,
+                       const MissingDelivery& last) {
+  if (claim.due_kind != DeadlineKind::insurer_receive || context.now() > claim.due) return false;
+  const auto reported = find_grant(context.state, last.grant);
+  return !reported || reported->ends_at != claim.due;  // a deposit ends both at the same time
+}
+
 }  // namespace
 
 Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived& content) {
@@ -40,9 +49,9 @@ Code report_missing_delivery(OperationContext& context, const ClaimsNotReceived&
   Bytes key = keys::missing_delivery(content.claim);
   const auto before = context.state.read_as<MissingDelivery>(key);
   if (before && before->grant == content.grant) return Code::delivery_already_missed;
-  if (before && context.rules().orders_missing_deliveries) {
-    const auto reported = find_grant(context.state, before->grant);
-    if (reported && grant->granted_at <= reported->granted_at) return Code::delivery_already_missed;
+  if (before && context.rules().orders_missing_deliveries &&
+      !is_delivered_anew(context, *claim, *before)) {
+    return Code::delivery_already_missed;
   }
 
   const TimeMs due = context.after(ParameterId::hospital_release_ms);

@@ -81,7 +81,7 @@ void grant_reading(OperationContext& context, const RecordsRequest& content,
                        .expires_at = grant.expires_at});
   if (content.basis.kind == BasisKind::claim) {
     context.log(ledger::LogKind::claim, content.basis.id);
-    payload_granted(context, id_cast<ClaimId>(content.basis.id), content.record);
+    payload_granted(context, id_cast<ClaimId>(content.basis.id), grant);
   }
 }
 

@@ -7,6 +7,7 @@
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
 #include "contracts/records/access_report.h"
+#include "crypto/encryption_key.h"
 #include "ledger/members.h"
 
 namespace baolian::contracts {
@@ -27,6 +28,51 @@ bool has_validator(const OperationContext& context) {
   return std::ranges::any_of(own->nodes, [&](const ledger::Node& node) {
     return crypto::validator_index(context.block.epoch, node.consensus_key).has_value();
   });
+}
+
+/// Whether the reader prevented the release: one of the grant's members was no longer valid before
+/// the grant expired, or nothing can be sealed to the vault's key.
+bool is_unusable(const OperationContext& context, const GrantState& grant) {
+  const auto has_left = [&](const MemberId& id) {
+    const auto member = find_member(context.state, grant.reader, id);
+    return !member || !member->is_valid_at(grant.expires_at);
+  };
+  return has_left(grant.originator.member) || has_left(grant.recipient) ||
+         !crypto::can_seal_to(grant.recipient_key);
+}
+
+/// Whether the insurer made it impossible for the reporter to keep this deadline.
+bool is_prevented(const OperationContext& context, const ClaimId& id, DeadlineKind kind,
+                  BytesView value) {
+  if (kind == DeadlineKind::hospital_release) {
+    const auto grant = decode<GrantState>(value);
+    return grant && is_unusable(context, *grant);
+  }
+  if (kind != DeadlineKind::hospital_deposit) return false;
+  // A reporter forgets a delivery once the insurer says that it has arrived.
+  const auto missing = context.state.read_as<MissingDelivery>(keys::missing_delivery(id));
+  const auto grant = missing ? find_grant(context.state, missing->grant) : std::nullopt;
+  return grant && grant->phase == GrantPhase::mismatched;
+}
+
+/// Records that a deadline of a claim was missed. `value` is that of the deadline's key.
+Alarm miss_deadline(OperationContext& context, const ClaimId& id, DeadlineKind kind, TimeMs due,
+                    BytesView value) {
+  auto claim = find_claim(context.state, id);
+  ASSERT(claim.has_value());
+  if (context.rules().has_settlement && is_prevented(context, id, kind, value)) {
+    claim->due_kind = kind = DeadlineKind::insurer_request;
+    context.state.write_as(keys::claim(id), *claim);
+  }
+  const Alarm alarm{id, kind, due, debtor_of(*claim, kind)};
+  const bool waits = claim->phase == ClaimPhase::waiting_paper &&
+                     kind == DeadlineKind::person_paper && claim->due == due;
+  if (context.rules().adjusters_handle_papers && waits) {
+    // The paper was not brought in time: a person of the insurer decides without it.
+    const TimeMs decide_due = context.now() + claim->remaining_ms;
+    begin_review(context, id, std::move(*claim), decide_due);
+  }
+  return alarm;
 }
 
 template <typename Event>
@@ -92,18 +138,9 @@ Code sweep_deadlines(OperationContext& context, const SystemSweep& content) {
       accounts.push_back(*account);
       continue;
     }
-    auto claim = find_claim(context.state, due->claim);
-    ASSERT(claim.has_value());
     context.log(LogKind::alarms, Hash{}, alarms.size());
     context.log(LogKind::claim, due->claim, alarms.size());
-    alarms.push_back({due->claim, due->kind, due->time, debtor_of(*claim, due->kind)});
-    const bool waits = claim->phase == ClaimPhase::waiting_paper &&
-                       due->kind == DeadlineKind::person_paper && claim->due == due->time;
-    if (context.rules().adjusters_handle_papers && waits) {
-      // The paper was not brought in time: a person of the insurer decides without it.
-      const TimeMs decide_due = context.now() + claim->remaining_ms;
-      begin_review(context, due->claim, std::move(*claim), decide_due);
-    }
+    alarms.push_back(miss_deadline(context, due->claim, due->kind, due->time, entry.value));
   }
   for (std::size_t i = 0; i < reports.size() + accounts.size(); ++i) {
     context.log(LogKind::alarms, Hash{}, alarms.size() + i);

@@ -5,7 +5,7 @@
 namespace baolian::ledger {
 namespace {
 
-// These rows may change until protocol version 3 is released.
+// Evidence files contain these rows, so they never change.
 constexpr std::array kProtocol3Templates = {
     TextTemplate{76, "limits: subject_id_scheme 1",
                  "The pseudonyms of this chain are made by three evaluators (scheme 1). One alone "

@@ -19,6 +19,7 @@
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/service_counters.h"
+#include "node/pseudonyms/cover_keys.h"
 #include "node/store/tables.h"
 #include "node/submit/submitter.h"
 #include "replica/chain_clock.h"
@@ -33,9 +34,10 @@ struct Attestor::Line {
   contracts::SubjectId subject;
   Giver giver{Giver::self};
   AgreedScope scope;
-  Commitment evidence;     ///< to the form
-  ConsentId form_consent;  ///< named by the form; zeros in an enrolment
-  Hash used_for;           ///< the act for which a code is used up
+  Commitment evidence;                        ///< to the form
+  ConsentId form_consent;                     ///< named by the form; zeros in an enrolment
+  Hash used_for;                              ///< the act for which a code is used up
+  std::optional<std::uint32_t> cover_from{};  ///< of an enrolment
 };
 
 /// Consents to be confirmed by one operation.
@@ -203,7 +205,8 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
                         enrol->level_ceiling, line.consent_to},
                        line.evidence,
                        ConsentId{},
-                       contracts::id_cast<Hash>(policy_id(line))});
+                       contracts::id_cast<Hash>(policy_id(line)),
+                       line.from_day});
     }
   } else if (const auto give = contracts::content_of<contracts::ConsentGive>(operation)) {
     const auto& terms = give->terms;
@@ -327,10 +330,12 @@ Attestor::Confirmation Attestor::judge_consents(const InstitutionId& from,
       continue;
     }
     const Hash used_for = contracts::id_cast<Hash>(terms.id);
-    Judgement found = judge(from,
-                            {AttestedAct::consent, terms.subject, terms.giver, scope_of(terms),
-                             terms.evidence, form.kept.form.consent, used_for},
-                            form);
+    Line line{AttestedAct::consent, terms.subject,          terms.giver, scope_of(terms),
+              terms.evidence,       form.kept.form.consent, used_for};
+    const auto policy =
+        contracts::find_policy(services_.state(), contracts::enrolled_policy(terms.id));
+    if (policy && policy->subject == terms.subject) line.cover_from = policy->from_day;
+    Judgement found = judge(from, line, form);
     state = found.state;
     if (state != AttestationState::confirmed) continue;
     out.lines.push_back(i);
@@ -443,6 +448,10 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
   const Person person = person_on(services_, shown);
   const InstitutionId& audience = line.subject.audience;
   const auto own_keys = person.keys_of(line.subject);
+  if (person.calendar->has_evaluators() && line.cover_from &&
+      !is_found_at_stays(person, line.subject, *line.cover_from)) {
+    return {AttestationState::form_differs};
+  }
   if (line.act == AttestedAct::consent && own_keys > person.today) {
     // Without a future policy, the revocation of this consent would not mark its keys.
     const std::uint32_t start = contracts::latest_cover_start(services_.state(), line.subject);

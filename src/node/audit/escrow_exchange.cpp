@@ -6,6 +6,7 @@
 #include "ledger/members.h"
 #include "node/founding/institution_card.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/posted_openings.h"
 
 namespace baolian::node {
 
@@ -18,9 +19,7 @@ bool reads_escrows(const ledger::Members& members, const InstitutionId& institut
 
 Result<Bytes> EscrowExchange::fetch(const contracts::ClaimState& claim, const Commitment& decision,
                                     const Hash& escrow) {
-  if (const auto kept = services_.openings.find(decision); kept && !kept->escrow.empty()) {
-    if (escrow_hash(kept->escrow) == escrow) return kept->escrow;
-  }
+  if (auto kept = find_escrow(services_.store, decision, escrow)) return kept;
   for (const InstitutionId& party : {claim.insurer(), claim.reporter}) {
     if (party == services_.self) continue;
     const EscrowRequest request{{}, crypto::random_id<RequestId>(), decision};

@@ -61,7 +61,16 @@ Result<void> check_against_chain(const Services& services, CaseFile& file) {
   report.last_month = file.encounter.last_month;
   report.care_subject = file.encounter.care_subject;
   report.insured = file.claim.subject;
-  TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
+  const std::string& number = file.payload.person.value;
+  if (report.insured.audience == services.self) {
+    // A hospital could name very many strangers, so each counts against its share of the questions.
+    const PersonScope own{.audience = services.self};
+    const Person known = services.pseudonyms.known(number, own);
+    if (!known.is_complete && !known.has(report.insured)) {
+      TRY(services.pseudonyms.find_for(file.claim.reporter, number, own));
+    }
+  }
+  TRY(const bool is_insured, services.pseudonyms.is_of(number, report.insured));
   if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
   if (services.rules().has_settlement) report.kind = file.encounter.kind;

@@ -193,12 +193,9 @@ void ClaimAgent::perform(const Look& look, const claims::Step& step) {
       return submitted(parts_.letters.post_sent(claim, number));
     case StepKind::close_letter:
       return done(parts_.letters.close(claim, number));
-    case StepKind::countersign_late: {
-      const Commitment& decision = look.rows.decisions[number - 1U].payable->decision;
-      return submitted(submit_once(services_,
-                                   {"late_countersign", contracts::id_cast<Hash>(decision)},
+    case StepKind::countersign_late:
+      return submitted(submit_once(services_, {"late_countersign", step_hash(claim, number)},
                                    contracts::ClaimsLateCountersign{{}, claim, number}));
-    }
     case StepKind::challenge:
       return submitted(challenge(services_, "challenge", id));
     case StepKind::void_decision:

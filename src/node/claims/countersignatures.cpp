@@ -203,7 +203,10 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
     }
   }
   const bool replaces = contracts::find_payout(services_.state(), id).has_value();
-  if (!replaces && silence.alone_from <= now()) return std::optional<ledger::Cosignature>{};
+  const bool was_alone =
+      content.settlement && claim->has_flag(contracts::FlagRule::silent_countersigner);
+  if (!replaces && !was_alone && silence.alone_from <= now())
+    return std::optional<ledger::Cosignature>{};
   return waits;
 }
 

@@ -10,10 +10,12 @@
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "core/clock.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "crypto/sealed_box.h"
 #include "node/base/decision_id.h"
+#include "node/base/disk_space.h"
 #include "node/base/refusal.h"
 #include "node/claims/standing_decisions.h"
 #include "node/claims/term_facts.h"
@@ -31,6 +33,8 @@ using contracts::Countersigning;
 constexpr std::uint64_t kCosignatureLifeMs = 5 * 60 * 1000;
 /// Decisions of one insurer that were countersigned within that time.
 constexpr std::size_t kSignedBytesMax = 256U << 20U;
+/// The size of an escrow times the earlier decisions on its version of the bill.
+constexpr std::uint64_t kRepeatedEscrowBytesMax = 8U << 20U;
 
 /// Whether this is the regulator's node to which escrows are sealed.
 bool reads_escrows(const Services& services) {
@@ -271,6 +275,20 @@ Result<void> check_awaited(const Services& services, const contracts::ClaimState
   return ok();
 }
 
+/// Each step of a stay reads all its decisions, so very many large ones would hold up other stays.
+Result<void> check_escrow_size(const Services& services, const ClaimsDecide& content,
+                               std::size_t bytes) {
+  std::uint64_t earlier = 0;
+  for (std::uint16_t number = 1; number < content.number; ++number) {
+    const auto one = contracts::find_decision(services.state(), content.claim, number);
+    if (one && one->payload_version == content.payload_version) ++earlier;
+  }
+  if (!content.settlement || earlier * bytes <= kRepeatedEscrowBytesMax) return ok();
+  return fail(Errc::bad_argument,
+              "this version of the bill has too many large decisions; the hospital's next version "
+              "allows more");
+}
+
 /// Whether this is the decision that the chain has. A node that lacks its block can tell only for
 /// the last decision on each invoice.
 bool is_as_posted(const Services& services, const contracts::DecisionState& decided,
@@ -342,7 +360,9 @@ Result<SumOpenings> known_balances(const Services& services,
                                    const FetchEscrow& fetch) {
   SumOpenings out;
   for (const InvoiceTag& tag : encounter.invoices) {
-    const auto invoice = contracts::find_invoice(services.state(), tag, encounter.reporter);
+    auto invoice = contracts::find_invoice(services.state(), tag, encounter.reporter);
+    // A decision that nobody checked can leave the commitment of any other stay as the balance.
+    if (invoice && invoice->frozen && services.rules().has_settlement) invoice.reset();
     auto opening = invoice ? services.openings.sum(invoice->balance) : std::nullopt;
     if (invoice && !opening)
       opening = open_balance(services, tag, encounter.reporter, invoice->balance);
@@ -368,8 +388,9 @@ void add_earlier_payouts(const Services& services, const claims::ClaimOfStay& ow
   for (const claims::ClaimOfStay& payer : claims::earlier_payers(services.state(), own)) {
     const auto payout = claims::current_payout(services.state(), payer);
     if (!payout) continue;
-    auto lines = open_payout(services, payer.id, *payout);
     const auto decided = contracts::find_decision(services.state(), payer.id, payout->number);
+    if (decided && decided->countersigning == Countersigning::uncountersigned) continue;
+    auto lines = open_payout(services, payer.id, *payout);
     if (!lines && decided && reads_escrows(services)) {
       const auto escrow = fetch(payer.claim, decided->decision, decided->escrow);
       const auto file = escrow ? read_escrow(services, *escrow) : escrow.error();
@@ -509,6 +530,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   const bool is_on_chain = decided && decided->decision == content.decision;
   if (!is_on_chain) {
     TRY(check_awaited(services_, claim, content));
+    TRY(check_escrow_size(services_, content, body.escrow.size()));
   } else if (!is_as_posted(services_, *decided, content)) {
     return fail(Errc::bad_argument, "the decision on the chain is another one");
   }
@@ -528,6 +550,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(kept.file, claim.reporter == services_.self
                      ? open_by_balances(services_, claim, content, body)
                      : open_from_escrow(services_, content, body));
+  TRY(take_room(from, body.escrow.size()));
   if (is_on_chain) {
     Changes changes;
     put_posted(services_.store, changes, kept);  // later decisions on these invoices need them
@@ -543,6 +566,18 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   return ledger::cosign(contracts::make_operation(content, RequestId{}),
                         ledger::Capacity::countersigner, from, Nonce{}, not_after,
                         services_.chain.chain_id(), services_.agent_key());
+}
+
+Result<void> DecisionCountersigner::take_room(const InstitutionId& insurer, std::size_t bytes) {
+  const auto disk = disk_space(services_.config.data_directory);
+  const std::lock_guard lock(mutex_);
+  if (disk && !shares_.has_room(insurer, steady_ms(), disk->free_bytes)) {
+    return fail(Errc::busy,
+                "the decisions of that insurer took a quarter of the free disk space within a day; "
+                "more are accepted the next day");
+  }
+  shares_.add(insurer, bytes);
+  return ok();
 }
 
 /// Checks payee and amount. Returns the end of the signature.

@@ -16,6 +16,7 @@
 #include "node/base/services.h"
 #include "node/claims/claim_messages.h"
 #include "node/claims/stay_ledger.h"
+#include "node/records/storage_shares.h"
 #include "node/store/local_store.h"
 
 namespace baolian::node {
@@ -65,6 +66,9 @@ class DecisionCountersigner {
   Result<TimeMs> admit(const contracts::ClaimState& claim, const contracts::ClaimsDecide& content,
                        const DecisionFile& file);
 
+  /// Counts an escrow that will be stored against its insurer's share. Returns: Errc::busy.
+  Result<void> take_room(const InstitutionId& insurer, std::size_t bytes);
+
   /// By the end of the countersignature, and the hash of the decision's content.
   using SignedKey = std::pair<TimeMs, Hash>;
   /// Stores the openings of a decision with its entry here. Returns: Errc::busy.
@@ -80,6 +84,7 @@ class DecisionCountersigner {
   std::map<SignedKey, CountersignedDecision> signed_;
   std::map<std::pair<Commitment, ClaimId>, std::size_t> signatures_;  ///< entries of signed_
   std::map<InstitutionId, std::size_t> signed_bytes_;
+  StorageShares shares_;
   Changes ended_;  ///< rows of entries that are not needed any more
 };
 

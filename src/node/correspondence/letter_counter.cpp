@@ -48,9 +48,11 @@ Result<std::vector<ClaimId>> claims_of_person(const Services& services, const Le
     find_entry(services.chain, log, contracts::RecordsRequest::kKind,
                [&](const ledger::LogEntry&, const ledger::Operation& operation) {
                  const auto request = contracts::content_of<contracts::RecordsRequest>(operation);
-                 if (request && request->basis.kind == contracts::BasisKind::claim) {
-                   out.push_back(contracts::id_cast<ClaimId>(request->basis.id));
-                 }
+                 if (!request || request->basis.kind != contracts::BasisKind::claim) return false;
+                 const auto id = contracts::id_cast<ClaimId>(request->basis.id);
+                 // Only the bill tells whose claim it is: anybody can bring a paper for it.
+                 const auto claim = contracts::find_claim(services.state(), id);
+                 if (claim && claim->payload.record == request->record.record) out.push_back(id);
                  return false;
                });
   }

@@ -153,7 +153,11 @@ Result<ClaimSet> found_by_person(const Services& services, const std::string& nu
   // A node may have the key for patients without that of each insurer.
   TRY(const RecordsOfVisits found, records_of_visits(services, person));
   for (const RecordId& record : found.records) {
-    for (const ClaimId& id : claims_of_record(services, record)) out.insert(id);
+    for (const ClaimId& id : claims_of_record(services, record)) {
+      // Only the bill tells whose claim it is: anybody can bring a paper for it.
+      const auto claim = contracts::find_claim(services.state(), id);
+      if (claim && claim->payload.record == record) out.insert(id);
+    }
   }
   return out;
 }

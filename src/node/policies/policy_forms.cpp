@@ -12,6 +12,7 @@
 #include "node/attestation/shown_persons.h"
 #include "node/correspondence/service_counters.h"
 #include "node/founding/institution_card.h"
+#include "node/pseudonyms/cover_keys.h"
 
 namespace baolian::node {
 namespace {
@@ -82,7 +83,10 @@ std::map<PolicyId, std::string> persons_of_policies(const Services& services,
     const std::string number = vault::normalize_person_id(one.form.form.person);
     if (needs_proof(services, *policy)) {
       if (!proved) proved = proved_persons(services, shown.proof);
-      if (!proved->contains(number) || !proved->at(number)->has(policy->subject)) continue;
+      if (!proved->contains(number) ||
+          !is_found_at_stays(*proved->at(number), policy->subject, policy->from_day)) {
+        continue;
+      }
     }
     out.emplace(one.policy, number);
   }

@@ -14,6 +14,7 @@
 #include "node/api/consent_request.h"
 #include "node/discharges/claim_filer.h"
 #include "node/policies/premium_messages.h"
+#include "node/pseudonyms/pseudonyms.h"
 #include "node/submit/backoff.h"
 #include "node/submit/submitter.h"
 
@@ -99,6 +100,8 @@ std::vector<PremiumOutcome> PremiumDesk::answer(const InstitutionId& insurer,
     } else if (api::civil_today(services_) >
                contracts::policies::last_debit_day(policy, services_.genesis.utc_offset_minutes)) {
       at->second = PremiumOutcome::late;
+    } else if (policy.from_day > api::civil_today(services_) + PersonScope::kDaysUntilCover) {
+      at->second = PremiumOutcome::open;  // an account pays for no cover in a distant year
     } else if (!premium || !has_confirmed_consent(services_, one.policy)) {
       at->second = PremiumOutcome::open;  // the product's content or the consent may still come
     } else if (*premium == one.premium && payer && (!is_own || payer->number == person)) {

@@ -35,15 +35,27 @@ bool may_ask(const Services& services, const KeyName& key) {
   return own && may_ask(*own, key);
 }
 
+/// How long an attestor accepts an answer after its signer's key ended. Otherwise an evaluator
+/// could spoil the proofs of others by changing its key. One forged answer alone proves nothing.
+constexpr std::uint64_t kEndedKeyMs = 7 * 24 * 3'600'000ULL;
+
+bool is_signed_within(const Services& services, const BlindQuestion& question,
+                      const SignedAnswer& answer, std::uint64_t after_end_ms) {
+  const auto signer = member_of_key(services.state(), answer.signer);
+  if (!signer || signer->institution != answer.evaluator) return false;
+  const TimeMs now = std::max(block_time(services), services.clock());
+  const TimeMs end = signer->member.valid_to;
+  const bool has_just_ended = end <= now && now.value - end.value < after_end_ms;
+  return signer->has(ledger::Role::agent) && (signer->is_valid_at(now) || has_just_ended) &&
+         crypto::ed25519_verifier().verify(
+             answer.signer, answer.message(services.chain.chain_id(), question), answer.signature);
+}
+
 }  // namespace
 
 bool is_signed(const Services& services, const BlindQuestion& question,
                const SignedAnswer& answer) {
-  const auto signer = member_of_key(services.state(), answer.signer);
-  return signer && signer->institution == answer.evaluator && signer->has(ledger::Role::agent) &&
-         signer->is_valid_at(std::max(block_time(services), services.clock())) &&
-         crypto::ed25519_verifier().verify(
-             answer.signer, answer.message(services.chain.chain_id(), question), answer.signature);
+  return is_signed_within(services, question, answer, 0);
 }
 
 std::shared_ptr<const KeyCalendar> Pseudonyms::calendar() const {
@@ -350,7 +362,7 @@ Result<std::map<std::string, SecretsByKey>> Pseudonyms::check(
     TRY(const BlindQuestion question, one.question());
     CheckedAnswers checked(*keys, question);
     for (const SignedAnswer& answer : one.answers) {
-      if (is_signed(services_, question, answer)) checked.add(answer);
+      if (is_signed_within(services_, question, answer, kEndedKeyMs)) checked.add(answer);
     }
     TRY(const std::vector<NumberSecret> found, checked.secrets(one));
     add_secrets(out, one, found);

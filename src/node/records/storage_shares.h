@@ -1,5 +1,5 @@
-/// Limits what the records of one other institution take of this node's disk in a day: a quarter of
-/// the free space. So no institution can fill the disk of another one before its operator sees it.
+/// Limits what the records or escrows of one other institution take of this node's disk in a day: a
+/// quarter of the free space. So none can fill the disk of another before its operator sees it.
 #pragma once
 
 #include <algorithm>

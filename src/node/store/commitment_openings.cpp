@@ -97,6 +97,15 @@ Result<KeptDecision> find_posted(const LocalStore& store, const contracts::Claim
   });
 }
 
+Result<Bytes> find_escrow(const LocalStore& store, const Commitment& decision, const Hash& escrow) {
+  TRY(const auto ids, store.scan_of(kDecisionsByCommitment, decision));
+  for (const auto& row : ids) {
+    TRY(auto kept, store.get(kDecisions, row.key.second));
+    if (kept && !kept->escrow.empty() && escrow_hash(kept->escrow) == escrow) return kept->escrow;
+  }
+  return fail(Errc::not_found, "the escrow of that decision is not kept here");
+}
+
 void put_posted(const LocalStore& store, Changes& changes, const KeptDecision& decision) {
   const auto content = decode<contracts::ClaimsDecide>(decision.file.content);
   ASSERT(content.has_value());

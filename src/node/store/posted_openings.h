@@ -21,6 +21,8 @@ Result<KeptDecision> find_posted(const LocalStore& store, const ledger::StateRea
                                  const ClaimId& claim, std::uint16_t number);
 /// The same for any decision that was read from a block.
 Result<KeptDecision> find_posted(const LocalStore& store, const contracts::ClaimsDecide& content);
+/// The escrow with this hash of a decision with this commitment. Returns: as above.
+Result<Bytes> find_escrow(const LocalStore& store, const Commitment& decision, const Hash& escrow);
 
 /// put_openings() for a decision that is on the chain. Erases the drafts that could pass for it.
 void put_posted(const LocalStore& store, Changes& changes, const KeptDecision& decision);
