@@ -361,7 +361,7 @@ Result<SumOpenings> known_balances(const Services& services,
   SumOpenings out;
   for (const InvoiceTag& tag : encounter.invoices) {
     auto invoice = contracts::find_invoice(services.state(), tag, encounter.reporter);
-    // A decision that nobody checked can leave the commitment of any other stay as the balance.
+    // With an uncountersigned decision, an insurer can make another stay's commitment the balance.
     if (invoice && invoice->frozen && services.rules().has_settlement) invoice.reset();
     auto opening = invoice ? services.openings.sum(invoice->balance) : std::nullopt;
     if (invoice && !opening)
