@@ -79,6 +79,27 @@ TEST_CASE("pbft L3: all validators crash at once, again and again, and go on", "
   }
 }
 
+TEST_CASE("pbft L3: a proposal that a view change dropped is not awaited after a restart",
+          "[pbft][recovery]") {
+  Network network(4);
+  network.start_all();
+  network.partition({{1, 2, 3}});
+  for (int i = 0; i < 3; ++i) REQUIRE(network.propose());
+  network.run();
+  network.crash(0);
+  network.heal();
+  network.admit();
+  REQUIRE(network.pass_until([&] { return network.all_executed(); }, 20'000));
+  for (int run = 0; run < 2; ++run) {
+    CAPTURE(run);
+    network.start(0);
+    network.pass(5000);
+    REQUIRE(network.all_at({1}));
+    CHECK(network.node(0).status().highest_seen == Height{1});
+    network.crash(0);
+  }
+}
+
 TEST_CASE("pbft L3: what all lost that was executed long after the last flush is executed again",
           "[pbft][recovery]") {
   // More heights than a node keeps ahead of what it has executed; no peer has a block of them.

@@ -4,6 +4,7 @@ import datetime
 import http.client
 import json
 import ssl
+import time
 
 import operator_view
 from network import bundles, check, wait_for
@@ -33,9 +34,11 @@ def send(net, text, *more, officer=OFFICER, system="his", fine=(0,)):
 
 def report(net, system="his", officer=OFFICER):
     """The state of the system once all is on the chain. The first attempt may come before the evaluators have keys."""
+    deadline = time.monotonic() + 100
+
     def attempt():
         answer = net.cli(officer, "access", "report", "--system", system, fine=None)
-        check(answer.get("code", "busy") == "busy", answer)
+        check("at_node" in answer or (answer["code"] == "busy" and time.monotonic() < deadline), f"the report of {system}: {answer}")
         return "at_node" in answer and answer
 
     return wait_for("the report", 120, attempt, every=0.5)

@@ -121,8 +121,13 @@ class Office:
         return self.net.cli("insurer-a-system", "policy", "list", *filters)["policies"]
 
     def enrolled(self, product):
-        answer, _ = self.net.questions.ask(self.net.profile(OFFICE), f"/v1/products/{product}/enrolment")
-        return [sum(day[name] for day in (answer or {"days": []})["days"]) for name in ("enrolled", "confirmed")]
+        days, after = [], ""
+        while after is not None:
+            page, error = self.net.questions.ask(self.net.profile(OFFICE), f"/v1/products/{product}/enrolment?limit=2000{after}")
+            check(page, error)
+            days += page["days"]
+            after = page.get("next") and f"&after={page['next']}"
+        return [sum(day[name] for day in days) for name in ("enrolled", "confirmed")]
 
 
 def import_school(office):

@@ -17,7 +17,10 @@ void ReplicaEngine::recover(const std::vector<LogRecord>& log) {
   }
   prune();
   note_seen(std::max(at_.certified, at_.executed));
-  for (const auto& [height, slot] : slots_) note_seen(height);
+  // A slot also outlives a proposal that a new view dropped, and an idle chain never gets there.
+  for (const auto& [height, slot] : slots_) {
+    if (slot.proposal.has_value() || slot.is_decided()) note_seen(height);
+  }
 }
 
 Result<void> ReplicaEngine::replay(const LogRecord& record) {

@@ -179,7 +179,9 @@ bool CatchUp::is_done(const NodeFacts& facts) {
     goal_.reset();
     return false;
   }
-  if (!goal_) goal_ = network_height(facts);
+  // The height falls when a new leader drops proposals.
+  const Height height = network_height(facts);
+  goal_ = std::min(goal_.value_or(height), height);
   return facts.certified >= *goal_;
 }
 

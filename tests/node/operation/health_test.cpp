@@ -84,6 +84,9 @@ TEST_CASE("health: a node catches up on a chain that is always a block ahead", "
   CHECK_FALSE(is_done_at(1'020, 2'000));  // it was cut off
   CHECK_FALSE(is_done_at(1'990, 2'000));
   CHECK(is_done_at(2'000, 2'001));
+  catch_up = {};
+  CHECK_FALSE(is_done_at(2'000, 2'002));
+  CHECK(is_done_at(2'000, 2'000));  // a new leader dropped the two proposals
 }
 
 TEST_CASE("health: Raft does not judge the time of its leader", "[operation]") {
