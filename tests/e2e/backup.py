@@ -50,10 +50,10 @@ def check_all_whole(net):
         network.check(part in parts, f"{INSURER} must have {part}: {parts}")
 
 
-def backup(net, name, *options):
+def backup(net, name, *options, folder="backups", fine=(0,)):
     config = net.directory / "nodes" / name / "node.toml"
-    done = net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups" / name,
-                   *options)
+    done = net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / folder / name,
+                   *options, fine=fine)
     return json.loads(done.stdout)
 
 
@@ -113,7 +113,8 @@ def lose_store(net, policy, older):
         return [text for text in net.status(INSURER)["warnings"] if "was made anew" in text]
 
     net.cli(f"{INSURER}-adjuster", "policy", "manual-review", policy, "--reason", "a dispute")
-    before = backup(net, INSURER)
+    network.check("lacks sealed records" in backup(net, INSURER, fine=(1,))["message"], "the vault was lost since the last backup")
+    before = backup(net, INSURER, folder="later-backups")
     stop(net, INSURER)
     shutil.rmtree(net.directory / "nodes" / INSURER / "data" / "local")
     net.start(INSURER)
@@ -123,7 +124,7 @@ def lose_store(net, policy, older):
     claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
     network.wait_for("without the marks, an adjuster decides", 90,
                      lambda: net.cli(f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "in_review")
-    after = backup(net, INSURER)
+    after = backup(net, INSURER, folder="later-backups")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
         restore(net, made, "--missing", "--config", config)

@@ -115,7 +115,7 @@ void print_storage_step(const json& answer) {
   if (step == "removed") {
     return print_filled(answer,
                         "the old key is removed; storage key {key:d} is the only one. "
-                        "Make a backup now. If the node's folder has node.keystore.old, delete it: "
+                        "Make a backup now. If the node's folder has *keystore.old, delete it: "
                         "it may hold the old key.\n");
   }
   if (step == "encrypting") {

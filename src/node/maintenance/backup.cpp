@@ -160,7 +160,7 @@ class BackupRun {
     summary_.finished_ms = info_.finished_ms;
     summary_.files = info_.files;
     summary_.bytes = info_.bytes;
-    if (options_.keep_days > 0) TRY(remove_expired());
+    TRY(replace_older());
     return summary_;
   }
 
@@ -214,16 +214,55 @@ class BackupRun {
     }
   }
 
-  /// A backup gets the name of an unfinished one first, so that a crash leaves no half of it.
-  Result<void> remove_expired() {
-    const std::uint64_t keep_ms = std::uint64_t{options_.keep_days} * 86'400'000;
+  /// A node never removes a sealed record or its local store. If they are gone, the disk may not be
+  /// mounted, and the older backup may have the only copy.
+  Result<void> check_nothing_lost(const std::string& older, const BackupInfo& info) const {
+    const auto files = read_backup_sums(older, info);
+    if (!files) return ok();
+    const auto lost = std::ranges::count_if(*files, [&](const BackedUpFile& one) {
+      const bool is_record =
+          one.path.starts_with("data/vault/records/") && one.path.ends_with(".sealed");
+      return (is_record || one.path == "data/local/CURRENT") && !sums_.contains(one.path);
+    });
+    if (lost == 0) return ok();
+    return fail(
+        Errc::not_found,
+        fmt::format("the new backup {0} lacks sealed records or the local store, which {1} has "
+                    "(files: {2}). "
+                    "No backup was removed. Check that {3} and its vault are mounted. If the files "
+                    "are lost, "
+                    "run `baolian restore {1} --missing`, or move that backup to another folder",
+                    summary_.path, older, lost, data_));
+  }
+
+  /// Compares with the newest backup, the oldest and those that are to go; then removes these.
+  Result<void> replace_older() {
+    std::multimap<std::uint64_t, std::pair<std::string, BackupInfo>> older;
     for (const std::string& name : entries_of(options_.directory)) {
       const std::string path = options_.directory + "/" + name;
       const auto info = read_backup_info(path);
-      const bool is_expired = info && info->institution == info_.institution &&
-                              info->chain_id == info_.chain_id && info->name == info_.name &&
-                              info->finished_ms + keep_ms < info_.started_ms;
-      if (!is_expired) continue;
+      if (info && path != summary_.path && info->institution == info_.institution &&
+          info->chain_id == info_.chain_id && info->name == info_.name) {
+        older.emplace(info->finished_ms, std::pair(name, *info));
+      }
+    }
+    const std::uint64_t keep_ms = std::uint64_t{options_.keep_days} * 86'400'000;
+    std::vector<std::string> expired;
+    for (const auto& [finished_ms, one] : older) {
+      const bool is_expired = keep_ms > 0 && finished_ms + keep_ms < info_.started_ms;
+      if (is_expired) expired.push_back(one.first);
+      if (is_expired || finished_ms == older.begin()->first ||
+          finished_ms == older.rbegin()->first) {
+        TRY(check_nothing_lost(options_.directory + "/" + one.first, one.second));
+      }
+    }
+    return remove(expired);
+  }
+
+  /// A backup gets the name of an unfinished one first, so that a crash leaves no half of it.
+  Result<void> remove(const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+      const std::string path = options_.directory + "/" + name;
       const std::string unfinished = path + std::string(kUnfinished);
       std::error_code error;
       fs::rename(path, unfinished, error);

@@ -406,6 +406,29 @@ TEST_CASE("backup: a store that does not open is no backup, and older ones stay"
         std::vector<std::string>{old.filename().string(), "lock"});
 }
 
+TEST_CASE("backup: without the disk it fails each day, and older ones stay", "[backup]") {
+  const Hospital hospital;
+  LocalStore::open((hospital.data / "local").string(), hospital.key()).value().reset();
+  const fs::path old = hospital.backup().path;
+  nlohmann::json described = nlohmann::json::parse(read(old / "backup.json"));
+  described["finished_ms"] = 1;
+  write(old / "backup.json", described.dump());
+  const fs::path lost = GENERATE(true, false) ? hospital.data : hospital.data / "vault";
+  fs::remove_all(lost);
+  fs::create_directories(lost);
+  BackupOptions options;
+  options.config = hospital.config;
+  options.config_file = hospital.config_file;
+  options.directory = old.parent_path().string();
+  for (const std::uint32_t days : {0U, 0U, 1U}) {
+    options.keep_days = days;
+    const auto made = make_backup(options, {});
+    REQUIRE_FALSE(made.has_value());
+    CHECK_THAT(made.error().context, Catch::Contains(old.string() + " has"));
+  }
+  CHECK(fs::exists(old));
+}
+
 TEST_CASE("restore: tokens end, also if root restores into the folder of the node's user",
           "[backup]") {
   const Hospital hospital;
