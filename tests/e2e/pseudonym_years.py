@@ -3,6 +3,7 @@ first day, a new year, the replacement of an evaluator, the end of the old keys,
 
 import datetime
 import json
+import shutil
 
 import evaluators as steps
 import insured_stays
@@ -122,6 +123,24 @@ def replace_evaluator(net, clock):
     net.start("hospital-a")
 
 
+def lose_two_disks(net, clock):
+    """The copies of two evaluators are older than the keys of the next year."""
+    lost, year = ("insurer-b", "hospital-b"), bundles.today().year
+    steps.stop(net, *lost)
+    for name in lost:
+        shutil.copytree(net.data(name) / "local", net.root / f"local-{name}")
+    net.start(*lost)
+    steps.go_to(clock, datetime.date(year, 6, 2))
+    steps.wait_for_keys(net, 4)
+    steps.stop(net, *lost)
+    for name in lost:
+        shutil.rmtree(net.data(name) / "local")
+        shutil.copytree(net.root / f"local-{name}", net.data(name) / "local")
+    steps.go_to(clock, datetime.date(year + 1, 1, 2))
+    net.start(*lost)
+    wait_for("a pseudonym under the new keys", 60, lambda: "record" in steps.put_record(net, LI, fine=None))
+
+
 def forget_old(net, node):
     return json.loads(net.run(net.programs.cli, "--json", "keys", "forget-old", "--config", net.directory / "nodes" / node / "node.toml",
                               fine=None).stdout)
@@ -172,6 +191,7 @@ def test(make, _options):
     check_new_year(net, product, consent)
     replace_evaluator(net, clock)
     check_denial_links_nothing(net)
+    lose_two_disks(net, clock)
     end_keys(net, clock)
     net.equal_roots()
 

@@ -15,6 +15,10 @@ namespace {
 
 using contracts::kEvaluators;
 
+std::uint32_t next_new_year(std::uint32_t today) {
+  return contracts::first_day_of_month(contracts::civil_month(today) / 12 * 12 + 12);
+}
+
 /// Zeros while no holder has published it.
 GroupElement published_check(const KeyCalendar& calendar, const KeyPartRequest& name) {
   const auto* row = calendar.row(name.first_day);
@@ -41,7 +45,7 @@ std::vector<std::uint32_t> owed_keys(const KeyCalendar& calendar, std::uint32_t 
   }
   const std::uint32_t month = contracts::civil_month(today);
   if (!out.empty() || !calendar.has_evaluators() || month % 12 < from_month) return out;
-  const std::uint32_t new_year = contracts::first_day_of_month(month / 12 * 12 + 12);
+  const std::uint32_t new_year = next_new_year(today);
   const auto* row = calendar.row(new_year);
   if (row == nullptr || !row->is_complete()) out.push_back(new_year);
   return out;
@@ -108,6 +112,8 @@ std::size_t KeyParts::work() {
   std::size_t lacking = 0;
   for (std::uint8_t place = 0; place < calendar->evaluators.places.size(); ++place) {
     if (calendar->evaluators.places[place] != services_.self) continue;
+    // Months before it is published, so that the backups have it if both holders lose their disks.
+    held(*calendar, {{}, round, next_new_year(services_.pseudonyms.today()), place});
     for (const std::uint32_t keys : owed_keys(*calendar, services_.pseudonyms.today())) {
       const auto* row = calendar->row(keys);
       const auto own = obtain(*calendar, keys, place);

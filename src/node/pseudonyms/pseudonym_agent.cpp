@@ -148,7 +148,8 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
        "network for trials only");
   warn("key parts", is_stuck && lacking_parts > 0,
        "this evaluator lacks key parts and answers no question about them. It gets them when both "
-       "other evaluators run");
+       "other evaluators run. If they do, restore its newest backup with `baolian restore "
+       "--missing`");
   name("pseudonym keys",
        is_stuck ? late_evaluators(*calendar, pseudonyms_.today()) : Institutions(),
        "new pseudonym keys are overdue. All three evaluators must run, or a vote must replace "
