@@ -79,15 +79,19 @@ Intake take_in(const Log& log, const Surroundings& around) {
     if (line.time && *line.time <= around.now) {
       out.complete_until = std::max(out.complete_until, *line.time);
     }
+    const bool is_too_old = !line.patients.empty() && day + kDaysBack < today;
+    // Such a line is repeated, or it belongs into a gap, which then stays open.
+    const bool is_passed = is_too_old && *line.time <= around.complete_until;
     // In a table, a row without a time is a remark such as the number of rows.
     const auto counter = counter_of(line.number, day);
-    if (counter && log.has_own_numbers && (line.time || log.format == Format::atna)) {
+    if (counter && !is_passed && log.has_own_numbers && (line.time || log.format == Format::atna)) {
       out.numbers.push_back({day, *counter, *counter});
     }
     if (line.patients.empty()) {
       ++out.counts.ignored;
-    } else if (day + kDaysBack < today) {
+    } else if (is_too_old) {
       out.counts.too_old += line.patients.size();
+      if (!is_passed && around.complete_until != TimeMs{}) out.lost += line.patients.size();
     } else {
       for (const Patient& patient : line.patients) add_access(line, patient, around, in_file, out);
     }

@@ -52,12 +52,14 @@ struct Surroundings {
   std::function<std::string(const std::string& patient)> person_of;
   /// Whether an earlier file had this access.
   std::function<bool(TimeMs time, const Hash& identity)> is_known;
+  TimeMs complete_until{};  ///< by the earlier files; 0: there was none
 };
 
 struct Intake {
   Counts counts;
   std::vector<Access> accesses;  ///< new ones, also unassigned and waiting; they point into the log
   std::vector<NumberRun> numbers;
+  std::uint64_t lost = 0;  ///< too old, and after the end of the earlier files
   TimeMs complete_until;
   std::vector<std::string> notes;
 };

@@ -34,12 +34,14 @@ std::string framed(const std::string& xml) {
 
 struct Receiver {
   std::set<Hash> known;
+  TimeMs complete_until;
   Intake take(const Log& log) {
     return take_in(log, {at("2026-12-15 12:00"),
                          kZone,
                          {"urn:oid:2.16.156.10011.1.3"},
                          [](const std::string& id) { return id == "X" ? "" : id; },
-                         [this](TimeMs, const Hash& id) { return !known.insert(id).second; }});
+                         [this](TimeMs, const Hash& id) { return !known.insert(id).second; },
+                         complete_until});
   }
   Counts counts(const std::string& text) { return take(log_of(text)).counts; }
 };
@@ -66,6 +68,21 @@ TEST_CASE("each line of a log has one fate") {
             "3,2026-12-15 12:01,a,P,R\n4,2026-12-15 11:00,a,X,R\n5,2026-12-15 11:00,a,P,查看失败\n"
             "6,yesterday,a,P,R\n7,2026-12-15 11:00,\"a,P,R\n8,2026-12-15 11:00,a,P,R\n9,2026-12-15 "
             "11:00,a,P") == Counts{2, 1, 1, 1, 1, 1, 3});
+}
+
+TEST_CASE("a line that is too old is lost once, and closes no gap") {
+  const Log log = log_of(kHeading + "1,2026-11-01 08:00,a,P,R\n2,2026-11-02 08:00,a,P,R\n");
+  Receiver node;
+  const auto lost_and_numbers = [&] {
+    const Intake intake = node.take(log);
+    return std::pair(intake.lost, intake.numbers.size());
+  };
+  using Found = decltype(lost_and_numbers());
+  CHECK(lost_and_numbers() == Found{0, 2});  // the log begins later
+  node.complete_until = at("2026-11-01 12:00");
+  CHECK(lost_and_numbers() == Found{1, 1});
+  node.complete_until = at("2026-11-02 08:00");
+  CHECK(lost_and_numbers() == Found{0, 0});
 }
 
 TEST_CASE("a line is recognized in another export, and a reused number is not") {

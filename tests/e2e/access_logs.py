@@ -197,6 +197,20 @@ def check_changed_lines(net):
           f"T2 waits for its number, a view stands for no copy, and a second makes no other access: {answer}")
 
 
+def check_old_lines(net):
+    """A list says where a log begins, and counts what came too late since."""
+    def lines(*days):
+        return HEADING + "".join(f"{100 - day},{yesterday(9 - 24 * day)},D1,{person(9020)},R\n" for day in days)
+
+    send(net, lines(41), "--now", system="pacs")
+    for _ in range(2):
+        check(send(net, lines(41, 40, 39), "--now", system="pacs")["too_old"] == 3, "all three are too old")
+    send(net, f"{HEADING}62,{yesterday(9)},D1,{person(9020)},R\n", "--now", system="pacs")
+    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020))
+    day = yesterday(0)[:10]
+    check(f"pacs: complete from {day} until {day} 09:00, 2 lines missing" in said, said)
+
+
 def check_passed_login(net):
     def name(holder, since=""):
         return net.cli(OFFICER, "access", "staff", write(net, "staff.csv", f"login,name,since\n0600,{holder},{since}"))["notes"]
@@ -283,6 +297,7 @@ def test(make, options):
     check_export(net, options.lines)
     check_corrected_number(net)
     check_changed_lines(net)
+    check_old_lines(net)
     check_passed_login(net)
     check_other_lists(net)
     check_counter(net)

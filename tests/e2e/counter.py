@@ -113,7 +113,7 @@ def stay_with_three_insurers(net, city, copay, full):
     enrol_without_consent(net, "insurer-b", copay, WANG)
     wait_for_cover(net, WANG, "ready", "consent_missing", "ready")
     shows(screen(net, "cover", "--person", WANG), "City ready", "Co-payments consent missing: let the person sign",
-          "consent give --person-file - --form NUMBER --grantee")
+          "consent give --person-file - --form NUMBER --to")
     file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C"), ("drug", 3000, "C")], FUNDS)
     preview = counter(net, "preview", file)
     check(payers(preview) == [*agreed(18800), ("consent_missing", None), *agreed(10000)] and not preview["complete"], f"{preview}")
@@ -382,7 +382,8 @@ def invoice_left_out(net, full):
     file = numbered(net, person, "S6", "0063", 50, has_code=False)
     check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
     shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
-    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0061")
+    for _ in ("first", "repeated"):
+        shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0061")
 
     def cancelled(bundle):
         bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"

@@ -33,6 +33,7 @@ done = subprocess.run([sys.executable, *sys.argv[2:]], capture_output=True)
 sys.exit(1) if pathlib.Path(sys.argv[1]).exists() else sys.stdout.buffer.write(done.stdout)
 """
 CHILD = "999999202104090017"
+PUPIL, GRADUATE = "999999200906010016", "999999200906010024"  # 18 in June 2027
 TERMS = {"purposes": ["HPAYMT"], "classes": ["bill"]}
 NUMBERS = itertools.count(1)
 
@@ -44,7 +45,7 @@ def new_number():
 
 def product(example, sources, **more):
     out = bundles.product(example) | {"from": "2026-12-01", "to": "2027-12-31", "premium_sources": sources} | more
-    out["provenance"] += [{"path": path, "kind": "assumed", "source": "a test"} for path in more if path == "classes"]
+    out["provenance"] += [{"path": path, "kind": "assumed", "source": "a test"} for path in more if path in ("classes", "person_above")]
     return out
 
 
@@ -247,13 +248,13 @@ def failing_program(scene):
     policies = scene.enrol([patient, hasty], scene.family, "own_account")
     scene.bureau_warns("premium_program failed")
     check(scene.balance(hasty) == 5000, "the money has left")
-    scene.policy("received", scene.file(hasty))
     cover = scene.net.cli(CLERK, "counter", "cover", "--person", patient)["policies"]
     check([one["state"] == "premium_pending" for one in cover] == [False, True], f"the counter sees that one policy waits: {cover}")
     number = scene.report(patient, "2027-01-01", "7000.00")["encounter"]
     scene.paid(patient, 20_000)
     check(scene.net.cli(CLERK, "counter", "show", number)["premium_pending"], "the split says that a further policy waits")
-    scene.restart("bureau", meanwhile=scene.failure.unlink)
+    # The block also lets the insurer's node notice that the bureau is away. Otherwise it may wait two minutes for a lost answer.
+    scene.restart("bureau", meanwhile=lambda: (scene.failure.unlink(), scene.policy("received", scene.file(hasty))))
     scene.expect(policies[0], state="active", premium_source="own_account")
     scene.paid(patient, 680_000)
     scene.city.wait("the debit that the chain does not take is back", lambda: scene.balance(hasty) == 15000)
@@ -342,6 +343,59 @@ def death_and_payees(scene):
     check(scene.policy("payee", policy, "--person-file", heirs, profile=ADJUSTER)["state"] == "set", "two are")
     scene.report(dead, "2027-01-04", "2345.67")
     scene.paid(heir, 234_567)
+    scene.refused("recorded the death", "payee", scene.mistyped, "--person-file", scene.file(dead), "--form", "G-4")
+    check(scene.show(second)["payee"] == scene.show(policy)["payee"], "the heir counts for the person's other policy")
+
+
+def payee_of_renewal(scene):
+    adult, pupil, guardian, payee = scene.person(), PUPIL, scene.person(), scene.person()
+    renewal = scene.city.publish(INSURER, scene.file(json.dumps(FAMILY | {"from": "2027-12-21", "to": "2028-12-20"})))
+    policies = [scene.enrol([adult], scene.family, first="2027-01-08")[0],
+                scene.enrol([pupil], scene.family, first="2027-01-08", agreed=False, guardian=guardian)[0]]
+    for policy in policies:
+        scene.policy("payee", policy, "--person-file", scene.file(payee), "--form", "G-2")
+        scene.policy("payee", policy, "--person-file", scene.file(payee), profile=ADJUSTER)
+    renewed = [scene.enrol([one], renewal, first="2027-12-21", last="2028-12-20")[0] for one in (adult, pupil)]
+    check(["payee" in scene.show(one) for one in renewed] == [True, False], "a renewal keeps the payee, unless the person came of age")
+    scene.refused("18th birthday", "payee", renewed[1], "--person-file", scene.file(payee), "--form", "G-3")
+    scene.pupil = policies[1], renewed[1], scene.file(payee)
+    signer = scene.person()
+    scene.enrol([signer], scene.family, first="2027-01-08", agreed=False)
+    give = ["consent", "give", "--person", signer, "--grantee", scene.insurer, "--form", "F-9", "--to"]
+    scene.city.follow("bureau", INSURER)
+    check("and the cover on" in scene.net.cli(OFFICER, *give, "2027-12-31")["note"], "a consent that ends with the cover gets a warning")
+    check("note" not in scene.net.cli(OFFICER, *give, "2030-12-31"), "a longer one gets none")
+    scene.city.follow(INSURER, "bureau")
+    check(scene.policy("list", "--person", signer)["policies"][0]["consent"] == "confirmed", "the insurer sees the consent of the counter")
+
+
+def coming_of_age(scene):
+    """A guardian enrols a person for a cover that begins after the 18th birthday. An adult names a payee on a policy of the childhood."""
+    guardian = scene.person()
+    code = scene.code(GRADUATE, "--guardian", guardian, "--to", "2030-12-31")
+    scene.enrol([GRADUATE], scene.family, first="2027-06-05", agreed=False, guardian=guardian, code=code)
+    scene.days.go_to(date(2027, 6, 10))
+    scene.report(GRADUATE, "2027-06-08", "432.19")
+    scene.paid(GRADUATE, 43_219)
+    of_child, of_adult, payee = scene.pupil
+    check(scene.policy("payee", of_child, "--person-file", payee, "--form", "G-5")["state"] == "proposed", "two members again")
+    scene.policy("payee", of_child, "--person-file", payee, profile=ADJUSTER)
+    check("payee" in scene.show(of_adult), "an adult's payee counts for all policies")
+
+
+def verdict_before_death(scene):
+    """The first adjuster signs for a stay that then turns out to lie after the death."""
+    dead = scene.person()
+    large = scene.city.publish(INSURER, scene.file(json.dumps(product("full-indemnity", ["cash"], person_above="100.00"))))
+    scene.enrol([dead], large, first="2027-01-08")
+    scene.days.go_to(date(2027, 1, 12))
+    claim = scene.report(dead, "2027-01-11", "765.43")["claims"][0]["claim"]
+    scene.city.wait("the review", lambda: scene.city.ask(ADJUSTER, f"/v1/claims/{claim}")["state"] == "in_review")
+    first = scene.net.cli(ADJUSTER, "claim", "review", claim, "--reason", "属于保障范围")
+    check(first["outcome"] == "another_person_must_sign", first)
+    scene.by_officer("end", "--person-file", scene.file(dead), "--reason", "death", "--last-day", "2027-01-09", "--form", "S-19")
+    second = scene.net.cli(f"{INSURER}-reviewer", "claim", "review", claim, "--proposal", scene.file(json.dumps(first)), fine=(1, 2, 3))
+    check("last day of cover has changed" in second["message"], f"the verdict is dropped: {second}")
 
 
 def ends_without_consent(scene):
@@ -438,7 +492,7 @@ def nothing_is_published(scene):
 
 
 STORIES = [family_account, seven_days, failing_program, consent_and_agreement, employer_and_key, death_and_payees, ends_without_consent,
-           no_consent, after_last_debit_day, opening_balances, feed, nothing_is_published]
+           payee_of_renewal, verdict_before_death, no_consent, after_last_debit_day, opening_balances, coming_of_age, feed, nothing_is_published]
 
 
 def test(_make, options):

@@ -257,6 +257,28 @@ def repeats_of_right_person(scene: Scene) -> None:
     check(refusal(right, right.bundle(BILL)) == "it was reported", "the invoice is free")
 
 
+def outage(scene: Scene) -> None:
+    """The node keeps the bill for the right person until the wrong person's insurer frees the invoice. It keeps no reversal."""
+    city = scene.city
+    wrong, right, reissued = (Patient(scene, TOWN) for _ in range(3))
+    wrong.settle_and_leave()
+    reissued.settle_and_leave()
+    right.number = wrong.number
+    city.pause(TOWN)
+    evaluators.stop(city.net, "hospital-a", "hospital-b")
+    why = city.try_to_ask(CLERK, "/v1/discharges", right.bundle(BILL))[1] or ""
+    check("keeps the file" in why and "Nothing was done" not in why, f"the file is kept: {why}")
+    city.wait("no quorum", lambda: not city.net.status(HOSPITAL)["ready"])
+    reversal = (CLERK, f"/v1/stays/{reissued.stay}/reverse", {"request_id": "5a" * 16})
+    check("quorum" in (city.try_to_ask(*reversal)[1] or ""), "a reversal is not kept")
+    city.net.start("hospital-a", "hospital-b")
+    city.wait("the bill waits for its invoice", lambda: "a kept discharge waits" in city.net.tail(HOSPITAL))
+    city.resume(TOWN)
+    city.wait("the right person's claim", lambda: any(one["policy"] == right.policies[TOWN] for one in city.ask(f"{TOWN}-adjuster", "/v1/claims")["claims"]))
+    reissued.settle(SMALLER)
+    check("another change came after it" in (city.try_to_ask(*reversal)[1] or ""), "the repeated reversal spares the newer bill")
+
+
 def copies_of_wrong_person(scene: Scene) -> None:
     """The first person's consent opens neither copies nor originals, however the hospital corrects the stay."""
     city, net = scene.city, scene.city.net
@@ -606,8 +628,8 @@ def nothing_is_published(scene: Scene) -> None:
 
 STORIES = [silent_insurer, earlier_payer_needs_person, undecided_corrections, patient_pays_twice, revoked_consent, insurer_outside, no_refund,
            wrong_person, copies_of_wrong_person, wrong_person_paid_by_bank, wrong_person_after_refund, wrong_person_and_invoice,
-           wrong_person_without_claim, repeats_of_right_person, right_person_after_reversal, unintended_versions, leave_during_decisions,
-           contradicting_bill, failing_hospital, restored_hospital, nothing_is_published]
+           wrong_person_without_claim, repeats_of_right_person, outage, right_person_after_reversal, unintended_versions,
+           leave_during_decisions, contradicting_bill, failing_hospital, restored_hospital, nothing_is_published]
 
 
 def test(_make: Any, options: argparse.Namespace) -> None:

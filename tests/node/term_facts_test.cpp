@@ -153,6 +153,20 @@ TEST_CASE("terms: a decision states no days of cover only after the policy has l
   CHECK(one.holds(terms));
 }
 
+TEST_CASE("terms: a decision after the end of a policy states the new last day", "[terms]") {
+  CaseWithTerms one;
+  const contracts::TermFacts terms = one.terms().value();
+  contracts::PolicyState ended = one.policy;
+  --ended.to_day;
+  ended.life.ended_at = one.node.clock() + kTermsDayMs;
+  one.node.write(contracts::keys::policy(one.file.claim.policy), ended);
+  CHECK(one.holds(terms));
+  one.node.move_clock(2 * kTermsDayMs);
+  CHECK_FALSE(one.holds(terms));
+  one.policy.to_day = ended.to_day;
+  CHECK(one.holds(terms));
+}
+
 TEST_CASE("terms: a regulator signs no benefit above the limit", "[terms]") {
   CaseWithTerms one;
   contracts::ProductState row;

@@ -228,7 +228,8 @@ void print_systems(const json& answer) {
   input::Table table({{"institution"},
                       {"system"},
                       {"state"},
-                      {"complete until (" + zone_text() + ")"},
+                      {"complete from"},
+                      {"until (" + zone_text() + ")"},
                       {"reports", kRight},
                       {"missing", kRight},
                       {"unassigned", kRight},
@@ -241,8 +242,9 @@ void print_systems(const json& answer) {
       return newest.value(name, json()).is_null() ? "-" : newest[name].dump();
     };
     table.add_row({text_at(system, "institution_name"), text_at(system, "system"),
-                   text_at(system, "state"), complete_until_text(system), system["reports"].dump(),
-                   figure("missing"), figure("unassigned"), figure("queued"), figure("waiting")});
+                   text_at(system, "state"), complete_from_text(system),
+                   complete_until_text(system), system["reports"].dump(), figure("missing"),
+                   figure("unassigned"), figure("queued"), figure("waiting")});
     for (const json& text : newest.value("warnings", json::array())) {
       warnings += fmt::format("warning: {}: {}\n", text_at(system, "system"),
                               input::printable(text.get<std::string>()));
@@ -281,6 +283,11 @@ struct LogCommand {
 };
 
 }  // namespace
+
+std::string complete_from_text(const json& system) {
+  const std::uint64_t ms = number_at(system, "complete_from_ms");
+  return ms == 0 ? "-" : table_time(ms).substr(0, 10);
+}
 
 std::string complete_until_text(const json& system) {
   const std::uint64_t ms = number_at(system, "complete_until_ms");

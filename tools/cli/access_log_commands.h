@@ -13,6 +13,7 @@ inline constexpr const char* kColumnHelp =
 void add_access_log_commands(CLI::App& app, Context& context);
 void add_access_try_command(CLI::App& access_group, Context& context);
 
+std::string complete_from_text(const nlohmann::json& system);
 std::string complete_until_text(const nlohmann::json& system);
 /// The counts of a log in one line, then its notes.
 void print_log_counts(const nlohmann::json& counts);

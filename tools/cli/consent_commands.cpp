@@ -113,7 +113,9 @@ void add_give(CLI::App& group, Context& context) {
   command->add_option("--class", options->classes, "administrative, bill, clinical_summary ...");
   command->add_option("--level", options->level, "highest level included, 1 to 5");
   command->add_option("--from", options->from, "first day, default now");
-  command->add_option("--to", options->to, "last day, default in a year");
+  command->add_option(
+      "--to", options->to,
+      "last day, default in a year.\nFor an insurer, name a day two years after the cover");
   options->key.add_to(*command, "--person-key");
   command->add_option("--form", options->form, "number of the signed paper, scan or recording");
   command->add_option("--encounter", options->encounter,

@@ -459,10 +459,11 @@ Result<json> name_payee(Context& context, const PayeeOptions& options) {
 }
 
 void print_payee(const json& answer) {
-  print_filled(answer, answer["state"] == "set"
-                           ? "payouts go to {payee}; refused orders that go there now: "
-                             "{orders_changed:d}\n"
-                           : "{payee} is proposed; a second member gives the same number\n");
+  print_filled(answer,
+               answer["state"] == "set"
+                   ? "payouts for this person go to {payee}; refused orders that go there now: "
+                     "{orders_changed:d}\n"
+                   : "{payee} is proposed; a second member gives the same number\n");
 }
 
 void add_end_command(CLI::App& group, Context& context) {
@@ -499,9 +500,10 @@ void add_end_command(CLI::App& group, Context& context) {
 }
 
 void add_payee_command(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("payee", "Send the payouts of a policy to another person");
+  auto* command = group.add_subcommand("payee", "Send the payouts for a person to somebody else");
   command->footer(
-      "A data officer proposes the payee. It counts when a second member gives the same number.\n\n"
+      "A data officer proposes the payee. It counts when a second member gives the same number.\n"
+      "It counts for all policies of the insured person here, also for later renewals.\n\n"
       "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
   auto* options = add_action<PayeeOptions>(*command, context, name_payee, print_payee);
   command->add_option("policy", options->policy, "its id")->required();

@@ -50,11 +50,12 @@ std::size_t print_reporters(const json& answer) {
   std::map<std::string, std::vector<std::string>> systems;
   for (const json& system : answer.value("systems", json::array())) {
     const std::uint64_t unassigned = number_at(system, "unassigned");
-    systems[text_at(system, "institution_name")].push_back(fmt::format(
-        "{}: complete until {}, {} missing{}{}", text_at(system, "system"),
-        complete_until_text(system), counted(number_at(system, "missing"), "line", "lines"),
-        unassigned > 0 ? fmt::format(", {} without a person", unassigned) : "",
-        system["state"] == "overdue" ? ", OVERDUE" : ""));
+    systems[text_at(system, "institution_name")].push_back(
+        fmt::format("{}: complete from {} until {}, {} missing{}{}", text_at(system, "system"),
+                    complete_from_text(system), complete_until_text(system),
+                    counted(number_at(system, "missing"), "line", "lines"),
+                    unassigned > 0 ? fmt::format(", {} without a person", unassigned) : "",
+                    system["state"] == "overdue" ? ", OVERDUE" : ""));
   }
   for (const auto& [name, count] : counts) {
     fmt::print("{} only reported by {} ({})\n", count, name, fmt::join(systems[name], "; "));
@@ -75,7 +76,7 @@ void print_reported(const json& answer) {
                counted(count, "time", "times"));
   }
   if (without_row > 0) {
-    fmt::print("no row from {}; 'baolian audit reports' shows how complete the logs are\n",
+    fmt::print("no row from {}; 'baolian audit reports' shows which periods their logs cover\n",
                counted(without_row, "institution that reports", "institutions that report"));
   }
   if (const std::uint64_t from = number_at(answer, "reported_more_from_ms"); from > 0) {

@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <chrono>
+#include <cstdlib>
 #include <map>
 #include <thread>
 #include <vector>
@@ -59,6 +60,11 @@ Result<json> ask_cover(Context& context, const SettleOptions& options) {
   return context.post("/v1/counter/cover", body);
 }
 
+/// The end of the second year after the cover, so that late bills can be claimed.
+std::string consent_end(const std::string& cover_to) {
+  return fmt::format("{}-12-31", std::strtol(cover_to.c_str(), nullptr, 10) + 2);
+}
+
 void print_cover(const json& answer) {
   if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
   const std::map<std::string, std::string> words = {
@@ -72,8 +78,8 @@ void print_cover(const json& answer) {
     if (state == "consent_missing") {
       state =
           "consent missing: let the person sign, then 'baolian consent give --person-file - "
-          "--form NUMBER --grantee " +
-          text_at(policy, "insurer") + "'";
+          "--form NUMBER --to " +
+          consent_end(text_at(policy, "to")) + " --grantee " + text_at(policy, "insurer") + "'";
     }
     table.add_row({text_at(policy, "insurer_name"), product_name_of(policy),
                    words.contains(state) ? words.at(state) : state});
@@ -318,10 +324,12 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
       "  baolian counter leave ZY-2026-0311 --paid 26200.00\n  baolian counter leave ZY-2026-0311");
   options = add_action<SettleOptions>(*leave, context, let_leave, print_split);
   leave->add_option("stay", options->stay, "its number or id")->required();
-  leave->add_option(
-      "--paid", options->paid,
-      "what the patient has paid in all, less refunds; default: exactly what is due.\n"
-      "Negative, as in --paid=-150.00, if the hospital has paid out more than it took");
+  leave
+      ->add_option("--paid", options->paid,
+                   "what the patient has paid in all, less refunds; default: exactly what is due.\n"
+                   "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
+      ->check(
+          [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
 
   auto* print =
       group.add_subcommand("print", "The split and the insurers' letters, for the patient");

@@ -9,6 +9,7 @@
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/claims/public_contents.h"
+#include "node/discharges/claim_filer.h"
 #include "node/policies/enrolment_routes.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
@@ -90,9 +91,11 @@ struct PersonPolicies {
 
 std::string enrolment_state(const Services& services, const PolicyId& id,
                             const contracts::EnrolmentConsent& consent) {
+  const bool has_own = consent.attested_at != TimeMs{} && consent.revoked_at == TimeMs{} &&
+                       consent.to > services.clock();
+  if (has_own || has_confirmed_consent(services, id)) return "confirmed";
   if (consent.revoked_at != TimeMs{}) return "revoked";
   if (consent.to <= services.clock()) return "consent_over";
-  if (consent.attested_at != TimeMs{}) return "confirmed";
   return services.store.find(kAttestorAnswers, id).value_or("not_asked");
 }
 

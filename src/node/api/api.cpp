@@ -113,11 +113,12 @@ bool waits_for_entry(const ApiRoute& route, const net::HttpRequest& request) {
 }
 
 /// Routes that judge a request by the state, and bind no request id. A write that binds one waits
-/// in accept_work(), and a report of stays in DischargeReporter, which keeps its order of arrival.
+/// in accept_work(), a reversal in its handler, and a report of stays in DischargeReporter, which
+/// keeps its order of arrival.
 constexpr std::string_view kPathsJudgedByState[] = {
     "/v1/claims/*/to-person",     "/v1/counter/preview",  "/v1/discharges/check",
     "/v1/policies/changes/check", "/v1/policies/confirm", "/v1/policies/import",
-    "/v1/policies/past/check",    "/v1/stays/*/reverse"};
+    "/v1/policies/past/check"};
 
 /// Otherwise an answer could be final, and an older request could still take effect after it.
 Result<void> follow_earlier_writes(Submitter& submitter, const Monitor& monitor) {

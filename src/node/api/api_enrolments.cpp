@@ -14,6 +14,7 @@
 #include "node/api/enrolment.h"
 #include "node/attestation/chosen_pseudonyms.h"
 #include "node/attestation/shown_persons.h"
+#include "node/discharges/claim_filer.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "vault/subject_keys.h"
 
@@ -51,7 +52,7 @@ class OpenPolicies {
       const auto& consent = policy->consent;
       const bool is_open = consent.attestation == contracts::Attestation::grantee_attested &&
                            consent.revoked_at.value == 0 && consent.to > services_.clock();
-      if (wanted == nullptr && !is_open) continue;
+      if (wanted == nullptr && (!is_open || has_confirmed_consent(services_, id))) continue;
       const auto code = codes_.find(vault::normalize_person_id(form.form.person));
       forms.forms.push_back({contracts::enrolment_consent(id), form,
                              code == codes_.end() ? std::string() : code->second});

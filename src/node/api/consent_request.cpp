@@ -9,7 +9,9 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
+#include "contracts/consent/consent.h"
 #include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
 #include "fhir/text_encoding.h"
 #include "node/attestation/authorization_codes.h"
 #include "node/attestation/chosen_pseudonyms.h"
@@ -51,6 +53,38 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services, cons
       contracts::encounter_id(services.self, newest_stay(services, number, person));
   if (!services.pseudonyms.are_evaluated()) services.store.put(kStaysOfConsents, stay, {});
   return std::optional(stay);
+}
+
+/// What the clerk would not expect of a consent to an insurer; empty if it serves as intended.
+std::string consent_note(const Services& services, const contracts::ConsentGiven& given) {
+  constexpr std::uint32_t kDaysForBills = 90;
+  constexpr std::uint32_t kDaysAfterCover = 2 * 365;
+  const ledger::StateReader& state = services.state();
+  std::optional<std::uint32_t> cover_to;
+  ledger::for_each_row(
+      state, contracts::keys::subject_policies(given.subject), [&](const auto& row) {
+        const auto policy =
+            contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
+        cover_to =
+            std::max(cover_to.value_or(0), policy && policy->holds_its_days() ? policy->to_day : 0);
+      });
+  if (!cover_to) {
+    return "the person has no policy at this insurer, and the consent serves no later one. Give it "
+           "again after the enrolment";
+  }
+  const auto consent = contracts::find_consent(state, given.consent);
+  if (!consent || consent->terms.encounter ||
+      consent->terms.to > day_start(services, *cover_to + kDaysForBills)) {
+    return "";
+  }
+  const std::uint32_t end =
+      contracts::civil_day(consent->terms.to, services.genesis.utc_offset_minutes);
+  return "the consent ends on " + contracts::civil_date_text(end - 1) + " and the cover on " +
+         contracts::civil_date_text(*cover_to) +
+         ". A bill that is reported after the consent has ended gets no claim. If the person "
+         "agrees, "
+         "give it again with a later last day (--to " +
+         contracts::civil_date_text(*cover_to + kDaysAfterCover) + ")";
 }
 
 }  // namespace
@@ -205,12 +239,7 @@ json for_employee(const ApiCall& call, const ledger::Operation& operation) {
 void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out) {
   const auto given = contracts::find_event<contracts::ConsentGiven>(receipt);
   if (given && given->subject.audience == given->grantee) {
-    const Bytes policies = contracts::keys::subject_policies(given->subject);
-    if (services.state().scan(policies, policies, 1).empty()) {
-      out["note"] =
-          "the person has no policy at this insurer, and the consent serves no later one. Give it "
-          "again after the enrolment";
-    }
+    if (std::string note = consent_note(services, *given); !note.empty()) out["note"] = note;
   }
   const auto revoked = contracts::find_event<contracts::ConsentRevoked>(receipt);
   if (!revoked) return;

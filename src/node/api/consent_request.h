@@ -86,7 +86,7 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
 json for_employee(const ApiCall& call, const ledger::Operation& operation);
 
 /// Adds what a person would not expect after the operation: "note" if a consent to an insurer
-/// serves no policy, "other_consents" if consents to the grantee outlast a revocation.
+/// serves no policy or ends too early, "other_consents" if other consents outlast a revocation.
 void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out);
 
 /// Writes such a request with the signature of an attestor, or returns it for the person's or the

@@ -202,12 +202,6 @@ bool is_of_ended_year(const Services& services, const contracts::PolicyState& po
   return product && line.from_day <= product->to_day;
 }
 
-bool has_died(const Services& services, const std::string& person) {
-  const auto id = services.store.find(kReportedDeaths, death_key(services, person));
-  const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
-  return policy && policy->life.ended_at != TimeMs{};
-}
-
 EarlierPolicies earlier_policies(const Services& services, const EnrolmentRequest& request,
                                  std::size_t i) {
   const ledger::StateReader& state = services.state();
@@ -547,6 +541,12 @@ Result<void> leave_out_enrolled(const Services& services, const json& body,
 
 Salt holder_key(const Services& services, std::string_view holder) {
   return services.keys.keyed_hash("holder", as_bytes(normalized(holder)));
+}
+
+bool has_died(const Services& services, const std::string& person) {
+  const auto id = services.store.find(kReportedDeaths, death_key(services, person));
+  const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
+  return policy && policy->life.ended_at != TimeMs{};
 }
 
 Salt death_key(const Services& services, std::string_view person) {

@@ -65,12 +65,14 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
                       std::to_string(lacking.size()) + " of " +
                           std::to_string(intake.accesses.size()) + " not reported"));
   for (const access_log::Access* one : check.unassigned) lacking.erase(one);
+  bool fills_gaps = sends != 0;
   if (sends != 0 && !lacking.empty()) {
     TRY(const TakenLog taken,
         logs.take(system.name, log_with(log, lacking), sender_of_request(call)));
     out["sent"] = taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
+    fills_gaps = taken.counts.too_old == 0;
   }
-  if (sends != 0) logs.fill_gaps(system.name, intake.numbers);
+  if (fills_gaps) logs.fill_gaps(system.name, intake.numbers);
   return out.dump();
 }
 

@@ -167,10 +167,12 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(const bool knows, find_person(services, number, out));
   TRY(out.reported, reported.get());
   if (!knows && !out.reported.may_have_rows()) {
-    return fail(Errc::not_found,
-                "the chain connects no policy, consent, record or access with this number; check "
-                "it. Bills that led to no claim are known only to the hospital that reported them: "
-                "ask there");
+    return fail(
+        Errc::not_found,
+        "the chain connects no policy, consent or record with this number, and no access in "
+        "this period; check both. Bills that led to no claim are known only to the hospital that "
+        "reported them: "
+        "ask there");
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {

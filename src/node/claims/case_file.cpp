@@ -238,10 +238,8 @@ Result<CaseFile> open_case(const Services& services, const PublicContents& conte
   const contracts::ClaimState& claim = file.claim;
   TRY(file.encounter, require(contracts::find_encounter(state, claim.encounter), "the encounter"));
   TRY(const auto policy, require(contracts::find_policy(state, claim.policy), "the policy"));
-  file.policy = {policy.from_day, policy.to_day,
+  file.policy = {policy.from_day, last_covered_day(policy),
                  contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes)};
-  // A policy that never began keeps its days on the chain, and may have claims from before its end.
-  if (!policy.holds_its_days()) file.policy.to_day = policy.from_day - 1;
   TRY(const auto product,
       require(contracts::find_product(state, claim.product, claim.product_version), "the product"));
   if (product.content.is_zero()) {

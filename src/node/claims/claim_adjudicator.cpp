@@ -476,8 +476,11 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
   }
   const auto signature = signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
                                               Countersignatures::answer_of(std::move(reply)));
-  if (!signature || !*signature) forget_unposted(services_, drafted.content);
+  const bool is_outdated = has_lost_days(services_, drafted.file.claim, drafted.content);
+  if (!signature || !*signature || is_outdated) forget_unposted(services_, drafted.content);
   if (!signature) return signature.error();
+  if (is_outdated)
+    return refuse(Errc::busy, contracts::Code::stale_payload, "the policy has ended");
   std::vector<ledger::Cosignature> cosignatures;
   if (*signature) {
     cosignatures.push_back(**signature);

@@ -8,6 +8,7 @@
 #include "fhir/dates.h"
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
+#include "node/claims/term_facts.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
 #include "node/store/tables.h"
@@ -128,7 +129,7 @@ Result<void> check_undecided(const Services& services, const ClaimId& id,
   return ok();
 }
 
-/// Checks that claim, balances, total and accumulators are as when the decision was computed.
+/// Checks that claim, cover, balances, total and accumulators are those of the decision.
 Result<void> check_current(const Services& services, const contracts::ClaimState& claim,
                            const ClaimsDecide& content) {
   if (claim.phase != ClaimPhase::in_review || claim.next_decision != content.number) {
@@ -140,6 +141,7 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
     return fail(Errc::request_conflict, std::move(what) + std::string(kChanged));
   };
   if (claim.payload.version != content.payload_version) return changed("the bill");
+  if (has_lost_days(services, claim, content)) return changed("the last day of cover");
   if (!claims::builds_on_stay(state, claim, content)) return changed("what remains of an invoice");
   if (claims::total_before(state, {content.claim, claim}) != content.total_before) {
     return changed("the total of the policy");
@@ -384,6 +386,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
                 "neither the reporter nor a regulator countersigned, and the decision was signed "
                 "by a program that does not sign for this case; review the claim again");
   }
+  TRY(check_current(services_, *claim, content));  // the answer can take seconds
   auto cosignatures = signature ? proposal.approvals : proposal.approvals_alone;
   if (signature) cosignatures.push_back(*signature);
   TRY(const ClaimsDecide form,

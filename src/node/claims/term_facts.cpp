@@ -110,6 +110,19 @@ Result<std::uint64_t> benefit_by_bill(const Services& services, const PublicCont
 
 }  // namespace
 
+std::uint32_t last_covered_day(const contracts::PolicyState& policy) {
+  return policy.holds_its_days() ? policy.to_day : policy.from_day - 1;
+}
+
+bool has_lost_days(const Services& services, const contracts::ClaimState& claim,
+                   const contracts::ClaimsDecide& content) {
+  const auto policy = contracts::find_policy(services.state(), claim.policy);
+  if (!policy || policy->life.ended_at == TimeMs{}) return false;
+  const auto kept = services.openings.find(content.decision);
+  return kept && kept->file.settlement &&
+         kept->file.settlement->policy.to_day != last_covered_day(*policy);
+}
+
 std::vector<CatalogState> catalog_versions(const ledger::StateReader& state, const CatalogId& id) {
   std::vector<CatalogState> out;
   for (std::uint32_t number = 1;; ++number) {
@@ -212,15 +225,15 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
   if (!policy || !decided.settlement) return false;
   const TermFacts& stated = decided.settlement->facts.terms;
   const contracts::PolicyFacts& days = decided.settlement->policy;
-  const bool has_ended = policy->life.ended_at != TimeMs{};
   const auto posted = contracts::find_decision(services.state(), content.claim, content.number);
   const TimeMs decided_at = posted ? posted->decided_at : services.clock();
-  // A policy that never began keeps its days on the chain; open_case() gives it none.
-  const bool has_no_days = !policy->holds_its_days() && policy->life.ended_at <= decided_at &&
-                           days.to_day == policy->from_day - 1;
+  // If one block has both, either order is possible.
+  const TimeMs ended_at = policy->life.ended_at;
+  const bool is_last_day_right =
+      (ended_at >= decided_at && days.to_day >= policy->to_day) ||
+      (ended_at <= decided_at && days.to_day == last_covered_day(*policy));
   const bool are_days_right =
-      days.from_day == policy->from_day &&
-      (has_ended ? has_no_days || days.to_day >= policy->to_day : days.to_day == policy->to_day) &&
+      days.from_day == policy->from_day && is_last_day_right &&
       days.enrolled_day ==
           contracts::civil_day(policy->enrolled_at, services.genesis.utc_offset_minutes);
   const auto counts = [&](const UsedList& used, const CatalogId& id) {

@@ -434,12 +434,18 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
   if (call.body.contains("refund_fen")) {
     TRY(options.refund, api::number_or(call.body, "refund_fen", 0, 0, contracts::kExpenseMax));
   }
+  Result<void> ready = call.node.monitor.expect_blocks();
+  if (ready && services.submitter.has_unanswered())
+    ready = services.submitter.wait_for_unanswered();
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported || reported->reporter != services.self) {
+    TRY(ready);
     return fail(Errc::not_found, "this hospital has no such stay");
   }
-  TRY(call.node.monitor.expect_blocks());
   const contracts::RecordRef record{reported->payload.record, reported->payload.version};
+  // Also if this attempt fails: its repeat must not reverse a bill that came since.
+  if (!reported->invoices.empty()) TRY(call.begin_change(record.version));
+  TRY(ready);
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
   note_look(call, reported->payload.commitment, true);
   TRY(const crypto::Secret plain, services.access.open_read(record, read.outcome));
@@ -471,8 +477,8 @@ Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeO
   }
   // The insurers decide meanwhile, and need more blocks than this entry.
   if (const Result<void> recorded = record_look(call, outcome.encounter); !recorded) {
-    return fail(recorded.error().code,
-                "the bill is reported, but the split cannot be shown: " + recorded.error().context);
+    return fail(recorded.error().code, "the bill is reported, but the split cannot be shown: " +
+                                           cause_of(recorded.error()));
   }
   wait_for_payers(splits_, outcome.encounter, end);
   stays_.answered(outcome.encounter);
@@ -511,8 +517,8 @@ Result<std::string> Counter::leave(const ApiCall& call) {
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (!recorded) {
-    return fail(recorded.error().code,
-                "the patient has left, but the split cannot be shown: " + recorded.error().context);
+    return fail(recorded.error().code, "the patient has left, but the split cannot be shown: " +
+                                           cause_of(recorded.error()));
   }
   TRY(Split split, splits_.read(stay));
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);

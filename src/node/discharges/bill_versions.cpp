@@ -194,6 +194,15 @@ std::string wrong_person_advice(const EncounterId& other) {
          other.hex().substr(0, 12) + " --wrong-person'";
 }
 
+std::string wrong_person_note(bool is_at_counter) {
+  return std::string(
+             "the stay was reported for another person before, and that bill is now reversed") +
+         (is_at_counter
+              ? " ('baolian counter show' says what is to be paid or paid back for it)"
+              : " (if 'baolian counter show' lists a refund for it, set that off against the new "
+                "stay)");
+}
+
 std::string taken_invoice_advice(const std::string& number) {
   return "an invoice of this bill was reported with stay " + number +
          ". To correct that stay, send the bill under its number, or reverse it first";
@@ -215,6 +224,10 @@ std::vector<std::string> dropped_invoices(const BillTotals& reported, const fhir
     if (!named.contains(bare_number(number))) out.push_back(number);
   }
   return out;
+}
+
+std::string cause_of(const Error& error) {
+  return error.context.substr(0, error.context.rfind(". Nothing was done"));
 }
 
 void add_to_message(std::string& message, const std::string& sentence) {

@@ -31,6 +31,8 @@ Result<BillTotals> add_version(const Services& services,
 bool is_of_wrong_person(const Services& services, const contracts::EncounterState& stay);
 
 std::string wrong_person_advice(const EncounterId& other);
+/// For the bill of the right person.
+std::string wrong_person_note(bool is_at_counter);
 /// For a bill that is refused because the stay with this number has one of its invoices.
 std::string taken_invoice_advice(const std::string& number);
 /// What the other stay has in common with a bill.
@@ -53,5 +55,8 @@ contracts::ClaimsAmend as_amendment(const contracts::ClaimsReport& report, const
 void keep_unplaced(const Services& services, const vault::SealedRecord& bill);
 /// Moves the registered version into the vault, and erases the attempts that lost.
 void place_bill(const Services& services, const contracts::RecordRef& record);
+
+/// The text of an error of the network, for a request that has done something all the same.
+std::string cause_of(const Error& error);
 
 }  // namespace baolian::node

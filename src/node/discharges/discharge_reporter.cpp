@@ -141,30 +141,22 @@ bool refuse_likely_copy(const Services& services, const ReportedStays& reported,
   return true;
 }
 
-bool is_wrong_persons_stay(const Services& services, const EncounterId& id) {
-  const auto stay = contracts::find_encounter(services.state(), id);
-  return stay && stay->reporter == services.self && is_of_wrong_person(services, *stay);
-}
-
-/// Whether a stay that was reversed for its wrong person still holds one of the report's invoices.
-bool waits_for_invoice(const Services& services, const contracts::ClaimsReport& report) {
-  return std::ranges::any_of(report.invoices, [&](const auto& one) {
-    const auto held = contracts::find_invoice(services.state(), one.tag, services.self);
-    return held && is_wrong_persons_stay(services, held->encounter);
-  });
+/// Whether this is the first bill of a stay whose number was reported for a wrong person before.
+bool follows_wrong_person(const Services& services, const EarlierReport& report) {
+  const auto totals = services.store.find(kBillTotals, report.state.record_list);
+  const bool is_first = totals && totals->versions.size() == 1;
+  const auto first = is_first ? reported_stay(services, totals->number) : std::nullopt;
+  return first && is_wrong_persons_stay(services, contracts::encounter_id(services.self, *first));
 }
 
 /// Names the stay that has an invoice of a refused report; empty if there is none.
 std::string holder_message(const Services& services, const ReportedStays& reported,
-                           const contracts::ClaimsReport& report) {
-  if (waits_for_invoice(services, report)) {
+                           const DischargeOutcome& refused) {
+  if (waits_for_invoice(services, refused.taken_invoices)) {
     return "the invoice was reported for another person, and that bill is reversed. It is free "
            "once that person's insurers have decided again; send this bill again then";
   }
-  std::vector<InvoiceTag> tags;
-  for (const auto& invoice : report.invoices) tags.push_back(invoice.tag);
-  const EncounterId own = contracts::encounter_id(services.self, report.encounter);
-  const auto holder = reported.holder_of(tags, own);
+  const auto holder = reported.holder_of(refused.taken_invoices, refused.encounter);
   return holder ? taken_invoice_advice(*holder) : "";
 }
 
@@ -283,7 +275,13 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   out.outcome = !out.claims.empty()                 ? "filed"
                 : filings_.find(stay).lacks_consent ? "invited"
                                                     : "unfiled";
-  if (out.outcome == "unfiled") out.message = wait_for_keys();
+  // The client may never have got the first answer.
+  out.message = services_.store.find(kBillNotes, earlier.state.record_list).value_or("");
+  if (out.outcome == "unfiled" && out.message.empty()) out.message = wait_for_keys();
+  if (follows_wrong_person(services_, earlier)) {
+    add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
+  }
+  for (const auto& one : payload.problems) out.problems.push_back(contracts::problem_text(one));
   const auto other =
       services_.rules().has_settlement ? stores_.reported.find_other_person(payload) : std::nullopt;
   if (other) add_to_message(out.message, wrong_person_advice(*other));
@@ -305,10 +303,7 @@ Result<void> DischargeReporter::check_repeated(const EarlierReport& earlier,
   if (!source.counter.refund || !totals) return ok();
   const std::vector<claims::BillVersion>& versions = totals->versions;
   // The refund of a bill for the right person went with the reversal of the wrong stay.
-  const auto first = versions.size() == 1 ? reported_stay(services_, totals->number) : std::nullopt;
-  if (first && is_wrong_persons_stay(services_, contracts::encounter_id(services_.self, *first))) {
-    return ok();
-  }
+  if (follows_wrong_person(services_, earlier)) return ok();
   const std::uint64_t before =
       versions[versions.size() - std::min<std::size_t>(versions.size(), 2)].open;
   const std::uint64_t fall = before - std::min(before, versions.back().open);
@@ -377,7 +372,9 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     if (!is_newer) TRY(confirm_report(*earlier, bill));
     TRY(check_repeated(*earlier, source));
     out.outcome = first_result(*earlier, bill);
-    if (!is_same) out.outcome.message = "a newer file has this stay; this is its result";
+    if (is_same) return out;
+    out.outcome.message = "a newer file has this stay; this is its result";
+    out.outcome.problems.clear();
     return out;
   }
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
@@ -726,7 +723,8 @@ void DischargeReporter::conclude(const Prepared& prepared,
           "a report with this number exists, and this bill cannot replace it. For a correction, "
           "speak with the insurer; give another stay a number of its own";
     } else if (is_duplicate(result.code) && services_.rules().has_settlement) {
-      result.message = holder_message(services_, stores_.reported, prepared.report);
+      for (const auto& one : prepared.report.invoices) result.taken_invoices.push_back(one.tag);
+      result.message = holder_message(services_, stores_.reported, result);
     }
     if (result.message.empty()) result.message = rejection_message(reported.receipt.code);
     stores_.reported.forget_refused(prepared.hashes.stripped, prepared.stay.encounter);

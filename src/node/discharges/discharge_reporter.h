@@ -4,6 +4,7 @@
 
 #include <condition_variable>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -46,6 +47,7 @@ struct DischargeOutcome {
   bool has_second_stay = false;  ///< the message names it
   /// The stay was reversed because the bill names another person. These were its invoices.
   std::optional<std::vector<InvoiceTag>> reversed;
+  std::vector<InvoiceTag> taken_invoices;  ///< of the bill, if the chain knew one of them
   EncounterId encounter;
   RecordId payload;
   std::vector<ReportedClaim> claims;
@@ -202,7 +204,9 @@ class DischargeReporter {
   Schedule<int> sending_;  ///< of kept files; one key
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
   TimeMs next_attempt_;  ///< sender_ only
-  WorkQueue sender_;     // last member: its thread uses the others
+  /// By kept file: invoices that a wrong person's stay still holds; sender_ only.
+  std::map<std::string, std::vector<InvoiceTag>> awaited_;
+  WorkQueue sender_;  // last member: its thread uses the others
 };
 
 }  // namespace baolian::node

@@ -172,6 +172,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
 
   Changes changes;
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
+  if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {
     changes.put(kCounterReceipts, out.stay.encounter,
                 receipt_without_answer(out.totals->versions.back(), /*is_waiting=*/true));

@@ -35,12 +35,31 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
         "the newest version of the stays in the file of {} again, and the answer names them",
         count, fhir::format_time(arrived, 0));
   }
+  if (!report.skipped.empty()) refused["a defect of the file"] = report.skipped.size();
   for (const auto& [code, count] : refused) {
     spdlog::warn(
         "{} discharges that waited for the network were refused with {}; send the newest version "
         "of the stays in the file of {} again",
         count, code, fhir::format_time(arrived, 0));
   }
+}
+
+/// The invoices of those bills that the chain takes once insurers have decided again.
+std::vector<InvoiceTag> awaited_invoices(const Services& services, const DischargeReport& report) {
+  std::vector<InvoiceTag> out;
+  for (const DischargeOutcome& one : report.outcomes) {
+    if (!waits_for_invoice(services, one.taken_invoices)) continue;
+    out.insert(out.end(), one.taken_invoices.begin(), one.taken_invoices.end());
+  }
+  return out;
+}
+
+/// Whether the invoices of a refused bill have become free since.
+bool is_freed(const Services& services, const DischargeOutcome& outcome) {
+  const auto is_held = [&](const InvoiceTag& tag) {
+    return contracts::find_invoice(services.state(), tag, services.self).has_value();
+  };
+  return !outcome.taken_invoices.empty() && std::ranges::none_of(outcome.taken_invoices, is_held);
 }
 
 }  // namespace
@@ -80,12 +99,7 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
     if (!was_reversed) continue;
     outcome.is_corrected = true;
     outcome.message =
-        std::string(
-            "the stay was reported for another person before, and that bill is now reversed") +
-        (source.counter.is_present
-             ? " ('baolian counter show' says what is to be paid or paid back for it)"
-             : " (if 'baolian counter show' lists a refund for it, set that off against the new "
-               "stay)") +
+        wrong_person_note(source.counter.is_present) +
         (is_duplicate(outcome.code) ? ". Its invoice is free once that person's insurers have "
                                       "decided again; send this bill again then"
          : outcome.message.empty()  ? ""
@@ -102,7 +116,7 @@ Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) 
   return fail(Errc::not_certified,
               "the network has not answered in time. This node keeps the file and reports it as "
               "soon as the network answers; the same file sent again shows the result (" +
-                  out.error().context + ")");
+                  cause_of(out.error()) + ")");
 }
 
 Result<DischargeReport> DischargeReporter::report(std::string_view file,
@@ -157,6 +171,11 @@ void DischargeReporter::send_unsent() {
   const std::size_t count = files.size();
   for (std::size_t i = 0; i < files.size(); ++i) {
     const UnsentDischarges::File file = files[i];
+    if (waits_for_invoice(services_, awaited_[file.name])) {
+      send_unsent_later();
+      continue;
+    }
+    awaited_.erase(file.name);
     const auto content = stores_.unsent.content(file);
     if (!content) {
       spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
@@ -174,10 +193,19 @@ void DischargeReporter::send_unsent() {
       next_attempt_ = services_.clock() + kUnsentPauseMs;
       return send_unsent_later();
     }
+    if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
+        !awaited.empty()) {
+      spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
+      awaited_[file.name] = std::move(awaited);
+      send_unsent_later();
+      continue;
+    }
     // An older file may correct the stay that has an invoice of this one by mistake. So this file
     // has a second turn after all older ones.
-    const auto is_taken = [](const DischargeOutcome& one) { return is_duplicate(one.code); };
-    if (report && i + 1 < count && std::ranges::any_of(report->outcomes, is_taken)) {
+    const auto may_pass = [&](const DischargeOutcome& one) {
+      return is_duplicate(one.code) && (i + 1 < count || is_freed(services_, one));
+    };
+    if (report && i < count && std::ranges::any_of(report->outcomes, may_pass)) {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
       continue;
     }

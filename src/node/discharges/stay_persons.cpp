@@ -1,6 +1,8 @@
 #include "node/discharges/stay_persons.h"
 
+#include "contracts/claims/claims.h"
 #include "fhir/person_number.h"
+#include "node/discharges/bill_versions.h"
 #include "node/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
@@ -49,6 +51,18 @@ Result<void> settle_person(const Services& services, contracts::PersonId& person
   }
   person.value = read->number;
   return ok();
+}
+
+bool is_wrong_persons_stay(const Services& services, const EncounterId& id) {
+  const auto stay = contracts::find_encounter(services.state(), id);
+  return stay && stay->reporter == services.self && is_of_wrong_person(services, *stay);
+}
+
+bool waits_for_invoice(const Services& services, const std::vector<InvoiceTag>& invoices) {
+  return std::ranges::any_of(invoices, [&](const InvoiceTag& tag) {
+    const auto held = contracts::find_invoice(services.state(), tag, services.self);
+    return held && is_wrong_persons_stay(services, held->encounter);
+  });
 }
 
 }  // namespace baolian::node

@@ -13,4 +13,10 @@ Result<void> ask_for_stays(const Services& services, const std::vector<fhir::Dis
 /// only if no insurer knows the person under the number as it is written.
 Result<void> settle_person(const Services& services, contracts::PersonId& person);
 
+/// Whether this hospital has reversed the stay because its bill named the wrong person.
+bool is_wrong_persons_stay(const Services& services, const EncounterId& id);
+
+/// Whether such a stay still holds one of these invoices.
+bool waits_for_invoice(const Services& services, const std::vector<InvoiceTag>& invoices);
+
 }  // namespace baolian::node

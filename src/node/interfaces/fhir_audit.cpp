@@ -193,12 +193,16 @@ void warn_of_gaps(const Services& services, const json& answer, SearchSet& out) 
   for (const json& one : answer.value("systems", json::array())) {
     const json& until = one.at("complete_until_ms");
     const bool is_behind = one.at("state") != "ended" && until < answer.at("to_ms");
-    if (!is_behind && one.at("missing") == 0 && one.at("unassigned") == 0) continue;
+    const json& from = one.at("complete_from_ms");
+    const bool begins_later = answer.at("from_ms") != 0 && answer.at("from_ms") < from;
+    if (!is_behind && !begins_later && one.at("missing") == 0 && one.at("unassigned") == 0)
+      continue;
     out.warn(
         "incomplete",
         fmt::format(
-            "the log of {} of {} is reported until {}; lines missing: {}; without a person: {}",
+            "the log of {} of {} is reported {}until {}; lines missing: {}; without a person: {}",
             one.value("system", ""), one.value("institution_name", ""),
+            from == 0 ? "" : "from " + instant(services, TimeMs{from.get<std::uint64_t>()}) + " ",
             instant(services, TimeMs{until.get<std::uint64_t>()}), one.at("missing").dump(),
             one.at("unassigned").dump()));
   }

@@ -12,6 +12,7 @@
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
 #include "node/claims/claim_index.h"
+#include "node/pseudonyms/person_policies.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/enrolled_policies.h"
@@ -48,39 +49,14 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services, con
   return out;
 }
 
-/// This policy and all others of its person at this insurer, the oldest first.
-Result<std::vector<ChosenPolicy>> policies_of_same_person(const Services& services,
-                                                          const PolicyId& id) {
-  std::vector<ChosenPolicy> out;
-  const auto named = contracts::find_policy(services.state(), id);
-  if (!named) return out;
-  TRY(const auto enrolled, services.store.get(kEnrolledPolicies, id));
-  Subjects subjects;
-  if (enrolled) subjects = services.pseudonyms.known(enrolled->person).lasting(services.self);
-  if (std::ranges::count(subjects, named->subject) == 0) subjects.push_back(named->subject);
-  std::set<PolicyId> ids = {id};
-  for (const contracts::SubjectId& subject : subjects) {
-    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject),
-                         [&](const ledger::KeyValue& row) {
-                           ids.insert(contracts::keys::last_id<PolicyId>(row.key));
-                         });
-  }
-  for (const PolicyId& one : ids) {
-    const auto policy = contracts::find_policy(services.state(), one);
-    if (policy) out.push_back({0, one, *policy});
-  }
-  std::ranges::sort(out, {}, [](const ChosenPolicy& one) { return one.state.enrolled_at; });
-  return out;
-}
-
 /// Policies of the same persons that go on after the new last day, such as a renewal.
 Result<api::json> remaining_policies(const Services& services,
                                      const contracts::PoliciesEnd& content) {
   std::set<PolicyId> ids;
   for (const contracts::EndLine& line : content.lines) {
     TRY(const auto all, policies_of_same_person(services, line.policy));
-    for (const ChosenPolicy& one : all) {
-      if (one.state.holds_its_days() && one.state.to_day > line.last_day) ids.insert(one.id);
+    for (const auto& [id, policy] : all) {
+      if (policy.holds_its_days() && policy.to_day > line.last_day) ids.insert(id);
     }
   }
   for (const contracts::EndLine& line : content.lines) ids.erase(line.policy);
@@ -173,7 +149,9 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
   const auto take = [&](std::size_t index) -> Result<void> {
     TRY(auto all, policies_of_line(call.services, lines[index], product));
     if (takes_person && (lines[index].contains("policy") || !product.is_zero())) {
-      TRY(all, policies_of_same_person(call.services, all.back().id));
+      TRY(const auto same, policies_of_same_person(call.services, all.back().id));
+      all.clear();
+      for (const auto& [id, policy] : same) all.push_back({0, id, policy});
     }
     TRY(const auto fitting, fitting_policies(all, judge));
     if (fitting.size() > 1 && !takes_several) {

@@ -9,6 +9,7 @@
 #include "node/claims/claim_index.h"
 #include "node/claims/public_contents.h"
 #include "node/correspondence/notice_channel.h"
+#include "node/payments/payee.h"
 #include "node/policies/enrolment_routes.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -163,10 +164,11 @@ Result<std::string> show_policy(const ApiCall& call) {
   }
   api::json out = PolicyRows(call).row(id, *policy);
   out["currency"] = call.services.genesis.currency;
-  if (const auto chosen = call.services.store.find(kPayees, id)) {
-    if (!chosen->payee.empty()) out["payee"] = masked_recipient(chosen->payee);
-    if (!chosen->proposed.empty()) out["proposed_payee"] = masked_recipient(chosen->proposed);
-  }
+  TRY(const std::string payee, named_payee(call.services, id));
+  if (!payee.empty()) out["payee"] = masked_recipient(payee);
+  const auto chosen = call.services.store.find(kPayees, id);
+  if (chosen && !chosen->proposed.empty())
+    out["proposed_payee"] = masked_recipient(chosen->proposed);
   const auto total = ledger::read_as<contracts::PolicyTotal>(call.services.state(),
                                                              contracts::keys::policy_total(id));
   const auto paid = call.services.openings.sum(total ? total->total : GroupElement{});

@@ -1,12 +1,15 @@
 /// A premium that the insurer received itself, and the payee of a policy.
+#include <algorithm>
 #include <mutex>
 
 #include "attestation/person_number.h"
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
+#include "node/api/enrolment.h"
 #include "node/base/decision_id.h"
 #include "node/claims/claim_index.h"
 #include "node/correspondence/notice_channel.h"
+#include "node/payments/payee.h"
 #include "node/payments/payment_outbox.h"
 #include "node/policies/life_requests.h"
 #include "node/policies/life_routes.h"
@@ -61,20 +64,24 @@ Result<std::size_t> readdress_orders(const ApiCall& call, const PolicyId& policy
 }
 
 /// The second member states the number again, so two persons have read it from the papers.
-Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy,
+Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, const PayeeScope& scope,
                                const std::string& number) {
   static std::mutex changing;
   const std::lock_guard lock(changing);
   const LocalStore& store = call.services.store;
   TRY(const auto stored, store.get(kPayees, policy));
   PolicyPayee out = stored.value_or(PolicyPayee());
+  // An adult who names the payee of the childhood again names it for the later policies too.
+  const bool is_new = number != out.payee || out.is_of_minor != scope.is_of_minor;
   TRY(const std::string paper, api::form_reference(call.body));
   const MemberId& member = call.member.member.id;
-  if (number == out.payee) {
+  bool is_confirmed = false;
+  if (!is_new) {
     out.proposed.clear();
   } else if (number == out.proposed) {
     if (member == out.proposed_by) return out;
-    out = {{}, number, "", {}};
+    out = {{}, number, "", {}, scope.is_of_minor};
+    is_confirmed = true;
   } else if (has_paper_number({{}, {}, "", paper})) {
     TRY(Roles({Role::data_officer}).require(call.member));
     out.proposed = number;
@@ -88,7 +95,11 @@ Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy,
   TRY(api::log_action(call.services, call.member, "policy payee", policy.hex(),
                       (out.proposed.empty() ? "set " : "proposed ") + masked_recipient(number) +
                           (paper.empty() ? "" : ", form " + paper)));
-  store.put(kPayees, policy, out);
+  Changes changes;
+  for (const PolicyId& one : scope.policies) {
+    if (one == policy || is_confirmed) changes.put(kPayees, one, out);
+  }
+  store.commit(std::move(changes));
   return out;
 }
 
@@ -104,13 +115,26 @@ Result<std::string> set_payee(const ApiCall& call) {
       read && !read->defect.empty()) {
     return api::bad_body("the payee's number: " + read->defect);
   }
-  TRY(const PolicyPayee payee, take_payee(call, id, number));
-  const bool is_set = payee.payee == number;
+  if (api::has_died(call.services, number)) {
+    return api::bad_body("this insurer has recorded the death of that payee; name another one");
+  }
+  TRY(const PayeeScope scope, payee_scope(call.services, id));
+  if (std::ranges::count(scope.policies, id) == 0) {
+    return api::bad_body(
+        "the person begins this policy as an adult; name its payee from the 18th birthday on");
+  }
+  TRY(const PolicyPayee payee, take_payee(call, id, scope, number));
+  const bool is_set = payee.proposed.empty();
   std::size_t changed = 0;
-  if (is_set) {
-    TRY(changed, readdress_orders(call, id, number));
+  api::json policies = api::json::array();
+  for (const PolicyId& one : scope.policies) {
+    policies.push_back(one.hex());
+    if (!is_set) continue;
+    TRY(const std::size_t orders, readdress_orders(call, one, number));
+    changed += orders;
   }
   return api::json{{"policy", id.hex()},
+                   {"policies", std::move(policies)},
                    {"state", is_set ? "set" : "proposed"},
                    {"payee", masked_recipient(number)},
                    {"orders_changed", changed}}
@@ -131,11 +155,11 @@ std::vector<ApiRoute> policy_money_routes() {
        .handler = receive_premiums},
       {.method = "POST",
        .path = "/v1/policies/*/payee",
-       .summary = "Proposes or confirms who gets the payouts of a policy.",
+       .summary = "Proposes or confirms who gets the payouts of a policy's person.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
        .members = {required(api::person_field()), {"form"}},
        .is_known_by_content = true,
-       .answer = "policy state:'proposed'|'set' payee orders_changed:int",
+       .answer = "policy policies:[text] state:'proposed'|'set' payee orders_changed:int",
        .handler = set_payee},
   };
 }

@@ -92,7 +92,7 @@ bool KeptLogs::has_access(const std::string& person, TimeMs day) const {
 }
 
 Result<access_log::Intake> KeptLogs::read(const access_log::Log& log, const std::string* system,
-                                          TimeMs now) const {
+                                          TimeMs now, TimeMs complete_until) const {
   std::map<std::string, std::string> persons;
   std::optional<Error> failure;
   const auto find_person = [&](const std::string& patient) {
@@ -107,14 +107,15 @@ Result<access_log::Intake> KeptLogs::read(const access_log::Log& log, const std:
     return system != nullptr &&
            store_.has(kLogMarks, {day_start(time), mark_of(*system, identity.view())});
   };
-  auto out = take_in(log, {now, zone_, services_.genesis.person_id_systems, find_person, is_known});
+  auto out = take_in(log, {now, zone_, services_.genesis.person_id_systems, find_person, is_known,
+                           complete_until});
   if (failure) return *failure;
   return out;
 }
 
 /// Seen from the beginning of time, no line is too old.
 Result<access_log::Intake> KeptLogs::read_anew(const access_log::Log& log) const {
-  return read(log, nullptr, {});
+  return read(log, nullptr, {}, {});
 }
 
 KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Access& access) const {
@@ -187,11 +188,13 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
     return fail(Errc::limit_exceeded, "an institution has at most 256 systems; use a known name");
   }
   const TimeMs now = services_.clock();
-  TRY(access_log::Intake intake, read(log, &name, now));
+  const TimeMs until = systems_.contains(name) ? systems_[name].kept.complete_until : TimeMs{};
+  TRY(access_log::Intake intake, read(log, &name, now, until));
   System& system = systems_[name];
   KeptSystem& kept = system.kept;
   kept.name = name;
   kept.numbers.add(intake.numbers);
+  kept.never_reported += intake.lost;
   kept.complete_until = std::max(kept.complete_until, intake.complete_until);
   kept.is_ended = kept.is_ended && intake.accesses.empty();
   for (const access_log::Line& line : log.lines) {

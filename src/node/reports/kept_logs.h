@@ -142,8 +142,8 @@ class KeptLogs {
   TimeMs day_start(TimeMs time) const;
   TimeMs safe_now() const;
   Result<void> check_reporter() const;
-  Result<access_log::Intake> read(const access_log::Log& log, const std::string* system,
-                                  TimeMs now) const;
+  Result<access_log::Intake> read(const access_log::Log& log, const std::string* system, TimeMs now,
+                                  TimeMs complete_until) const;
   SystemView view_of(const System& system) const;
   void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
   Held held_of(const LogPart& part, TimeMs now) const;

@@ -210,12 +210,12 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/audit/reports",
        .summary = "The systems that report accesses.",
        .roles = kAuditRoles,
-       .answer =
-           "systems:[ReportingSystem={institution institution_name system "
-           "state:'reporting'|'overdue'|'ended' reports:int complete_until_ms:int due_ms:int|null "
-           "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
-           "unassigned:int queued:int waiting:int warnings:[text]}}] "
-           "stays?:{from to claimed:int without_access:int}",
+       .answer = "systems:[ReportingSystem={institution institution_name system "
+                 "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
+                 "complete_until_ms:int due_ms:int|null "
+                 "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
+                 "unassigned:int queued:int waiting:int warnings:[text]}}] "
+                 "stays?:{from to claimed:int without_access:int}",
        .handler = std::bind_front(list_systems, std::ref(reports))},
   };
   return joined({file_routes(reports.logs()), others});

@@ -6,6 +6,7 @@
 #include "contracts/operations.h"
 #include "crypto/random.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/reports/kept_logs.h"
 #include "node/store/tables.h"
 #include "node/submit/readiness.h"
@@ -61,6 +62,8 @@ json system_json(const Services& services, const contracts::AccessSourceState& s
                     : has_deadline && source.due < services.clock() ? "overdue"
                                                                     : "reporting"},
           {"reports", source.last_number},
+          {"complete_from_ms",
+           source.first_day == 0 ? 0 : api::day_start(services, source.first_day).value},
           {"complete_until_ms", source.complete_until.value},
           {"due_ms", has_deadline ? json(source.due.value) : json()},
           {"missing", source.missing},

@@ -64,12 +64,14 @@ struct PolicyPayee {
   std::string payee;
   std::string proposed;
   MemberId proposed_by;
+  bool is_of_minor = false;
 
   FIELDS(PolicyPayee){
       FIELD(payee, at_most(128), "number on which two members agreed; empty = none"),
       FIELD(proposed, at_most(128), "number that waits for a second member; empty = none"),
       FIELD(proposed_by, "the first member"),
   };
+  ADDED_FIELD(is_of_minor, "the insured person was under 18 when the payee was set");
 };
 
 using LeafNumber = Number<struct LeafNumberTag>;

@@ -102,6 +102,7 @@ inline constexpr std::array kTables = {
     info_of(kReportedDeaths, "", false),
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
+    info_of(kBillNotes, "", true),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),
     info_of(kUnplacedBills, "", false),

@@ -241,6 +241,8 @@ inline constexpr Table<Hash, StaffNote> kClosedKeptCases{146, "closed_kept_cases
 inline constexpr Table<std::pair<TimeMs, ClaimId>, LetterNumber> kMoneyBack{147, "money_back"};
 /// The bank's reference of a monthly account, by the hash of its id.
 inline constexpr Table<Hash, AccountReceipt> kAccountReceipts{148, "account_receipts"};
+/// What the first answer to a bill told the clerk, by the commitment to the record list.
+inline constexpr Table<Commitment, std::string> kBillNotes{149, "bill_notes"};
 
 /// When a member was enrolled. The node computes these rows from its blocks.
 inline constexpr Table<std::pair<InstitutionId, MemberId>, TimeMs> kMembersSince{45,

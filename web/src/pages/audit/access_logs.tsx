@@ -18,7 +18,7 @@ import {
 } from '../../ui';
 import { timeColumn } from './parts';
 import { type System, systemStateWords, reportWords as words } from './report_words';
-import { completeUntil } from './reported';
+import { completeFrom, completeUntil } from './reported';
 
 const FILE_MIB_MAX = 32;
 
@@ -154,6 +154,7 @@ export function AccessLogs() {
     { title: words.institution, cell: (row) => row.institution_name },
     { title: words.system, cell: name },
     { title: words.state, cell: (row) => <b class={TONES[row.state]}>{systemStateWords[row.state]}</b> },
+    { title: words.completeFrom, cell: completeFrom },
     { title: words.completeUntil, cell: completeUntil },
     { title: words.missing, cell: (row) => figure((row.at_node ?? row).missing) },
     { title: words.unassigned, cell: (row) => figure((row.at_node ?? row).unassigned) },

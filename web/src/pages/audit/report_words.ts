@@ -38,9 +38,9 @@ export const reportWords = defineWords({
     "That reported accesses are true, complete, and this person's.",
   ],
   showListed: (n: number) => [`同时显示出现在检索结果中的 ${n} 次`, `Also show ${plural(n, 'result')} of searches`],
-  standing: (name: string, until: string, missing: number) => [
-    `${name}：已上报至 ${until}，缺失 ${missing} 条。`,
-    `${name}: complete until ${until}, ${plural(missing, 'line')} missing.`,
+  standing: (name: string, from: string, until: string, missing: number) => [
+    `${name}：已上报 ${from} 至 ${until} 的日志，缺失 ${missing} 条。`,
+    `${name}: complete from ${from} until ${until}, ${plural(missing, 'line')} missing.`,
   ],
   reported_elsewhere: [
     '其他机构上报的访问。医保局节点未响应，请稍后再查，或向医保局查询。',
@@ -54,6 +54,7 @@ export const reportWords = defineWords({
   system: ['系统', 'System'],
   systemHint: ['用字母或数字命名，如 his', 'Letters or digits, such as his'],
   state: ['状态', 'State'],
+  completeFrom: ['起始日期', 'Complete from'],
   completeUntil: ['已上报至', 'Complete until'],
   missing: ['缺失', 'Missing'],
   unassigned: ['未匹配患者', 'Unassigned'],

@@ -1,7 +1,7 @@
 // Reported accesses in a person's list.
 
 import { useMemo, useState } from 'preact/hooks';
-import { dayTime } from '../../core';
+import { day, dayTime } from '../../core';
 import { Checkbox } from '../../ui';
 import { type Reported, reportWords, type System } from './report_words';
 
@@ -9,6 +9,7 @@ export type WithReported = { reported?: Reported[]; systems?: System[] };
 
 export const isListed = (row: Reported) => row.kind === 'listed';
 export const countOf = (rows: Reported[]) => rows.reduce((sum, row) => sum + row.count, 0);
+export const completeFrom = ({ complete_from_ms: ms }: System) => (ms ? day(ms) : '–');
 export const completeUntil = ({ complete_until_ms: ms }: System) => (ms ? dayTime(ms) : '–');
 
 /** The operations with these rows, for evidence files. */
@@ -30,7 +31,7 @@ export function useReported({ reported, systems = [] }: WithReported) {
         .filter((one) => all.some((row) => row.reader === one.institution))
         .map((one) => (
           <p key={one.institution + one.system}>
-            {reportWords.standing(`${one.institution_name} ${one.system}`, completeUntil(one), one.missing)}
+            {reportWords.standing(`${one.institution_name} ${one.system}`, completeFrom(one), completeUntil(one), one.missing)}
           </p>
         ))}
     </div>

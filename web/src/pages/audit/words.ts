@@ -40,8 +40,8 @@ export const words = defineWords({
   period: (from: string, to: string) => (from ? [`${from} 至 ${to}`, `${from} to ${to}`] : [`截至 ${to}`, `until ${to}`]),
   personQuestion: ['谁访问过此人的数据？', "Who accessed a person's data?"],
   unknownPerson: [
-    '链上没有与该号码关联的保单、同意、病历或访问，请核对号码。未立案的账单只有上报医院知道，请向该医院查询。',
-    'The chain connects no policy, consent, record or access with this number; check it. Bills that led to no claim are known only to the hospital that reported them: ask there.',
+    '链上没有与该号码关联的保单、同意或病历，所选期间内也没有访问记录，请核对号码和期间。未立案的账单只有上报医院知道，请向该医院查询。',
+    'The chain connects no policy, consent or record with this number, and no access in this period; check both. Bills that led to no claim are known only to the hospital that reported them: ask there.',
   ],
   willBeRecorded: [
     '查询会先登记再答复，其他机构看不到您查询的对象。',

@@ -65,8 +65,8 @@ export const policyWords = defineWords({
   payeeNumber: ['新领款人的证件号码', "The new payee's number"],
   formOfFirst: ['复核人无需填写。', 'The second member leaves it empty.'],
   aboutPayee: [
-    '须两人办理：数据专员提出，另一位同事对同一保单输入同一号码后生效。',
-    'This needs two members. A data officer enters the number, then a colleague enters the same one for this policy.',
+    '须两人办理：数据专员提出，另一位同事对同一保单输入同一号码后生效。变更适用于该被保险人在本公司的全部保单，续保后仍然有效。',
+    "This needs two members. A data officer enters the number, then a colleague enters the same one for this policy. It counts for all of the person's policies here, also for renewals.",
   ],
   setPayee: ['提交', 'Enter the payee'],
   payeeProposed: (payee: string) => [
