@@ -82,8 +82,7 @@ std::string consent_note(const Services& services, const contracts::ConsentGiven
   return "the consent ends on " + contracts::civil_date_text(end - 1) + " and the cover on " +
          contracts::civil_date_text(*cover_to) +
          ". A bill that is reported after the consent has ended gets no claim. If the person "
-         "agrees, "
-         "give it again with a later last day (--to " +
+         "agrees, give it again with a later last day (--to " +
          contracts::civil_date_text(*cover_to + kDaysAfterCover) + ")";
 }
 

@@ -171,8 +171,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
         Errc::not_found,
         "the chain connects no policy, consent or record with this number, and no access in "
         "this period; check both. Bills that led to no claim are known only to the hospital that "
-        "reported them: "
-        "ask there");
+        "reported them: ask there");
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {

@@ -444,10 +444,12 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
   }
   const contracts::RecordRef record{reported->payload.record, reported->payload.version};
   // Also if this attempt fails: its repeat must not reverse a bill that came since.
-  if (!reported->invoices.empty()) TRY(call.begin_change(record.version));
+  const Result<void> begun = call.begin_change(record.version);
+  if (!reported->invoices.empty()) TRY(begun);
   TRY(ready);
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
   note_look(call, reported->payload.commitment, true);
+  place_bill(services, record);  // after a crash, the vault may not have this version yet
   TRY(const crypto::Secret plain, services.access.open_read(record, read.outcome));
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
   DischargeOutcome outcome;

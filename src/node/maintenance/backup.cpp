@@ -228,10 +228,9 @@ class BackupRun {
     return fail(
         Errc::not_found,
         fmt::format("the new backup {0} lacks sealed records or the local store, which {1} has "
-                    "(files: {2}). "
-                    "No backup was removed. Check that {3} and its vault are mounted. If the files "
-                    "are lost, "
-                    "run `baolian restore {1} --missing`, or move that backup to another folder",
+                    "(files: {2}). No backup was removed. Check that {3} and its vault are "
+                    "mounted. If the files are lost, run `baolian restore {1} --missing`, or move "
+                    "that backup to another folder",
                     summary_.path, older, lost, data_));
   }
 
