@@ -360,13 +360,24 @@ def payee_of_renewal(scene):
     scene.refused("18th birthday", "payee", renewed[1], "--person-file", scene.file(payee), "--form", "G-3")
     scene.pupil = policies[1], renewed[1], scene.file(payee)
     signer = scene.person()
-    scene.enrol([signer], scene.family, first="2027-01-08", agreed=False)
+    policy = scene.enrol([signer], scene.family, first="2027-01-08", agreed=False)[0]
+
+    def is_open():
+        """For the list of the person and for `policy confirm`."""
+        shown = scene.policy("list", "--person", signer)["policies"][0]["consent"]
+        asked = [line["policy"] for line in scene.city.ask(REGISTRAR, "/v1/policies/confirm", {})["lines"]]
+        return [shown != "confirmed", policy in asked]
+
+    scene.city.follow(HOSPITAL, INSURER)
+    given = scene.net.cli(CLERK, "consent", "give", "--person", signer, "--grantee", scene.insurer, "--encounter", "ZY-1", "--form", "F-8")
+    scene.city.follow(INSURER, HOSPITAL)
+    check(given["attestation"] == "attested" and is_open() == [True, True], f"a consent for one stay is not enough: {given}")
     give = ["consent", "give", "--person", signer, "--grantee", scene.insurer, "--form", "F-9", "--to"]
     scene.city.follow("bureau", INSURER)
     check("and the cover on" in scene.net.cli(OFFICER, *give, "2027-12-31")["note"], "a consent that ends with the cover gets a warning")
     check("note" not in scene.net.cli(OFFICER, *give, "2030-12-31"), "a longer one gets none")
     scene.city.follow(INSURER, "bureau")
-    check(scene.policy("list", "--person", signer)["policies"][0]["consent"] == "confirmed", "the insurer sees the consent of the counter")
+    check(is_open() == [False, False], "the insurer sees the consent of the counter")
 
 
 def coming_of_age(scene):

@@ -30,7 +30,7 @@ bool has_validator(const OperationContext& context) {
   });
 }
 
-/// Whether the reader prevented the release: one of the grant's members was no longer valid before
+/// Whether the reader prevented the release: a membership that the grant names ended before
 /// the grant expired, or nothing can be sealed to the vault's key.
 bool is_unusable(const OperationContext& context, const GrantState& grant) {
   const auto has_left = [&](const MemberId& id) {

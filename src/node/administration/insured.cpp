@@ -93,7 +93,7 @@ std::string enrolment_state(const Services& services, const PolicyId& id,
                             const contracts::EnrolmentConsent& consent) {
   const bool has_own = consent.attested_at != TimeMs{} && consent.revoked_at == TimeMs{} &&
                        consent.to > services.clock();
-  if (has_own || has_confirmed_consent(services, id)) return "confirmed";
+  if (has_own || has_confirmed_consent(services, id, /*for_all_stays=*/true)) return "confirmed";
   if (consent.revoked_at != TimeMs{}) return "revoked";
   if (consent.to <= services.clock()) return "consent_over";
   return services.store.find(kAttestorAnswers, id).value_or("not_asked");

@@ -52,7 +52,9 @@ class OpenPolicies {
       const auto& consent = policy->consent;
       const bool is_open = consent.attestation == contracts::Attestation::grantee_attested &&
                            consent.revoked_at.value == 0 && consent.to > services_.clock();
-      if (wanted == nullptr && (!is_open || has_confirmed_consent(services_, id))) continue;
+      if (wanted == nullptr &&
+          (!is_open || has_confirmed_consent(services_, id, /*for_all_stays=*/true)))
+        continue;
       const auto code = codes_.find(vault::normalize_person_id(form.form.person));
       forms.forms.push_back({contracts::enrolment_consent(id), form,
                              code == codes_.end() ? std::string() : code->second});

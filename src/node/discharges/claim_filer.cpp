@@ -224,7 +224,7 @@ bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& h
          terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
 }
 
-bool has_confirmed_consent(const Services& services, const PolicyId& id) {
+bool has_confirmed_consent(const Services& services, const PolicyId& id, bool for_all_stays) {
   const ledger::StateReader& state = services.state();
   const auto policy = contracts::find_policy(state, id);
   if (!policy) return false;
@@ -237,6 +237,7 @@ bool has_confirmed_consent(const Services& services, const PolicyId& id) {
       state, keys::subject_consents(policy->subject), [&](const ledger::KeyValue& row) {
         const auto one = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
         return one && one->attested_at > policy->consent.revoked_at &&
+               !(for_all_stays && one->terms.encounter) &&
                covers_bills(*one, InstitutionId{}, now) &&
                contracts::serves_policy(state, *one, id, *policy);
       });

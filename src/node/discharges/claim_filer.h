@@ -35,8 +35,9 @@ bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& h
                   TimeMs block_time);
 
 /// Whether a consent that serves the policy has effect and lets its insurer read bills. Only then
-/// may the premium be debited.
-bool has_confirmed_consent(const Services& services, const PolicyId& id);
+/// may the premium be debited. `for_all_stays`: a consent for one stay does not count.
+bool has_confirmed_consent(const Services& services, const PolicyId& id,
+                           bool for_all_stays = false);
 
 /// A policy that covers a day of a stay.
 struct CoveringPolicy {

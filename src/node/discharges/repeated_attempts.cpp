@@ -48,8 +48,9 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
 std::vector<InvoiceTag> awaited_invoices(const Services& services, const DischargeReport& report) {
   std::vector<InvoiceTag> out;
   for (const DischargeOutcome& one : report.outcomes) {
-    if (!waits_for_invoice(services, one.taken_invoices)) continue;
-    out.insert(out.end(), one.taken_invoices.begin(), one.taken_invoices.end());
+    for (const InvoiceTag& tag : one.taken_invoices) {
+      if (waits_for_invoice(services, {tag})) out.push_back(tag);
+    }
   }
   return out;
 }
@@ -171,7 +172,9 @@ void DischargeReporter::send_unsent() {
   const std::size_t count = files.size();
   for (std::size_t i = 0; i < files.size(); ++i) {
     const UnsentDischarges::File file = files[i];
-    if (waits_for_invoice(services_, awaited_[file.name])) {
+    // One free invoice is reason enough, or a silent insurer would hold back the bills of others.
+    const auto is_held = [&](const InvoiceTag& tag) { return waits_for_invoice(services_, {tag}); };
+    if (awaited_.contains(file.name) && std::ranges::all_of(awaited_[file.name], is_held)) {
       send_unsent_later();
       continue;
     }
@@ -195,6 +198,7 @@ void DischargeReporter::send_unsent() {
     }
     if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
         !awaited.empty()) {
+      log_kept(*report, file.arrived);
       spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
       awaited_[file.name] = std::move(awaited);
       send_unsent_later();
