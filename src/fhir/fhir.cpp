@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <fstream>
 #include <set>
 
@@ -13,6 +14,7 @@
 #include "fhir/fhir_invoice.h"
 #include "fhir/fhir_person.h"
 #include "fhir/fhir_stays.h"
+#include "fhir/person_number.h"
 
 namespace baolian::fhir {
 namespace {
@@ -206,6 +208,47 @@ std::vector<std::string> void_invoices_of(const Stay& stay) {
   return out;
 }
 
+// Such as 2.02604E+15. Many numbers round to the same text, so the bill would correct another stay.
+bool is_rounded_number(std::string_view text) {
+  const std::size_t plus = text.find_last_not_of("0123456789");
+  return plus != std::string_view::npos && plus >= 2 && plus + 1 < text.size() &&
+         text[plus] == '+' && (text[plus - 1] == 'E' || text[plus - 1] == 'e') &&
+         text[plus - 2] >= '0' && text[plus - 2] <= '9';
+}
+
+Result<void> check_not_rounded(const BundleEntry& encounter, const ClaimPayload& bill) {
+  const auto is_rounded = [](const contracts::Invoice& one) {
+    return is_rounded_number(one.number) || is_rounded_number(one.code);
+  };
+  if (!is_rounded_number(bill.encounter_number) &&
+      std::ranges::none_of(bill.invoices, is_rounded)) {
+    return ok();
+  }
+  return invalid_at(encounter.place(),
+                    "a spreadsheet has rounded the number of the stay or of an invoice (as in "
+                    "2.02604E+15); export these columns as text");
+}
+
+// Hospitals register newborns under a parent's number. Smaller differences may be typing errors.
+Result<void> check_own_number(const BundleEntry& patient, const ClaimPayload& bill) {
+  constexpr int kParentYearsMin = 12;
+  constexpr int kChildYears = 18;
+  const auto year_of = [](const std::string& date) {
+    int year = 0;
+    std::from_chars(date.data(), date.data() + std::min<std::size_t>(date.size(), 4), year);
+    return year;
+  };
+  const int born = year_of(text_in(patient.resource, "birthDate"));
+  const auto number = read_person_number(bill.person.value, {bill.person.system});
+  const bool is_child = born + kChildYears > year_of(format_civil_day(bill.admitted_day));
+  if (!is_child || !number || !number->birth || number->birth->year + kParentYearsMin > born) {
+    return ok();
+  }
+  return fail_at(Errc::fhir_no_person, patient.place(),
+                 "birthDate is that of a child, but the number is that of a much older person; "
+                 "report a child under its own number, or correct the date");
+}
+
 Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOptions& options,
                             std::string_view source, std::vector<std::string>& notes) {
   if (stay.refused) return *stay.refused;
@@ -232,6 +275,11 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
     TRY(append_invoice(context, *claim, payload));
   }
   discharge.numbered_by_id = std::move(context.numbered_by_id);
+  // A stay that was reported with such numbers can still be reversed.
+  if (!stay.is_reversed) {
+    TRY(check_not_rounded(encounter, payload));
+    TRY(check_own_number(*patient, payload));
+  }
   if (stay.is_reversed) {
     for (const BundleEntry* bill : stay.void_bills) {
       TRY(refuse_modifiers(*bill->resource, bill->place()));

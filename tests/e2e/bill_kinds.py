@@ -23,7 +23,8 @@ def claim_of(answer):
 
 
 def wait_paid(net, policy, fen):
-    network.wait_for(f"the policy has paid {fen}", 60, lambda: net.cli(ADJUSTER, "policy", "show", policy).get("paid_fen") == fen)
+    """The sums are denied while a corrected bill has not reached the insurer."""
+    network.wait_for(f"the policy has paid {fen}", 60, lambda: net.cli(ADJUSTER, "policy", "show", policy, fine=(0, 3)).get("paid_fen") == fen)
 
 
 def test(make, _):

@@ -366,6 +366,12 @@ def two_numbers_for_one(net, full):
 def invoice_left_out(net, full):
     person = person_number(44)
     net.enrol([person], product=full)
+    def newborn(bundle):
+        bundles.resources(bundle, "Patient")[0]["birthDate"] = bundles.today().isoformat()
+
+    for stay, invoice, change, words in (("2.02604E+15", "0060", None, "has rounded"), ("S5a", "3.30604E+11", None, "has rounded"),
+                                         ("S5a", "0060", newborn, "its own number")):
+        shows(json.dumps(settle(net, numbered(net, person, stay, invoice, 800, change=change), fine=(1, 2, 3))), words)
     settle(net, numbered(net, person, "S6", "0061", 800, has_code=False))
     check(fault_codes(net, numbered(net, person, "S6", "61", 700, has_code=False)) == [], "the invoice has only lost its zeros")
 
