@@ -47,6 +47,8 @@ if(NOT BAOLIAN_SANITIZE)
   pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 endif()
 
+include(PrecompiledHeaders)
+
 # The order is the layering: a folder links only what stands above it (docs/architecture.md).
 add_subdirectory(src/core)
 add_subdirectory(src/crypto)

@@ -92,22 +92,11 @@ function(baolian_library name)
   target_link_libraries(baolian_${name} PUBLIC ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE}
                         $<BUILD_INTERFACE:baolian_options>)
   baolian_unity(baolian_${name})
+  baolian_precompile(baolian_${name})
   # Under sanitizers, the simulator and the engines compute for minutes: optimizing what they use costs half of the time
   # that it saves.
   if(BAOLIAN_SANITIZE AND name MATCHES "^(core|crypto|consensus|engine_node|sim|replica|ledger)$")
     target_compile_options(baolian_${name} PRIVATE -O1)
-  endif()
-endfunction()
-
-# Reads the headers that most files of a large target need only once. Clang also keeps their instantiated templates, which
-# halves a build without optimization. GCC gains little, so its build still shows a missing #include.
-# ccache shares such objects with no other clone, so the build of tools/test.sh does without.
-function(baolian_precompile target)
-  if(BAOLIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT BAOLIAN_SANITIZE MATCHES address)
-    list(TRANSFORM ARGN REPLACE "(.+)" "<\\1>")
-    target_precompile_headers(${target} PRIVATE ${ARGN})
-    # A header from ccache must not be refused for the times of its files.
-    target_compile_options(${target} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")
   endif()
 endfunction()
 
@@ -125,6 +114,7 @@ function(baolian_program name)
   add_executable(${name} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_LINK} baolian_options)
   baolian_unity(${name})
+  baolian_precompile(${name})
   add_dependencies(programs ${name})
 endfunction()
 

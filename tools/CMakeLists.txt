@@ -12,8 +12,6 @@ baolian_program(baolian
   LINK baolian::node baolian::input nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(baolian PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 baolian_light_optimization(baolian)
-baolian_precompile(baolian CLI/CLI.hpp filesystem fmt/format.h nlohmann/json.hpp cli/client.h cli/commands.h cli/output.h
-  input/table.h)
 
 baolian_program(baolian-bench
   SOURCES baolian-bench.cpp bench/api_work.cpp bench/background.cpp bench/caller.cpp bench/claims.cpp bench/cluster.cpp

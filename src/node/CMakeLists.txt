@@ -14,7 +14,3 @@ baolian_library(node
   PRIVATE nlohmann_json::nlohmann_json tomlplusplus::tomlplusplus spdlog::spdlog fmt::fmt
           Threads::Threads)
 baolian_light_optimization(baolian_node)
-baolian_precompile(baolian_node algorithm condition_variable deque filesystem set thread fmt/format.h nlohmann/json.hpp
-  spdlog/spdlog.h contracts/calendar.h contracts/events.h contracts/operations.h node/api/api_fields.h node/api/api_json.h
-  node/api/api_route.h node/api/consent_request.h node/api/resources.h node/base/services.h node/pseudonyms/pseudonyms.h
-  node/records/record_access.h node/store/commitment_openings.h node/store/tables.h)

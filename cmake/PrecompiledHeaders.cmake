@@ -1,0 +1,33 @@
+# BAOLIAN_PRECOMPILE reads cmake/precompiled.h once for all libraries and programs, and keeps the templates that it
+# instantiates. It needs Clang. The builds of tools/test.sh do without: ccache shares such objects with no other clone, and
+# the compiler would not see a missing #include.
+option(BAOLIAN_PRECOMPILE "Compile the most used headers once (Clang)" OFF)
+
+if(BAOLIAN_PRECOMPILE)
+  file(CONFIGURE OUTPUT headers.cpp CONTENT "")
+  add_library(baolian_headers OBJECT ${CMAKE_BINARY_DIR}/headers.cpp)
+  target_include_directories(baolian_headers PRIVATE src)
+  target_link_libraries(baolian_headers PRIVATE baolian_options fmt::fmt nlohmann_json::nlohmann_json spdlog::spdlog)
+  target_precompile_headers(baolian_headers PRIVATE ${CMAKE_CURRENT_LIST_DIR}/precompiled.h)
+  # A header from ccache must not be refused for the times of its files.
+  target_compile_options(baolian_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
+  if(NOT BAOLIAN_BUILD_TESTS)
+    # The headers' inline functions go into one object instead of every object that calls them. That object needs all
+    # libraries, and a test links only some.
+    target_compile_options(baolian_headers PRIVATE -fpch-codegen "SHELL:-Xclang -building-pch-with-obj")
+    target_link_libraries(baolian_headers INTERFACE baolian::node)
+    # Some of these functions are for libstdc++ alone and call what it does not export.
+    target_link_options(baolian_headers INTERFACE LINKER:--gc-sections)
+  endif()
+endif()
+
+function(baolian_precompile target)
+  # Asio is most of the network library, which therefore starts while the headers are compiled.
+  if(BAOLIAN_PRECOMPILE AND NOT target STREQUAL baolian_net)
+    target_precompile_headers(${target} REUSE_FROM baolian_headers)
+    get_target_property(type ${target} TYPE)
+    if(type STREQUAL EXECUTABLE AND NOT BAOLIAN_BUILD_TESTS)
+      target_link_libraries(${target} PRIVATE baolian_headers)
+    endif()
+  endif()
+endfunction()

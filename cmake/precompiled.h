@@ -1,0 +1,80 @@
+// The headers that many source files need (PrecompiledHeaders.cmake). No source file includes this one.
+#pragma once
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <condition_variable>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+#include <future>
+#include <iostream>
+#include <list>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <thread>
+
+#include "claims/claim_rows.h"
+#include "claims/stay_money.h"
+#include "consensus/engine.h"
+#include "consensus/messages.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
+#include "contracts/context.h"
+#include "contracts/events.h"
+#include "contracts/execute.h"
+#include "contracts/membership/membership.h"
+#include "contracts/membership/network.h"
+#include "contracts/operations.h"
+#include "contracts/policies/life.h"
+#include "contracts/records/access_report.h"
+#include "core/file.h"
+#include "crypto/random.h"
+#include "fhir/fhir.h"
+#include "fhir/payload.h"
+#include "input/table.h"
+#include "ledger/json.h"
+#include "node/api/api_answer.h"
+#include "node/api/api_fields.h"
+#include "node/api/api_json.h"
+#include "node/api/api_route.h"
+#include "node/api/consent_request.h"
+#include "node/api/resources.h"
+#include "node/base/services.h"
+#include "node/claims/case_file.h"
+#include "node/claims/public_contents.h"
+#include "node/correspondence/claimant_index.h"
+#include "node/pseudonyms/pseudonyms.h"
+#include "node/records/record_access.h"
+#include "node/store/commitment_openings.h"
+#include "node/store/payment_order.h"
+#include "node/store/stored_bills.h"
+#include "node/store/tables.h"
+#include "replica/replica.h"
+#include "replica/replica_driver.h"
+
+namespace baolian::precompiled {
+
+// Nothing calls this. It instantiates once what most source files would instantiate again.
+inline std::string use_common_templates(const std::string& text) {
+  using nlohmann::json;
+  json all = json::parse(text, nullptr, false);
+  all["a"] = {{"b", text}, {"c", true}, {"d", 1}, {"e", 1U}, {"f", nullptr}};
+  all["a"] = {std::int64_t{1}, std::uint64_t{1}, text.size()};
+  all[text].push_back(std::vector<std::string>{text});
+  all.update(json::object());
+  all.erase("a");
+  for (const auto& item : all.items()) all[0] = item.value() == all.at(item.key());
+  all = {all.value("a", text), all.value("a", ""), all.value("a", false), all.value("a", all)};
+  all = {all.contains("a"), all.get<std::int64_t>(), all.get<std::uint64_t>(),
+         all.get<std::string>()};
+  spdlog::error("{}", text);
+  spdlog::warn(text);
+  return fmt::format("{}{}", all.dump(), 1);
+}
+
+}  // namespace baolian::precompiled
