@@ -6,7 +6,7 @@
 #   tools/demo.sh --once           stops it at the end; exit code 0 only if everything held
 #   tools/demo.sh --consensus raft the same under Raft instead of PBFT: it bears crashes, not lies
 #   tools/demo.sh --summary FILE   writes what happened as JSON
-#   tools/demo.sh --stop           stops a network that was left running
+#   tools/demo.sh --stop           stops a network that was left running; a new run also stops it, and replaces its data
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -43,7 +43,8 @@ done
 tools/install-packages.sh
 mkdir -p build
 # Without optimization: the build takes a quarter of the time, and the programs are fast enough to watch.
-cmake --preset demo >build/demo-configure.log 2>&1 || { cat build/demo-configure.log >&2; exit 1; }
+# CMake refuses its cache after the clone was moved; --fresh starts without it.
+{ cmake --preset demo || cmake --preset demo --fresh; } >build/demo-configure.log 2>&1 || { cat build/demo-configure.log >&2; exit 1; }
 
 # On a terminal ninja renews one line; elsewhere each tenth of the work gets one.
 build() { cmake --build --preset demo; }

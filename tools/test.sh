@@ -22,6 +22,8 @@ for argument in "$@"; do
 done
 
 step() { printf '\n== %s (%s)\n' "$1" "$(date -u +%H:%M:%S)"; }
+# CMake refuses its cache after the clone was moved; --fresh starts without it.
+configure() { cmake --preset "$@" >/dev/null || cmake --preset "$@" --fresh >/dev/null; }
 
 step "packages"
 tools/install-packages.sh --test
@@ -29,19 +31,20 @@ export PATH=$PWD/build/promtool/usr/bin:$PATH
 
 if [[ $quick == yes ]]; then
   step "release build, warnings as errors"
+  configure ci
   cmake --workflow --preset ci
   exit
 fi
 
 step "sanitizer build"
 # The preset has line tables for the reports of AddressSanitizer. The build is faster without them.
-cmake --preset asan -DCMAKE_CXX_FLAGS_RELWITHDEBINFO=-O0 >/dev/null
+configure asan -DCMAKE_CXX_FLAGS_RELWITHDEBINFO=-O0
 cmake --build --preset asan
 step "AddressSanitizer and UndefinedBehaviorSanitizer: unit, scenario, sim"
 ctest --preset asan
 
 step "release build of the programs, warnings as errors"
-cmake --preset ci >/dev/null
+configure ci
 cmake --build --preset ci --target programs
 step "end to end and scripts"
 # Most of these wait for nodes half of the time.
