@@ -1,4 +1,4 @@
-# BAOLIAN_PRECOMPILE reads cmake/precompiled.h once for all libraries and programs, and keeps the templates that it
+# BAOLIAN_PRECOMPILE reads cmake/precompiled.h once for the libraries and programs, and keeps the templates that it
 # instantiates. It needs Clang. The builds of tools/test.sh do without: ccache shares such objects with no other clone, and
 # the compiler would not see a missing #include.
 option(BAOLIAN_PRECOMPILE "Compile the most used headers once (Clang)" OFF)
@@ -16,13 +16,13 @@ if(BAOLIAN_PRECOMPILE)
     # libraries, and a test links only some.
     target_compile_options(baolian_headers PRIVATE -fpch-codegen "SHELL:-Xclang -building-pch-with-obj")
     target_link_libraries(baolian_headers INTERFACE baolian::node)
-    # Some of these functions are for libstdc++ alone and call what it does not export.
+    # Some unused inline functions of libstdc++ call symbols that it does not export. The linker must drop them.
     target_link_options(baolian_headers INTERFACE LINKER:--gc-sections)
   endif()
 endif()
 
 function(baolian_precompile target)
-  # Asio is most of the network library, which therefore starts while the headers are compiled.
+  # The network library gains little, because its time goes into Asio. It uses the other core while the header is compiled.
   if(BAOLIAN_PRECOMPILE AND NOT target STREQUAL baolian_net)
     target_precompile_headers(${target} REUSE_FROM baolian_headers)
     get_target_property(type ${target} TYPE)
