@@ -11,9 +11,9 @@ if(BAOLIAN_PRECOMPILE)
   target_precompile_headers(baolian_headers PRIVATE ${CMAKE_CURRENT_LIST_DIR}/precompiled.h)
   # A header from ccache must not be refused for the times of its files.
   target_compile_options(baolian_options INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
-  if(NOT BAOLIAN_BUILD_TESTS)
+  if(BAOLIAN_BUILD_PROGRAMS)
     # The headers' inline functions go into one object instead of every object that calls them. That object needs all
-    # libraries, and a test links only some.
+    # libraries, so every program and test links them all.
     target_compile_options(baolian_headers PRIVATE -fpch-codegen "SHELL:-Xclang -building-pch-with-obj")
     target_link_libraries(baolian_headers INTERFACE baolian::node)
     # Some unused inline functions of libstdc++ call symbols that it does not export. The linker must drop them.
@@ -21,13 +21,16 @@ if(BAOLIAN_PRECOMPILE)
   endif()
 endif()
 
+# Every executable that links one of our libraries needs this.
+function(baolian_link_precompiled target)
+  if(BAOLIAN_PRECOMPILE AND BAOLIAN_BUILD_PROGRAMS)
+    target_link_libraries(${target} PRIVATE baolian_headers)
+  endif()
+endfunction()
+
 function(baolian_precompile target)
   # The network library gains little, because its time goes into Asio. It uses the other core while the header is compiled.
   if(BAOLIAN_PRECOMPILE AND NOT target STREQUAL baolian_net)
     target_precompile_headers(${target} REUSE_FROM baolian_headers)
-    get_target_property(type ${target} TYPE)
-    if(type STREQUAL EXECUTABLE AND NOT BAOLIAN_BUILD_TESTS)
-      target_link_libraries(${target} PRIVATE baolian_headers)
-    endif()
   endif()
 endfunction()
