@@ -8,12 +8,14 @@
 #include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
 
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 
 #include "core/file.h"
 #include "ledger/storage/rocksdb_rows.h"
+#include "ledger/storage/write_ahead_log.h"
 
 namespace baolian::ledger {
 namespace {
@@ -22,6 +24,7 @@ constexpr std::size_t kRowCacheBytes = std::size_t{32} << 20;
 constexpr std::size_t kRowBufferBytes = std::size_t{16} << 20;
 constexpr std::uint64_t kBlobValueBytesMin = 1024;
 constexpr int kRowFilesOpenMax = 256;
+constexpr auto kRowFileAgeMax = std::chrono::days(30);
 
 rocksdb::Options row_options(RowStore::Access access) {
   rocksdb::BlockBasedTableOptions table;
@@ -34,7 +37,9 @@ rocksdb::Options row_options(RowStore::Access access) {
   options.paranoid_checks = true;
   // Only an unfinished last commit may be missing. By default RocksDB drops everything after the
   // first damaged record.
-  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
+  options.wal_recovery_mode = access == RowStore::Access::write_until_damage
+                                  ? rocksdb::WALRecoveryMode::kPointInTimeRecovery
+                                  : rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   options.write_buffer_size = kRowBufferBytes;
   // Most keys that an enrolment or a person's list looks for are not there.
   options.memtable_whole_key_filtering = true;
@@ -43,6 +48,8 @@ rocksdb::Options row_options(RowStore::Access access) {
   options.level_compaction_dynamic_level_bytes = true;
   // Values are encrypted, so they do not become smaller.
   options.compression = rocksdb::kNoCompression;
+  // Without garbage collection: it would copy most values in each compaction, and a backup could
+  // link few files. rewrite_old_files() removes erased values.
   options.enable_blob_files = true;
   options.min_blob_size = kBlobValueBytesMin;
   options.keep_log_file_num = 2;
@@ -60,6 +67,14 @@ Error row_error(const rocksdb::Status& status, const std::string& place) {
                     "'baolian restore BACKUP --missing'");
   }
   return fail(Errc::io_failed, text);
+}
+
+Error damaged_log(const rocksdb::Status& status, const std::string& directory) {
+  return fail(Errc::store_corrupt,
+              directory + ": " + status.ToString() +
+                  ". The write-ahead log of this database is damaged. 'baoliand --config FILE "
+                  "--repair' keeps a copy and all rows from before the damage. Then run 'baolian "
+                  "restore BACKUP --missing'");
 }
 
 [[noreturn]] void stop_process(const char* action, const std::string& problem) {
@@ -124,10 +139,16 @@ Result<std::unique_ptr<RowStore>> RowStore::open(const std::string& directory, A
     return fail(Errc::not_found, directory + " has no store");
   }
   rocksdb::DB* opened = nullptr;
-  const rocksdb::Options options = row_options(access);
-  const rocksdb::Status status = access == Access::read
-                                     ? rocksdb::DB::OpenForReadOnly(options, directory, &opened)
-                                     : rocksdb::DB::Open(options, directory, &opened);
+  const auto open_with = [&](const rocksdb::Options& options) {
+    return access == Access::read ? rocksdb::DB::OpenForReadOnly(options, directory, &opened)
+                                  : rocksdb::DB::Open(options, directory, &opened);
+  };
+  rocksdb::Status status = open_with(row_options(access));
+  const LogDamage damage = status.IsCorruption() && access != Access::write_until_damage
+                               ? find_log_damage(directory)
+                               : LogDamage::none;
+  if (damage == LogDamage::other) return damaged_log(status, directory);
+  if (damage == LogDamage::torn_tail) status = open_with(row_options(Access::write_until_damage));
   if (!status.ok()) return row_error(status, directory);
   std::unique_ptr<rocksdb::DB> database(opened);
   if (access != Access::read) TRY(check_blob_files(*database));
@@ -143,6 +164,10 @@ Error RowStore::noted(Error error) const {
   const MutexLock lock(mutex_);
   problem_ = error.context;
   return error;
+}
+
+Error RowStore::report_damage(const std::string& what) const {
+  return noted(row_error(rocksdb::Status::Corruption(what), database_->GetName()));
 }
 
 std::optional<std::string> RowStore::problem() const {
@@ -226,6 +251,28 @@ Result<void> RowStore::rewrite_files(std::atomic<bool>& stop) const {
   if (status.ok()) status = database_->CompactRange(options, nullptr, nullptr);
   if (!status.ok()) return row_error(status, database_->GetName());
   return ok();
+}
+
+Result<void> RowStore::rewrite_old_files(std::atomic<bool>& stop) const {
+  namespace fs = std::filesystem;
+  const auto now = fs::file_time_type::clock::now();
+  bool has_old_file = false;
+  std::uintmax_t bytes = 0;
+  std::error_code error;
+  for (const auto& file : fs::directory_iterator(database_->GetName(), error)) {
+    if (file.path().extension() != ".sst" && file.path().extension() != ".blob") continue;
+    // A compaction may remove the file meanwhile.
+    if (const auto size = file.file_size(error); !error) bytes += size;
+    const auto written = file.last_write_time(error);
+    has_old_file = has_old_file || (!error && written + kRowFileAgeMax < now);
+  }
+  if (!has_old_file) return ok();
+  // The rows are written twice before their old files go, and a failed write ends the process.
+  if (const auto space = fs::space(database_->GetName(), error);
+      error || space.available < 3 * bytes + 4 * kRowBufferBytes) {
+    return fail(Errc::disk_full, "too little space is free to rewrite " + database_->GetName());
+  }
+  return rewrite_files(stop);
 }
 
 Result<void> RowStore::copy_to(const std::string& directory) const {

@@ -30,6 +30,8 @@ class RowStore {
     read,    ///< sees the moment of opening, also while a node writes; changes nothing
     /// As read, for a copy of which the caller knows that its missing log was empty.
     read_without_log,
+    /// As write, but drops the commits from the first damaged record of the log on.
+    write_until_damage,
   };
   /// Stands in a copy for an empty log. RocksDB removes it at the first opening for writing.
   static constexpr const char* kEmptyLog = "/000001.log";
@@ -72,6 +74,12 @@ class RowStore {
   /// Makes all commits durable and writes all files again, so that none has an erased row or an old
   /// version of one. `stop` ends it early, with an error. Returns: as read().
   Result<void> rewrite_files(std::atomic<bool>& stop) const;
+  /// rewrite_files(), if a file is older than a month and the disk has room for it. Only this
+  /// removes erased values from blob files that also have others.
+  Result<void> rewrite_old_files(std::atomic<bool>& stop) const;
+  /// For a row whose content is wrong. Returns Errc::store_corrupt with the advice, and makes it
+  /// the problem().
+  Error report_damage(const std::string& what) const;
   /// Why the last failed read failed; nullopt if none did.
   std::optional<std::string> problem() const;
 

@@ -14,6 +14,7 @@
 
 #include "ledger/storage/audit_store.h"
 #include "ledger/storage/rocksdb_rows.h"
+#include "ledger/storage/write_ahead_log.h"
 
 namespace baolian::ledger {
 namespace {
@@ -212,6 +213,7 @@ Result<OpenedForAudit> open_rocksdb_for_audit(const std::string& directory) {
   for (const Demand demand : {Demand::all, Demand::log_to_damage, Demand::files_may_miss}) {
     status = open_with(demand, directory, out.store);
     if (status.ok()) return out;
+    if (demand == Demand::all && find_log_damage(directory) == LogDamage::torn_tail) continue;
     const std::string words = status.ToString();
     if (out.damages.empty() || out.damages.back() != words) out.damages.push_back(words);
   }
