@@ -76,7 +76,7 @@ std::optional<node::NumberSecret> computed_secret(const std::vector<StolenNode>&
   for (const GroupElement& check : row.checks) {
     std::optional<node::KeyPart> part;
     for (const StolenNode& stolen : nodes) {
-      if (!part) part = stolen.store->find(node::kKeyParts, check);
+      if (!part) part = stolen.store->get(node::kKeyParts, check).value();
     }
     if (part) sum = *crypto::add(sum, oprf::evaluate(part->scalar, info, point)->front());
   }
@@ -106,7 +106,8 @@ json found_pseudonyms(const std::vector<StolenNode>& nodes, const StolenChain& c
   }
   for (const StolenNode& stolen : nodes) {
     const auto kept =
-        stolen.store->find(node::kSecrets, stolen.keys.keyed_hash("secrets", as_bytes(number)));
+        stolen.store->get(node::kSecrets, stolen.keys.keyed_hash("secrets", as_bytes(number)))
+            .value();
     for (const auto& one : kept.value_or(node::KeptSecrets()).secrets)
       person.secrets[one.key] = one.secret;
   }
@@ -168,7 +169,7 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
       if (task == "lose") store.erase(node::kKeyParts, check);
       if (task != "spoil" || !store.has(node::kKeyParts, check)) continue;
       store.put(node::kKeyParts, check,
-                {{}, crypto::new_blinding(), store.find(node::kKeyParts, check)->part});
+                {{}, crypto::new_blinding(), store.get(node::kKeyParts, check).value()->part});
       break;
     }
   }
@@ -176,10 +177,18 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
     const auto key_of = [&](const std::string& number) {
       return nodes.front().keys.keyed_hash("secrets", as_bytes(number));
     };
-    const auto other = store.find(node::kSecrets, key_of(task.substr(sign + 1)));
+    const auto other = store.get(node::kSecrets, key_of(task.substr(sign + 1))).value();
     if (!other) return fail(Errc::not_found, "the node does not know the second person");
     const std::size_t first = task.find(':') + 1;
     store.put(node::kSecrets, key_of(task.substr(first, sign - first)), *other);
+  }
+  if (task.starts_with("garble:")) {
+    const Bytes table = {static_cast<std::uint8_t>(std::stoul(task.substr(task.find(':') + 1)))};
+    TRY(const auto rows, store.rows().scan({table, {}, {}}, node::LocalStore::kAllRows));
+    node::Changes changes;
+    for (const ledger::KeyValue& row : rows) changes.put_plain(row.key, {0xFF});
+    store.commit(std::move(changes));
+    out["rows"] = rows.size();
   }
   std::ifstream numbers(task);
   for (std::string number; std::getline(numbers, number);) {

@@ -282,7 +282,7 @@ TEST_CASE("settlement: the patient leaves only when no signature is on its way",
     stay.node.move_clock(2 * StayLedger::kCounterSignatureMs);
   }
   REQUIRE(left.get());
-  const auto receipt = stay.node.services().store.find(kCounterReceipts, stay.encounter);
+  const auto receipt = stay.node.services().store.get(kCounterReceipts, stay.encounter).value();
   CHECK(receipt.value().paid == (is_posted ? 40'000 : 100'000));
 }
 

@@ -72,7 +72,8 @@ void AccountExchange::note(const contracts::AccountId& account, const BankRefere
   if (reference.text.empty()) return;
   const MutexLock lock(receipts_mutex_);
   const Hash key = receipt_key(account);
-  AccountReceipt receipt = services_.store.find(kAccountReceipts, key).value_or(AccountReceipt{});
+  AccountReceipt receipt =
+      or_throw(services_.store.get(kAccountReceipts, key)).value_or(AccountReceipt{});
   std::vector<BankReference>& all = receipt.references;
   if (std::ranges::count(all, reference) > 0) return;
   if (all.size() == AccountReceipt::kReferencesMax) all.erase(all.begin());
@@ -83,7 +84,8 @@ void AccountExchange::note(const contracts::AccountId& account, const BankRefere
 std::optional<std::string> AccountExchange::reference_of(
     const contracts::AccountState& account) const {
   if (account.settled_at == TimeMs{}) return std::nullopt;
-  const auto receipt = services_.store.find(kAccountReceipts, receipt_key(account.account));
+  const auto receipt =
+      or_throw(services_.store.get(kAccountReceipts, receipt_key(account.account)));
   if (!receipt || receipt->references.empty()) return std::nullopt;
   std::optional<Commitment> posted;
   const auto is_settlement = [&](const ledger::LogEntry&, const ledger::Operation& operation) {

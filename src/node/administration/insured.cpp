@@ -96,7 +96,7 @@ std::string enrolment_state(const Services& services, const PolicyId& id,
   if (has_own || has_confirmed_consent(services, id, /*for_all_stays=*/true)) return "confirmed";
   if (consent.revoked_at != TimeMs{}) return "revoked";
   if (consent.to <= services.clock()) return "consent_over";
-  return services.store.find(kAttestorAnswers, id).value_or("not_asked");
+  return or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_asked");
 }
 
 Result<EnrolmentCounts> count_enrolment(const ApiCall& call) {

@@ -13,6 +13,7 @@
 #include "node/api/consent_request.h"
 #include "node/base/version.h"
 #include "node/monitoring/monitor.h"
+#include "node/store/local_store.h"
 
 namespace baolian::node {
 namespace {
@@ -376,6 +377,8 @@ net::HttpHeaderCheck Api::header_check() {
 net::HttpResponse Api::answer_safely(Job& job) {
   try {
     return answer(job);
+  } catch (const UnreadableRow& row) {
+    return error_response(fail(row.code, row.what()));
   } catch (const std::exception& error) {
     spdlog::error("{} {}: {}", job.request.method, job.request.path, error.what());
     return error_response(fail(Errc::internal, "this node could not handle the request"));

@@ -128,7 +128,7 @@ Result<std::string> revoke_consent(const ApiCall& call) {
 Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::ConsentState& consent) {
   json lists = json::array();
   const contracts::ConsentTerms& terms = consent.terms;
-  const auto noted = call.services.store.find(kListsOfPseudonyms, terms.subject.value);
+  TRY(const auto noted, call.services.store.get(kListsOfPseudonyms, terms.subject.value));
   for (const AgreedListHead& head :
        noted ? noted->heads
              : call.node.attestation.attestor().lists().heads(terms.subject, terms.grantee)) {

@@ -318,7 +318,8 @@ void confirm_unanswered(const ApiCall& call, const std::vector<PolicyId>& polici
   for (const PolicyId& id : policies) {
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || policy->consent.attested_at != TimeMs{}) continue;
-    const std::string answer = services.store.find(kAttestorAnswers, id).value_or("not_answered");
+    const std::string answer =
+        or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_answered");
     if (answer != "not_answered" && answer != "not_written") continue;
     const Commitment& evidence = policy->consent.evidence;
     if (!forms.contains(evidence)) {
@@ -544,7 +545,7 @@ Salt holder_key(const Services& services, std::string_view holder) {
 }
 
 bool has_died(const Services& services, const std::string& person) {
-  const auto id = services.store.find(kReportedDeaths, death_key(services, person));
+  const auto id = or_throw(services.store.get(kReportedDeaths, death_key(services, person)));
   const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
   return policy && policy->life.ended_at != TimeMs{};
 }

@@ -114,15 +114,13 @@ Result<Authorization> AuthorizationCodes::read(const CodeText& code) const {
 }
 
 bool AuthorizationCodes::is_blocked(const Hash& whose, TimeMs now) const {
-  const auto counted = store_.get(kWrongCodes, whose);
-  // An unreadable counter blocks nobody: the codes are too long to guess.
-  if (!counted || !*counted || now >= (*counted)->last_at + kBlockedMs) return false;
-  return (*counted)->count == UINT32_MAX;
+  const auto counted = or_throw(store_.get(kWrongCodes, whose));
+  if (!counted || now >= counted->last_at + kBlockedMs) return false;
+  return counted->count == UINT32_MAX;
 }
 
 void AuthorizationCodes::count_wrong(const Hash& whose, std::uint32_t most, TimeMs now) const {
-  WrongCodes counted;
-  if (const auto before = store_.get(kWrongCodes, whose)) counted = before->value_or(counted);
+  WrongCodes counted = or_throw(store_.get(kWrongCodes, whose)).value_or(WrongCodes());
   if (now >= counted.last_at + kBlockedMs) counted.count = 0;
   ++counted.count;
   if (counted.count >= most) counted.count = UINT32_MAX;  // blocked

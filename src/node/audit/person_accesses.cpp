@@ -39,8 +39,8 @@ struct AuditedStay {
 std::optional<AuditedStay> audited_stay(const Services& services, const EncounterId& id) {
   const auto stay = contracts::find_encounter(services.state(), id);
   if (!stay || stay->reporter != services.self) return std::nullopt;
-  const auto totals = services.store.find(kBillTotals, stay->record_list);
-  const auto times = services.store.find(kStayTimes, stay->record_list);
+  const auto totals = or_throw(services.store.get(kBillTotals, stay->record_list));
+  const auto times = or_throw(services.store.get(kStayTimes, stay->record_list));
   if (!totals || !times) return std::nullopt;
   const auto day = [&](TimeMs time) {
     return contracts::civil_day(time, services.genesis.utc_offset_minutes);

@@ -111,7 +111,7 @@ void name_own_readers(const Services& services, json& accesses) {
     const json member = row.value("asked_by", row["member"]);
     if (row["reader"] != services.self.hex() || !member.is_string()) continue;
     const auto id = MemberId::from_hex_text(member.get<std::string>());
-    const auto name = id ? services.store.find(kMemberNames, *id) : std::nullopt;
+    const auto name = id ? or_throw(services.store.get(kMemberNames, *id)) : std::nullopt;
     if (name) row["member_name"] = *name;
   }
 }
@@ -132,9 +132,8 @@ Result<std::string> list_entries(const ApiCall& call) {
                 {"action", entry.action},
                 {"about", entry.about},
                 {"evidence", entry.evidence}};
-    if (const auto name = services.store.find(kMemberNames, entry.member)) {
-      one["member_name"] = *name;
-    }
+    TRY(const auto name, services.store.get(kMemberNames, entry.member));
+    if (name) one["member_name"] = *name;
     if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();
     entries.push_back(std::move(one));
   }

@@ -23,8 +23,8 @@ constexpr std::uint32_t kPapersOverdue = 0x2'0000;
 constexpr std::uint32_t kReviewRequested = 0x1000'0000;
 
 bool is_cancelled(const LocalStore& store, const Hash& decision) {
-  auto order = store.find(kOpenPayments, decision);
-  if (!order) order = store.find(kPostedPayments, decision);
+  auto order = or_throw(store.get(kOpenPayments, decision));
+  if (!order) order = or_throw(store.get(kPostedPayments, decision));
   return order && order->instruction.amount == 0;
 }
 

@@ -73,7 +73,7 @@ Result<TimeMs> ask_reporter(const Services& services, const StepId& step) {
 
 /// Makes the step decide owed, which asks the hospital for its terms.
 TimeMs reopen_terms(const Services& services, const claims::ClaimRows& rows) {
-  const auto checked = services.store.find(kCheckedPayouts, rows.id);
+  const auto checked = or_throw(services.store.get(kCheckedPayouts, rows.id));
   if (checked && !may_pay_otherwise(services, rows)) {
     Changes changes;
     changes.put(kCheckedPayouts, rows.id, claims::with_open_terms(*checked));
@@ -225,7 +225,7 @@ PaymentOrder ClaimAgent::order_of(const Look& look, std::uint16_t number) const 
 
 Result<void> ClaimAgent::order_payment(const Look& look, std::uint16_t number) {
   PaymentOrder order = order_of(look, number);
-  TRY(std::string insured, parts_.claimants.find(look.rows.id));
+  TRY(std::string insured, parts_.claimants.get(look.rows.id));
   TRY(order.instruction.payee, payee_of_claim(services_, look.rows.claim, std::move(insured)));
   TRY(parts_.payments.order(order));
   work_on_payments();

@@ -119,8 +119,7 @@ void PendingDecisions::keep_question(const ClaimId& claim, std::uint16_t number,
 }
 
 std::optional<TimeMs> PendingDecisions::asked(const ClaimId& claim, std::uint16_t number) const {
-  const auto time = store_.get(kAskedReporters, decision_id(claim, number));
-  return time ? *time : std::nullopt;
+  return or_throw(store_.get(kAskedReporters, decision_id(claim, number)));
 }
 
 void PendingDecisions::forget_question(const ClaimId& claim, std::uint16_t number) {

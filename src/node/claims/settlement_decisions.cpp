@@ -88,9 +88,7 @@ Hash prescription_of(const contracts::ClaimPayload& bill) {
 std::vector<claims::ClaimOfStay> other_claims_of_policy(const Services& services, const ClaimId& id,
                                                         const PolicyId& policy) {
   std::vector<claims::ClaimOfStay> out;
-  const auto rows = services.store.scan_of(kClaimsOfPolicies, policy);
-  if (!rows) return out;
-  for (const auto& row : *rows) {
+  for (const auto& row : or_throw(services.store.scan_of(kClaimsOfPolicies, policy))) {
     const auto claim = contracts::find_claim(services.state(), row.key.second);
     if (claim && row.key.second != id) out.push_back({row.key.second, *claim});
   }
@@ -256,7 +254,7 @@ bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows) 
       kept_of(services, rows) == 0) {
     return false;
   }
-  return services.store.find(kCheckedPayouts, rows.id) !=
+  return or_throw(services.store.get(kCheckedPayouts, rows.id)) !=
          ClaimAdjudicator::grounds_of_payout(services, rows);
 }
 
@@ -307,8 +305,8 @@ Result<bool> ClaimAdjudicator::pays_more(const claims::ClaimOfStay& claim) const
 /// Returns: Errc::busy while an older claim of the policy comes first.
 Result<bool> ClaimAdjudicator::needs_replacement(const claims::ClaimRows& rows) {
   bool is_more = false;
-  if (services_.store.find(kCheckedPayouts, rows.id) !=
-      claims::with_open_terms(grounds_of_payout(services_, rows))) {
+  TRY(const auto checked, services_.store.get(kCheckedPayouts, rows.id));
+  if (checked != claims::with_open_terms(grounds_of_payout(services_, rows))) {
     TRY(is_more, pays_more({rows.id, rows.claim}));
   }
   if (!is_more) {

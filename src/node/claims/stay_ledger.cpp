@@ -65,14 +65,14 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
 std::int64_t never_paid(const Services& services, const EncounterId& stay) {
   const auto reported = contracts::find_encounter(services.state(), stay);
   const auto totals =
-      reported ? services.store.find(kBillTotals, reported->record_list) : std::nullopt;
+      reported ? or_throw(services.store.get(kBillTotals, reported->record_list)) : std::nullopt;
   return totals ? totals->never_paid : 0;
 }
 
 }  // namespace
 
 std::optional<CounterReceipt> find_receipt(const Services& services, const EncounterId& stay) {
-  const auto out = services.store.find(kCounterReceipts, stay);
+  const auto out = or_throw(services.store.get(kCounterReceipts, stay));
   return out && out->unanswered_in == this_run() ? std::nullopt : out;
 }
 
@@ -86,7 +86,7 @@ CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_w
 
 std::vector<claims::BillVersion> bill_versions(const Services& services,
                                                const contracts::EncounterState& stay) {
-  const auto totals = services.store.find(kBillTotals, stay.record_list);
+  const auto totals = or_throw(services.store.get(kBillTotals, stay.record_list));
   return totals ? totals->versions : std::vector{version_from_openings(services, stay)};
 }
 
@@ -98,7 +98,7 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   if (!reported || reported->reporter != services.self) {
     return fail(Errc::not_found, "this hospital has no such stay");
   }
-  const auto totals = services.store.find(kBillTotals, reported->record_list);
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
   out.versions = totals ? totals->versions : bill_versions(services, *reported);
   if (const auto receipt = find_receipt(services, stay)) {
     out.departure = receipt->departure;
@@ -162,7 +162,7 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
 void StayLedger::answered(const EncounterId& stay) {
   std::unique_lock lock(mutex_);
   has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
-  const auto receipt = services_.store.find(kCounterReceipts, stay);
+  const auto receipt = or_throw(services_.store.get(kCounterReceipts, stay));
   if (receipt && receipt->unanswered_in == this_run())
     services_.store.erase(kCounterReceipts, stay);
 }

@@ -8,10 +8,9 @@
 
 #include "contracts/types.h"
 #include "core/ids.h"
+#include "node/store/local_store.h"
 
 namespace baolian::node {
-
-class LocalStore;
 
 /// Threads: safe for concurrent use.
 class ClaimantIndex {
@@ -25,14 +24,21 @@ class ClaimantIndex {
   void keep(const Id& of, const std::string& person) const {
     keep_number(contracts::id_cast<Hash>(of), person);
   }
-  /// Returns: Errc::not_found, Errc::cannot_open, Errc::io_failed.
+  /// Returns: Errc::not_found, and the errors of LocalStore::get().
+  template <typename Id>
+  Result<std::string> get(const Id& of) const {
+    return find_number(contracts::id_cast<Hash>(of));
+  }
+  /// Returns only Errc::not_found: a row that cannot be read throws UnreadableRow.
   template <typename Id>
   Result<std::string> find(const Id& of) const {
-    return find_number(contracts::id_cast<Hash>(of));
+    Result<std::string> out = get(of);
+    if (!out && out.error().code != Errc::not_found) throw UnreadableRow(out.error());
+    return out;
   }
 
   /// Records of a report that the hospital corrects. They and those of all earlier reports of this
-  /// stay now concern this person, too. Returns: Errc::cannot_open, Errc::io_failed.
+  /// stay now concern this person, too. Returns: as LocalStore::get().
   Result<void> keep_corrected(const EncounterId& stay, const std::vector<RecordId>& records,
                               const std::string& person) const;
   /// The person of the newest report of the stay that this record belongs to; empty if there is no

@@ -67,7 +67,8 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
   if (claim->insurer() == services_.self) return hand_over_own(visit);
   TRY(check_insurer_stays(services_.state(), claim->insurer()));
   const auto stay = contracts::find_encounter(services_.state(), claim->encounter);
-  const auto totals = stay ? services_.store.find(kBillTotals, stay->record_list) : std::nullopt;
+  const auto totals =
+      stay ? or_throw(services_.store.get(kBillTotals, stay->record_list)) : std::nullopt;
   if ((totals && totals->versions.back().is_of_other_person) ||
       ClaimantIndex(services_.store).is_of_other_person(claim->encounter, claim->payload.record)) {
     return fail(Errc::request_conflict,

@@ -131,7 +131,7 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   const std::int16_t zone = services_.genesis.utc_offset_minutes;
   LetterFacts facts;
   facts.claim = id;
-  TRY(facts.person, claimants_.find(id));
+  TRY(facts.person, claimants_.get(id));
   facts.insurer = institution_name(services_.state(), services_.self);
   facts.day = contracts::civil_day(source.asked_at, zone);
   if (asks_for_papers) facts.paper_day = contracts::civil_day(claim.due, zone);

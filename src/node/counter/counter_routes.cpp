@@ -156,7 +156,7 @@ std::optional<BillFault> second_stay_fault(const Services& services, const Repor
   // An invoice that this bill replaces may still be valid in another stay.
   for (const std::string& one : discharge.void_invoices) outline.numbers.insert(bare_number(one));
   if (place.earlier && !place.earlier->state.invoices.empty()) {
-    const auto times = services.store.find(kStayTimes, place.earlier->state.record_list);
+    const auto times = or_throw(services.store.get(kStayTimes, place.earlier->state.record_list));
     const auto person = ClaimantIndex(services.store).find(place.earlier->encounter);
     if (times && times->admitted == bill.admitted && times->discharged == bill.discharged &&
         person && *person == outline.person) {
@@ -183,9 +183,9 @@ CheckedBill checked_bill(const Previewer& previews, const ReportedStays& stays,
   const Services& services = previews.services;
   const contracts::ClaimPayload& bill = discharge.payload;
   CheckedBill out = previews.check(bill, contracts::encounter_id(services.self, place.tag));
-  const auto reported = place.earlier
-                            ? services.store.find(kBillTotals, place.earlier->state.record_list)
-                            : std::nullopt;
+  const auto reported =
+      place.earlier ? or_throw(services.store.get(kBillTotals, place.earlier->state.record_list))
+                    : std::nullopt;
   if (const auto other = place.earlier ? std::nullopt : stays.find_other_person(bill)) {
     out.faults.push_back(
         {"number_of_other_person",

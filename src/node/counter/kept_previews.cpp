@@ -34,7 +34,7 @@ void keep_preview(const Services& services, const EncounterId& stay, const Previ
 }
 
 void add_previewed(const Services& services, Split& split) {
-  const auto kept = services.store.find(kPreviews, preview_place(services, split.stay));
+  const auto kept = or_throw(services.store.get(kPreviews, preview_place(services, split.stay)));
   if (!kept || kept->stay != split.stay || kept->total != split.total ||
       kept->public_funds != split.public_funds) {
     return;

@@ -156,7 +156,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   TRY(const claims::StayMoney money, read_stay_money(services, stay));
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
-  const auto totals = services.store.find(kBillTotals, reported->record_list);
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
   const claims::BillVersion& bill = money.versions.back();
   Split out;
   out.stay = stay;
@@ -172,7 +172,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.complete = true;
   bool is_final = true;
   const claims::PatientAccount account = patient_account(services, stay, money);
-  const auto times = services.store.find(kStayTimes, reported->record_list);
+  TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
   add_person_and_days(services, times, out);
   for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
     SplitPayer& payer = out.payers.emplace_back(split_payer(*this, one, money));

@@ -217,9 +217,9 @@ json signatures_json(const Services& services, const Hash& name, const SignedPro
   json names = json::array();
   for (const MemberId& one : signers_of(services, proposal)) {
     signers.push_back(one.hex());
-    names.push_back(services.store.find(kMemberNames, one).value_or(""));
+    names.push_back(or_throw(services.store.get(kMemberNames, one)).value_or(""));
   }
-  const std::optional<TimeMs> at = services.store.find(kFirstSignatures, name);
+  const std::optional<TimeMs> at = or_throw(services.store.get(kFirstSignatures, name));
   return {{"content_hash", name.hex()},
           {"signed_by", signers},
           {"signer_names", names},
@@ -249,7 +249,7 @@ void add_staff_facts(const Services& services, const CaseFile& file, json& out) 
     if (is_paper(file.supplements[i]))
       out["papers"].push_back(file.claim.supplements[i].record.hex());
   }
-  if (const auto note = services.store.find(kHeldPolicies, file.claim.policy))
+  if (const auto note = or_throw(services.store.get(kHeldPolicies, file.claim.policy)))
     out["policy_note"] = note->reason;
   if (contracts::is_over(file.claim.phase) ||
       !is_corrected_too_late(services.state(), file.claim.encounter))

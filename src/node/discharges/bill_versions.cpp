@@ -92,7 +92,7 @@ Result<BillTotals> add_version(const Services& services,
   out.was_at_counter = counter.is_present;
   bool has_left = false;
   if (earlier) {
-    const auto before = services.store.find(kBillTotals, earlier->state.record_list);
+    TRY(const auto before, services.store.get(kBillTotals, earlier->state.record_list));
     const auto receipt = find_receipt(services, earlier->encounter);
     out.versions = bill_versions(services, earlier->state);
     if (!before && earlier->bill == Hash{}) {

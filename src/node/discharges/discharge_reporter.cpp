@@ -143,7 +143,7 @@ bool refuse_likely_copy(const Services& services, const ReportedStays& reported,
 
 /// Whether this is the first bill of a stay whose number was reported for a wrong person before.
 bool follows_wrong_person(const Services& services, const EarlierReport& report) {
-  const auto totals = services.store.find(kBillTotals, report.state.record_list);
+  const auto totals = or_throw(services.store.get(kBillTotals, report.state.record_list));
   const bool is_first = totals && totals->versions.size() == 1;
   const auto first = is_first ? reported_stay(services, totals->number) : std::nullopt;
   return first && is_wrong_persons_stay(services, contracts::encounter_id(services.self, *first));
@@ -276,7 +276,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
                 : filings_.find(stay).lacks_consent ? "invited"
                                                     : "unfiled";
   // The client may never have got the first answer.
-  out.message = services_.store.find(kBillNotes, earlier.state.record_list).value_or("");
+  out.message = or_throw(services_.store.get(kBillNotes, earlier.state.record_list)).value_or("");
   if (out.outcome == "unfiled" && out.message.empty()) out.message = wait_for_keys();
   if (follows_wrong_person(services_, earlier)) {
     add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
@@ -299,7 +299,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
 /// A clerk who sends the bill again to change its refund must learn that nothing changed.
 Result<void> DischargeReporter::check_repeated(const EarlierReport& earlier,
                                                const Source& source) const {
-  const auto totals = services_.store.find(kBillTotals, earlier.state.record_list);
+  TRY(const auto totals, services_.store.get(kBillTotals, earlier.state.record_list));
   if (!source.counter.refund || !totals) return ok();
   const std::vector<claims::BillVersion>& versions = totals->versions;
   // The refund of a bill for the right person went with the reversal of the wrong stay.

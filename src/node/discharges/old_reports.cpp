@@ -114,7 +114,7 @@ bool is_old_copy(const Services& services, const UnfiledEncounters& stays,
   return std::any_of(found.begin(), found.end(), [&](const EncounterId& id) {
     const auto report = contracts::find_encounter(services.state(), id);
     if (!report || report->reporter != services.self) return false;
-    const auto hashes = services.store.find(kBills, report->record_list);
+    const auto hashes = or_throw(services.store.get(kBills, report->record_list));
     if (hashes && !hashes->stripped.is_zero()) return false;
     if (!has_same_amounts(services, *report, bill) && !lacks_amounts(services, *report)) {
       return false;

@@ -42,7 +42,7 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
 
 void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
                            const fhir::Discharge& next, std::string& note) {
-  const auto reported = services.store.find(kBillTotals, amended.record_list);
+  const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
   if (!reported) return;
   std::string numbers;
   for (const std::string& number : dropped_invoices(*reported, next)) {

@@ -106,8 +106,8 @@ void put_names(const Services& services, const contracts::ClaimPayload& bill, co
 /// Also stays that had this name before a correction, or that the chain refused.
 std::vector<EncounterTag> stays_named(const Services& services, const Salt& name) {
   std::vector<EncounterTag> out;
-  if (const auto rows = services.store.scan_of(kStaysOfSigns, name)) {
-    for (const auto& row : *rows) out.push_back(row.key.second);
+  for (const auto& row : or_throw(services.store.scan_of(kStaysOfSigns, name))) {
+    out.push_back(row.key.second);
   }
   return out;
 }
@@ -136,7 +136,7 @@ StayFacts facts_of_row(const Services& services, const OtherVersion& row) {
 
 /// The report of a stay that its last correction was to replace. Of a void stay, its last report.
 std::optional<StayFacts> last_corrected(const Services& services, const EncounterId& stay) {
-  const auto row = services.store.find(kCorrectedReports, stay);
+  const auto row = or_throw(services.store.get(kCorrectedReports, stay));
   return row ? std::optional(facts_of_row(services, *row)) : std::nullopt;
 }
 
@@ -164,17 +164,17 @@ Likeness likeness_to_void(const Services& services, const EncounterTag& tag,
 /// Whether the bill was to correct this report, and could not.
 bool was_refused(const Services& services, const contracts::EncounterState& report,
                  const Hash& stripped) {
-  const auto rows = services.store.scan_of(kOtherVersions, report.record_list);
-  return rows && std::any_of(rows->begin(), rows->end(), [&](const auto& row) {
-           return row.value.stripped == stripped && row.value.until == ReportedStays::kForEver;
-         });
+  const auto rows = or_throw(services.store.scan_of(kOtherVersions, report.record_list));
+  return std::any_of(rows.begin(), rows.end(), [&](const auto& row) {
+    return row.value.stripped == stripped && row.value.until == ReportedStays::kForEver;
+  });
 }
 
 /// Whether the stay of `person` had this very bill before a reversal that named no wrong person.
 bool was_reversed_as_other(const Services& services, const EarlierReport& report,
                            const std::string& person, const contracts::ClaimPayload& bill) {
   if (!report.state.invoices.empty() || report.claims.empty() || person.empty()) return false;
-  const auto totals = services.store.find(kBillTotals, report.state.record_list);
+  const auto totals = or_throw(services.store.get(kBillTotals, report.state.record_list));
   return totals && !totals->versions.back().is_of_other_person &&
          std::ranges::count(totals->bills, hashes_for(bill, person).bill) > 0;
 }
@@ -258,10 +258,12 @@ std::optional<Likeness> likeness_to_lost(const Services& services, const Earlier
 
 std::string stay_number(const Services& services, const EncounterId& id,
                         const Commitment& record_list) {
-  if (const auto totals = services.store.find(kBillTotals, record_list)) return totals->number;
-  const auto bill = services.store.find(kBills, record_list);
+  if (const auto totals = or_throw(services.store.get(kBillTotals, record_list)))
+    return totals->number;
+  const auto bill = or_throw(services.store.get(kBills, record_list));
   if (!bill) return "";
-  const auto kept = services.store.find(kStaysOfBills, copy_name(services, bill->stripped));
+  const auto kept =
+      or_throw(services.store.get(kStaysOfBills, copy_name(services, bill->stripped)));
   return kept && kept->encounter == id ? kept->number : "";
 }
 
@@ -277,7 +279,7 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
     const auto reported = contracts::find_encounter(services.state(), stay);
     const auto whose = ClaimantIndex(services.store).find(stay);
     const auto times =
-        reported ? services.store.find(kStayTimes, reported->record_list) : std::nullopt;
+        reported ? or_throw(services.store.get(kStayTimes, reported->record_list)) : std::nullopt;
     if (times && whose && *whose == id) newest = std::max(newest, {times->admitted, tag});
   }
   return newest.second;
@@ -318,7 +320,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
 }
 
 void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay) const {
-  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
+  const auto kept = or_throw(services_.store.get(kStaysOfBills, copy_name(services_, stripped)));
   if (!kept || kept->encounter != stay) return;
   if (report_of(stay) || is_version(services_, stripped, stay)) return;
   services_.store.put(kStaysOfBills, copy_name(services_, stripped), KeptStay());
@@ -366,10 +368,11 @@ void ReportedStays::keep_cancelled(const contracts::ClaimPayload& bill, TimeMs c
 
 TimeMs ReportedStays::cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const {
   TimeMs out{};
-  const auto versions = services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill));
-  if (!versions || versions->empty()) return out;
+  const auto versions =
+      or_throw(services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill)));
+  if (versions.empty()) return out;
   const StayFacts facts = facts_of(services_, bill);
-  for (const auto& [key, one] : *versions) {
+  for (const auto& [key, one] : versions) {
     StayFacts other = facts_of_row(services_, one);
     other.bill = key.second;
     if (one.until <= latest && likeness(bill, facts, other) != Likeness::none) {
@@ -385,7 +388,7 @@ void ReportedStays::keep_corrected(const EarlierReport& report) const {
 }
 
 bool ReportedStays::is_late_bill(const EarlierReport& report, const Hash& bill) const {
-  return services_.store.find(kLateBills, report.state.record_list) == bill;
+  return or_throw(services_.store.get(kLateBills, report.state.record_list)) == bill;
 }
 
 void ReportedStays::keep_late_bill(const Commitment& record_list, const Hash& bill) const {
@@ -401,7 +404,7 @@ std::optional<std::string> ReportedStays::find_copy(const contracts::ClaimPayloa
                                                     const StaysOfFile& file) const {
   const auto in_file = file.bills.find(stripped);
   if (in_file != file.bills.end()) return in_file->second;
-  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
+  const auto kept = or_throw(services_.store.get(kStaysOfBills, copy_name(services_, stripped)));
   if (!kept || kept->encounter.is_zero() || kept->encounter == own) return std::nullopt;
   const KeptStay& stay = *kept;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
@@ -462,9 +465,10 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
   out.has_decision = std::ranges::any_of(out.claims, [&](const auto& claim) {
     return contracts::has_final_payout(services_.state(), claim.id, claim.state);
   });
-  if (const auto kept = services_.store.find(kBills, out.state.record_list)) out.bill = kept->bill;
-  out.arrived =
-      services_.store.find(kArrivals, out.state.record_list).value_or(out.state.reported_at);
+  if (const auto kept = or_throw(services_.store.get(kBills, out.state.record_list)))
+    out.bill = kept->bill;
+  out.arrived = or_throw(services_.store.get(kArrivals, out.state.record_list))
+                    .value_or(out.state.reported_at);
   // Lost after the last backup. No insurer can get the bill, or no claim can be filed. So a new
   // report replaces it, whatever it says.
   const bool has_bill =
@@ -480,11 +484,11 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
 StayFacts ReportedStays::facts_of_report(const EncounterId& encounter,
                                          const contracts::EncounterState& reported) const {
   StayFacts out;
-  if (const auto times = services_.store.find(kStayTimes, reported.record_list)) {
+  if (const auto times = or_throw(services_.store.get(kStayTimes, reported.record_list))) {
     set_times(services_, *times, out);
   }
   out.invoices = {reported.invoices.begin(), reported.invoices.end()};
-  if (const auto kept = services_.store.find(kBills, reported.record_list)) {
+  if (const auto kept = or_throw(services_.store.get(kBills, reported.record_list))) {
     out.bill = kept->bill;
     out.stripped = kept->stripped;
   }
@@ -514,16 +518,16 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
   Likeness out = likeness(bill, facts, present);
   if (is_lost(report, present)) {
     out = likeness_to_lost(services_, report, facts, present).value_or(Likeness::none);
-    const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, facts.stripped));
+    const auto kept =
+        or_throw(services_.store.get(kStaysOfBills, copy_name(services_, facts.stripped)));
     if (kept && kept->encounter == report.encounter) out = std::max(out, Likeness::one_sign);
   } else if (!present.bill && facts.person != present.person &&
              has_same_amounts(services_, report.state, bill)) {
     out = std::max(out, Likeness::one_sign);
   }
   out = std::max(out, likeness_by_name(services_, tag, bill, facts, present));
-  const auto versions = services_.store.scan_of(kOtherVersions, report.state.record_list);
-  if (!versions) return out;
-  for (const auto& [key, one] : *versions) {
+  const auto versions = or_throw(services_.store.scan_of(kOtherVersions, report.state.record_list));
+  for (const auto& [key, one] : versions) {
     if (arrived >= one.until) continue;
     StayFacts other = facts_of_row(services_, one);
     other.bill = key.second;
@@ -710,7 +714,7 @@ Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const
   const auto earlier = find_by_identifier(discharge);
   if (!earlier || place_of(bill, {}, now).earlier) return ok();
   const Hash stripped = facts_of_report(earlier->encounter, earlier->state).stripped;
-  const auto kept = services_.store.find(kStaysOfBills, copy_name(services_, stripped));
+  TRY(const auto kept, services_.store.get(kStaysOfBills, copy_name(services_, stripped)));
   const bool is_named = kept && kept->encounter == earlier->encounter;
   return fail(Errc::fhir_invalid,
               "this stay may have been reported " +
@@ -732,7 +736,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
     const auto spellings = invoice_spellings(services_, code, invoice.number);
     if (reported || spellings.empty()) return tag;
     // A report with another spelling may be on its way: of this file, or from before a restart.
-    return services_.store.find(kSentInvoices, spellings.back()).value_or(tag);
+    return or_throw(services_.store.get(kSentInvoices, spellings.back())).value_or(tag);
   }
   // The first report of this invoice may itself have got the tag of a further one.
   for (const EncounterTag& named :

@@ -67,7 +67,7 @@ void UnfiledEncounters::put_aside(const UnfiledEncounter& stay, TimeMs lapses_at
 
 void UnfiledEncounters::bring_back(const EncounterId& encounter, TimeMs lapses_at) {
   const std::pair key{day_of_lapse(lapses_at), encounter};
-  const auto stay = store_.find(kFiledStays, key);
+  const auto stay = or_throw(store_.get(kFiledStays, key));
   if (!stay) return;
   Changes changes;
   changes.erase(kFiledStays, key);
@@ -90,21 +90,18 @@ void UnfiledEncounters::forget_lapsed(TimeMs now) const {
 std::optional<UnfiledEncounter> UnfiledEncounters::find(const Commitment& list,
                                                         const EncounterId& encounter,
                                                         TimeMs lapses_at) const {
-  auto stay = store_.get(kStays, list);
-  if (stay && !*stay) stay = store_.get(kFiledStays, {day_of_lapse(lapses_at), encounter});
-  return stay ? *std::move(stay) : std::nullopt;
+  if (auto stay = waiting(list)) return stay;
+  return or_throw(store_.get(kFiledStays, {day_of_lapse(lapses_at), encounter}));
 }
 
 std::optional<UnfiledEncounter> UnfiledEncounters::waiting(const Commitment& list) const {
-  return store_.find(kStays, list);
+  return or_throw(store_.get(kStays, list));
 }
 
 std::vector<UnfiledEncounter> UnfiledEncounters::of_subject(
     const contracts::SubjectId& subject) const {
   std::vector<UnfiledEncounter> out;
-  const auto rows = store_.scan_of(kStaysOfPersons, hash_of(subject));
-  if (!rows) return out;
-  for (const auto& row : *rows) {
+  for (const auto& row : or_throw(store_.scan_of(kStaysOfPersons, hash_of(subject)))) {
     if (auto stay = waiting(row.key.second)) out.push_back(*std::move(stay));
   }
   return out;
@@ -132,7 +129,8 @@ std::vector<UnfiledEncounter> UnfiledEncounters::take_filed_turn(std::optional<F
   const auto page = store_.keys(kFiledStays, std::exchange(after, std::nullopt), count);
   if (!page) return out;
   for (const FiledKey& key : *page) {
-    if (auto stay = store_.find(kFiledStays, key)) out.push_back(*std::move(stay));
+    auto stay = store_.get(kFiledStays, key);
+    if (stay && *stay) out.push_back(**std::move(stay));  // otherwise in the next round
   }
   if (page->size() == count) after = page->back();
   return out;

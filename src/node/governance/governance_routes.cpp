@@ -261,7 +261,7 @@ Result<std::string> own_members(const Services& services) {
                     {"key", member.signing_key.hex()},
                     {"roles", api::enum_list(member.roles)},
                     {"software", member.software},
-                    {"name", services.store.find(kMemberNames, member.id).value_or("")},
+                    {"name", or_throw(services.store.get(kMemberNames, member.id)).value_or("")},
                     {"valid_from_ms", member.valid_from.value},
                     {"valid_to_ms", member.valid_to.value},
                     {"valid", state->is_valid_at(services.clock())},

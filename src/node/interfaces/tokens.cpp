@@ -79,7 +79,7 @@ Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& r
   const auto id = TokenId::from_hex_text(
       text.substr(std::min(text.size(), kTokenPrefix.size()), 2 * TokenId::kSize));
   const std::lock_guard lock(mutex_);
-  auto token = id ? services_.store.find(kTokens, *id) : std::nullopt;
+  auto token = id ? or_throw(services_.store.get(kTokens, *id)) : std::nullopt;
   // The time of comparing hashes tells nothing about the secret.
   if (!token || token->hash != crypto::sha256(as_bytes(text))) {
     return token_refusal("is unknown to this node");

@@ -17,7 +17,7 @@ Whose whose_record(const Services& services, const PhoneOwner& owner, const Reco
   const auto later = ClaimantIndex(services.store).later_persons(record);
   if (!later || later->size() > 1) return Whose::in_doubt;
   if (!later->empty()) return later->contains(owner.number) ? Whose::own : Whose::other;
-  const auto stay = services.store.find(kStaysOfRecords, record);
+  const auto stay = or_throw(services.store.get(kStaysOfRecords, record));
   const auto reported = stay ? contracts::find_encounter(services.state(), *stay) : std::nullopt;
   if (reported && is_of_wrong_person(services, *reported)) return Whose::other;
   const auto is_in_doubt = [&](const contracts::SubjectId& visit) {

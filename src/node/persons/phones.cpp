@@ -40,7 +40,7 @@ std::optional<PhoneOwner> Phones::owner_of(const PublicKey& key) const {
   }
   const auto number = attestor_.person_of(key);
   if (!number) return std::nullopt;
-  const auto noted = services_.store.find(kSubjectsOfKeys, key);
+  const auto noted = or_throw(services_.store.get(kSubjectsOfKeys, key));
   const auto care = noted ? Result(*noted) : services_.subjects.subject(kCare, *number);
   const auto present = care && care->is_care() ? key_of_subject(services_, *care) : std::nullopt;
   if (!present || present->key != key) return std::nullopt;

@@ -152,7 +152,7 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const EndRequest& end, 
     if (!policy || (!product.is_zero() && policy->product != product)) continue;
     if (const auto fits = judge_end(services, end, id, *policy); !fits || !*fits) continue;
     if (end.reason == EndReason::unpaid) {
-      const auto refusal = services.store.find(kPremiumRefusals, id);
+      TRY(const auto refusal, services.store.get(kPremiumRefusals, id));
       if (!refusal || api::civil_today(services) <= refusal->pay_by()) continue;
     }
     out.policies.push_back({0, id, *policy});
@@ -167,13 +167,13 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const EndRequest& end, 
 void note_deaths(const Services& services, EndReason reason, const PolicyChoice& choice) {
   Changes changes;
   for (const ChosenPolicy& one : choice.policies) {
-    const auto row = services.store.find(kEnrolledPolicies, one.id);
+    const auto row = or_throw(services.store.get(kEnrolledPolicies, one.id));
     if (!row) continue;
     const Salt key = api::death_key(services, row->person);
     if (reason == EndReason::death) {
       changes.put(kReportedDeaths, key, one.id);
     } else if (one.state.life.ended_at == TimeMs{} &&
-               services.store.find(kReportedDeaths, key) == one.id) {
+               or_throw(services.store.get(kReportedDeaths, key)) == one.id) {
       changes.erase(kReportedDeaths, key);  // no officer has signed it
     }
   }

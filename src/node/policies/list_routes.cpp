@@ -33,7 +33,8 @@ class PolicyRows {
   explicit PolicyRows(const ApiCall& call) : call_(call) {}
 
   api::json row(const PolicyId& id, const contracts::PolicyState& policy) {
-    const auto own = call_.services.store.find(kEnrolledPolicies, id).value_or(EnrolledPolicy());
+    const auto own =
+        or_throw(call_.services.store.get(kEnrolledPolicies, id)).value_or(EnrolledPolicy());
     const auto time_if = [](bool has_it, TimeMs time) {
       return has_it ? api::json(time.value) : api::json();
     };
@@ -54,7 +55,7 @@ class PolicyRows {
                       time_if(policy.phase == contracts::PolicyPhase::pending, policy.enrolled_at)},
                      {"ended_ms", time_if(policy.life.ended_at != TimeMs{}, policy.life.ended_at)}};
     if (policy.phase != contracts::PolicyPhase::pending) return out;
-    if (const auto refusal = call_.services.store.find(kPremiumRefusals, id)) {
+    if (const auto refusal = or_throw(call_.services.store.get(kPremiumRefusals, id))) {
       out["premium_refusal"] = enum_name(refusal->reason);
       out["pay_by"] = contracts::civil_date_text(refusal->pay_by());
     }
@@ -166,7 +167,7 @@ Result<std::string> show_policy(const ApiCall& call) {
   out["currency"] = call.services.genesis.currency;
   TRY(const std::string payee, named_payee(call.services, id));
   if (!payee.empty()) out["payee"] = masked_recipient(payee);
-  const auto chosen = call.services.store.find(kPayees, id);
+  TRY(const auto chosen, call.services.store.get(kPayees, id));
   if (chosen && !chosen->proposed.empty())
     out["proposed_payee"] = masked_recipient(chosen->proposed);
   const auto total = ledger::read_as<contracts::PolicyTotal>(call.services.state(),

@@ -95,7 +95,7 @@ std::vector<PremiumOutcome> PremiumDesk::answer(const InstitutionId& insurer,
     const auto premium = premiums.of(policy);
     const auto payer = read_person_number(one.payer, services_.genesis.person_id_systems);
     const bool is_own = policy.premium_source == contracts::PremiumSource::own_account;
-    if (const auto refusal = services_.store.find(kPremiumRefusals, one.policy)) {
+    if (const auto refusal = or_throw(services_.store.get(kPremiumRefusals, one.policy))) {
       at->second = refusal->reason;
     } else if (api::civil_today(services_) >
                contracts::policies::last_debit_day(policy, services_.genesis.utc_offset_minutes)) {
@@ -153,8 +153,9 @@ void PremiumDesk::settle(const std::vector<PolicyId>& policies) {
                                                        services_.genesis.utc_offset_minutes);
   for (const PolicyId& id : policies) {
     const auto policy = contracts::find_policy(services_.state(), id);
-    const auto open = services_.store.find(kOpenDebits, id);
-    if (!policy || !open) continue;
+    const auto row = services_.store.get(kOpenDebits, id);
+    if (!policy || !row || !*row) continue;  // the row stays, and the store reports it
+    const std::optional<OpenDebit>& open = *row;
     if (policy->phase == contracts::PolicyPhase::pending) {
       // A debit that was posted may be on its way, so only the chain's time ends it.
       const std::uint32_t day = open->is_debited ? chain_day : api::civil_today(services_);

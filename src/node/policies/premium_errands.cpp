@@ -110,8 +110,9 @@ void PremiumErrands::take_turn() {
     const ErrandKey place = next->front();
     if (place.first > services_.chain.height()) return;
     after_ = place;
-    auto errand = services_.store.find(kBureauErrands, place);
-    if (!errand) continue;  // the store reports a row that cannot be read
+    auto row = services_.store.get(kBureauErrands, place);
+    if (!row || !*row) continue;  // the row stays, and the store reports it
+    std::optional<BureauErrand>& errand = *row;
     const std::size_t before = errand->policies.size();
     const bool has_bureau = std::ranges::any_of(
         bureaus_for(services_, errand->policies.front()),

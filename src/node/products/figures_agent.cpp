@@ -170,15 +170,22 @@ std::optional<contracts::DayReport> FiguresAgent::day_report(
   const LocalStore& store = services_.store;
   const ProductDay wanted = product_day(product, day.product_version, day.day);
   PersonCounts counts;
-  const auto count = [&](const auto& key) {
-    if (key.first != wanted || is_stopping_) return true;
-    const PaidPolicies paid = store.find(kPaidPolicies, key).value_or(PaidPolicies{});
-    for (const PolicyId& id : paid.policies) {
-      if (const auto one = store.find(kEnrolledPolicies, id)) counts.add(one->county, one->age);
+  const auto add = [&](const auto& key) -> Result<void> {
+    TRY(const auto paid, store.get(kPaidPolicies, key));
+    if (!paid) return ok();
+    for (const PolicyId& id : paid->policies) {
+      TRY(const auto one, store.get(kEnrolledPolicies, id));
+      if (one) counts.add(one->county, one->age);
     }
-    return false;
+    return ok();
   };
-  const auto read = store.find_key(kPaidPolicies, std::pair(wanted, PolicyId{}), count);
+  Result<void> added;
+  auto read = store.find_key(kPaidPolicies, std::pair(wanted, PolicyId{}), [&](const auto& key) {
+    if (key.first != wanted || is_stopping_) return true;
+    added = add(key);
+    return !added;
+  });
+  if (read) read = added;
   if (!read) spdlog::error("local/ {}: {}", kPaidPolicies.name, read.error().context);
   if (!read || is_stopping_) return std::nullopt;
   return contracts::DayReport{day.product_version, day.day,

@@ -97,7 +97,8 @@ void PreExistingExchange::on_message(const InstitutionId& from, Bytes message) {
 }
 
 Result<HistoryAnswer> PreExistingExchange::ask(const ClaimId& claim, const std::string& number) {
-  if (const auto known = services_.store.find(kHistoryAnswers, claim)) return *known;
+  TRY(const auto known, services_.store.get(kHistoryAnswers, claim));
+  if (known) return *known;
   std::string reasons;
   const ledger::Members members = services_.members();
   for (const ledger::Institution& one : members.institutions()) {
@@ -163,7 +164,8 @@ Result<HistoryAnswer> PreExistingExchange::answer(const InstitutionId& insurer,
     return fail(Errc::not_found, "it has no history_program");
   }
   TRY(const contracts::ClaimState claim, open_claim_of(state, insurer, request.claim));
-  if (const auto known = services_.store.find(kHistoryAnswers, request.claim)) return *known;
+  TRY(const auto known, services_.store.get(kHistoryAnswers, request.claim));
+  if (known) return *known;
   const auto policy = contracts::find_policy(state, claim.policy);
   const auto row = contracts::find_product(state, claim.product, claim.product_version);
   const auto gateway = member_of_key(state, services_.keys.member(key_name::kGateway).public_key());

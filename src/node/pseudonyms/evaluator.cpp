@@ -62,7 +62,10 @@ EvaluatorRefusal Evaluator::count(const InstitutionId& from, const BlindQuestion
   const MutexLock lock(mutex_);
   std::deque<Hash>& counted = counted_[from];
   if (may && std::erase(counted, hash) > 0) return EvaluatorRefusal::none;
-  QuestionCounts counts = services_.store.find(kQuestionCounts, key).value_or(QuestionCounts());
+  // Without the count there is no limit. The asker turns to the other evaluators.
+  const auto row = services_.store.get(kQuestionCounts, key);
+  if (!row) return EvaluatorRefusal::lacks_keys;
+  QuestionCounts counts = row->value_or(QuestionCounts());
   const auto [used, limit] = count_of(services_, from, question, counts);
   const bool is_answered = may && *used + question.points.size() <= limit;
   (is_answered ? *used : counts.refused) += question.points.size();
@@ -83,11 +86,10 @@ EvaluateReply Evaluator::answer(const InstitutionId& from, const EvaluateRequest
     for (const KeyName& key : request.question.keys) {
       if (!calendar->holds(services_.self, part) || parts[part].contains(key.first_day)) continue;
       const auto* row = calendar->row(key.first_day);
-      const auto kept = row != nullptr && row->is_complete()
-                            ? services_.store.find(kKeyParts, row->checks[part])
-                            : std::nullopt;
-      if (!kept) return refused(EvaluatorRefusal::lacks_keys);
-      parts[part][key.first_day] = kept->scalar;
+      if (row == nullptr || !row->is_complete()) return refused(EvaluatorRefusal::lacks_keys);
+      const auto kept = services_.store.get(kKeyParts, row->checks[part]);
+      if (!kept || !*kept) return refused(EvaluatorRefusal::lacks_keys);
+      parts[part][key.first_day] = (*kept)->scalar;
     }
   }
   if (parts.empty()) return refused(EvaluatorRefusal::lacks_keys);
@@ -112,7 +114,9 @@ void Evaluator::on_event(const ledger::Event& event, Height height, std::uint32_
   const CivilDay day{contracts::civil_day(header->timestamp, services_.genesis.utc_offset_minutes)};
   const std::pair key{day, enrolled->insurer};
   const MutexLock lock(mutex_);
-  QuestionCounts counts = services_.store.find(kQuestionCounts, key).value_or(QuestionCounts());
+  const auto row = services_.store.get(kQuestionCounts, key);
+  if (!row) return;  // count() answers no question of this day
+  QuestionCounts counts = row->value_or(QuestionCounts());
   if (std::pair(height, leaf) <= std::pair(counts.height, counts.leaf)) return;
   counts.enrolled += enrolled->lines;
   counts.height = height;

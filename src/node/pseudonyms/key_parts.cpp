@@ -65,11 +65,11 @@ std::optional<GroupElement> KeyParts::held(const KeyCalendar& calendar,
   const GroupElement published = published_check(calendar, name);
   if (!published.is_zero()) {
     // The other holder may have published the value of a part that it must not get.
-    const auto kept = services_.store.find(kKeyParts, published);
+    const auto kept = or_throw(services_.store.get(kKeyParts, published));
     return kept && kept->part == name.part ? std::optional(published) : std::nullopt;
   }
   const MutexLock lock(mutex_);
-  const auto draft = services_.store.find(kDraftParts, crypto::sha256(encode(name)));
+  const auto draft = or_throw(services_.store.get(kDraftParts, crypto::sha256(encode(name))));
   if (draft || calendar.evaluators.places[name.part] != services_.self) return draft;
   const KeyPart part{{}, crypto::new_blinding(), name.part};
   const GroupElement check = *crypto::oprf::public_key(part.scalar);
@@ -155,7 +155,7 @@ void KeyParts::on_request(const InstitutionId& from, BytesView message) {
   const auto name = decode<KeyPartRequest>(message);
   if (!name || !may_share(*calendar, from, *name)) return;
   const auto check = held(*calendar, *name);
-  const auto part = check ? services_.store.find(kKeyParts, *check) : std::nullopt;
+  const auto part = check ? or_throw(services_.store.get(kKeyParts, *check)) : std::nullopt;
   const auto receiver = vault_key_of(services_.members(), from);
   if (!part || !receiver) return;
   if (auto sealed = crypto::seal(*receiver, encode(*part))) {

@@ -271,8 +271,8 @@ void Pseudonyms::remember(const SubjectId& subject, std::string_view number, boo
 }
 
 std::optional<std::string> Pseudonyms::remembered(const SubjectId& subject) const {
-  return services_.store.find(kPersonsOfPseudonyms,
-                              services_.keys.keyed_hash("pseudonym", encode(subject)));
+  return or_throw(services_.store.get(kPersonsOfPseudonyms,
+                                      services_.keys.keyed_hash("pseudonym", encode(subject))));
 }
 
 bool Pseudonyms::is_noted_for(std::string_view number, const SubjectId& subject) const {

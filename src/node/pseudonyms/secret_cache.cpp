@@ -18,7 +18,7 @@ Salt SecretCache::name_of(const std::string& number) const {
 
 SecretsByKey SecretCache::find(const std::string& number) const {
   SecretsByKey out;
-  if (const auto row = services_.store.find(kSecrets, name_of(number))) {
+  if (const auto row = or_throw(services_.store.get(kSecrets, name_of(number)))) {
     for (const KeptSecret& one : row->secrets) out.emplace(one.key, one.secret);
   }
   const MutexLock lock(mutex_);
@@ -44,7 +44,7 @@ void SecretCache::keep(const std::string& number, const SecretsByKey& secrets, T
   if (secrets.empty()) return;
   const Salt name = name_of(number);
   const MutexLock lock(rows_mutex_);
-  const KeptSecrets before = services_.store.find(kSecrets, name).value_or(KeptSecrets());
+  const KeptSecrets before = or_throw(services_.store.get(kSecrets, name)).value_or(KeptSecrets());
   KeptSecrets row = before;
   row.until = std::max(row.until, day_of_lapse(until) + kLapseDayMs);
   for (const auto& [key, secret] : secrets) {
@@ -72,8 +72,8 @@ void SecretCache::sweep(TimeMs now) {
   if (!names) return;
   Changes changes;
   for (const Salt& name : *names) {
-    const auto row = services_.store.find(kSecrets, name);
-    if (row && row->until < now) changes.erase(kSecrets, name);
+    const auto row = services_.store.get(kSecrets, name);
+    if (row && *row && (*row)->until < now) changes.erase(kSecrets, name);
     swept_ = name;
   }
   if (changes.size() > 0) services_.store.commit_later(std::move(changes));

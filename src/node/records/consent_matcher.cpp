@@ -40,7 +40,8 @@ void ConsentMatcher::stop() {
 
 Subjects ConsentMatcher::linked(const contracts::RecordState& record) const {
   if (!services_.rules().has_evaluators) return {*record.subject};
-  const auto row = services_.store.find(kConsentsOfVisits, name_of_visit(services_, record));
+  const auto row =
+      or_throw(services_.store.get(kConsentsOfVisits, name_of_visit(services_, record)));
   return row ? row->subjects : Subjects{*record.subject};
 }
 

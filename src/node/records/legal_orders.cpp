@@ -43,9 +43,9 @@ Result<contracts::Basis> order_of(const Services& services, const ClaimId& id,
 
 std::optional<contracts::Basis> find_order(const Services& services,
                                            const contracts::RecordRef& record) {
-  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
-  if (!orders) return std::nullopt;
-  for (const auto& [key, order] : *orders) {
+  const auto orders =
+      or_throw(services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows));
+  for (const auto& [key, order] : orders) {
     const auto claim = contracts::find_claim(services.state(), order.claim);
     if (!claim) continue;
     if (record.record != claim->payload.record && !contracts::names_record(*claim, record))
@@ -56,9 +56,9 @@ std::optional<contracts::Basis> find_order(const Services& services,
 }
 
 std::optional<ClaimId> claim_of_order(const Services& services, const Hash& order) {
-  const auto orders = services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows);
-  if (!orders) return std::nullopt;
-  for (const auto& [key, one] : *orders) {
+  const auto orders =
+      or_throw(services.store.scan(kBillOrders, std::nullopt, LocalStore::kAllRows));
+  for (const auto& [key, one] : orders) {
     if (order_id(one.salt, one.reference) == order) return one.claim;
   }
   return std::nullopt;

@@ -178,7 +178,7 @@ bool is_reversed_stay(const ledger::StateReader& state, const EncounterId& stay)
 }
 
 bool is_of_reversed_stay(const Services& services, const RecordId& record) {
-  const auto stay = services.store.find(kStaysOfRecords, record);
+  const auto stay = or_throw(services.store.get(kStaysOfRecords, record));
   if (stay && is_reversed_stay(services.state(), *stay)) return true;
   return std::ranges::any_of(claims_of_record(services, record), [&](const ClaimId& id) {
     const auto claim = contracts::find_claim(services.state(), id);
@@ -187,7 +187,7 @@ bool is_of_reversed_stay(const Services& services, const RecordId& record) {
 }
 
 std::optional<EncounterId> stay_of_bill(const Services& services, const RecordId& bill) {
-  const auto indexed = services.store.find(kStaysOfRecords, bill);
+  const auto indexed = or_throw(services.store.get(kStaysOfRecords, bill));
   if (!indexed) return std::nullopt;
   const auto stay = contracts::find_encounter(services.state(), *indexed);
   return stay && stay->payload.record == bill ? indexed : std::nullopt;

@@ -68,7 +68,7 @@ void index_stay_number(const Services& services, std::string_view number, const 
 
 void index_reported_stays(const Services& services) {
   const auto read = services.store.find_key(kStaysOfBills, std::nullopt, [&](const Salt& key) {
-    const auto stay = services.store.find(kStaysOfBills, key);
+    const auto stay = or_throw(services.store.get(kStaysOfBills, key));
     if (stay && !stay->number.empty()) index_stay_number(services, stay->number, stay->encounter);
     return false;
   });

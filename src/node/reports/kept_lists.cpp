@@ -145,7 +145,7 @@ KeptReader KeptLogs::reader_of(const std::string& login) const {
   if (login.empty()) return {{}, {LoginHolder{}}};
   const LogMark mark = mark_of("#login", as_bytes(login));
   const LoginHolder unnamed{{}, reader_code(mark.view()), {}, {}};
-  return store_.find(kLogReaders, mark).value_or(KeptReader{{}, {unnamed}});
+  return or_throw(store_.get(kLogReaders, mark)).value_or(KeptReader{{}, {unnamed}});
 }
 
 /// `code`: zeros if the holder has none yet. Returns a note, or null.
@@ -181,7 +181,8 @@ Result<std::vector<std::string>> KeptLogs::add_staff(
     for (const ledger::Member& member : own->members) {
       for (const std::size_t digits : {8U, 12U, 16U, 64U})
         known.emplace(member.id.hex().substr(0, digits), member.id);
-      if (const auto name = store_.find(kMemberNames, member.id)) known.emplace(*name, member.id);
+      TRY(const auto name, store_.get(kMemberNames, member.id));
+      if (name) known.emplace(*name, member.id);
     }
   }
   const MutexLock lock(mutex_);

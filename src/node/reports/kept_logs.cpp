@@ -335,8 +335,8 @@ Result<void> KeptLogs::sweep() const {
       return key.first == id && is_old(hour_of(key)) && !store_.has(kQueuedLogParts, key);
     }));
     TRY(erase_old_rows(store_, kLogOpenings, {id, {}}, [&](const auto& key) {
-      const auto opening = store_.find(kLogOpenings, key);
-      return key.first == id && opening && is_old(opening->parts.back().hour);
+      const auto opening = store_.get(kLogOpenings, key);
+      return key.first == id && opening && *opening && is_old((*opening)->parts.back().hour);
     }));
   }
   return ok();

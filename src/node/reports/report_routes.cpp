@@ -100,7 +100,7 @@ Result<json> stays_without_access(const KeptLogs& logs, const Services& services
   std::uint64_t without = 0;
   TRY(services.store.find_key(
       kFiledStays, std::pair{day_of_lapse(lapse), EncounterId{}}, [&](const auto& key) {
-        const auto stay = services.store.find(kFiledStays, key);
+        const auto stay = or_throw(services.store.get(kFiledStays, key));
         if (!stay || stay->admitted_day < first_day || stay->admitted_day >= end_day) return false;
         ++claimed;
         if (!logs.has_access(stay->person, api::day_start(services, stay->admitted_day))) ++without;

@@ -45,7 +45,7 @@ json reader_json(const Services& services, const FoundRow& found) {
     if (!as_text(member.id.view()).starts_with(as_text(code.view()))) continue;
     out["member"] = member.id.hex();
     out["roles"] = api::enum_list(member.roles);
-    const auto name = services.store.find(kMemberNames, member.id);
+    const auto name = or_throw(services.store.get(kMemberNames, member.id));
     if (name && reporter == services.self) out["member_name"] = *name;
   }
   return out;
@@ -120,7 +120,8 @@ std::optional<FoundRows> ReportedLists::ask_bureaus(const OperationOutcome& ques
   const auto leaves = services_.chain.shared_leaves(question.height);
   if (!leaves) return std::nullopt;
   const auto content = question_in(leaves->at(question.leaf));
-  const auto kept = content ? services_.store.find(kAuditQuestions, content->query) : std::nullopt;
+  const auto kept =
+      content ? or_throw(services_.store.get(kAuditQuestions, content->query)) : std::nullopt;
   if (!kept) return std::nullopt;
   const ledger::Members members = services_.members();
   for (const ledger::Institution& one : members.institutions()) {
@@ -179,9 +180,10 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
   answer["systems"] = json::array();
   for (auto source : contracts::stored_access_sources(services_.state())) {
     if (source.institution == services_.self) {
-      const auto queued = services_.store.scan_of(kQueuedLogParts, system_id(source.system), 1);
-      if (queued && !queued->empty())
-        source.complete_until = std::min(source.complete_until, hour_of(queued->front().key));
+      const auto queued =
+          or_throw(services_.store.scan_of(kQueuedLogParts, system_id(source.system), 1));
+      if (!queued.empty())
+        source.complete_until = std::min(source.complete_until, hour_of(queued.front().key));
     }
     if (!list.has_all_reporters && source.institution != services_.self) continue;
     answer["systems"].push_back(system_json(services_, source));

@@ -141,8 +141,9 @@ void CommitmentOpenings::forget(const Commitment& decision, const ClaimId& claim
   if (!ids) return;  // what stays only takes room
   for (const auto& row : *ids) {
     const Hash& id = row.key.second;
-    const auto kept = store_.find(kDecisions, id);
-    if (!kept) continue;
+    const auto read = store_.get(kDecisions, id);
+    if (!read || !*read) continue;
+    const std::optional<KeptDecision>& kept = *read;
     const auto content = decode<contracts::ClaimsDecide>(kept->file.content);
     if (!content || content->claim != claim) continue;
     Changes changes;

@@ -108,11 +108,17 @@ void LocalStore::commit_later(Changes changes) const {
   rows_->commit_later(encrypted(std::move(changes)));
 }
 
+Error LocalStore::unreadable(std::uint8_t table, const Error& why) const {
+  return rows_->report_damage("a row of table " + std::to_string(table) + " cannot be read (" +
+                              why.context + ")");
+}
+
 Result<std::optional<crypto::Secret>> LocalStore::read(const Bytes& row_key) const {
   TRY(const std::optional<Bytes> value, rows_->read(row_key));
   if (!value) return std::optional<crypto::Secret>();
-  TRY(crypto::Secret plain, decrypt_row(key_, row_key, *value));
-  return std::optional(std::move(plain));
+  Result<crypto::Secret> plain = decrypt_row(key_, row_key, *value);
+  if (!plain) return unreadable(row_key.front(), plain.error());
+  return std::optional(*std::move(plain));
 }
 
 Result<std::vector<LocalStore::Opened>> LocalStore::read_range(const Bytes& prefix,
@@ -122,8 +128,9 @@ Result<std::vector<LocalStore::Opened>> LocalStore::read_range(const Bytes& pref
   std::vector<Opened> out;
   out.reserve(rows.size());
   for (const ledger::KeyValue& row : rows) {
-    TRY(crypto::Secret plain, decrypt_row(key_, row.key, row.value));
-    out.push_back({row.key, std::move(plain)});
+    Result<crypto::Secret> plain = decrypt_row(key_, row.key, row.value);
+    if (!plain) return unreadable(row.key.front(), plain.error());
+    out.push_back({row.key, *std::move(plain)});
   }
   return out;
 }

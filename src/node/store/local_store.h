@@ -20,6 +20,7 @@
 #include <mutex>
 #include <optional>
 #include <shared_mutex>
+#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -131,6 +132,20 @@ class Changes {
 Result<crypto::Secret> decrypt_row(const vault::StorageKeys& key, BytesView row_key,
                                    BytesView value);
 
+/// Ends the work that needs a row which cannot be read. A request gets the error as its answer.
+/// Background work ends the process, as a failed write does.
+struct UnreadableRow : std::runtime_error {
+  explicit UnreadableRow(const Error& error) : runtime_error(error.context), code(error.code) {}
+  Errc code;
+};
+
+/// For a read in a function that returns no Result, where "no such row" would be a wrong answer.
+template <typename T>
+T or_throw(Result<T> read) {
+  if (!read) throw UnreadableRow(read.error());
+  return *std::move(read);
+}
+
 class LocalStore {
  public:
   static constexpr std::size_t kAllRows = SIZE_MAX;
@@ -166,21 +181,16 @@ class LocalStore {
     commit(std::move(one));
   }
 
-  /// nullopt: there is no such row. Returns: Errc::cannot_open, Errc::io_failed, codec errors.
+  /// nullopt: there is no such row. Returns: Errc::store_corrupt, Errc::io_failed. The node's
+  /// health reports each such error.
   template <typename Key, typename Value>
   Result<std::optional<Value>> get(const Table<Key, Value>& table,
                                    const std::type_identity_t<Key>& key) const {
     TRY(const std::optional<crypto::Secret> plain, read(row_key(table, key)));
     if (!plain) return std::optional<Value>();
-    TRY(Value value, value_of<Value>(plain->view()));
-    return std::optional(std::move(value));
-  }
-  /// As get(), but a row that cannot be read counts as missing.
-  template <typename Key, typename Value>
-  std::optional<Value> find(const Table<Key, Value>& table,
-                            const std::type_identity_t<Key>& key) const {
-    auto row = get(table, key);
-    return row ? *std::move(row) : std::nullopt;
+    Result<Value> value = value_of<Value>(plain->view());
+    if (!value) return unreadable(table.number, value.error());
+    return std::optional(*std::move(value));
   }
   /// Does not decrypt the row.
   template <typename Key, typename Value>
@@ -273,6 +283,7 @@ class LocalStore {
   }
   std::shared_lock<std::shared_mutex> lock_for_commit() const;
   std::vector<ledger::RowStore::Change> encrypted(Changes changes) const;
+  Error unreadable(std::uint8_t table, const Error& why) const;
   Result<std::optional<crypto::Secret>> read(const Bytes& row_key) const;
   Result<std::vector<Opened>> read_range(const Bytes& prefix, const Bytes& from,
                                          std::size_t limit) const;
@@ -293,8 +304,9 @@ class LocalStore {
     std::vector<Row<Key, Value>> out;
     for (const Opened& one : opened) {
       BytesView key = BytesView(one.key).subspan(1);
-      TRY(Value value, value_of<Value>(one.plain.view()));
-      out.push_back({take_key<Key>(key), std::move(value)});
+      Result<Value> value = value_of<Value>(one.plain.view());
+      if (!value) return unreadable(one.key.front(), value.error());
+      out.push_back({take_key<Key>(key), *std::move(value)});
     }
     return out;
   }

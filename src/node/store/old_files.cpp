@@ -313,9 +313,9 @@ bool is_store_lost(const std::string& data_directory) {
 }
 
 std::optional<TimeMs> lost_at(const LocalStore& store) {
-  const auto losses = store.scan(kLosses, std::nullopt, 1);
-  if (!losses || losses->empty()) return std::nullopt;
-  return losses->front().key;
+  const auto losses = or_throw(store.keys(kLosses, std::nullopt, 1));
+  if (losses.empty()) return std::nullopt;
+  return losses.front();
 }
 
 std::optional<std::string> loss_warning(const LocalStore& store) {
