@@ -82,8 +82,9 @@ Result<nlohmann::json> force_request(const std::string& profile_file, const std:
                                      const std::string& consent);
 /// `--stolen TASK NODE.TOML...` works on the keystores and disks of stopped nodes. TASK "spoil"
 /// falsifies one part of each key of an evaluator, and "lose" erases all. "mistake:A=B" lets the
-/// node take person A for B. "garble:N" makes the rows of table N unreadable. Any other is a file with numbers or texts: the answer says which
-/// pseudonyms of the chain these nodes together give for each, and whether the chain has it openly.
+/// node take person A for B. "garble:N" makes the rows of table N unreadable, and "erase:N" erases
+/// them. Any other is a file with numbers or texts: the answer says which pseudonyms of the chain
+/// these nodes together give for each, and whether the chain has it openly.
 Result<nlohmann::json> use_stolen_nodes(const std::string& task,
                                         const std::vector<std::string>& configs);
 

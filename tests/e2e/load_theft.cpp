@@ -182,11 +182,13 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
     const std::size_t first = task.find(':') + 1;
     store.put(node::kSecrets, key_of(task.substr(first, sign - first)), *other);
   }
-  if (task.starts_with("garble:")) {
+  if (task.starts_with("garble:") || task.starts_with("erase:")) {
     const Bytes table = {static_cast<std::uint8_t>(std::stoul(task.substr(task.find(':') + 1)))};
     TRY(const auto rows, store.rows().scan({table, {}, {}}, node::LocalStore::kAllRows));
     node::Changes changes;
-    for (const ledger::KeyValue& row : rows) changes.put_plain(row.key, {0xFF});
+    for (const ledger::KeyValue& row : rows) {
+      task.starts_with("erase:") ? changes.erase_row(row.key) : changes.put_plain(row.key, {0xFF});
+    }
     store.commit(std::move(changes));
     out["rows"] = rows.size();
   }
