@@ -155,7 +155,8 @@ def returns_count_once(net):
     check(sum(one["amount_fen"] for one in selected["shares"]) == 1800000 and "未计入" not in selected["letter_zh"], selected)
     claim = report(net, 24, PERSONS[2], [drug, ("bed", 1000.0, "A", "B1"), ("discount", -5000.0, "C", "D1")], "in_review")
     (question,) = post(net, f"/v1/claims/{claim}/options", {})["questions"]
-    check(payouts(question) == {"belongs": 20000, "accept": 20000, "refuse": 0}, question)
+    # Under its own liability the drug keeps 8,000.00: the discount takes the bed first.
+    check(payouts(question) == {"belongs": 40000, "accept": 20000, "refuse": 0}, question)
 
 
 def refused_return(net):

@@ -180,9 +180,9 @@ void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& r
   }
   std::uint64_t items = 0;
   for (const contracts::Expense& one : net) items += one.eligible;
-  std::uint64_t discount =
-      std::max(unused_discounts(compared, moved),
-               items - std::min(items, contracts::billed_total(input.payload)));
+  std::uint64_t discount = items - std::min(items, contracts::billed_total(input.payload));
+  // Engine 4 has already deducted a discount from the other items of its invoice.
+  if (input.engine < 4) discount = std::max(discount, unused_discounts(compared, moved));
   for (std::size_t i = first; i < entered.size(); ++i) {
     const Liability& liability = *compared.product.find_liability(entered[i].liability);
     if (liability.terms.benefit) {
