@@ -103,15 +103,19 @@ def restore_old_backup(net, programs):
     net.stop()
 
 
-def return_to_network(net, commit, consensus, known):
-    """Unpacks a network, and sets the clocks to the day on which it ended."""
-    day = datetime.datetime.fromtimestamp(known["ended_ms"] / 1000, bundles.ZONE).date()
+def go_back_to(net, ended_ms):
+    """Sets the clocks to the minute after a stored network ended."""
+    day = datetime.datetime.fromtimestamp(ended_ms / 1000, bundles.ZONE).date()
     bundles.today = lambda: day
+    clock = shifted_clock.install(net.programs, net.root)
+    clock.move(int(ended_ms / 1000 - time.time()) + 60)
+    return clock
+
+
+def return_to_network(net, commit, consensus, known):
     net.directory = unpack_network(net, commit, consensus)  # the one before has blocks of today
     net.genesis = net.directory / "genesis.json"
-    clock = shifted_clock.install(net.programs, net.root)
-    clock.move(int(known["ended_ms"] / 1000 - time.time()) + 60)
-    return clock
+    return go_back_to(net, known["ended_ms"])
 
 
 def continue_network(net, known):

@@ -56,4 +56,5 @@ def test(make, _options):
         release.stop_cleanly(net)
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)
