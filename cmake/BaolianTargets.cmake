@@ -49,7 +49,10 @@ find_program(BAOLIAN_MOLD mold)
 if(BAOLIAN_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
-find_program(BAOLIAN_CCACHE ccache)
+# Only a new build folder looks for it. tools/test.sh installs it later, and another command line would compile everything again.
+if(NOT DEFINED BAOLIAN_CCACHE)
+  find_program(BAOLIAN_CCACHE ccache)
+endif()
 if(BAOLIAN_CCACHE)
   # Paths below the project are hashed as relative ones: a clone in another directory finds what the first one compiled.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1

@@ -1,5 +1,5 @@
 # BAOLIAN_PRECOMPILE reads cmake/precompiled.h once for the libraries and programs, and keeps the templates that it
-# instantiates. It needs Clang. The builds of tools/test.sh do without: ccache shares such objects with no other clone, and
+# instantiates. It needs Clang. The release and ASan builds do without: ccache shares such objects with no other clone, and
 # the compiler would not see a missing #include.
 option(BAOLIAN_PRECOMPILE "Compile the most used headers once (Clang)" OFF)
 

@@ -10,3 +10,5 @@ add_test(NAME lint_citations COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE
 set_tests_properties(lint_citations PROPERTIES LABELS script TIMEOUT 60)
 add_test(NAME lint_python COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/python.sh)
 set_tests_properties(lint_python PROPERTIES LABELS script TIMEOUT 120 SKIP_RETURN_CODE 77)
+add_test(NAME lint_clang_tidy COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/clang_tidy.py ${CMAKE_BINARY_DIR})
+set_tests_properties(lint_clang_tidy PROPERTIES LABELS script TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 300 PROCESSORS 2)

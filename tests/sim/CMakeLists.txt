@@ -9,3 +9,9 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 add_test(NAME sim_options
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/command_options.py $<TARGET_FILE:baolian-sim>)
 set_tests_properties(sim_options PROPERTIES LABELS sim ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
+# For the build without optimization, in which baolian_sim_test would take too long.
+add_test(NAME sim_seeds_pbft COMMAND baolian-sim --seeds 2 --nodes 4)
+add_test(NAME sim_seeds_raft COMMAND baolian-sim --seeds 2 --nodes 3 --consensus raft)
+add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 1)
+set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_seeds_settlement PROPERTIES LABELS sim TIMEOUT 600 COST 100)

@@ -1,0 +1,89 @@
+#!/usr/bin/env python3
+"""clang-tidy on every C++ file that was added after the commit BASE, tests included. Any finding fails.
+
+    clang_tidy.py BUILD_FOLDER
+
+Nearly all of clang-tidy's time goes into headers, so the files are checked together in as few units as compile."""
+from __future__ import annotations
+
+import concurrent.futures
+import json
+import pathlib
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+BASE = "b37aa018"  # the last commit before this check
+SKIPPED = 77
+# Version 14 takes the 0 of each defaulted <=> for a pointer.
+CHECKS = "-modernize-use-nullptr"
+
+
+def run(*command: object) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([str(part) for part in command], cwd=ROOT, capture_output=True, text=True, check=False)
+
+
+def git(*arguments: str) -> list[str]:
+    done = run("git", "-c", "diff.renameLimit=0", *arguments)
+    done.check_returncode()
+    return done.stdout.splitlines()
+
+
+def new_files() -> list[str]:
+    """Follows the commits one by one: a moved file stays old, however much it changes later."""
+    changes = git("log", "--reverse", "--topo-order", "--format=", "--name-status", "-M", f"{BASE}..HEAD")
+    changes += git("diff", "--name-status", "-M", "HEAD")
+    new = set(git("ls-files", "--others", "--exclude-standard"))
+    for kind, *paths in (line.split("\t") for line in changes if line):
+        if kind == "A" or (kind.startswith("R") and paths[0] in new):
+            new.add(paths[-1])
+    return sorted(path for path in new if path.endswith((".h", ".cpp")) and (ROOT / path).exists())
+
+
+def compiler_options(build: pathlib.Path) -> list[str]:
+    """The folders and definitions of all targets together."""
+    entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
+    words = {word for entry in entries for word in shlex.split(entry["command"])}
+    return ["-std=c++20", "-w", *sorted(word for word in words if word.startswith(("-I", "-D")))]
+
+
+def includes(files: list[str]) -> list[str]:
+    return [part for file in files for part in ("-include", str(ROOT / file))]
+
+
+def findings(files: list[str], options: list[str], empty: pathlib.Path) -> list[str]:
+    """Two files may give the same name to their helpers. A unit that does not compile is therefore divided."""
+    if len(files) > 1 and run("clang++", "-fsyntax-only", *options, *includes(files), empty).returncode != 0:
+        half = len(files) // 2
+        return findings(files[:half], options, empty) + findings(files[half:], options, empty)
+    own = "|".join(re.escape(file) for file in files)
+    done = run("clang-tidy", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--checks={CHECKS}", "--warnings-as-errors=*",
+               f"--header-filter=/({own})$", empty, "--", *options, *includes(files))
+    print(f"checked a unit of {len(files)} files", flush=True)
+    return [done.stdout or done.stderr] if done.returncode != 0 else []
+
+
+def main() -> int:
+    # Each version has other checks.
+    if not shutil.which("clang-tidy") or "version 14." not in run("clang-tidy", "--version").stdout:
+        print("skipped: only clang-tidy 14 (Debian 12) is used")
+        return SKIPPED
+    if run("git", "cat-file", "-e", BASE).returncode != 0:
+        print(f"skipped: this copy lacks the history since {BASE}")
+        return SKIPPED
+    build = pathlib.Path(sys.argv[1]).resolve()
+    empty = build / "clang_tidy_unit.cpp"
+    empty.write_text("")
+    files, options = new_files(), compiler_options(build)
+    groups = [[file for file in files if file.startswith("src/") == is_library] for is_library in (True, False)]
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        found = [text for texts in pool.map(lambda group: findings(group, options, empty), filter(None, groups)) for text in texts]
+    print(*found, f"clang-tidy: {len(files)} new files, {'with findings' if found else 'no finding'}", sep="\n")
+    return int(bool(found))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
