@@ -360,7 +360,7 @@ def orders_for_a_shared_bill(net, ask, product):
     """Two insurers have a claim of one stay. A paper of the authority's own counter opens only under the approved order of its claim."""
     person = "999999199005050058"  # has no earlier stay, which would get a claim too
     insure(net, product, person)
-    net.enrol([person], "insurer-b", insured_stays.publish(net, "full-indemnity", "insurer-b"))
+    net.enrol([person], "insurer-b", net.publish(network.bundles.product("full-indemnity") | {"payer_rank": 90}, "insurer-b"))
     stay = net.cli("hospital-a-registrar", "discharge", bundle(net, 77, person, diagnosis=("K80.200", "gallstones")))
     claims = {one["insurer"]: one["claim"] for one in stay["discharges"][0]["claims"]}
     claim, other = (claims[net.institution(name)] for name in ("insurer-a", "insurer-b"))

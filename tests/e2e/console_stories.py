@@ -51,7 +51,7 @@ def start_stopped(net):
 def give_clock(net):
     """Only its nodes get the clock: the other networks of this process keep their time."""
     net.clock = shifted_clock.install(net.programs, net.root)
-    net.node_environment = {name: os.environ.pop(name) for name in ("LD_PRELOAD", "BAOLIAN_CLOCK_SHIFT")}
+    net.node_environment = shifted_clock.uninstall()
 
 
 def move_to_next_month(net):
@@ -76,7 +76,7 @@ def console_of(net, name):
 def play(net, setting, part):
     start_stopped(net)
     ours, theirs = socket.socketpair()
-    setting = setting | {"root": str(net.root), "directory": str(net.directory), "socket": theirs.fileno(),
+    setting = setting | {"root": str(net.root), "directory": str(net.directory), "socket": theirs.fileno(), "protocol": net.protocol_version,
                          "consoles": {name: console_of(net, name) for name in network.NODES}}
     with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", part], pass_fds=[theirs.fileno()],
                           env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
@@ -97,13 +97,15 @@ def test(make, options):
     # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
     parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
     areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
-    networks = [(n, parts, 2) for n in range(parts) if not all(area.startswith("v3") for area in areas)]
+    versions = {}  # by part; None: that of new networks
+    if not all(area.startswith("v3") for area in areas):
+        versions = {f"{n}/{parts}/usual": None for n in range(parts)} | {"0/1/old": 2}
     if parts > 1 or any(area.startswith("v3") for area in areas):
-        networks.append((0, 1, 3))
+        versions["0/1/v3"] = None
     setting = {"chromium": chromium, "build": str(build)}
-    made = {f"{n}/{of}/{version}": make(options=["--console-demo"], protocol_version=version) for n, of, version in networks}
-    if "0/1/3" in made:
-        give_clock(made["0/1/3"])
+    made = {part: make(options=["--console-demo"], protocol_version=version) for part, version in versions.items()}
+    if "0/1/v3" in made:
+        give_clock(made["0/1/v3"])
     with concurrent.futures.ThreadPoolExecutor() as pool:
         played = [pool.submit(play, net, setting, part) for part, net in made.items()]
     return int(any(one.result() for one in played))

@@ -45,6 +45,7 @@ def test(make, _):
     file = net.root / "document.txt"
     file.write_text("出院小结\n", encoding="utf-8")
     for turn in range(ROUNDS):
+        net.equal_roots()  # the others may still read their logs
         record = net.cli(DOCTOR, "record", "put", file, "--person", "999999198001010018")["record"]
         net.finish_load(net.load("--clients", 8, "--count", READINGS), 60)  # without a pause in which the store is flushed
         net.kill(*network.NODES)

@@ -113,8 +113,8 @@ def check_other_types(net):
     insured_stays.report(net, 1, person, [("进口耗材", 9150.0, None)])
     first = newest("claim.needs_paper")
     insured_stays.report(net, 1, person, [("进口耗材", 9250.0, None)])
-    check((newest("stay.corrected")["stay"], newest("claim.void")["claim"]) == (first["stay"], first["claim"]), "a correction")
     second = newest("claim.needs_paper", 2)["claim"]
+    check((newest("stay.corrected")["stay"], second) == (first["stay"], first["claim"]), "a correction keeps the claim")
     net.cli("bureau-officer", "claim", "withdraw", second, "--reference", "W-1")
     net.cli("bureau-officer", "consent", "revoke", consent, "--form", "form-2")
     check((newest("claim.withdrawn")["claim"], newest("consent.revoked")["consent"]) == (second, consent), "the person's steps")

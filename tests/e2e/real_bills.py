@@ -62,7 +62,7 @@ def wait_without_split(net):
     network.check(corrected["corrected"], f"reported again with it: {corrected}")
     claim = corrected["claims"][0]["claim"]
     network.wait_for("it is paid", 30, lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] == "closed")
-    paid = net.cli("insurer-a-adjuster", "claim", "explain", claim)["decisions"][0]["payable_fen"]
+    paid = net.cli("insurer-a-adjuster", "claim", "explain", claim)["decisions"][-1]["payable_fen"]
     network.check(paid == 20000, f"700.00 less 500.00: {paid}")
 
 

@@ -143,16 +143,15 @@ def test(make, _):
     wait(net, paid, "closed")
     network.check(payable(net, paid) == [420000], "the second bill is paid by itself")
     net.cli("hospital-a-registrar", "claim", "request-review", paid, "--reference", "R-0001")
-    refused = net.cli(ADJUSTER, "claim", "review", paid, "--verdict", "accept", "--reason", "again", fine=(1, 2))
-    network.check("counted" in refused["message"], f"a bill would count twice: {refused}")
-    first = net.cli(ADJUSTER, "claim", "review", paid, "--verdict", "decline", "--reason", "confirmed")
+    first = net.cli(ADJUSTER, "claim", "review", paid, "--verdict", "accept", "--reason", "confirmed")
+    network.check((first["payable_fen"], first["difference_fen"]) == (420000, 0), f"the bill counts once: {first}")
     proposal.write_text(json.dumps(first))
     net.cli(REVIEWER, "claim", "review", paid, "--proposal", proposal)
     wait(net, paid, "paid")
     while net.cli(ADJUSTER, "letter", "deliver", paid)["more"]:
         pass
     wait(net, paid, "closed")
-    network.check(payable(net, paid) == [420000, 0], "a confirmed decision adds nothing")
+    network.check(payable(net, paid) == [420000, 420000], "a confirming decision replaces the first one")
     for one in (claim, paid):
         network.check(net.cli("insurer-a-compliance", "audit", "payout", one, "--open")["holds"],
                       "the payouts of both decisions recompute")

@@ -177,4 +177,4 @@ def calendar(programs: argparse.Namespace, first_day: date) -> Iterator[Calendar
         try:
             yield Calendar(shifted_clock.install(programs, Path(folder)), first_day)
         finally:
-            del os.environ["LD_PRELOAD"], os.environ["BAOLIAN_CLOCK_SHIFT"]
+            shifted_clock.uninstall()

@@ -57,19 +57,22 @@ def test(make, _):
     net.start()
     net.cli("bureau-officer", "catalog", "publish",
             insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
-    products = {insurer: insured_stays.publish(net, "full-indemnity", insurer) for insurer in STATES}
+    products = {insurer: net.publish(network.bundles.product("full-indemnity") | {"payer_rank": rank}, insurer)
+                for rank, insurer in enumerate(STATES, 30)}
     for insurer, person in (("insurer-a", PERSONS[0]), ("insurer-b", PERSONS[0]), ("insurer-a", PERSONS[1])):
         insured_stays.insure(net, person, products[insurer], insurer)
     twice = insured_stays.report(net, 1, PERSONS[0], [("surgery", 15_000.0, "A")], GALLSTONES)
     claims = {insurer: next(one["claim"] for one in twice["claims"] if one["insurer"] == net.institution(insurer))
               for insurer in STATES}
     alone = insured_stays.report(net, 2, PERSONS[1], [("surgery", 4_200.0, "A")], GALLSTONES)["claims"][0]["claim"]
-    for insurer, claim in (*claims.items(), ("insurer-a", alone)):
-        wait(net, insurer, claim, "in_review")
+    for claim in (claims["insurer-a"], alone):
+        wait(net, "insurer-a", claim, "in_review")
+    wait(net, "insurer-b", claims["insurer-b"], "opened")  # it waits for the first payer
     net.kill("hospital-a")
 
     sign_and_wait(net, "insurer-a", claims["insurer-a"])
     network.check("claims.ask" in steps(net, claims["insurer-a"]), "the hospital's time runs from a question")
+    wait(net, "insurer-b", claims["insurer-b"], "in_review")
     sign_and_wait(net, "insurer-b", claims["insurer-b"])
     paid = {insurer: payable(net, insurer, claim) for insurer, claim in claims.items()}
     network.check(paid == {"insurer-a": [1_000_000], "insurer-b": [500_000]}, f"the second pays what remains: {paid}")

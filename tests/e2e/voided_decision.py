@@ -28,15 +28,14 @@ def test(make, _):
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     net.cli("bureau-officer", "catalog", "publish", insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
-    for insurer in ("insurer-a", "insurer-b"):
-        insured_stays.insure(net, PERSON, insured_stays.publish(net, "full-indemnity", insurer), insurer)
+    for rank, insurer in enumerate(("insurer-a", "insurer-b"), 30):
+        insured_stays.insure(net, PERSON, net.publish(network.bundles.product("full-indemnity") | {"payer_rank": rank}, insurer), insurer)
 
     # Two codes fit this diagnosis, so persons decide.
     stay = insured_stays.report(net, 1, PERSON, [("surgery", 8000.0, "A")], ("K80.200", "gallstones"))
     first = claim_at(net, "insurer-a", stay)
-    for insurer in ("insurer-a", "insurer-b"):
-        network.wait_for("persons have the claims", 60,
-                         lambda: state(net, claim_at(net, insurer, stay), f"{insurer}-adjuster") == "in_review")
+    network.wait_for("persons have the first claim", 60, lambda: state(net, first) == "in_review")
+    network.wait_for("the second payer waits", 60, lambda: state(net, claim_at(net, "insurer-b", stay), "insurer-b-adjuster") == "opened")
     net.kill("hospital-a")
     net.kill("bureau")
     net.cli(ADJUSTER, "claim", "review", first, "--verdict", "accept", "--reason", "the record says which")
@@ -55,8 +54,7 @@ def test(make, _):
     network.check("still contain its amounts" in shown.get("policy_note", ""), f"the adjuster is warned: {shown}")
     third = claim_at(net, "insurer-a", insured_stays.report(net, 3, PERSON, [("surgery", 100.0, "A")], hospital="hospital-b"))
     network.wait_for("a person has the third claim", 60, lambda: state(net, third) == "in_review", every=0.5)
-    # Insurer-b's program was faster, so nothing of this bill is left.
-    net.cli(ADJUSTER, "claim", "review", third, "--verdict", "accept", "--reason", "the sums were checked", "--pay-nothing")
+    net.cli(ADJUSTER, "claim", "review", third, "--verdict", "accept", "--reason", "the sums were checked")
     network.wait_for("the third claim is decided", 60, lambda: state(net, third) in ("closed", "paid"), every=0.5)
     net.equal_roots()
     print("after a voided decision the policy's claims go on, with a person's look at its sums")

@@ -7,17 +7,17 @@ import { build } from 'esbuild';
 
 const tests = dirname(fileURLToPath(import.meta.url));
 const kind = process.argv[2];
-const [part, parts, version] = (process.argv[3] ?? '0/1').split('/').map(Number);
+const [part, parts, group] = (process.argv[3] ?? '0/1/usual').split('/');
 const areas = (process.env.BAOLIAN_STORIES ?? '').split(',');
 const files = readdirSync(join(tests, kind))
   .filter((name) => /\.tsx?$/.test(name) && (kind === 'unit' || areas.some((area) => name.startsWith(area))))
-  .filter((name) => name.startsWith('v3_') === (version === 3))
+  .filter((name) => name.startsWith('v3_') === (group === 'v3'))
   .sort()
-  .filter((_, index) => index % parts === part);
+  .filter((_, index) => index % Number(parts) === Number(part));
 if (files.length === 0) throw new Error(`no file of tests/${kind} begins with ${areas.join(' or ')}`);
 
 const imports = [...files.map((name) => `./${kind}/${name}`), ...(kind === 'stories' ? ['./harness/play'] : [])];
-const outfile = join(tests, `../generated/${kind}-${part}-${version ?? 2}.mjs`);
+const outfile = join(tests, `../generated/${kind}-${part}-${group}.mjs`);
 await build({
   stdin: { contents: imports.map((path) => `import '${path}';`).join('\n'), resolveDir: tests },
   outfile,

@@ -3,9 +3,14 @@ export * from './browser';
 export * from './check';
 export * from './network';
 
-export const stories: { name: string; play: () => Promise<void> }[] = [];
+export const stories: { name: string; play: () => Promise<void>; isOfVersion2?: boolean }[] = [];
 
 /** Stories run one after the other on one network. Afterwards their pages are closed and stopped nodes are started. */
 export function story(name: string, play: () => Promise<void>) {
   stories.push({ name, play });
+}
+
+/** A story about what only chains of protocol version 2 do, such as void claims. */
+export function oldStory(name: string, play: () => Promise<void>) {
+  stories.push({ name, play, isOfVersion2: true });
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, net, newPage, oldStory, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
 
 const CLERK = 'hospital-a-registrar';
 
@@ -115,7 +115,7 @@ async function declineReview(claim: string, stays: Page, phone: Page) {
   await phone.getByText('This decision pays 18,800.00').waitFor({ state: 'attached' });
 }
 
-story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
+oldStory('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const page = await signIn(CLERK, '#/discharge');
@@ -228,7 +228,7 @@ story("the bureau's counter takes in a paper, withdraws the claim, revokes the c
   await page.getByTitle(key).waitFor({ state: 'detached' });
 });
 
-story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
+oldStory('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
   const [first, second] = [net.newPerson(), net.newPerson()];
   await net.enrol([first, second]);
   // These bills also lack their payment split.

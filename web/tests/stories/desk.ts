@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, net, oldStory, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -157,7 +157,7 @@ async function upholdReview(page: Page, claim: string) {
   if (seconds < 60) await see(page, `Payout+${seconds.toFixed(2)} s`);
 }
 
-story("a claims officer's month takes no command", async () => {
+oldStory("a claims officer's month takes no command", async () => {
   const { claim, person, stay } = await newClaim(
     [
       ['进口耗材', 30000, null],
@@ -169,6 +169,8 @@ story("a claims officer's month takes no command", async () => {
   await paperAndRefusedItem(page, claim);
 
   await net.call('desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
+  await menu(page, 'To do');
+  await see(page, 'A decided bill was corrected');
   await menu(page, 'Letters');
   await page
     .getByRole('row', { name: claim.slice(0, 8) })
@@ -227,12 +229,9 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
     '--expense',
     '2=90000.00',
   );
-  const corrected = await newClaim([['自费材料', 9000, 'C']], 'closed');
-  await net.call('desk_stays.report', corrected.stay, corrected.person, [['自费材料', 8000, 'C']]);
   const first = await signIn(ADJUSTER, '#/todo');
   const signatures: string[] = [];
   first.on('request', (request) => request.url().endsWith('/decision') && signatures.push(request.url()));
-  await see(first, 'A decided bill was corrected');
   await openCase(first, claim, 'Decide');
   await see(first, 'R1 or R2?');
   assert.equal(await first.getByRole('radio', { checked: true }).count(), 0);
