@@ -98,6 +98,17 @@ void add_unless_empty(std::vector<ledger::Fact>& facts, std::string name, std::s
   facts.push_back({std::move(name), std::string(value), ledger::Label::enforced, {}, std::nullopt});
 }
 
+std::optional<PublicKey> present_key(const ledger::StateReader& state,
+                                     const InstitutionId& institution, const MemberId& member) {
+  const auto row = ledger::read_as<MemberKey>(state, keys::member_id(institution, member));
+  return row ? std::optional(row->signing_key) : std::nullopt;
+}
+
+bool is_recorded_question(const ledger::OperationLeaf& leaf) {
+  const auto receipt = decode<ledger::Receipt>(leaf.receipt);
+  return receipt && find_event<ListQueried>(*receipt);
+}
+
 }  // namespace
 
 std::span<const NumberRange> fact_codes(std::uint16_t texts) {
@@ -184,7 +195,10 @@ ledger::FactReader fact_reader() {
             auto institution = decode<InstitutionState>(value);
             if (!institution) return std::nullopt;
             return std::move(institution->name);
-          }};
+          },
+          .member_key = &keys::member,
+          .signing_key = &present_key,
+          .is_question = &is_recorded_question};
 }
 
 }  // namespace baolian::contracts

@@ -1,7 +1,7 @@
 /// The facts of an operation for evidence files. Tables label each fact as enforced, agreed or
 /// stated (docs/formats.md, section 18). Tests compare the facts with these tables.
-/// Texts versions 1 and 2 are published: their names, values, labels and order never change.
-/// Corrections need a version 3.
+/// They are published: names, values, labels and order never change. Texts version 4 are made from
+/// these facts (ledger/evidence/evidence_signers.h).
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,7 @@ struct NumberRange {
 std::span<const NumberRange> fact_codes(std::uint16_t texts = 1);
 std::span<const NumberRange> fact_kinds(std::uint16_t texts = 1);
 
-/// The functions with which the ledger reads facts and names of institutions for evidence files.
+/// The functions with which the ledger reads facts, institutions and members for evidence files.
 ledger::FactReader fact_reader();
 
 }  // namespace baolian::contracts

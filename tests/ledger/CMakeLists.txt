@@ -7,6 +7,9 @@ baolian_test(baolian_ledger_test LABEL unit
 baolian_test(baolian_ledger_evidence_test LABEL unit
   SOURCES evidence_test.cpp evidence2_test.cpp json_test.cpp evidence_fixture.cpp fixture.cpp
   LINK baolian::ledger nlohmann_json::nlohmann_json)
+baolian_test(baolian_ledger_signers_test LABEL unit
+  SOURCES evidence_signers_test.cpp evidence_fixture.cpp fixture.cpp
+  LINK baolian::ledger)
 baolian_test(baolian_formats_doc_test LABEL unit
   SOURCES golden_evidence_test.cpp formats_doc_test.cpp formats_doc.cpp formats_examples.cpp formats_tables.cpp
           evidence_fixture.cpp fixture.cpp

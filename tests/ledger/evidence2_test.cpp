@@ -196,7 +196,7 @@ TEST_CASE("evidence 2: a file that does not verify is called what it is", "[evid
   CHECK(verdict("{\"a\": 1}\n") == Verdict::no_evidence);
   std::string newer = file;
   const std::string version = "\"version\": 2,\n \"words\"";
-  newer.replace(newer.find(version), version.size(), "\"version\": 4,\n \"words\"");
+  newer.replace(newer.find(version), version.size(), "\"version\": 5,\n \"words\"");
   CHECK(verdict(newer) == Verdict::newer_version);
   Genesis other = chain.network.genesis;
   other.name = "another chain";

@@ -86,7 +86,7 @@ void EvidenceChain::certify_height(Height height, std::size_t signers) {
 }
 
 FactReader fake_reader() {
-  FactReader reader;
+  FactReader reader = no_facts();
   reader.institution_key = [](const InstitutionId& id) {
     Bytes key = to_bytes("institution/");
     append(key, id.view());

@@ -70,6 +70,7 @@ std::map<std::string, std::string> format_tables() {
       StateQuestion, StateProofs, EpochTransition, FactGroup, Fact, Sentence>(tables);
   add<EvidenceAdditions, NameProofs, NamedInstitution, PersonStatement, PersonLink, PersonNumber>(
       tables);
+  add<SignerProofs, ProvedBlock, ProvedMember, MemberRow>(tables);
   add<ArchiveHead, ArchivedFrame, ArchiveCertificate>(tables);
   add<StoredBlock, TransactionRow, HeightRow, PositionedEntry, LogRun, RunItem, LeafPage,
       OperationPage, OperationRow, EventMark, IndexMark, StateChunk, StateRow>(tables);
@@ -97,6 +98,8 @@ std::map<std::string, std::string> format_tables() {
   tables["names 2"] = names_table(name_texts(2));
   tables["texts 3"] = texts_table(text_templates(3));
   tables["names 3"] = names_table(name_texts(3));
+  tables["texts 4"] = texts_table(text_templates(4));
+  tables["names 4"] = names_table(name_texts(4));
   tables["texts protocol 3"] = texts_table(protocol_3_templates());
   tables["names protocol 3"] = names_table(protocol_3_names());
   return tables;

@@ -21,6 +21,9 @@ baolian_test(baolian_node_verify_test LABEL unit
 baolian_test(baolian_node_discharges_test LABEL unit
   SOURCES claim_index_test.cpp claim_order_test.cpp corrections_at_desk_test.cpp decision_countersigner_test.cpp claim_filer_test.cpp policy_forms_test.cpp discharges_test.cpp recompute_test.cpp standing_decisions_test.cpp public_contents_test.cpp services_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
+baolian_test(baolian_node_large_network_test LABEL unit
+  SOURCES large_network_test.cpp
+  LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_figures_test LABEL unit
   SOURCES figures_test.cpp
   LINK baolian::node)

@@ -1,24 +1,46 @@
 // What files of version 2 have beside: names of institutions that joined after the genesis, and whose list it is.
+// Version 4 adds members and questions.
 
 import { decode, encode, hexToBytes } from './codec.mjs';
 import { headerHash, isValidSignature, merkleLeaf, sha256, signedBytes } from './crypto.mjs';
 import { inclusionRoot, stateRoot } from './merkle.mjs';
-import { InstitutionState, PersonLink } from './schemas.mjs';
+import { checkOperation } from './proofs.mjs';
+import { InstitutionState, MemberRow, PersonLink } from './schemas.mjs';
 import { demand } from './refuse.mjs';
 
 const OBJECT_PERSON_STATEMENT = 16;
 const SUBJECT_LOGS = ['reads_of_subject', 'denials_of_subject', 'consents_of_subject'];
 const CONTROL = /[\u0000-\u001f\u007f]/;
 
-export function checkNames({ evidence: { names }, certified, chainId, genesis }) {
-  const { header, history, institutions } = names;
+function checkInHistory({ header, history }, { certified, chainId }) {
   if (headerHash(header) === headerHash(certified)) {
     demand(history.length === 0, 'a history proof without need');
   } else {
-    demand(header.chain_id === chainId, 'the header of the names is of another chain');
+    demand(header.chain_id === chainId, 'a further header is of another chain');
     const root = inclusionRoot(merkleLeaf(hexToBytes(headerHash(header))), header.height, certified.height, history);
-    demand(root === certified.history_root, 'the header of the names is not in the history of the certified header');
+    demand(root === certified.history_root, 'a further header is not in the history of the certified header');
   }
+}
+
+export function checkBlocks(s) {
+  let above = -1n;
+  for (const block of s.evidence.blocks) {
+    const { header } = block;
+    demand(header.height > above, 'the blocks are out of order');
+    above = header.height;
+    checkInHistory(block, s);
+    for (const { row, state } of block.members) {
+      const key = Buffer.from('member/').toString('hex') + row.member.signing_key;
+      demand(stateRoot(key, encode(MemberRow, row).toString('hex'), state) === header.state_root, 'a member is not in the state');
+    }
+    for (const question of block.questions) checkOperation(header, question.leaf, question);
+  }
+}
+
+export function checkNames(s) {
+  const { genesis, evidence: { names } } = s;
+  const { header, institutions } = names;
+  checkInHistory(names, s);
   let above = '';
   for (const { id, name, value, state } of institutions) {
     demand(id > above, 'names are out of order');

@@ -3,18 +3,19 @@
 import { canonicalFile, constant, struct, text, u8, version } from './codec.mjs';
 import { decodeUtf8, parseJson } from './json.mjs';
 import {
-  Evidence, EvidenceAdditions, FactGroup, LogWindowProofs, LogWindowQuestion, OperationProofs, OperationQuestion, Sentence, StateProofs, StateQuestion,
+  Evidence, EvidenceAdditions, FactGroup, LogWindowProofs, LogWindowQuestion, OperationProofs, OperationQuestion, Sentence, SignerProofs,
+  StateProofs, StateQuestion,
 } from './schemas.mjs';
 import { chainIdOf, checkCertificate, checkHeader, checkHistory, followTrail, readGenesis } from './chain.mjs';
 import { checkLeaves, checkOperation, checkState, checkWindow } from './proofs.mjs';
-import { operationFacts, readLeaf, windowFacts } from './facts.mjs';
-import { checkNames, checkPerson } from './additions.mjs';
+import { knownOf, operationFacts, readLeaf, windowFacts } from './facts.mjs';
+import { checkBlocks, checkNames, checkPerson } from './additions.mjs';
 import { makeLimits, makeWords } from './words.mjs';
 import { Refused, demand } from './refuse.mjs';
 
 const MAX_FILE_BYTES = 268435456;
 const FORMAT = 'baolian-evidence';
-const VERSIONS = [1, 2, 3];
+const VERSIONS = [1, 2, 3, 4];
 
 const KINDS = new Map([
   ['log_window', [LogWindowQuestion, LogWindowProofs]],
@@ -33,6 +34,7 @@ function fileType(kind, number) {
     ['proofs', proofs],
     ...Evidence.fields,
     ...(number >= 2 ? EvidenceAdditions.fields : []),
+    ...(number >= 4 ? SignerProofs.fields : []),
   ]);
 }
 
@@ -91,6 +93,7 @@ const MAKE_FACTS = {
 };
 
 export function makeFacts(s) {
+  if (s.evidence.texts >= 4) s.known = knownOf(s);
   s.facts = MAKE_FACTS[s.kind](s);
   return s.facts;
 }
@@ -125,6 +128,7 @@ const FILE_STEPS = [
 const ADDED_STEPS = [
   ['the names are those of the state', (s) => checkNames(s), (s) => s.evidence.names],
   ['a bureau signed whose list this is', (s) => checkPerson(s), (s) => s.evidence.person],
+  ['the members and questions are those of the chain', (s) => checkBlocks(s), (s) => s.evidence.blocks?.[0]],
 ];
 
 const ANSWER_STEPS = [

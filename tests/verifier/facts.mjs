@@ -9,6 +9,7 @@ import { PROTOCOL_3 } from './protocol3.mjs';
 import { factRows } from './factrows.mjs';
 import { chainTime, civilTime, utcTime } from './civil.mjs';
 import { Refused, demand, refuse } from './refuse.mjs';
+import { attributed, membersOf, questionOf } from './signers.mjs';
 
 export const WHOLE_TRANSACTION = 65535;
 
@@ -116,8 +117,17 @@ export function leafFacts({ operation, receipt, form, kind, rows, context }, lin
   return facts;
 }
 
+// The members and questions on which facts of version 4 depend.
+export function knownOf(s) {
+  const questions = (s.evidence.blocks ?? []).flatMap((block) => block.questions.map(({ leaf }) => {
+    const read = readLeaf(leaf, 'a question', formAt(s, block.header.height));
+    return questionOf(read, leafFacts(read, null));
+  }));
+  return { members: membersOf(s), questions };
+}
+
 // place: {height, time, line} of the log entry, or of the header with line null.
-function factsOf(read, place) {
+function factsOf(read, place, known) {
   const { leaf, receipt, operation, form, kind } = read;
   const facts = [
     enforced('block_height', place.height),
@@ -128,7 +138,8 @@ function factsOf(read, place) {
   if (operation !== null && (form.texts === 1 || kind === undefined)) facts.push(enforced('operation_kind', operation.kind));
   facts.push(enforced('outcome', receipt.status));
   if (form.texts === 1 || receipt.code !== 0) facts.push(enforced('code', receipt.code));
-  return facts.concat(leafFacts(read, place.line));
+  const ofKind = leafFacts(read, place.line);
+  return facts.concat(form.texts >= 4 ? attributed(ofKind, read, known) : ofKind);
 }
 
 export function windowFacts(s) {
@@ -140,11 +151,11 @@ export function windowFacts(s) {
   return s.windowEntries.map(({ index, entry }, i) => ({
     entry: index,
     leaf: s.positions[i],
-    facts: factsOf(read[s.positions[i]], entry),
+    facts: factsOf(read[s.positions[i]], entry, s.known),
   }));
 }
 
 export function operationFacts(s) {
   const place = { height: s.header.height, time: s.header.timestamp, line: null };
-  return [{ entry: null, leaf: 0, facts: factsOf(readLeaf(s.evidence.proofs.leaf, 'the operation', formAt(s, s.header.height)), place) }];
+  return [{ entry: null, leaf: 0, facts: factsOf(readLeaf(s.evidence.proofs.leaf, 'the operation', formAt(s, s.header.height)), place, s.known) }];
 }

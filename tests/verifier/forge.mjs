@@ -93,7 +93,7 @@ const HEADER_FORGERIES = [
   }),
   forgery('certified header with other validators', CERTIFIED, 'remake', (e) => { certified(e).validators_hash = ZERO_HASH; }),
   forgery('chain id of another chain', CHAIN, 'keep', (e) => { e.chain_id = flipHex(e.chain_id); }),
-  forgery('texts of another version', FILE, 'keep', (e) => { e.texts = 3 - e.texts; }),
+  forgery('texts of another version', FILE, 'keep', (e) => { e.texts = e.texts === 1 ? 2 : 1; }),
 ];
 
 const HISTORY_FORGERIES = [
@@ -363,8 +363,27 @@ const ADDED_FORGERIES = [
   forgery('a statement left out', WORDS, 'keep', (e) => (e.person ?? null) !== null && ((e.person = null), true)),
 ];
 
+const BLOCKS = 'the members and questions';
+const provedMember = (e) => e.blocks?.flatMap((block) => block.members)[0]?.row;
+const provedQuestion = (e) => e.blocks?.flatMap((block) => block.questions)[0]?.leaf;
+const ofMember = (change) => (e, genesis) => provedMember(e) !== undefined && (change(provedMember(e), genesis), true);
+const ofQuestion = (change) => (e) => provedQuestion(e) !== undefined && (change(provedQuestion(e), e), true);
+const ofBlock = (change) => (e) => e.blocks?.[0] !== undefined && (change(e.blocks[0], e), true);
+
+// Of files of version 4.
+const SIGNER_FORGERIES = [
+  forgery('a member of another institution', BLOCKS, 'remake', ofMember((row) => { row.institution = flipHex(row.institution); })),
+  forgery('a member with another role', BLOCKS, 'remake', ofMember((row) => { row.member.roles = ['escrow_reader']; })),
+  forgery('a member with another key', BLOCKS, 'remake', ofMember((row) => { row.member.signing_key = flipHex(row.member.signing_key, 9); })),
+  forgery('a question at another place', BLOCKS, 'remake', ofQuestion((leaf) => { leaf.op_index += 1; })),
+  forgery('another question', BLOCKS, 'remake', ofQuestion((leaf) => { leaf.operation = flipHex(leaf.operation, 120); })),
+  forgery('the questions left out', FACTS, 'keep', ofQuestion((_, e) => e.blocks.forEach((block) => { block.questions = []; }))),
+  forgery('a block with another root', BLOCKS, 'remake', ofBlock(({ header }) => { header.parent_hash = flipHex(header.parent_hash); })),
+  forgery('a block twice', BLOCKS, 'remake', ofBlock((_, e) => repeat(e.blocks, 0))),
+];
+
 const COMMON = [
-  ...CERTIFICATE_FORGERIES, ...HEADER_FORGERIES, ...HISTORY_FORGERIES, ...TRAIL_FORGERIES, ...FACT_FORGERIES,
+  ...CERTIFICATE_FORGERIES, ...HEADER_FORGERIES, ...HISTORY_FORGERIES, ...TRAIL_FORGERIES, ...FACT_FORGERIES, ...SIGNER_FORGERIES,
 ];
 
 export const FORGERIES = {

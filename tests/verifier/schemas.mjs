@@ -334,6 +334,29 @@ export const OperationProofs = struct('OperationProofs', [
   ['path', list(PathStep, 0, 64)],
 ]);
 
+export const MemberRow = struct('MemberRow', [
+  ['version', version(1)],
+  ['institution', fixed(32)],
+  ['member', Member],
+]);
+
+const ProvedMember = struct('ProvedMember', [
+  ['row', MemberRow],
+  ['state', StateProof],
+]);
+
+const ProvedBlock = struct('ProvedBlock', [
+  ['header', Header],
+  ['history', list(fixed(32), 0, 64)],
+  ['members', list(ProvedMember, 0, 1000000)],
+  ['questions', list(OperationProofs, 0, 1000000)],
+]);
+
+// What files of version 4 have beside.
+export const SignerProofs = struct('SignerProofs', [
+  ['blocks', list(ProvedBlock, 0, 1000000)],
+]);
+
 export const StateQuestion = struct('StateQuestion', [
   ['key', bytes(1, 200)],
 ]);

@@ -22,6 +22,7 @@ import { Genesis, OperationLeaf } from './schemas.mjs';
 import { FORGERIES, GENESIS_FORGERIES, GENESIS_MISTAKES, TEXT_FORGERIES } from './forge.mjs';
 import { remake, reword } from './remake.mjs';
 import { randomOf } from './samples.mjs';
+import { attributed } from './signers.mjs';
 import { asVersion, genesisFile, makeAdditions, makeBadLeaves, makeChain, makeEvidence, makeHostile } from './synthetic.mjs';
 import { runTables, runVectors } from './vectors.mjs';
 
@@ -225,6 +226,23 @@ function testLeaves(file, fewest, form) {
   count(blocks.length >= fewest, `${file} has few leaves`);
 }
 
+function testAgreed() {
+  const homes = { sender: 'a', own: 'a', other: 'b' };
+  const members = { ofKey: (key) => homes[key] && { institution: homes[key] } };
+  for (const [by, capacity, key, wanted] of [
+    ['institution a and institution a', 'countersigner', 'own', 'stated institution a'],
+    ['institution a and institution b', 'countersigner', 'other', 'agreed institution a and institution b'],
+    ['sender and the bureau', 'countersigner', 'own', 'stated institution a'],
+    ['sender and the bureau', 'countersigner', 'other', 'agreed institution a and institution b'],
+    ['sender and attestor', 'attestor', 'unknown', 'stated unknown signers'],
+    ['sender and the person', 'person', 'other', 'stated institution a and person key'],
+  ]) {
+    const read = { leaf: { sender: 'sender' }, operation: { cosignatures: [{ capacity, key }] } };
+    const [fact] = attributed([{ name: 'giver', value: 'self', label: 'agreed', by }], read, { members, questions: [] });
+    count(`${fact.label} ${fact.by}` === wanted, `${by}, signed by ${key}`);
+  }
+}
+
 function testGenesis(genesis) {
   const { nodes } = genesis.institutions[1];
   nodes[1].address = '[::1]:65535';
@@ -295,6 +313,7 @@ function testDocument(document) {
   section('facts of protocol version 3', () => testLeaves('leaves3.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('facts of corrections and accounts', () => testLeaves('leaves_settlement.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('facts of products and policies', () => testLeaves('leaves_policies.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
+  section('agreed needs two institutions', testAgreed);
   section('examples of formats.md', () => runVectors(document).forEach(([name, ok]) => count(ok, `example ${name}`)));
   section('tables of formats.md', () => runTables(document).forEach(([name, ok]) => count(ok, `table ${name}`)));
 }

@@ -4,6 +4,7 @@ import { hexToBytes } from './codec.mjs';
 import { sha256 } from './crypto.mjs';
 import { signerOf } from './additions.mjs';
 import { WHOLE_TRANSACTION } from './facts.mjs';
+import { membersOf } from './signers.mjs';
 import { lookedUp, quoted, quotedUnlessPlain } from './speak.mjs';
 
 const NOT_PROVED = {
@@ -83,7 +84,7 @@ function summaryOfOperation(s, say, time) {
   const { sender } = s.evidence.proofs.leaf;
   const name = valueOf(group, 'operation');
   const code = valueOf(group, 'denied_because') ?? valueOf(group, 'code_name') ?? valueOf(group, 'code');
-  const institution = signerOf(s.genesis, sender)?.institution.name;
+  const institution = institutionName(s, membersOf(s).ofKey(sender)?.institution);
   const isBare = name === 'records.report' && code !== undefined;
   const words = isBare ? name : lookedUp(`operation=${name}`, name, s.evidence.texts);
   return [

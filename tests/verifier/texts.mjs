@@ -3,11 +3,12 @@
 import { PROTOCOL_3 } from './protocol3.mjs';
 import { NAMES_2, TEMPLATES_2 } from './texts2.mjs';
 import { NAMES_3, TEMPLATES_3 } from './texts3.mjs';
+import { NAMES_4, TEMPLATES_4 } from './texts4.mjs';
 
 // Each version has all rows of the earlier ones that it does not replace.
 const newest = (texts, row, ...tables) => tables.slice(0, texts).findLast((table) => table.has(row))?.get(row);
-export const templateOf = (texts, number) => newest(texts, number, TEMPLATES, TEMPLATES_2, TEMPLATES_3) ?? PROTOCOL_3.templates.get(number);
-export const nameOf = (texts, row) => newest(texts, row, NAMES, NAMES_2, NAMES_3) ?? (texts >= 2 ? PROTOCOL_3.names.get(row) : undefined);
+export const templateOf = (texts, number) => newest(texts, number, TEMPLATES, TEMPLATES_2, TEMPLATES_3, TEMPLATES_4) ?? PROTOCOL_3.templates.get(number);
+export const nameOf = (texts, row) => newest(texts, row, NAMES, NAMES_2, NAMES_3, NAMES_4) ?? (texts >= 2 ? PROTOCOL_3.names.get(row) : undefined);
 
 export const TEMPLATES = new Map([
   [1, {

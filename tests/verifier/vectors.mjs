@@ -10,6 +10,7 @@ import { AccumulatorAmount, ClaimsDecide, OPERATION_KINDS, OPERATION_KINDS_2 } f
 import { NAMES, TEMPLATES } from './texts.mjs';
 import { NAMES_2, TEMPLATES_2 } from './texts2.mjs';
 import { NAMES_3, TEMPLATES_3 } from './texts3.mjs';
+import { NAMES_4, TEMPLATES_4 } from './texts4.mjs';
 import { PROTOCOL_3 } from './protocol3.mjs';
 import { frontierRoot, rangeRoot, stateRoot } from './merkle.mjs';
 import { civilDate, civilTime, utcTime } from './civil.mjs';
@@ -143,6 +144,7 @@ const TABLES = [
   { codes: RECEIPT_CODES, kinds: OPERATION_KINDS, templates: TEMPLATES, names: NAMES },
   { codes: RECEIPT_CODES_2, kinds: OPERATION_KINDS_2, templates: TEMPLATES_2, names: NAMES_2 },
   { codes: new Map(), kinds: new Map(), templates: TEMPLATES_3, names: NAMES_3 },
+  { codes: new Map(), kinds: new Map(), templates: TEMPLATES_4, names: NAMES_4 },
 ];
 
 // The tables of texts, names, codes and kinds, as the document has them.

@@ -36,7 +36,9 @@ std::string basis_words(const json& access) {
   if (kind == "legal") return "order";
   const auto id = access.find("basis_id");
   const bool has_id = id != access.end() && id->is_string();
-  if (kind == "care") return has_id ? "care of a patient" : "care, no registration named";
+  if (kind == "care") {
+    return has_id ? "own record, registration not checked" : "own record, no registration named";
+  }
   return has_id ? kind + " " + short_id(*id) : kind + ", none named";
 }
 
@@ -71,7 +73,7 @@ void add_access_row(input::Table& table, const json& access) {
        is_for_person ? "person"
        : access.contains("letter_for_name")
            ? "program, letter for " + text_at(access, "letter_for_name")
-       : access.value("for_unnamed_person", false) ? "program, for a person"
+       : access.value("for_unnamed_person", false) ? "program, for an unnamed member"
                                                    : text_at(access, "read_by"),
        purpose_words(access), basis_words(access), outcome_words(access),
        short_id(access.value("record", json()))});
@@ -151,7 +153,8 @@ void print_refused(const json& answer) {
   const auto found = answer.find("refused");
   if (found == answer.end() || *found == 0) return;
   fmt::print("{}refused: baolian audit denials --record {}\n",
-             found->is_number() ? fmt::format("{} were ", number_at(answer, "refused")) : "",
+             found->is_number() ? fmt::format("{} were ", number_at(answer, "refused"))
+                                : "not known how many were ",
              short_id(answer.value("record", json())));
 }
 

@@ -86,7 +86,7 @@ Result<json> ask(Context& context, const AuditQuery& query) {
   TRY(json answer, client.request_list("/v1/audit/log?" + where, "entries"));
   if (!query.prove.empty()) {
     TRY(const std::string evidence, fetch_evidence(client, where));
-    TRY(write_text_file(query.prove, evidence));
+    TRY(write_evidence_file(query.prove, evidence, Readers::everybody));
     answer["evidence"] = query.prove;
   }
   return answer;
@@ -118,7 +118,7 @@ Result<json> prove_operation(const Context& context, const OperationQuery& query
   TRY(ApiClient client, context.connect());
   TRY(const std::string evidence,
       fetch_evidence(client, fmt::format("height={}&leaf={}", query.height, query.leaf)));
-  TRY(write_text_file(query.prove, evidence));
+  TRY(write_evidence_file(query.prove, evidence, Readers::everybody));
   return json{{"evidence", query.prove}};
 }
 

@@ -4,10 +4,12 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <functional>
 #include <iostream>
 
 #include "cli/output.h"
 #include "core/bytes.h"
+#include "ledger/evidence/evidence_file.h"
 
 namespace baolian::cli {
 namespace {
@@ -49,6 +51,37 @@ std::string evidence_name(const std::string& file, const json& lists, std::size_
       .string();
 }
 
+/// Asks for the version that the user named. Otherwise it asks for the newest one, and then for
+/// those that nodes of earlier releases know.
+Result<std::string> in_known_version(const ApiClient& client,
+                                     const std::function<Result<std::string>(int)>& ask) {
+  if (client.evidence_version() != 0) return ask(client.evidence_version());
+  for (int version = ledger::kEvidenceVersionMax;; --version) {
+    auto answer = ask(version);
+    // The node's own code stands at the beginning of the text.
+    const bool is_unknown = !answer && answer.error().context.starts_with(R"("bad_argument")");
+    if (!is_unknown || version == 2) return answer;
+  }
+}
+
+/// Whether the text has this member at its top level, in the layout of evidence files.
+bool has_member(std::string_view text, std::string_view member) {
+  return text.find(fmt::format("\n {},", member)) != std::string_view::npos;
+}
+
+Result<void> check_replaceable(const std::string& path) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return ok();
+  const auto text = read_text_file(path, ledger::kEvidenceBytesMax);
+  if (text && (text->empty() || has_member(*text, R"("format": "baolian-evidence")") ||
+               has_member(*text, R"("format": "baolian-opened-claim")"))) {
+    return ok();
+  }
+  return fail(Errc::bad_argument, path +
+                                      " exists and is no evidence file, so it was not replaced: "
+                                      "name another file with --prove");
+}
+
 /// Of one list, or of the operation that stands in a list's place. The bureau's statement, if the
 /// answer has one for this list, goes into the file.
 Result<std::string> evidence_of_list(ApiClient& client, const json& answer, const json& list) {
@@ -62,13 +95,14 @@ Result<std::string> evidence_of_list(ApiClient& client, const json& answer, cons
     json body = {{"kind", text_at(list, "kind")},
                  {"id", text_at(list, "id")},
                  {"from_ms", number_at(answer, "from_ms")},
-                 {"statement", text_at(statement, "canonical")},
-                 {"version", 3}};
+                 {"statement", text_at(statement, "canonical")}};
     if (answer.contains("to_ms") && answer["to_ms"].is_number()) body["to_ms"] = answer["to_ms"];
-    auto newest = client.request_text("POST", "/v1/audit/evidence", body.dump());
-    if (newest || newest.error().code != Errc::bad_argument) return newest;
-    body.erase("version");
-    return client.request_text("POST", "/v1/audit/evidence", body.dump());
+    return in_known_version(client, [&](int version) {
+      body["version"] = version;
+      // The first nodes with this route know no member "version", and answer in version 2.
+      if (version == 2) body.erase("version");
+      return client.request_text("POST", "/v1/audit/evidence", body.dump());
+    });
   }
   // A consent that ended in the period was given before it.
   const bool is_of_consents = text_at(list, "kind") == "consents_of_subject";
@@ -87,7 +121,9 @@ void add_period_options(CLI::App& command, AuditQuery& query) {
   command.add_option("--from", query.from,
                      "start of the period: a day of the chain's time zone, or a time");
   command.add_option("--to", query.to, "its end; a day without time is included; default now");
-  command.add_option("--prove", query.prove, "write evidence that `baolian verify` takes");
+  command.add_option(
+      "--prove", query.prove,
+      "write evidence that `baolian verify` takes; for an older program add --evidence-version 3");
 }
 
 void add_window_options(CLI::App& command, AuditQuery& query) {
@@ -148,9 +184,15 @@ std::string counted(std::size_t count, const char* one, const char* many) {
 }
 
 Result<std::string> fetch_evidence(ApiClient& client, const std::string& what) {
-  auto newest = client.request_text("GET", "/v1/audit/evidence?version=3&" + what);
-  if (newest || newest.error().code != Errc::bad_argument) return newest;
-  return client.request_text("GET", "/v1/audit/evidence?version=2&" + what);
+  return in_known_version(client, [&](int version) {
+    return client.request_text("GET",
+                               fmt::format("/v1/audit/evidence?version={}&{}", version, what));
+  });
+}
+
+Result<void> write_evidence_file(const std::string& path, std::string_view text, Readers readers) {
+  TRY(check_replaceable(path));
+  return write_text_file(path, text, readers);
 }
 
 Result<void> write_evidence(ApiClient& client, json& answer, const std::string& file) {
@@ -159,12 +201,19 @@ Result<void> write_evidence(ApiClient& client, json& answer, const std::string& 
   if (lists.empty()) {
     return fail(Errc::not_found, "there is no list to prove: nothing was ever entered");
   }
+  for (std::size_t i = 0; i < lists.size(); ++i) {
+    TRY(check_replaceable(evidence_name(file, lists, i)));
+  }
   json files = json::array();
   for (std::size_t i = 0; i < lists.size(); ++i) {
     TRY(const std::string evidence, evidence_of_list(client, answer, lists[i]));
     const std::string name = evidence_name(file, lists, i);
     TRY(write_text_file(name, evidence, Readers::owner));
     files.push_back(name);
+    for (unsigned version = 1; version <= ledger::kEvidenceVersionMax; ++version) {
+      if (has_member(evidence, fmt::format("\"version\": {}", version)))
+        answer["evidence_version"] = version;
+    }
   }
   answer["evidence"] = std::move(files);
   return ok();
@@ -190,11 +239,13 @@ void print_evidence(const Context& context, const json& answer) {
         "\nbaolian audit denials --institution NAME --prove FILE, at the bureau\n",
         missing);
   }
+  const bool names_askers = number_at(answer, "evidence_version") >= 4;
   std::size_t in_staff_log = 0;
   std::size_t for_persons = 0;
   for (const json& access : answer.value("accesses", json::array())) {
     in_staff_log += access.value("height", json()).is_null() ? 1U : 0U;
-    for_persons += access.contains("asked_by") ? 1U : 0U;
+    for_persons +=
+        access.contains(names_askers ? "asked_by_not_in_evidence" : "asked_by") ? 1U : 0U;
   }
   if (in_staff_log > 0) {
     fmt::print("NOT IN THE EVIDENCE: {} rows of this institution's own list, 'audit staff'\n",

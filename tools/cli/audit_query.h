@@ -53,6 +53,8 @@ std::string counted(std::size_t count, const char* one, const char* many);
 /// The evidence file of an operation or a list, which `what` names as a query. Nodes of earlier
 /// releases answer in an older version.
 Result<std::string> fetch_evidence(ApiClient& client, const std::string& what);
+/// Writes evidence. Returns: Errc::bad_argument if that would replace a file that is no evidence.
+Result<void> write_evidence_file(const std::string& path, std::string_view text, Readers readers);
 /// Evidence of every list that the answer names under "lists", for its period: one list goes to
 /// `file`, several go to one file each beside it. An entry with "height" and "leaf" is an operation
 /// instead of a list. Their names stand in the answer's "evidence". No `file`: nothing is done.

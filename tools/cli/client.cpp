@@ -332,6 +332,7 @@ Result<ApiClient> Context::connect() const {
   TRY(const Profile profile, load_profile(profile_path));
   TRY(ApiClient client, ApiClient::connect(profile, timeout_ms));
   client.use_request_id(request_id);
+  client.use_evidence_version(evidence_version);
   return client;
 }
 

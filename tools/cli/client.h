@@ -56,6 +56,9 @@ class ApiClient {
 
   /// The request id of the next writes; without it each has a new one.
   void use_request_id(std::string id) { request_id_ = std::move(id); }
+  /// The version in which evidence is asked for; 0: the newest that the node knows.
+  void use_evidence_version(std::uint16_t version) { evidence_version_ = version; }
+  std::uint16_t evidence_version() const { return evidence_version_; }
 
   /// The answer's JSON. Errors of the API become Errors with the API's own words; that of a write
   /// whose outcome is open says the request id under which to ask again.
@@ -79,6 +82,7 @@ class ApiClient {
   std::unique_ptr<crypto::Signer> signer_;
   ChainId chain_;
   std::string request_id_;
+  std::uint16_t evidence_version_ = 0;
   Hash server_;  ///< the node's certificate: a request signed for it is of no use elsewhere
 };
 
@@ -87,7 +91,8 @@ struct Context {
   std::string profile_path;  ///< --profile, or the environment's BAOLIAN_PROFILE
   bool json = false;
   std::uint32_t timeout_ms = ApiClient::kTimeoutMs;
-  std::string request_id;  ///< --request-id
+  std::string request_id;              ///< --request-id
+  std::uint16_t evidence_version = 0;  ///< --evidence-version
   Exit exit = Exit::ok;
 
   Result<ApiClient> connect() const;

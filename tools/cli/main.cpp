@@ -16,6 +16,7 @@
 #include "cli/terminal.h"
 #include "cli/token_commands.h"
 #include "crypto/random.h"
+#include "ledger/evidence/evidence_file.h"
 #include "node/base/version.h"
 #include "protect_process.h"
 
@@ -70,6 +71,9 @@ int run(int argc, char** argv) {
       "--request-id", context.request_id,
       "32 hexadecimal digits. Repeats a write safely: a known request id returns the first "
       "outcome");
+  app.add_option("--evidence-version", context.evidence_version,
+                 "with --prove: an earlier version of the file, for a recipient's older program")
+      ->check(CLI::Range(1, int{baolian::ledger::kEvidenceVersionMax}));
   app.require_subcommand(1);
   app.fallthrough();
 

@@ -367,19 +367,17 @@ Result<ledger::Genesis> load_genesis(const std::string& path) {
   return genesis;
 }
 
-/// The page must not replace what it is about, and a page of an earlier file must not stay for one
-/// that fails.
+/// The page replaces only an earlier page. That one must not stay for a file that fails.
 Result<void> make_room_for_page(const VerifyOptions& options) {
   if (options.output.empty()) return ok();
   std::error_code error;
-  for (const std::string& input : {options.file, options.genesis}) {
-    if (std::filesystem::equivalent(options.output, input, error)) {
-      return fail(Errc::bad_argument, "--output would replace " + input + ": name another file");
-    }
+  if (!std::filesystem::is_regular_file(options.output, error)) return ok();
+  const auto text = read_text_file(options.output, kEvidenceFileMax);
+  if (!text || !(text->empty() || is_evidence_page(*text))) {
+    return fail(Errc::bad_argument, "--output would replace " + options.output +
+                                        ", which is no page of evidence: name another file");
   }
-  if (std::filesystem::is_regular_file(options.output, error)) {
-    std::filesystem::remove(options.output, error);
-  }
+  std::filesystem::remove(options.output, error);
   return ok();
 }
 

@@ -18,6 +18,9 @@ td, li { overflow-wrap: anywhere; }
 @page { size: A4 landscape; margin: 12mm; }
 )";
 
+constexpr const char* kTitleEn = "Verified evidence";
+constexpr const char* kTitleZh = "已验证的证据";
+
 std::string escaped(const std::string& text) {
   std::string out;
   for (const char c : input::printable(text)) {
@@ -54,14 +57,20 @@ std::string_view heading_of_added(ledger::Language language) {
              : "以下内容不属于证据，由监管机构的程序写入，不能得到证明：";
 }
 
+bool is_evidence_page(std::string_view text) {
+  const auto has_title = [&](const char* title) {
+    return text.find(fmt::format("<body>\n<h1>{}</h1>", title)) != std::string_view::npos;
+  };
+  return text.starts_with("<!DOCTYPE html>") && (has_title(kTitleEn) || has_title(kTitleZh));
+}
+
 std::string evidence_page(const ledger::EvidenceReport& report, const PageOptions& options) {
   const bool is_english = options.language == ledger::Language::en;
   const auto pick = [&](const char* en, const char* zh) { return is_english ? en : zh; };
   std::string out = fmt::format(
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n<title>{}</title>\n"
       "<style>{}</style>\n</head>\n<body>\n<h1>{}</h1>\n",
-      enum_name(options.language), escaped(options.file_name), kStyle,
-      pick("Verified evidence", "已验证的证据"));
+      enum_name(options.language), escaped(options.file_name), kStyle, pick(kTitleEn, kTitleZh));
   out += elements("p", options.opened) + elements("p", report.summary()) + table(report);
   if (options.with_facts) {
     for (const auto& facts : report.facts()) {

@@ -20,6 +20,9 @@ struct PageOptions {
 /// Says that nothing proves the texts that follow.
 std::string_view heading_of_added(ledger::Language language);
 
+/// Whether evidence_page() wrote this text.
+bool is_evidence_page(std::string_view text);
+
 /// One HTML file without scripts or outside parts: every row, and every fact if wanted.
 std::string evidence_page(const ledger::EvidenceReport& report, const PageOptions& options);
 

@@ -41,11 +41,11 @@ class EvidenceDraft {
 
 /// Version 1 is the default, because older programs verify no other. Version 2 adds a summary, the
 /// operations of protocol version 2, names of institutions and statements on persons. Version 3
-/// says which accesses the lists about a person lack.
+/// says which accesses the lists about a person lack. Version 4 names who signed and who acted.
 inline constexpr std::uint16_t kEvidenceVersionDefault = 1;
 
 /// Proves the entries of a log with from <= time < to, and that none is missing. `version`, here
-/// and below, is that of the file: 1 to 3, else Errc::bad_argument. Returns: Errc::bad_argument if
+/// and below, is that of the file: 1 to 4, else Errc::bad_argument. Returns: Errc::bad_argument if
 /// from > to; Errc::not_certified if the newest block is older than `to` (choose an earlier end, or
 /// repeat after the next block); Errc::limit_exceeded for more than 100,000 entries (use shorter
 /// windows); Errc::pruned if this node no longer has bodies of the window; Errc::evidence_invalid

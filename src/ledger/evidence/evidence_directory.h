@@ -16,19 +16,22 @@ class Directory {
  public:
   struct Entry {
     InstitutionId institution;
+    MemberId id;
     MemberKind kind{};
     std::vector<Role> roles;
   };
 
-  Directory(const Genesis& genesis, const std::optional<NameProofs>& names);
+  Directory(const Genesis& genesis, const Evidence& evidence);
 
   /// nullptr if neither the genesis nor the file names the institution.
   const std::string* find_institution(const InstitutionId& id) const;
-  /// nullptr if the genesis does not have the member.
+  /// nullptr if neither has the member.
   const Entry* find_member(const InstitutionId& institution, const MemberId& id) const;
   const Entry* find_member(const PublicKey& signing_key) const;
 
  private:
+  void add(const InstitutionId& institution, const Member& member);
+
   std::map<InstitutionId, std::string> institutions_;
   std::vector<Entry> members_;
   std::map<std::pair<InstitutionId, MemberId>, std::size_t> by_id_;

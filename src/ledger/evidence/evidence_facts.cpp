@@ -6,6 +6,7 @@
 #include <set>
 
 #include "ledger/chain/log_proof.h"
+#include "ledger/evidence/evidence_signers.h"
 #include "ledger/evidence/evidence_texts.h"
 #include "ledger/members.h"
 
@@ -71,7 +72,7 @@ std::vector<Fact> frame_facts(const OperationLeaf& leaf, const std::optional<Ope
 
 /// The facts of every operation leaf, and those that the reader adds for its kind.
 Result<std::vector<Fact>> leaf_facts(const OperationLeaf& leaf, const FactReader& reader,
-                                     const FactForm& form) {
+                                     const FactForm& form, const Signers& signers) {
   const auto receipt = decode<Receipt>(leaf.receipt);
   if (!receipt)
     return invalid_evidence("the receipt of a leaf does not decode: " + receipt.error().context);
@@ -85,6 +86,7 @@ Result<std::vector<Fact>> leaf_facts(const OperationLeaf& leaf, const FactReader
     operation = std::move(*decoded);
   }
   TRY(std::vector<Fact> more, reader.facts(leaf, form));
+  if (form.texts >= 4 && operation) more = signers.attribute(leaf, *operation, std::move(more));
   const bool has_kind = !more.empty() && more.front().name == "operation";
   std::vector<Fact> facts = frame_facts(leaf, operation, *receipt, has_kind, form.texts);
   for (Fact& fact : more) {
@@ -122,7 +124,7 @@ std::vector<Fact> shown(TimeMs time, Height height, std::optional<std::uint16_t>
 }
 
 Result<std::vector<FactGroup>> window_facts(const Evidence& evidence, const Genesis& genesis,
-                                            const FactReader& reader) {
+                                            const FactReader& reader, const Signers& signers) {
   const auto& question = std::get<LogWindowQuestion>(evidence.question);
   const auto* const proofs = std::get_if<LogWindowProofs>(&evidence.proofs);
   ASSERT(proofs != nullptr);
@@ -139,7 +141,7 @@ Result<std::vector<FactGroup>> window_facts(const Evidence& evidence, const Gene
     const FactForm form = form_at(evidence, genesis, entry.height);
     auto& facts = by_leaf[leaf->second];
     if (!facts) {
-      TRY(facts.emplace(), leaf_facts(proofs->leaves[leaf->second], reader, form));
+      TRY(facts.emplace(), leaf_facts(proofs->leaves[leaf->second], reader, form, signers));
     }
     groups.push_back({.entry = index++,
                       .leaf = leaf->second,
@@ -174,19 +176,31 @@ FactReader no_facts() {
             return std::vector<Fact>{};
           },
           .institution_key = [](const InstitutionId& id) { return to_bytes(id.view()); },
-          .institution_name = [](BytesView) { return std::optional<std::string>{}; }};
+          .institution_name = [](BytesView) { return std::optional<std::string>{}; },
+          .member_key = [](const PublicKey& key) { return to_bytes(key.view()); },
+          .signing_key = [](const StateReader&, const InstitutionId&,
+                            const MemberId&) { return std::optional<PublicKey>{}; },
+          .is_question = [](const OperationLeaf&) { return false; }};
 }
 
 Result<std::vector<FactGroup>> collect_facts(const Evidence& evidence, const Genesis& genesis,
                                              const FactReader& reader) {
+  Signers signers(evidence, genesis);
+  for (const ProvedBlock& block : evidence.signers.blocks) {
+    const FactForm form = form_at(evidence, genesis, block.header.height);
+    for (const OperationProofs& question : block.questions) {
+      TRY(const std::vector<Fact> facts, leaf_facts(question.leaf, reader, form, signers));
+      TRY(signers.add_question(question.leaf, facts));
+    }
+  }
   if (std::holds_alternative<LogWindowQuestion>(evidence.question)) {
-    return window_facts(evidence, genesis, reader);
+    return window_facts(evidence, genesis, reader, signers);
   }
   std::vector<FactGroup> groups;
   if (const auto* proofs = std::get_if<OperationProofs>(&evidence.proofs)) {
     const Header& header = evidence.header;
     const FactForm form = form_at(evidence, genesis, header.height);
-    TRY(const std::vector<Fact> of_leaf, leaf_facts(proofs->leaf, reader, form));
+    TRY(const std::vector<Fact> of_leaf, leaf_facts(proofs->leaf, reader, form, signers));
     groups.push_back(
         {.entry = std::nullopt,
          .leaf = 0,
@@ -200,10 +214,12 @@ bool is_institution_fact(std::string_view name) {
          kInstitutionFacts.end();
 }
 
-std::vector<InstitutionId> unnamed_institutions(const std::vector<FactGroup>& facts,
-                                                const Genesis& genesis) {
+std::vector<InstitutionId> unnamed_institutions(const Evidence& evidence, const Genesis& genesis) {
   std::set<InstitutionId> out;
-  for (const FactGroup& group : facts) {
+  for (const ProvedBlock& block : evidence.signers.blocks) {
+    for (const ProvedMember& one : block.members) out.insert(one.row.institution);
+  }
+  for (const FactGroup& group : evidence.facts) {
     for (const Fact& fact : group.facts) {
       if (!is_institution_fact(fact.name)) continue;
       if (const auto id = InstitutionId::from_hex_text(fact.value)) out.insert(*id);

@@ -40,7 +40,22 @@ struct FactReader {
   /// malformed value.
   std::function<Bytes(const InstitutionId&)> institution_key;
   std::function<std::optional<std::string>(BytesView)> institution_name;
+  /// The state key of a member's row, whose value is a MemberRow, and a member's present key.
+  std::function<Bytes(const PublicKey&)> member_key;
+  std::function<std::optional<PublicKey>(const StateReader&, const InstitutionId&, const MemberId&)>
+      signing_key;
+  /// Whether the leaf is a member's question that the chain has recorded.
+  std::function<bool(const OperationLeaf&)> is_question;
 };
+
+/// A transaction can have the questions of several members, each followed by the readings for it.
+/// A reading shows its question by the first bytes of its request id, so that evidence needs none
+/// of the readings in between, which are about other persons.
+inline constexpr std::size_t kSharedIdBytes = 12;
+/// The request id of a reading for this question. `number` counts from 1.
+RequestId reading_request_id(RequestId question, std::uint32_t number);
+/// Whether the reading directly follows the question, or follows it and has such a request id.
+bool is_tied_to_question(const OperationLeaf& reading, const OperationLeaf& question);
 
 /// A reader that knows no kind, so that evidence shows only the facts that the ledger reads.
 FactReader no_facts();
@@ -56,8 +71,7 @@ Result<std::vector<FactGroup>> collect_facts(const Evidence& evidence, const Gen
 /// Whether the value of a fact with this name is the id of an institution.
 bool is_institution_fact(std::string_view name);
 
-/// Ids of institutions that the facts mention and the genesis does not have, ascending.
-std::vector<InstitutionId> unnamed_institutions(const std::vector<FactGroup>& facts,
-                                                const Genesis& genesis);
+/// Ids of institutions that facts or members mention and the genesis does not have, ascending.
+std::vector<InstitutionId> unnamed_institutions(const Evidence& evidence, const Genesis& genesis);
 
 }  // namespace baolian::ledger

@@ -59,6 +59,7 @@ std::string evidence_text(const Evidence& evidence) {
   object["format"] = kEvidenceFormat;
   object["version"] = evidence.texts;
   if (evidence.texts >= 2) object.update(to_json_form(evidence.added));
+  if (evidence.texts >= 4) object.update(to_json_form(evidence.signers));
   object["question"] =
       std::visit([](const auto& question) { return to_json_form(question); }, evidence.question);
   object["question"]["kind"] = question_kind(evidence.question);
@@ -75,6 +76,12 @@ Result<Evidence> parse_evidence(std::string_view text) {
   if (version >= 2) {
     TRY(added, take_additions(object));
   }
+  SignerProofs signers;
+  if (version >= 4) {
+    Json part = Json::object();
+    TRY(part["blocks"], take(object, "blocks"));
+    TRY(signers, from_json_form<SignerProofs>(part));
+  }
   TRY(Json question, take(object, "question"));
   TRY(const Json proofs, take(object, "proofs"));
   if (!question.is_object()) return fail(Errc::bad_json, "question: expected an object");
@@ -85,6 +92,7 @@ Result<Evidence> parse_evidence(std::string_view text) {
                                     " has texts of the same version");
   }
   evidence.added = std::move(added);
+  evidence.signers = std::move(signers);
   if (kind == kQuestionKinds[0]) {
     TRY((read_kind<LogWindowQuestion, LogWindowProofs>(question, proofs, evidence)));
   } else if (kind == kQuestionKinds[1]) {

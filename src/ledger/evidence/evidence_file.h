@@ -14,6 +14,7 @@
 #include "crypto/certificate.h"
 #include "ledger/chain/chain.h"
 #include "ledger/evidence/person_statement.h"
+#include "ledger/genesis.h"
 #include "ledger/header.h"
 #include "ledger/log.h"
 #include "ledger/storage/state_tree.h"
@@ -26,7 +27,7 @@ namespace baolian::ledger {
 inline constexpr std::string_view kEvidenceFormat = "baolian-evidence";
 /// The newest file version that this program writes and reads. A file of version n has texts of
 /// version n.
-inline constexpr std::uint16_t kEvidenceVersionMax = 3;
+inline constexpr std::uint16_t kEvidenceVersionMax = 4;
 inline constexpr std::size_t kEvidenceBytesMax = 256 * 1024 * 1024;
 
 // ------------------------------------------------------------------ questions
@@ -118,7 +119,7 @@ using EvidenceProofs = std::variant<LogWindowProofs, OperationProofs, StateProof
 /// How far a fact can be trusted (docs/contracts.md).
 enum class Label : std::uint8_t {
   enforced = 1,    ///< every validator checked it
-  agreed = 2,      ///< two parties with different interests signed it
+  agreed = 2,      ///< two institutions signed it
   stated = 3,      ///< `by` signed it; no other party checked it
   recomputed = 4,  ///< the verifier opened the inputs and computed it again
 };
@@ -189,6 +190,7 @@ struct NamedInstitution {
 };
 
 struct NameProofs {
+  static constexpr std::uint32_t kInstitutionsMax = 1000;
   Header header;
   std::vector<Hash> history;
   std::vector<NamedInstitution> institutions;
@@ -198,7 +200,7 @@ struct NameProofs {
       FIELD(history, at_most(64),
             "inclusion path of header in the certified header's history_root; empty if it is that "
             "header"),
-      FIELD(institutions, between(1, 1000), "ascending by id"),
+      FIELD(institutions, between(1, kInstitutionsMax), "ascending by id"),
   };
 };
 
@@ -211,6 +213,50 @@ struct EvidenceAdditions {
       FIELD(names, "institutions of the facts that are not in the genesis; null if there are none"),
       FIELD(person, "whose list this is, stated by a bureau; null: the file does not say it"),
   };
+};
+
+// ------------------------------------------------------------------ signers, since version 4
+
+/// The value of a row member/KEY of the state.
+struct MemberRow {
+  Version<1> version;
+  InstitutionId institution;
+  Member member;
+
+  FIELDS(MemberRow){FIELD(institution, "where it belongs"), FIELD(member, "as registered")};
+};
+
+struct ProvedMember {
+  MemberRow row;
+  StateProof state;
+
+  FIELDS(ProvedMember){
+      FIELD(row, "a member or key that the genesis does not have"),
+      FIELD(state, "the row member/KEY under state_root"),
+  };
+};
+
+/// Institution, kind and roles of a member never change, so its row may be proved at any height.
+struct ProvedBlock {
+  static constexpr std::uint32_t kItemsMax = 1'000'000;
+  Header header;
+  std::vector<Hash> history;
+  std::vector<ProvedMember> members;
+  std::vector<OperationProofs> questions;
+
+  FIELDS(ProvedBlock){
+      FIELD(header, "the block under whose roots members and questions stand"),
+      FIELD(history, at_most(64), "as in NameProofs"),
+      FIELD(members, at_most(kItemsMax), "who signed or acted"),
+      FIELD(questions, at_most(kItemsMax), "recorded questions for which a program read"),
+  };
+};
+
+/// What a file has since version 4 in addition to version 3.
+struct SignerProofs {
+  std::vector<ProvedBlock> blocks;
+
+  FIELDS(SignerProofs){FIELD(blocks, at_most(ProvedBlock::kItemsMax), "ascending by height")};
 };
 
 // ------------------------------------------------------------------ the file
@@ -229,9 +275,10 @@ struct Evidence {
   std::vector<Sentence> words;
   std::vector<Sentence> limits;
   EvidenceAdditions added;
+  SignerProofs signers;
 
   /// The members that are written in the JSON form of their type. Question and proofs are written
-  /// by kind; the additions follow since version 2.
+  /// by kind; the additions follow since version 2, the signers since version 4.
   FIELDS(Evidence){
       FIELD(texts, "version of the tables of texts, names and facts"),
       FIELD(chain_id, "H(canonical genesis)"),

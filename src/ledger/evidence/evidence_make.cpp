@@ -5,6 +5,7 @@
 
 #include "ledger/chain/log_proof.h"
 #include "ledger/evidence/evidence.h"
+#include "ledger/evidence/evidence_signer_proofs.h"
 #include "ledger/evidence/evidence_texts.h"
 #include "ledger/trail.h"
 
@@ -33,16 +34,6 @@ Result<std::vector<OperationLeaf>> leaves_of(const Chain& chain,
     }
     known.insert(entry.leaf_hash);
     out.push_back(std::move(leaf));
-  }
-  return out;
-}
-
-/// The same path with the side of each sibling, which replaces index and size (RFC 9162 2.1.3.2).
-std::vector<PathStep> with_sides(std::span<const Hash> path, std::uint64_t index,
-                                 std::uint64_t size) {
-  std::vector<PathStep> out;
-  for (const bool is_left : left_siblings(index, size)) {
-    out.push_back({.side = is_left ? Side::left : Side::right, .hash = path[out.size()]});
   }
   return out;
 }
@@ -114,7 +105,10 @@ class EvidenceMaker {
     }
     TRY(evidence.facts, collect_facts(evidence, chain_.genesis(), reader));
     if (evidence.texts == 1) return std::move(draft_);
-    const auto unnamed = unnamed_institutions(evidence.facts, chain_.genesis());
+    if (evidence.texts >= 4) TRY(prove_signers(evidence, chain_, reader));
+    auto unnamed = unnamed_institutions(evidence, chain_.genesis());
+    // Further institutions appear with their ids.
+    unnamed.resize(std::min<std::size_t>(unnamed.size(), NameProofs::kInstitutionsMax));
     if (unnamed.empty()) return std::move(draft_);
     TRY(NameProofs names, prove_names(chain_, unnamed, reader));
     if (!names.institutions.empty()) evidence.added.names = std::move(names);
@@ -127,8 +121,10 @@ class EvidenceMaker {
 };
 
 Height EvidenceDraft::at() const {
-  const Height own = evidence_.header.height;
-  return evidence_.added.names ? std::max(own, evidence_.added.names->header.height) : own;
+  Height out = evidence_.header.height;
+  if (evidence_.added.names) out = std::max(out, evidence_.added.names->header.height);
+  for (const ProvedBlock& one : evidence_.signers.blocks) out = std::max(out, one.header.height);
+  return out;
 }
 
 Result<void> EvidenceDraft::add_person(PersonStatement statement, const Chain& chain,
@@ -214,6 +210,10 @@ Result<std::string> finish_evidence(const Chain& chain, const EvidenceDraft& dra
   if (evidence.added.names && evidence.added.names->header.height != certified) {
     TRY(evidence.added.names->history,
         chain.prove_history(evidence.added.names->header.height, certified));
+  }
+  for (ProvedBlock& block : evidence.signers.blocks) {
+    if (block.header.height == certified) continue;
+    TRY(block.history, chain.prove_history(block.header.height, certified));
   }
   TRY(evidence.trail, chain.trail(evidence.certificate.epoch));
   evidence.words = evidence_words(evidence, chain.genesis());

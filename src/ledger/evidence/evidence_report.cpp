@@ -51,13 +51,17 @@ constexpr std::array<std::string_view, 10> kObjects = {
     "record",  "claim",  "claim_filed", "claim_withdrawn", "consent",
     "product", "policy", "catalog",     "encounter",       "subject"};
 
+/// Facts whose value is the id of a member.
+constexpr std::array<std::string_view, 4> kMemberFacts = {"member", "asked_by", "employee",
+                                                          "acting_program"};
+
 }  // namespace
 
 EvidenceReport::EvidenceReport(const Evidence& evidence, const Genesis& genesis, Language language)
     : evidence_(evidence),
       language_(language),
       began_with_version_1_(first_members(genesis).epoch().protocol_version < 2),
-      directory_(genesis, evidence.added.names),
+      directory_(genesis, evidence),
       speaker_(kEvidenceVersionMax) {}
 
 std::string EvidenceReport::pick(const TwoTexts& texts) const {
@@ -130,28 +134,40 @@ std::string EvidenceReport::sender(const std::string& key) const {
   return institution(member->institution.hex()) + ", " + roles(member);
 }
 
-/// Roles of the member who read. Empty if the genesis does not have the member: another institution
-/// may have given the same id to one of its own.
-std::string EvidenceReport::member_roles(const FactGroup& facts) const {
-  const auto home = InstitutionId::from_hex_text(value_of(facts, "reader"));
-  const auto id = MemberId::from_hex_text(value_of(facts, "member"));
-  return roles(home && id ? directory_.find_member(*home, *id) : nullptr);
+/// As sender(), with the member's id.
+std::string EvidenceReport::signer(const std::string& key) const {
+  const auto known = PublicKey::from_hex_text(key);
+  const Directory::Entry* const member = known ? directory_.find_member(*known) : nullptr;
+  return member == nullptr ? key : sender(key) + " " + member->id.hex().substr(0, kShortId);
+}
+
+/// The member whose id is the value of this fact; nullptr if the file does not have it. Ids count
+/// only within an institution: that of the reader, else that of the sender.
+const Directory::Entry* EvidenceReport::member_in(const FactGroup& facts,
+                                                  std::string_view name) const {
+  const auto id = MemberId::from_hex_text(value_of(facts, name));
+  if (!id) return nullptr;
+  if (const auto home = InstitutionId::from_hex_text(value_of(facts, "reader"))) {
+    return directory_.find_member(*home, *id);
+  }
+  const auto key = PublicKey::from_hex_text(value_of(facts, "sender"));
+  const Directory::Entry* const sent_by = key ? directory_.find_member(*key) : nullptr;
+  return sent_by == nullptr ? nullptr : directory_.find_member(sent_by->institution, *id);
 }
 
 std::string EvidenceReport::shown_value(const FactGroup& group, const Fact& fact) const {
   if (is_institution_fact(fact.name)) return institution(fact.value);
-  if (fact.name == "sender" || fact.name == "second_approver" || fact.name == "bureau") {
-    return sender(fact.value);
-  }
+  if (fact.name == "sender" || fact.name == "bureau") return sender(fact.value);
+  if (fact.name == "adjuster" || fact.name == "second_approver") return signer(fact.value);
   if (fact.name == "denied_because" || fact.name == "code_name") return reason(fact.value);
-  if (fact.name == "member") {
-    const std::string known = member_roles(group);
+  if (std::ranges::count(kMemberFacts, fact.name) > 0) {
+    const std::string known = roles(member_in(group, fact.name));
     return known.empty() ? fact.value : known + " (" + fact.value.substr(0, kShortId) + ")";
   }
   return pick(speaker_.value_or(fact.name, fact.value, quoted_unless_plain(fact.value)));
 }
 
-/// `by` is "institution ID", or two of these joined by " and ".
+/// `by` is "institution ID", which " and " may join with a second party.
 std::string EvidenceReport::shown_by(const std::string& by) const {
   constexpr std::string_view kInstitution = "institution ";
   constexpr std::string_view kAnd = " and ";
@@ -223,17 +239,29 @@ std::string EvidenceReport::who(const FactGroup& facts) const {
     const std::string debtor = value_of(facts, "debtor");
     return debtor.empty() ? pick({"the insured person", "被保险人"}) : institution(debtor);
   }
+  std::string adjusters;
+  for (const Fact& fact : facts.facts) {
+    if (fact.name != "adjuster") continue;
+    adjusters += (adjusters.empty() ? "" : pick({" and ", "与"})) + signer(fact.value);
+  }
+  if (!adjusters.empty()) return adjusters;
   const std::string reader = value_of(facts, "reader");
   if (reader.empty()) return sender(value_of(facts, "sender"));
-  const std::string role = member_roles(facts);
+  const std::string role = roles(member_in(facts, "member"));
   const std::string mode = value_of(facts, "mode");
   const std::string member = value_of(facts, "member").substr(0, kShortId);
   return institution(reader) + (role.empty() && member.empty() ? "" : ", ") + role +
          (role.empty() || member.empty() ? "" : " ") + member +
-         (mode.empty() ? "" : ", " + word("mode", mode)) +
-         (value_of(facts, "trigger") == "audit"
-              ? pick({" for a person who asked", "，应本机构人员的查询"})
-              : "");
+         (mode.empty() ? "" : ", " + word("mode", mode)) + for_whom(facts);
+}
+
+std::string EvidenceReport::for_whom(const FactGroup& facts) const {
+  if (const Fact* const asked = find_fact(facts, "asked_by")) {
+    return pick({" for ", "，查询人："}) + shown_value(facts, *asked);
+  }
+  const bool is_asked =
+      value_of(facts, "trigger") == "audit" && value_of(facts, "mode") == "automatic";
+  return is_asked ? pick({" for a person who asked", "，应本机构人员的查询"}) : "";
 }
 
 std::string EvidenceReport::what(const FactGroup& facts) const {
@@ -253,7 +281,13 @@ std::string EvidenceReport::what(const FactGroup& facts) const {
 }
 
 std::string EvidenceReport::basis(const FactGroup& facts) const {
-  if (find_fact(facts, "basis") != nullptr) return word("basis", value_of(facts, "basis"));
+  if (const Fact* const named = find_fact(facts, "basis")) {
+    const std::string kind = word("basis", named->value);
+    if (const Fact* const registration = find_fact(facts, "registration")) {
+      return kind + pick({", ", "，"}) + word("registration", registration->value);
+    }
+    return named->label == Label::stated ? kind + pick({" (stated)", "（自述）"}) : kind;
+  }
   if (find_fact(facts, "countersigning") != nullptr) {
     return word("countersigning", value_of(facts, "countersigning"));
   }

@@ -44,7 +44,9 @@ class EvidenceReport {
   std::string institution(const std::string& id) const;
   std::string roles(const Directory::Entry* member) const;
   std::string sender(const std::string& key) const;
-  std::string member_roles(const FactGroup& facts) const;
+  std::string signer(const std::string& key) const;
+  const Directory::Entry* member_in(const FactGroup& facts, std::string_view name) const;
+  std::string for_whom(const FactGroup& facts) const;
   std::string shown_value(const FactGroup& group, const Fact& fact) const;
   std::string shown_by(const std::string& by) const;
   std::string fact_line(const FactGroup& group, const Fact& fact) const;

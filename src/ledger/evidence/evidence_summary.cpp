@@ -30,7 +30,7 @@ class Summary {
   Summary(const Evidence& evidence, const Genesis& genesis)
       : evidence_(evidence),
         genesis_(genesis),
-        directory_(genesis, evidence.added.names),
+        directory_(genesis, evidence),
         speaker_(evidence.texts) {}
 
   std::vector<Sentence> lines() {

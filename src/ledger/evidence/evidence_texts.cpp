@@ -388,13 +388,15 @@ constexpr std::array kNames1 = {
 std::span<const TextTemplate> text_templates(std::uint16_t texts) {
   if (texts == 1) return kTemplates1;
   if (texts == 2) return text_templates_2();
-  return texts == 3 ? text_templates_3() : std::span<const TextTemplate>{};
+  if (texts == 3) return text_templates_3();
+  return texts == 4 ? text_templates_4() : std::span<const TextTemplate>{};
 }
 
 std::span<const NameText> name_texts(std::uint16_t texts) {
   if (texts == 1) return kNames1;
   if (texts == 2) return name_texts_2();
-  return texts == 3 ? name_texts_3() : std::span<const NameText>{};
+  if (texts == 3) return name_texts_3();
+  return texts == 4 ? name_texts_4() : std::span<const NameText>{};
 }
 
 }  // namespace baolian::ledger

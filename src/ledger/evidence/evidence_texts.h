@@ -28,7 +28,7 @@ struct NameText {
   std::string_view zh;
 };
 
-/// The tables of a version; empty if this program does not know it. Versions 2 and 3 have only the
+/// The tables of a version; empty if this program does not know it. Later versions have only the
 /// rows that replace or extend those of earlier versions.
 std::span<const TextTemplate> text_templates(std::uint16_t texts);
 std::span<const NameText> name_texts(std::uint16_t texts);
@@ -36,6 +36,8 @@ std::span<const TextTemplate> text_templates_2();
 std::span<const NameText> name_texts_2();
 std::span<const TextTemplate> text_templates_3();
 std::span<const NameText> name_texts_3();
+std::span<const TextTemplate> text_templates_4();
+std::span<const NameText> name_texts_4();
 /// Rows that only files about chains of protocol version 3 use, with every version of the texts.
 std::span<const TextTemplate> protocol_3_templates();
 std::span<const NameText> protocol_3_names();

@@ -14,7 +14,19 @@ namespace {
 
 /// Whether the text begins like an evidence file and does not end like one.
 bool is_cut(std::string_view file) {
-  return file.starts_with("{\n \"certificate\": {") && !file.ends_with("\n}\n");
+  const bool begins =
+      file.starts_with("{\n \"certificate\": {") || file.starts_with("{\n \"blocks\": [");
+  return begins && !file.ends_with("\n}\n");
+}
+
+Result<void> check_path(const OperationProofs& proofs, const Header& header) {
+  Hash root = merkle_leaf_hash(encode(proofs.leaf));
+  for (const PathStep& step : proofs.path) {
+    root = step.side == Side::left ? merkle_node_hash(step.hash, root)
+                                   : merkle_node_hash(root, step.hash);
+  }
+  if (root == header.operations_root) return ok();
+  return invalid_evidence("the path does not lead to the operations root");
 }
 
 /// Verifies one file. Each check adds a step; the first that fails is the last.
@@ -222,31 +234,49 @@ class Judge {
     if (leaf.tx_hash != question.tx_hash || leaf.op_index != question.op_index) {
       return invalid_evidence("the operation is not the one that was asked for");
     }
-    Hash root = merkle_leaf_hash(encode(leaf));
-    for (const PathStep& path_step : proofs.path) {
-      root = path_step.side == Side::left ? merkle_node_hash(path_step.hash, root)
-                                          : merkle_node_hash(root, path_step.hash);
-    }
-    if (root != evidence_.header.operations_root)
-      return invalid_evidence("the path does not lead to the operations root");
+    TRY(check_path(proofs, evidence_.header));
     detail_ = block_name(evidence_.header);
     return ok();
   }
 
-  /// Checks the optional additions of version 2: names of institutions and the statement on a
-  /// person.
+  /// Checks the optional parts: names of institutions, the statement on a person, and signers.
   bool additions() {
     const EvidenceAdditions& added = evidence_.added;
     return (!added.names || step("the names are those of the state", names(*added.names))) &&
-           (!added.person || step("a bureau signed whose list this is", person(*added.person)));
+           (!added.person || step("a bureau signed whose list this is", person(*added.person))) &&
+           (evidence_.signers.blocks.empty() ||
+            step("the members and questions are those of the chain", signers()));
+  }
+
+  /// Checks that a further header is the certified one or below it.
+  Result<void> check_in_history(const Header& header, const std::vector<Hash>& path,
+                                const std::string& path_name) const {
+    if (header != certified()) return check_below(header, path, path_name);
+    if (path.empty()) return ok();
+    return invalid_evidence("a header that is certified itself needs no history");
+  }
+
+  Result<void> signers() {
+    std::optional<Height> before;
+    for (const ProvedBlock& block : evidence_.signers.blocks) {
+      if (before && block.header.height <= *before) {
+        return invalid_evidence("the blocks are out of order");
+      }
+      before = block.header.height;
+      TRY(check_in_history(block.header, block.history, "the path of " + block_name(block.header)));
+      for (const ProvedMember& one : block.members) {
+        TRY(check_state_proof(block.header.state_root,
+                              reader_.member_key(one.row.member.signing_key), encode(one.row),
+                              one.state));
+      }
+      for (const OperationProofs& one : block.questions) TRY(check_path(one, block.header));
+    }
+    detail_ = std::to_string(evidence_.signers.blocks.size()) + " blocks";
+    return ok();
   }
 
   Result<void> names(const NameProofs& names) {
-    if (names.header != certified()) {
-      TRY(check_below(names.header, names.history, "the path of the names' block"));
-    } else if (!names.history.empty()) {
-      return invalid_evidence("a header that is certified itself needs no history");
-    }
+    TRY(check_in_history(names.header, names.history, "the path of the names' block"));
     const Members known = first_members(genesis_);
     std::optional<InstitutionId> before;
     for (const NamedInstitution& one : names.institutions) {

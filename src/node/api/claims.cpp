@@ -283,7 +283,7 @@ Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
-      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
+      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const auto views = views_of(call.services.chain, found);
   json entries = json::array();
   for (std::size_t i = 0; i < found.size(); ++i) {

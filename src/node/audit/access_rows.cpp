@@ -9,6 +9,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "ledger/evidence/evidence_facts.h"
 #include "node/api/api_json.h"
 #include "node/audit/ask.h"
 #include "node/base/services.h"
@@ -141,7 +142,8 @@ class AccessCollector {
   void name_person(AccessRow& row, const ledger::Operation& operation) const {
     const auto reading = contracts::content_of<contracts::RecordsRead>(operation);
     if (!reading || row.mode != contracts::ReadMode::automatic) return;
-    row.asked_by = asked_by(row.leaf);
+    // The program signs what it reads for a question. The gateway's questions are not meant.
+    if (reading->originator.signed_by == contracts::SignedBy::member) name_asker(row);
     row.for_unnamed =
         row.asked_by.is_zero() && (reading->trigger == contracts::Trigger::audit ||
                                    reading->trigger == contracts::Trigger::person_action);
@@ -152,17 +154,24 @@ class AccessCollector {
 
   /// The person for whom a program read a bill. The person's question directly precedes the
   /// program's accesses in the same transaction (RecordAccess).
-  MemberId asked_by(std::uint32_t leaf) const {
-    const TxHash& transaction = leaves_[leaf].tx_hash;
-    for (std::uint32_t i = leaf + 1; i-- > 0 && leaves_[i].tx_hash == transaction;) {
+  void name_asker(AccessRow& row) const {
+    const TxHash& transaction = leaves_[row.leaf].tx_hash;
+    RequestId next;
+    for (std::uint32_t i = row.leaf + 1; i-- > 0 && leaves_[i].tx_hash == transaction;) {
       const auto operation = decode<ledger::Operation>(leaves_[i].operation);
       if (!operation) break;
       const auto question = contracts::content_of<contracts::RecordsList>(*operation);
-      if (question) return question->originator.member;
+      if (question) {
+        row.is_asker_provable = ledger::is_tied_to_question(leaves_[row.leaf], leaves_[i]);
+        // Where ids tie the readings to their question, a reading without the tie is another's.
+        const bool has_ties = next == ledger::reading_request_id(operation->request_id, 1);
+        if (row.is_asker_provable || !has_ties) row.asked_by = question->originator.member;
+        return;
+      }
+      next = operation->request_id;
       const auto access = contracts::content_of<contracts::RecordsRead>(*operation);
       if (!access || access->trigger != contracts::Trigger::audit) break;
     }
-    return {};
   }
 
   AccessRow& add_row(const ledger::LogEntry& entry, const ledger::Operation& operation,
@@ -292,6 +301,10 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
     out["asked_by"] = row.asked_by.hex();
     out["asked_by_roles"] =
         roles_json(member_by_id(state, row.originator.institution, row.asked_by));
+    if (!row.is_asker_provable) out["asked_by_not_in_evidence"] = true;
+  }
+  if (row.basis.kind == contracts::BasisKind::care) {
+    out["registration"] = row.basis.id.is_zero() ? "none" : "not_checked";
   }
   if (row.for_unnamed) out["for_unnamed_person"] = true;
   if (!row.letter_for.is_zero()) out["letter_for_name"] = institution_name(state, row.letter_for);

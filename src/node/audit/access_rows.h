@@ -37,6 +37,7 @@ struct AccessRow {
   std::uint16_t code = 0;  ///< reason of a denial, docs/error-codes.md
   contracts::Originator originator;
   MemberId asked_by;  ///< the person for whom a program read; zeros: the program acted by itself
+  bool is_asker_provable = false;  ///< evidence can tie the access to the question of `asked_by`
   /// A program read for a person whom the chain does not name: before protocol version 2, or if the
   /// person's role cannot be recorded.
   bool for_unnamed = false;

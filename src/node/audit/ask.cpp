@@ -173,11 +173,10 @@ Result<RecordId> find_record_id(const ledger::StateReader& state, const std::str
 }
 
 std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
-  constexpr std::size_t kInstitutionsMax = 1000;  // same limit as for a genesis
   std::vector<InstitutionId> out;
-  for (const auto& row : state.scan(to_bytes("institution/"), {}, kInstitutionsMax)) {
+  ledger::for_each_row(state, contracts::keys::institutions(), [&](const ledger::KeyValue& row) {
     out.push_back(contracts::keys::last_id<InstitutionId>(row.key));
-  }
+  });
   return out;
 }
 

@@ -32,7 +32,7 @@ json consent_basis(const Services& services, const contracts::ConsentState& cons
 /// The state does not say when a claim was withdrawn or became void; its log does.
 std::optional<TimeMs> claim_ended_at(const ledger::Chain& chain, const ClaimId& id) {
   const auto entries = chain.log_entries(audit::log_of(ledger::LogKind::claim, id), TimeMs{},
-                                         TimeMs{UINT64_MAX}, 0, kAccessEntriesMax);
+                                         TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const std::vector<OperationView> views = views_of(chain, entries);
   for (std::size_t i = views.size(); i-- > 0;) {
     for (const char* ending : {"claims.withdraw", "consent.revoke", "claims.amend_discharge"}) {

@@ -238,7 +238,8 @@ Result<std::string> list_record_accesses(ListRights& rights, const ApiCall& call
   out["record"] = id.hex();
   const AccessList refused = refused_accesses(services, id, window);
   // Without a number, the refused accesses were not all read.
-  out["refused"] = refused.more_from ? json(nullptr) : json(refused.rows.size());
+  const bool is_whole = !refused.more_from && refused.missing == 0 && refused.unreadable == 0;
+  out["refused"] = is_whole ? json(refused.rows.size()) : json(nullptr);
   out["left_out"] = json::array();
   const auto state = contracts::find_record(services.state(), id);
   const bool has_claim =

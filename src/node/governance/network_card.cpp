@@ -18,7 +18,7 @@ std::optional<std::vector<ProvedNode>> prove_nodes(const ledger::Chain& chain, H
   std::vector<ProvedNode> out;
   at = chain.height();
   const Bytes prefix = contracts::keys::nodes();
-  for (const ledger::KeyValue& row : chain.state().scan({prefix, {}, {}}, 4096)) {
+  for (const ledger::KeyValue& row : chain.state().scan({prefix, {}, {}}, SIZE_MAX)) {
     auto answer = chain.prove_state(row.key);
     if (answer.at != at || !answer.value) return std::nullopt;
     auto node = decode<contracts::NodeState>(*answer.value);

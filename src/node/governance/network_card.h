@@ -34,7 +34,7 @@ struct NetworkCard {
       FIELD(trail, at_most(ledger::kTrailLinksMax), "changes of validators since the genesis"),
       FIELD(header, "of a recent block"),
       FIELD(certificate, "of this block"),
-      FIELD(nodes, at_most(4096), "all nodes"),
+      FIELD(nodes, at_most(UINT32_MAX), "all nodes"),
   };
 };
 

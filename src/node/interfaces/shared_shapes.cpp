@@ -45,6 +45,7 @@ constexpr const char* kSharedObjects[] = {
     "Access={time_ms:int height:int|null leaf:int outcome reader reader_name member:text|null "
     "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "
     "signed_by record version:int custodian? custodian_name? asked_by? asked_by_roles?:[Role] "
+    "asked_by_not_in_evidence?:bool registration?:'none'|'not_checked' "
     "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why?}",
     // add_window()
     "Period={from_ms:int to_ms:int|null}",

@@ -9,7 +9,7 @@ struct PeerFile {
   Version<2> version;
   std::vector<PeerBoot> peers;
 
-  FIELDS(PeerFile){FIELD(peers, at_most(1000), "one a validator")};
+  FIELDS(PeerFile){FIELD(peers, at_most(UINT32_MAX), "one for each node that ever connected")};
 };
 
 }  // namespace

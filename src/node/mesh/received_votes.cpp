@@ -21,7 +21,7 @@ struct VotesFile {
   std::vector<RefusedProcess> refused;
 
   FIELDS(VotesFile){
-      FIELD(votes, at_most(1000), "one a validator"),
+      FIELD(votes, at_most(UINT32_MAX), "one for each key that ever voted"),
       FIELD(refused, at_most(kRefusedMax), "processes whose votes are ignored, the oldest first"),
   };
 };

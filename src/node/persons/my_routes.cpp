@@ -154,7 +154,7 @@ Result<std::string> my_consents(const ApiCall& call, const PhoneOwner& owner) {
 
 json steps_of_claim(const Services& services, const ClaimId& id) {
   const auto entries = services.chain.log_entries(audit::log_of(LogKind::claim, id), {},
-                                                  TimeMs{UINT64_MAX}, 0, api::kPageMax);
+                                                  TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const auto views = views_of(services.chain, entries);
   json out = json::array();
   for (std::size_t i = 0; i < entries.size(); ++i) {

@@ -7,6 +7,7 @@
 #include "contracts/membership/membership.h"
 #include "core/clock.h"
 #include "crypto/random.h"
+#include "ledger/evidence/evidence_facts.h"
 #include "ledger/members.h"
 #include "node/base/services.h"
 #include "node/store/tables.h"
@@ -169,10 +170,15 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     reading.originator = {parts_.self, person->member.id, contracts::SignedBy::institution};
     reading.mode = mode_of(*person);
   }
+  // The ids tie the readings to the question, so that evidence can name who asked.
+  const RequestId first =
+      operations.empty() ? crypto::random_id<RequestId>() : operations.front().request_id;
+  std::uint32_t number = 0;
   for (const ClaimRecord& one : records) {
     reading.record = one.record;
     reading.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(one.claim)};
-    operations.push_back(contracts::make_operation(reading, crypto::random_id<RequestId>()));
+    operations.push_back(
+        contracts::make_operation(reading, ledger::reading_request_id(first, ++number)));
   }
   return record(by_program ? key_name::kAgent : key_name::kGateway, std::move(operations));
 }

@@ -4,7 +4,7 @@ import { defineWords } from '../core/language';
 export const basisWords = defineWords({
   consent: ['同意', 'consent'],
   claim: ['理赔', 'claim'],
-  care: ['本院患者', 'own patient'],
+  care: ['本机构病历', 'own record'],
   legal: ['依法调取', 'legal order'],
   break_glass: ['紧急情况', 'emergency'],
 });

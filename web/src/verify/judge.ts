@@ -19,7 +19,7 @@ import {
 import { words } from './words';
 
 /** Older files are told in the newest texts, which name more exceptions to "complete". */
-export const NEWEST_TEXTS = 3;
+export const NEWEST_TEXTS = 4;
 const SUMMARY_LINES = 5;
 
 export interface Verified {
@@ -67,7 +67,7 @@ function told(result: Verification, file: GivenFile, isResaved: boolean): Verifi
 
 function unreadable(text: string, detail: string): Refusal {
   if (/version.* is not known/.test(detail)) return { verdict: 'newer_version', detail };
-  const isCut = /^\{\s*"(certificate|decisions)":/.test(text) && detail.startsWith(`JSON at character ${text.length}:`);
+  const isCut = /^\{\s*"(blocks|certificate|decisions)":/.test(text) && detail.startsWith(`JSON at character ${text.length}:`);
   if (isCut) return { verdict: 'incomplete', detail };
   return { verdict: text.includes('baolian-evidence') ? 'changed' : 'no_evidence', detail };
 }

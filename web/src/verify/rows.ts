@@ -11,6 +11,7 @@ import {
   type Language,
   lookedUp,
   type Member,
+  membersOf,
   quotedUnlessPlain,
   type State,
 } from './verifier.mjs';
@@ -23,6 +24,7 @@ const INSTITUTION_FACTS =
   'attested_by brought_by challenger confirmed_by countersigned_by custodian debtor flag_on grantee insurer keeper other_reporter publisher reader regulator reporter via'.split(
     ' ',
   );
+const MEMBER_FACTS = ['member', 'asked_by', 'employee', 'acting_program'];
 const TEMPLATE_OF_LABEL = { enforced: 40, agreed: 41, stated: 42, recomputed: 43 };
 
 /** Granted, released and received are the steps of one access. */
@@ -42,10 +44,14 @@ export function stepsOf(groups: FactGroup[]): Steps[] {
 }
 
 export class Rows {
+  private members: ReturnType<typeof membersOf>;
+
   constructor(
     private state: State,
     private language: Language,
-  ) {}
+  ) {
+    this.members = membersOf(state);
+  }
 
   row(steps: Steps) {
     const [first] = steps;
@@ -73,18 +79,18 @@ export class Rows {
     const row = { ...full, what: inScreenTerms(full.what), outcome };
     if (fact(first, 'overdue')) return row;
     if (!fact(first, 'reader')) {
-      const { name, member } = this.holderOf(fact(first, 'sender'));
+      const { name, member } = this.holderOf(fact(first, 'adjuster') || fact(first, 'sender'));
       return { ...row, who: name, role: rolesText(member?.roles ?? []) };
     }
     const isProgram = fact(first, 'mode') === 'automatic';
-    const role = isProgram ? this.say('program') : rolesText(this.reader(first)?.roles ?? []);
+    const role = isProgram ? this.say('program') : rolesText(this.member(first)?.roles ?? []);
     const isDenied = fact(first, 'denied_because') && !fact(first, 'code');
     return {
       ...row,
       who: this.institution(fact(first, 'reader')),
       role: (role || fact(first, 'member').slice(0, BRIEF_ID)) + this.forWhom(first),
       record: fact(first, 'reading') && fact(first, 'record').slice(0, BRIEF_ID),
-      basis: wordFor(basisWords, fact(first, 'basis')) || row.basis,
+      basis: fact(first, 'basis') ? wordFor(basisWords, fact(first, 'basis')) + this.doubt(first) : row.basis,
       ...(isDenied && { basis: inScreenTerms(this.word(first, 'denied_because', 'reason')), outcome: this.say('denied') }),
     };
   }
@@ -123,11 +129,8 @@ export class Rows {
   }
 
   private holderOf(key: string): { name: string; member?: Member } {
-    for (const { name, members } of this.state.genesis.institutions) {
-      const member = members.find((one) => one.signing_key === key);
-      if (member) return { name, member };
-    }
-    return { name: key };
+    const known = this.members.ofKey(key);
+    return known ? { name: this.institution(known.institution), member: known.member } : { name: key };
   }
 
   private sender(key: string) {
@@ -135,20 +138,34 @@ export class Rows {
     return member ? `${name}, ${this.roles(member)}` : name;
   }
 
-  private reader(group: FactGroup) {
-    const home = this.state.genesis.institutions.find((one) => one.id === fact(group, 'reader'));
-    return home?.members.find((one) => one.id === fact(group, 'member'));
+  private signer(key: string) {
+    const { member } = this.holderOf(key);
+    return member ? `${this.sender(key)} ${member.id.slice(0, SHORT_ID)}` : key;
+  }
+
+  private member(group: FactGroup, name = 'member') {
+    const home = fact(group, 'reader') || this.members.ofKey(fact(group, 'sender'))?.institution;
+    return this.members.ofId(home, fact(group, name))?.member;
   }
 
   private forWhom(group: FactGroup) {
-    return fact(group, 'trigger') === 'audit' ? this.say('forPerson') : '';
+    const asked = group.facts.find((one) => one.name === 'asked_by');
+    if (asked) return this.say('forMember') + this.shown(group, asked);
+    return fact(group, 'trigger') === 'audit' && fact(group, 'mode') === 'automatic' ? this.say('forPerson') : '';
+  }
+
+  /** What nobody checked of the basis. */
+  private doubt(group: FactGroup) {
+    if (fact(group, 'registration')) return this.say('comma') + this.word(group, 'registration');
+    return group.facts.find((one) => one.name === 'basis')?.label === 'stated' ? this.say('stated') : '';
   }
 
   private shown(group: FactGroup, { name, value }: Fact) {
     if (INSTITUTION_FACTS.includes(name)) return this.institution(value);
-    if (name === 'sender' || name === 'second_approver' || name === 'bureau') return this.sender(value);
+    if (name === 'sender' || name === 'bureau') return this.sender(value);
+    if (name === 'adjuster' || name === 'second_approver') return this.signer(value);
     if (name === 'denied_because' || name === 'code_name') return this.word(group, name, 'reason');
-    const roles = name === 'member' && this.roles(this.reader(group));
+    const roles = MEMBER_FACTS.includes(name) && this.roles(this.member(group, name));
     return roles ? `${roles} (${value.slice(0, SHORT_ID)})` : this.name(`${name}=${value}`, quotedUnlessPlain(value));
   }
 
@@ -163,10 +180,12 @@ export class Rows {
       return this.by(`institution ${fact(group, 'insurer')} and institution ${fact(group, 'reporter')}`);
     }
     if (fact(group, 'overdue')) return this.institution(fact(group, 'debtor')) || this.say('insured');
+    const adjusters = group.facts.filter((one) => one.name === 'adjuster');
+    if (adjusters.length > 0) return adjusters.map((one) => this.signer(one.value)).join(this.say('and'));
     if (!fact(group, 'reader')) return this.sender(fact(group, 'sender'));
     const parts = [
       this.institution(fact(group, 'reader')),
-      `${this.roles(this.reader(group))} ${fact(group, 'member').slice(0, SHORT_ID)}`.trim(),
+      `${this.roles(this.member(group))} ${fact(group, 'member').slice(0, SHORT_ID)}`.trim(),
       fact(group, 'mode') && this.word(group, 'mode'),
     ];
     return parts.filter(Boolean).join(', ') + this.forWhom(group);
@@ -182,7 +201,7 @@ export class Rows {
 
   private basis(group: FactGroup) {
     const name = ['basis', 'countersigning'].find((one) => fact(group, one));
-    if (name) return this.word(group, name);
+    if (name) return this.word(group, name) + this.doubt(group);
     return ['released', 'received'].includes(fact(group, 'reading')) ? this.say('noRequest') : this.word(group, 'attestation');
   }
 

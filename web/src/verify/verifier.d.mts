@@ -101,6 +101,8 @@ export function canonicalFile<T>(type: Format<T>, value: T): Uint8Array;
 export function verifyEvidence(evidence: Uint8Array, genesis: Uint8Array): Verification;
 export function readOpened(text: string): OpenedClaim | null;
 export function checkOpened(claim: OpenedClaim, result: Verification): Verification;
+type Known = { institution: string; member: Member } | undefined;
+export function membersOf(state: State): { ofKey(key: string): Known; ofId(institution: string | undefined, id: string): Known };
 export function makeFacts(state: State): FactGroup[];
 export function makeWords(state: State): Sentence[];
 export function makeLimits(state: State): Sentence[];

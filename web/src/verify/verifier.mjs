@@ -14,5 +14,6 @@ export { makeFacts, readEvidence, verifyEvidence } from '../../../tests/verifier
 export { parseJson } from '../../../tests/verifier/json.mjs';
 export { checkOpened, readOpened } from '../../../tests/verifier/opened.mjs';
 export { ExecCertificate, Header, TrailLink } from '../../../tests/verifier/schemas.mjs';
+export { membersOf } from '../../../tests/verifier/signers.mjs';
 export { fill, lookedUp, quotedUnlessPlain } from '../../../tests/verifier/speak.mjs';
 export { homesOfSigners, makeLimits, makeWords } from '../../../tests/verifier/words.mjs';

@@ -83,7 +83,7 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await recipient.locator('input').setInputFiles(`${folder}/1-reads_of_subject.json`);
   await recipient.getByText('All 2 files').waitFor({ state: 'detached' });
   await see(recipient, /^Verified$/);
-  await see(recipient, 'own patient');
+  await see(recipient, 'own record, ');
   await see(recipient, 'Bills with no claim');
   await check(recipient, 'verify');
   await page.getByLabel('Name the person').uncheck();

@@ -37,7 +37,7 @@ test('each gap of an answer has its warning', () => {
     [{ left_out: [], missing: 0, unreadable: 0, more_from_ms: null }, /^$/],
   ];
   for (const [answer, warning] of cases) assert.match(gapTexts(answer).join(), warning);
-  const accesses = [access({ height: null }), access({ asked_by: 'b' })];
+  const accesses = [access({ height: null }), access({ asked_by: 'b', asked_by_not_in_evidence: true })];
   assert.match(
     notInEvidence({ lists: [], accesses, not_in_evidence: 2, lists_elsewhere: ['B'] }).join(),
     /2 refused.*staff log.*for whom.*bill of B/,

@@ -91,7 +91,9 @@ export function AccessTable({ accesses, reported, bases = [], forAuditor }: Prop
   const basis = (row: Access) => (
     <>
       <span title={basisText(row)}>{forAuditor ? linked(row) : basisOrRefusal(row)}</span>{' '}
-      {row.basis === 'care' && !row.basis_id && <span class="small soft nowrap">{accessWords.unregistered}</span>}
+      {row.basis === 'care' && (
+        <span class="small soft nowrap">{row.basis_id ? accessWords.unchecked : accessWords.unregistered}</span>
+      )}
       {basisOrRefusal(row) !== basisText(row) && <p class="only-print">{basisText(row)}</p>}
       {isAfterConsent(row, bases) && <p class="small warn">{accessWords.afterEnd}</p>}
     </>

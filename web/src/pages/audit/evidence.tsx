@@ -10,7 +10,7 @@ import { words } from './words';
 
 export function notInEvidence({ accesses = [], not_in_evidence: refused, lists_elsewhere: elsewhere = [] }: Provable): string[] {
   const ofStaff = accesses.filter((one) => one.height === null).length;
-  const forPersons = accesses.filter((one) => one.asked_by).length;
+  const forPersons = accesses.filter((one) => one.asked_by_not_in_evidence).length;
   return [
     refused && words.lacksRefused(refused),
     ofStaff && words.lacksStaff(ofStaff),

@@ -4,7 +4,7 @@ import { api, Problem, sender, withQuery } from '../../core';
 import type { PersonAnswer } from './access_words';
 
 declare const VERIFIER_URL: string;
-const VERSION = 3;
+const VERSION = 4;
 
 export type Files = Record<string, Uint8Array>;
 /** A list, or an operation in the place of a list. */

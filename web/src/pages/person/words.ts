@@ -248,7 +248,7 @@ export const readerWords = defineWords({
 export const basisWords = defineWords({
   claim: ['依据：您的理赔', 'Because of your claim'],
   consent: ['依据：您的同意', 'With your consent'],
-  care: ['依据：您在该院就医', 'Because you were treated there'],
+  care: ['依据：该机构自有病历，就诊登记未经核验', 'Its own record; registration not checked'],
   legal: ['依据：法定调取手续', 'Under a legal order'],
   break_glass: ['依据：紧急救治', 'In an emergency'],
 });
