@@ -26,6 +26,8 @@ constexpr std::size_t kRequestThreads = 8;
 /// For messages, and for the events of new blocks, before the other ones have a turn. A claim
 /// waits for a round of turns at each of its six steps.
 constexpr auto kTurn = std::chrono::milliseconds(10);
+/// For the checks of payouts, for which no patient waits.
+constexpr auto kCheckTurn = std::chrono::milliseconds(2);
 
 /// Requests that need none of the parts that only the dispatcher's thread may use.
 bool is_request(std::uint8_t kind) {
@@ -180,6 +182,7 @@ bool EventDispatcher::take_turn(Height target) {
   // A node that lost its blocks would act on a state that is older than its own rows.
   const bool has_state = services_.chain.height() >= claims_.done;
   const bool has_more = has_state && parts_.claims.work(Steady::now() + kTurn);
+  const bool has_checks = has_state && parts_.payouts.work(Steady::now() + kCheckTurn);
   deliver_notices();
   parts_.contents.work(now);
   parts_.discharges.work(now);
@@ -191,7 +194,7 @@ bool EventDispatcher::take_turn(Height target) {
   if (has_state) parts_.premiums.work(now);
   parts_.governance.work(now);
   sweeper_.work(now);
-  return has_more || !events_.empty();
+  return has_more || has_checks || !events_.empty();
 }
 
 /// On a thread of its own, because the channel may block.
@@ -346,6 +349,7 @@ void EventDispatcher::act_on(const Occurred& one) {
   parts_.figures.on_event(event, (*one.leaves)[one.index], one.height);
   parts_.errands.on_event(event, (*one.leaves)[one.index], {one.height, LeafNumber{one.index}});
   parts_.premiums.on_event(event, (*one.leaves)[one.index]);
+  parts_.payouts.on_event(event, (*one.leaves)[one.index]);
   parts_.governance.on_event(event);
   if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
     parts_.contents.on_product(*product);

@@ -20,6 +20,7 @@
 #include "node/attestation/attestation_client.h"
 #include "node/audit/escrow_exchange.h"
 #include "node/base/services.h"
+#include "node/cases/payout_checker.h"
 #include "node/claims/claim_agent.h"
 #include "node/claims/claim_notices.h"
 #include "node/claims/decision_countersigner.h"
@@ -70,6 +71,7 @@ class EventDispatcher {
     OpeningsRecovery& recovery;
     PremiumErrands& errands;
     PremiumDesk& premiums;
+    PayoutChecker& payouts;
   };
   EventDispatcher(const Services& services, const Parts& parts);
   ~EventDispatcher();

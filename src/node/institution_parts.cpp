@@ -161,6 +161,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   const std::function<void()> wake = [this] { dispatcher->wake(); };
   ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }, wake};
   ClaimIndex index{services};
+  PayoutChecker payouts{services, *contents, index, work};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   std::optional<Counter> counter;
@@ -263,7 +264,8 @@ Result<void> InstitutionParts::State::open_claims() {
                              index,           *claim_notices,    *countersign, *adjudication,
                              *deposits,       *content_exchange, *notices,     *letters,
                              *letter_counter, audit->escrows(),  accounts,     figures,
-                             governance,      *recovery,         *errands,     *premiums});
+                             governance,      *recovery,         *errands,     *premiums,
+                             payouts});
   return ok();
 }
 
@@ -388,11 +390,13 @@ ApiParts InstitutionParts::api_parts() const {
 std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
   const auto governance = governance_routes(all.services, all.connected);
+  const auto cases =
+      case_routes(all.services, *all.contents, *all.pending_decisions, all.work, all.payouts);
   return joined({all.attestation_api->routes(),
                  all.attestation_api->enrolment_routes(),
                  all.letter_routes->routes(),
                  review_routes(*all.adjudication),
-                 case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
+                 cases,
                  option_routes(*all.pending_decisions),
                  correction_routes(),
                  mailing_routes(all.letters->letters(), *all.letter_counter),

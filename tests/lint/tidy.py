@@ -33,7 +33,7 @@ LAYERS = {
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
     "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "payments", "claims",
-             "discharges", "api", "counter", "accounts", "policies", "products", "governance", "reports", "audit", "desk", "persons", "pricing", "administration", "interfaces", "console", "maintenance", ""],
+             "cases", "discharges", "api", "counter", "accounts", "policies", "products", "governance", "reports", "audit", "desk", "persons", "pricing", "administration", "interfaces", "console", "maintenance", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way; src/sim is one program
 

@@ -30,6 +30,7 @@ struct EnrolOptions {
   std::uint32_t product_version = 0;  ///< 0: the newest
   bool skip_enrolled = false;
   bool again = false;
+  bool new_policy_year = false;
   bool attest = true;
 
   void add_to(CLI::App& command);

@@ -46,6 +46,7 @@ struct ImportOptions {
   std::string refused_file;
   bool is_check = false;
   bool again = false;
+  bool new_policy_year = false;
 };
 
 Result<std::uint32_t> day_of_option(const std::string& text, const char* option) {
@@ -150,6 +151,7 @@ class PartSender {
     body_["product"] = options.product;
     body_["version"] = options.product_version;
     body_["again"] = options.again;
+    if (options.new_policy_year) body_["new_policy_year"] = true;  // older nodes refuse the field
     if (!options.holder.empty()) body_["holder"] = options.holder;
     if (!options.consent_to.empty()) body_["consent_to"] = options.consent_to;
   }
@@ -405,6 +407,8 @@ void add_import_command(CLI::App& policy_group, Context& context) {
   command->add_flag("--check", options->is_check,
                     "only check the list, not the persons' policies, deaths or consents");
   command->add_flag("--again", options->again, "also insure persons whose policy ended early");
+  command->add_flag("--new-policy-year", options->new_policy_year,
+                    "the same, also if that year has expenses; deductibles and limits begin anew");
   on_run(*command, context, [&context, options] { return import_list(context, *options); });
 }
 

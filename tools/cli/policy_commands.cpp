@@ -87,6 +87,9 @@ void EnrolOptions::add_to(CLI::App& command) {
                    "leave out persons who have a policy of this product for these days already;\n"
                    "without it such a list is refused, since it would pay twice");
   command.add_flag("--again", again, "also insure a person whose death was recorded by mistake");
+  command.add_flag("--new-policy-year", new_policy_year,
+                   "also insure a person whose policy ended early in a year with expenses;\n"
+                   "deductibles and limits then begin anew");
 }
 
 Result<void> EnrolOptions::read(const Context& context) {
@@ -140,6 +143,7 @@ json EnrolOptions::body(std::size_t first) const {
   if (!holder.empty()) out["holder"] = holder;
   if (skip_enrolled) out["skip_enrolled"] = true;
   if (again) out["again"] = true;
+  if (new_policy_year) out["new_policy_year"] = true;
   if (!consent_to.empty()) out["consent_to"] = consent_to;
   return out;
 }

@@ -553,7 +553,7 @@ void print_changed(const json& answer) {
     print_filled(answer, "next: baolian policy approve {file}, by an officer of the bureau\n");
   }
   for (const json& claim : answer.value("claims_after_end", json::array())) {
-    fmt::print("claim {} was decided for a stay that ended after the last day; have it checked\n",
+    fmt::print("claim {} was decided for a stay that ended after the last day; see 'claim cases'\n",
                short_id(claim));
   }
   const json remaining = answer.value("remaining_policies", json::array());

@@ -27,6 +27,7 @@ struct PublishOptions {
   std::uint32_t version = 0;  ///< 0: not given
   std::string output{};
   bool foreign_lists = false;
+  bool changes_cover_basis = false;
 };
 
 json publish_body(const Bytes& content, const char* id_name, const PublishOptions& options) {
@@ -43,6 +44,7 @@ Result<json> publish_product(Context& context, const PublishOptions& options) {
   TRY(const json lists, publish_lists(context, file.lists));
   json body = publish_body(contracts::encode_product(file.product), "product", options);
   if (options.foreign_lists) body["foreign_lists"] = true;
+  if (options.changes_cover_basis) body["change_cover_basis"] = true;
   TRY(json out, options.output.empty() ? context.post("/v1/products", body)
                                        : prepare_shared(context, body, options.output));
   if (!lists.empty()) out["lists"] = lists;
@@ -182,6 +184,10 @@ void add_publish_command(CLI::App& product_group, Context& context) {
                       "they sign");
   command->add_flag("--foreign-lists", options->foreign_lists,
                     "accept lists that another insurer keeps, and can change");
+  command->add_flag(
+      "--change-cover-basis", options->changes_cover_basis,
+      "accept another cover_basis than the last version has; a stay across a renewal\n"
+      "may then be paid by neither policy, or by both");
 }
 
 void add_catalog_commands(CLI::App& app, Context& context) {

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <filesystem>
 #include <iostream>
+#include <map>
 
 #include "claims/decision_sums.h"
 #include "cli/bill_view.h"
@@ -387,7 +388,31 @@ void add_to_person(CLI::App& group, Context& context) {
   });
 }
 
+/// nullopt for a case of another kind.
+std::optional<std::string> payout_case_text(const json& one, const std::string& currency) {
+  static const std::map<std::string, std::string> causes = {
+      {"year_differs", "the policy year differs from the terms"},
+      {"decided_late", "a later payer decided first, without deducting our share"},
+      {"earlier_payer_late", "an earlier payer decided after us; ask it for its share"},
+      {"paid_without_cover", "paid for days that are no longer covered"},
+      {"cover_ends_in_stay", "the cover ended during the stay"},
+      {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
+      {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
+      {"own_stay", "own stay under own policy: settle it outside the network"}};
+  const auto cause = causes.find(text_at(one, "case"));
+  if (cause == causes.end()) return std::nullopt;
+  std::string out = cause->first + ": " + cause->second;
+  if (one.contains("paid_fen")) out += "; paid " + money_at(one, "paid_fen", currency);
+  if (!one.contains("by_terms_fen")) return out;
+  const std::uint64_t paid = number_at(one, "paid_fen");
+  const std::uint64_t due = number_at(one, "by_terms_fen");
+  if (paid > due) out += ", " + money(paid - due, currency) + " too much";
+  if (paid < due) out += ", " + money(due - paid, currency) + " too little";
+  return out;
+}
+
 std::string case_text(const json& one, const std::string& currency) {
+  if (const auto text = payout_case_text(one, currency)) return *text;
   const std::string name = one.value("work", text_at(one, "case"));
   const bool is_signed = one.value("signed", false);
   if (name == "money_kept") {
@@ -413,11 +438,19 @@ std::string case_text(const json& one, const std::string& currency) {
 void print_cases(const json& answer) {
   input::Table table({{"claim"}, {"what to do"}, {"due"}, {"product"}, {"reported by"}});
   for (const auto& one : answer["cases"]) {
-    table.add_row({text_at(one, "claim"), case_text(one, answer.value("currency", "CNY")),
+    const bool has_claim = !one.value("claim", "").empty();
+    table.add_row({text_at(one, has_claim ? "claim" : "stay"),
+                   case_text(one, answer.value("currency", "CNY")),
                    one.contains("due_ms") ? iso_time(number_at(one, "due_ms")) : "-",
                    text_at(one, "product_name"), text_at(one, "reporter_name")});
   }
-  fmt::print("{}", answer["cases"].empty() ? "no open cases\n" : table.text());
+  const bool is_checked = answer.value("payouts_checked", true);
+  if (!answer["cases"].empty()) {
+    fmt::print("{}", table.text());
+  } else if (is_checked) {
+    fmt::print("no open cases\n");
+  }
+  if (!is_checked) fmt::print("the node has not checked all payouts yet, so cases may follow\n");
 }
 
 /// Amounts are asked for only if a case has one: the question is recorded, and needs a quorum.
@@ -425,8 +458,10 @@ Result<json> ask_cases(Context& context, std::size_t limit) {
   TRY(ApiClient client, context.connect());
   const std::string target = limit == 0 ? "/v1/cases" : fmt::format("/v1/cases?limit={}", limit);
   TRY(const json plain, client.request_json("GET", target));
-  const auto is_kept = [](const json& one) { return one["case"] == "money_kept"; };
-  if (std::none_of(plain["cases"].begin(), plain["cases"].end(), is_kept)) return plain;
+  const auto has_amount = [](const json& one) {
+    return one["case"] == "money_kept" || payout_case_text(one, "").has_value();
+  };
+  if (std::none_of(plain["cases"].begin(), plain["cases"].end(), has_amount)) return plain;
   auto full = client.request_json("GET", target + (limit == 0 ? "?amounts=1" : "&amounts=1"));
   return full ? *std::move(full) : plain;
 }
@@ -434,17 +469,21 @@ Result<json> ask_cases(Context& context, std::size_t limit) {
 void add_cases(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("cases", "Claims that wait for an adjuster, most urgent first");
   list->footer(
-      "A case of kept money has its amount, so the access to that claim is recorded in your "
-      "name.\n\n"
+      "A case of kept money or of a payout has amounts, so the access to its claim is recorded in\n"
+      "your name.\n\n"
       "Example:\n  baolian claim cases --limit 20");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the most urgent so many claims")
       ->check(CLI::PositiveNumber);
   list->callback([limit, &context] { show(context, ask_cases(context, *limit), print_cases); });
+}
 
-  auto* close =
-      group.add_subcommand("close-case", "End a case of kept money or of a late correction");
+void add_close_case(CLI::App& group, Context& context) {
+  auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
   close->footer(
+      "A payout that differs from the terms: settle the difference outside the network, then "
+      "close\n"
+      "the case. No money moves. For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
       "bills\n"
       "of the policy year pay less only under a yearly deductible or a benefit per year, not "
@@ -461,13 +500,16 @@ void add_cases(CLI::App& group, Context& context) {
   const auto is_same =
       add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
   const auto in_full = add_switch(*close, "--pay-in-full", "send a held bank order unchanged");
-  close->callback([id, reason, is_same, in_full, &context] {
+  const auto name = std::make_shared<std::string>();
+  close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
+  close->callback([id, reason, is_same, in_full, name, &context] {
     json body = {{"reason", *reason}};
+    if (!name->empty()) body["case"] = *name;
     if (*in_full) body["pay_in_full"] = true;
     if (*is_same) body["same_person"] = true;  // older nodes refuse the field
     show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
       print_filled(answer, "case of {claim} closed\n");
-      if (!answer.contains("same_person")) {
+      if (!answer.contains("same_person") && !answer.contains("closed")) {
         fmt::print(
             "kept money stays paid: later bills set it off only under a yearly deductible or a "
             "benefit per year ('claim explain' says which part)\n");
@@ -500,6 +542,7 @@ void print_manual_reviews(const json& answer) {
 
 void add_review_commands(CLI::App& claim_group, Context& context) {
   add_cases(claim_group, context);
+  add_close_case(claim_group, context);
   add_review(claim_group, context);
   add_ask_paper(claim_group, context);
   add_to_person(claim_group, context);

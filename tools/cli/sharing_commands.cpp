@@ -125,6 +125,7 @@ Result<json> prepare_shared(const Context& context, json body, const std::string
   TRY(const json shown, context.post(kRegistrationTarget, body));
   TRY(const Profile profile, context.profile());
   body.erase("foreign_lists");
+  body.erase("change_cover_basis");
   body["chain_id"] = profile.chain_id.hex();
   body["institution"] = shown["institution"];
   body["product"] = shown["product"];

@@ -113,6 +113,7 @@ Fields enrolment_fields() {
                                  {"version", Field::number},
                                  {"skip_enrolled", Field::flag},
                                  {"again", Field::flag},
+                                 {"new_policy_year", Field::flag},
                                  {"attest", Field::flag},
                                  {"consent_to"},
                                  {"holder"},

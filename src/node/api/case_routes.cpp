@@ -8,6 +8,8 @@
 #include "node/api/resources.h"
 #include "node/api/ruling_json.h"
 #include "node/base/decision_id.h"
+#include "node/cases/payout_checker.h"
+#include "node/cases/payout_checks.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/claims/claim_index.h"
 #include "node/claims/claim_work.h"
@@ -15,6 +17,7 @@
 #include "node/claims/pending_decisions.h"
 #include "node/claims/public_contents.h"
 #include "node/correspondence/corrected_cases.h"
+#include "node/pseudonyms/person_policies.h"
 #include "node/records/record_access.h"
 #include "node/store/staff_note.h"
 #include "node/store/tables.h"
@@ -33,6 +36,7 @@ struct Staff {
   const PublicContents& contents;
   const PendingDecisions& pending;
   ClaimWork& work;
+  PayoutChecker& payouts;
 };
 
 /// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
@@ -65,19 +69,19 @@ const char* work_name(const Staff& staff, const claims::Step& step, const claims
   return has_paper ? "paper_arrived" : case_name(step, rows.claim);
 }
 
-contracts::BothLanguages product_name(const Staff& staff, const ClaimState& claim) {
-  const auto state =
-      contracts::find_product(staff.services.state(), claim.product, claim.product_version);
+contracts::BothLanguages product_name(const Staff& staff, const ProductId& id,
+                                      std::uint32_t version) {
+  const auto state = contracts::find_product(staff.services.state(), id, version);
   const auto product = state ? staff.contents.product(state->content)
                              : Result<contracts::Product>(fail(Errc::not_found, "no such product"));
   return product ? product->name : contracts::BothLanguages();
 }
 
+/// Stays without a claim follow all claims. Their cursor is this text and the stay.
+constexpr std::string_view kAfterStay = "stay.";
+
 /// A cursor is the deadline and the claim, as "MS.ID".
-Result<std::optional<CaseKey>> read_case_cursor(const ApiCall& call) {
-  const auto found = call.http.query.find("after");
-  if (found == call.http.query.end()) return std::optional<CaseKey>();
-  const std::string& text = found->second;
+Result<std::optional<CaseKey>> read_case_cursor(const std::string& text) {
   CaseKey out;
   const auto read = std::from_chars(text.data(), text.data() + text.size(), out.first.value);
   if (read.ec != std::errc{} || *read.ptr != '.') {
@@ -87,61 +91,162 @@ Result<std::optional<CaseKey>> read_case_cursor(const ApiCall& call) {
   return std::optional(out);
 }
 
-/// Adds the amounts to the cases of kept money, once the access to each claim is recorded.
-Result<void> add_kept_amounts(const Staff& staff, const ApiCall& call,
-                              const std::map<ClaimId, std::uint64_t>& kept, json& out) {
-  out["currency"] = call.services.genesis.currency;
-  if (kept.empty()) return ok();
-  std::vector<ClaimId> ids;
-  for (const auto& one : kept) ids.push_back(one.first);
-  TRY(const ClaimView view, call.services.access.view_claims(call.member, ids, "kept money"));
-  out["access_height"] = view.height.value;
-  for (json& row : out["cases"]) {
-    TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
-    if (row["case"] != "money_kept" || !view.shows(id)) continue;
-    row["kept_fen"] = kept.at(id);
-    const auto taken_over = kept_money_taken_over(staff.services, staff.contents, id);
-    if (taken_over) row["taken_over_fen"] = *taken_over;
+/// One page of cases.
+class CaseList {
+ public:
+  CaseList(const Staff& staff, const ApiCall& call, std::uint64_t limit)
+      : staff_(staff), services_(staff.services), call_(call), limit_(limit) {}
+
+  Result<void> add_claim(const ClaimId& id) {
+    const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
+    // The index can change meanwhile.
+    if (!rows || rows->claim.insurer() != services_.self || !listed_.insert(id).second) return ok();
+    const ClaimState& claim = rows->claim;
+    for (const claims::Step& step : cases_of(staff_, *rows)) {
+      json& row = add_row(*rows, case_name(step, claim));
+      row["work"] = work_name(staff_, step, *rows, call_.member.member.id);
+      if (step.due != claims::kNever) row["due_ms"] = step.due.value;
+      if (step.kind != claims::StepKind::check_kept_money) continue;
+      amounts_[cases_.size() - 1] = {id, {{"kept_fen", open_kept_money(services_, *rows)}}};
+    }
+    TRY(const std::vector<PayoutCase> open, open_payout_cases(services_, id));
+    for (const PayoutCase& one : open) {
+      add_row(*rows, enum_name(one.kind));
+      if (one.kind == PayoutCaseKind::own_stay) continue;
+      json amounts = {{"paid_fen", one.paid}};
+      if (one.due) amounts["by_terms_fen"] = *one.due;
+      amounts_[cases_.size() - 1] = {id, std::move(amounts)};
+    }
+    return ok();
   }
-  return ok();
+
+  Result<void> add_own_stay(const EncounterId& stay) {
+    TRY(const auto open, open_own_stay(services_, stay));
+    if (!open) return ok();
+    add_row(enum_name(PayoutCaseKind::own_stay), open->policy, stay, services_.self,
+            open->reported_at);
+    return ok();
+  }
+
+  Result<void> add_claims(const std::optional<CaseKey>& after) {
+    Result<void> added = ok();
+    TRY(services_.store.find_key(kCases, after, [&](const CaseKey& key) {
+      added = add_claim(key.second);
+      return !added || is_full(std::to_string(key.first.value) + "." + key.second.hex());
+    }));
+    return added;
+  }
+
+  Result<void> add_own_stays(const std::optional<EncounterId>& after) {
+    Result<void> added = ok();
+    if (!next_.is_null()) return added;
+    TRY(services_.store.find_key(kOwnStays, after, [&](const EncounterId& stay) {
+      added = add_own_stay(stay);
+      return !added || is_full(std::string(kAfterStay) + stay.hex());
+    }));
+    return added;
+  }
+
+  /// The amounts of a case are shown once the access to its claim is recorded.
+  Result<json> answer(bool with_amounts) {
+    json out = {{"next", next_}, {"payouts_checked", staff_.payouts.has_checked_all()}};
+    if (with_amounts) out["currency"] = services_.genesis.currency;
+    if (with_amounts && !amounts_.empty()) {
+      TRY(out["access_height"], add_amounts());
+    }
+    out["cases"] = std::move(cases_);
+    return out;
+  }
+
+ private:
+  bool is_full(std::string cursor) {
+    if (cases_.size() >= limit_) next_ = std::move(cursor);
+    return !next_.is_null();
+  }
+
+  json& add_row(std::string_view name, const PolicyId& policy, const EncounterId& stay,
+                const InstitutionId& reporter, TimeMs filed_at) {
+    const auto terms =
+        contracts::find_policy(services_.state(), policy).value_or(contracts::PolicyState{});
+    contracts::BothLanguages& product = products_[{terms.product, terms.product_version}];
+    if (product.zh.empty()) product = product_name(staff_, terms.product, terms.product_version);
+    cases_.push_back({{"claim", ""},
+                      {"case", name},
+                      {"work", name},
+                      {"signed", false},
+                      {"policy", policy.hex()},
+                      {"stay", stay.hex()},
+                      {"product_name", product.zh},
+                      {"product_name_en", product.en},
+                      {"reporter_name", institution_name(services_.state(), reporter)},
+                      {"filed_ms", filed_at.value}});
+    return cases_.back();
+  }
+
+  json& add_row(const claims::ClaimRows& rows, std::string_view name) {
+    const ClaimState& claim = rows.claim;
+    json& row = add_row(name, claim.policy, claim.encounter, claim.reporter, claim.filed_at);
+    row["claim"] = rows.id.hex();
+    row["state"] = enum_name(claim.phase);
+    row["signed"] = !staff_.pending.approved_for(rows.id, claim.next_decision).empty();
+    return row;
+  }
+
+  /// Returns the height of the recorded accesses.
+  Result<std::uint64_t> add_amounts() {
+    std::set<ClaimId> ids;
+    for (const auto& one : amounts_) ids.insert(one.second.first);
+    TRY(const ClaimView view,
+        services_.access.view_claims(call_.member, {ids.begin(), ids.end()}, "amounts of cases"));
+    for (const auto& [place, of_claim] : amounts_) {
+      const auto& [id, amounts] = of_claim;
+      if (!view.shows(id)) continue;
+      cases_[place].update(amounts);
+      if (!amounts.contains("kept_fen")) continue;
+      const auto taken_over = kept_money_taken_over(services_, staff_.contents, id);
+      if (taken_over) cases_[place]["taken_over_fen"] = *taken_over;
+    }
+    return view.height.value;
+  }
+
+  const Staff& staff_;
+  const Services& services_;
+  const ApiCall& call_;
+  const std::uint64_t limit_;
+  json cases_ = json::array();
+  json next_;
+  std::set<ClaimId> listed_;
+  std::map<std::size_t, std::pair<ClaimId, json>> amounts_;  ///< by place in cases_
+  std::map<std::pair<ProductId, std::uint32_t>, contracts::BothLanguages> products_;
+};
+
+Result<void> add_page(const ApiCall& call, CaseList& list) {
+  const auto& query = call.http.query;
+  if (const auto claim = query.find("claim"); claim != query.end()) {
+    TRY(const ClaimId id, api::id_from<ClaimId>(claim->second, "'claim'"));
+    return list.add_claim(id);
+  }
+  const auto after = query.find("after");
+  if (after != query.end() && after->second.starts_with(kAfterStay)) {
+    TRY(const EncounterId stay,
+        api::id_from<EncounterId>(after->second.substr(kAfterStay.size()), "'after'"));
+    return list.add_own_stays(stay);
+  }
+  std::optional<CaseKey> key;
+  if (after != query.end()) {
+    TRY(key, read_case_cursor(after->second));
+  }
+  TRY(list.add_claims(key));
+  return list.add_own_stays(std::nullopt);
 }
 
 Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
-  const Services& services = staff.services;
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
-  std::map<ClaimId, std::uint64_t> kept;
   TRY(const std::uint64_t limit, api::query_number(call.http, "limit", UINT64_MAX));
-  TRY(const std::optional<CaseKey> after, read_case_cursor(call));
   TRY(call.node.index.wait());
-  json out = {{"cases", json::array()}, {"next", nullptr}};
-  std::set<ClaimId> listed;  // the index can change meanwhile
-  std::map<std::pair<ProductId, std::uint32_t>, contracts::BothLanguages> products;
-  TRY(services.store.find_key(kCases, after, [&](const CaseKey& key) {
-    const auto rows = claims::read_claim(services.state(), services.epoch(), key.second);
-    if (!rows || !listed.insert(rows->id).second) return false;
-    const ClaimState& claim = rows->claim;
-    contracts::BothLanguages& product = products[{claim.product, claim.product_version}];
-    if (product.zh.empty()) product = product_name(staff, claim);
-    for (const claims::Step& step : cases_of(staff, *rows)) {
-      json row = {{"claim", rows->id.hex()},
-                  {"case", case_name(step, claim)},
-                  {"state", std::string(enum_name(claim.phase))},
-                  {"signed", !staff.pending.approved_for(rows->id, claim.next_decision).empty()},
-                  {"work", work_name(staff, step, *rows, call.member.member.id)},
-                  {"product_name", product.zh},
-                  {"product_name_en", product.en},
-                  {"reporter_name", institution_name(services.state(), claim.reporter)},
-                  {"filed_ms", claim.filed_at.value}};
-      if (step.due != claims::kNever) row["due_ms"] = step.due.value;
-      if (step.kind == claims::StepKind::check_kept_money)
-        kept[rows->id] = open_kept_money(services, *rows);
-      out["cases"].push_back(std::move(row));
-    }
-    if (out["cases"].size() < limit) return false;
-    out["next"] = std::to_string(key.first.value) + "." + key.second.hex();
-    return true;
-  }));
-  if (with_amounts == 1) TRY(add_kept_amounts(staff, call, kept, out));
+  CaseList list(staff, call, limit);
+  TRY(add_page(call, list));
+  TRY(const json out, list.answer(with_amounts == 1));
   return out.dump();
 }
 
@@ -170,11 +275,52 @@ Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
   return json{{"claim", rows.id.hex()}, {"case", "closed"}}.dump();
 }
 
+/// `id`: of the claim, or of a stay that has none. The case comes back with another cause.
+Result<std::string> close_cause(const Staff& staff, const ApiCall& call, const Hash& id,
+                                PayoutCaseKind kind, const Hash& cause) {
+  TRY(const StaffNote note, note_of(call));
+  const std::string name(enum_name(kind));
+  TRY(api::log_action(staff.services, call.member, "claim close-case", id, name));
+  staff.services.store.put(kClosedPayoutCases, cause, note);
+  return json{{"claim", id.hex()}, {"case", "closed"}, {"closed", name}}.dump();
+}
+
+Result<std::string> close_own_stay(const Staff& staff, const ApiCall& call, const Hash& id) {
+  TRY(const auto open, open_own_stay(staff.services, contracts::id_cast<EncounterId>(id)));
+  if (!open) return fail(Errc::not_found, "this insurer has no such claim");
+  return close_cause(staff, call, id, PayoutCaseKind::own_stay, open->cause);
+}
+
+/// `named`: empty for the claim's only case.
+Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
+                                      const claims::ClaimRows& rows, const std::string& named) {
+  TRY(const std::vector<PayoutCase> open, open_payout_cases(staff.services, rows.id));
+  std::string names;
+  for (const PayoutCase& one : open) {
+    names += (names.empty() ? "" : ", ") + std::string(enum_name(one.kind));
+    if (named.empty() ? open.size() > 1 : named != enum_name(one.kind)) continue;
+    staff.payouts.look_at(rows.claim.policy);
+    return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause);
+  }
+  if (!open.empty()) {
+    return api::bad_body("name one of the claim's cases with --case ('case' in a request): " +
+                         names);
+  }
+  return fail(Errc::bad_argument,
+              named.empty() ? "the claim has no corrected bill to look at, no kept money and no "
+                              "case of its payout; a claim in review ends with a decision"
+                            : "the claim has no such case; 'baolian claim cases' lists them");
+}
+
 Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   const auto rows = claims::read_claim(staff.services.state(), staff.services.epoch(), id);
   if (!rows || rows->claim.insurer() != staff.services.self) {
-    return fail(Errc::not_found, "this insurer has no such claim");
+    return close_own_stay(staff, call, contracts::id_cast<Hash>(id));
+  }
+  const std::string named = api::text_or(call.body, "case", "");
+  if (!named.empty() && named != "bill_corrected" && named != "money_kept") {
+    return close_payout_case(staff, call, *rows, named);
   }
   TRY(const bool is_same_person, api::flag_or(call.body, "same_person", false));
   // The hospital's answer may come after the case was closed, and an adjuster may have erred.
@@ -186,10 +332,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
                          &claims::Step::kind) > 0;
   if (!changes_answer && !is_corrected) {
     if (open_kept_money(staff.services, *rows) > 0) return close_kept_case(staff, call, *rows);
-    return fail(Errc::bad_argument,
-                "the claim has no corrected bill to look at and no kept money; a claim in review "
-                "ends with a "
-                "decision");
+    return close_payout_case(staff, call, *rows, named);
   }
   TRY(StaffNote note, note_of(call));
   // is_case_closed() compares it with the times of blocks.
@@ -210,6 +353,8 @@ Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
   json out = json::array();
   TRY(const auto held, staff.services.store.scan(kHeldPolicies, after, limit));
   for (const auto& [policy, note] : held) {
+    // A renewal gets its mark before the enrolment is sent.
+    if (!contracts::find_policy(staff.services.state(), policy)) continue;
     out.push_back({{"policy", policy.hex()},
                    {"reason", note.reason},
                    {"listed_by", note.by.hex()},
@@ -238,6 +383,21 @@ Result<std::vector<PolicyId>> named_policies(const Staff& staff, const json& bod
   return out;
 }
 
+/// A renewal that comes later gets the mark at its enrolment.
+Result<void> mark_with_renewals(const Services& services, const PolicyId& id, const StaffNote& note,
+                                Changes& changes) {
+  changes.put(kHeldPolicies, id, note);
+  const auto named = contracts::find_policy(services.state(), id);
+  TRY(const auto same, policies_of_same_person(services, id));
+  for (const auto& [other, policy] : same) {
+    const bool is_renewal = policy.product == named->product && policy.from_day > named->from_day;
+    if (is_renewal && !services.store.has(kHeldPolicies, other)) {
+      changes.put(kHeldPolicies, other, note);
+    }
+  }
+  return ok();
+}
+
 Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
   TRY(const std::vector<PolicyId> policies, named_policies(staff, call.body));
   TRY(const bool ends, api::flag_or(call.body, "end", false));
@@ -250,7 +410,9 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
     for (const PolicyId& policy : policies) changes.erase(kHeldPolicies, policy);
   } else {
     TRY(const StaffNote note, note_of(call));
-    for (const PolicyId& policy : policies) changes.put(kHeldPolicies, policy, note);
+    for (const PolicyId& policy : policies) {
+      TRY(mark_with_renewals(staff.services, policy, note, changes));
+    }
   }
   staff.services.store.commit(std::move(changes));
   return json{{"policies", policies.size()}, {"manual_review", !ends}}.dump();
@@ -259,27 +421,30 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
 }  // namespace
 
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending, ClaimWork& work) {
-  const Staff staff{services, contents, pending, work};
+                                  const PendingDecisions& pending, ClaimWork& work,
+                                  PayoutChecker& payouts) {
+  const Staff staff{services, contents, pending, work, payouts};
   return {
       {.method = "GET",
        .path = "/v1/cases",
        .summary = "The claims that wait for an adjuster.",
        .roles = {Role::claims_adjuster, Role::compliance},
-       .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}},
+       .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}, {"claim"}},
        .records_access = true,
-       .answer = "cases:[Case={claim case state:ClaimState signed:bool work product_name "
-                 "product_name_en reporter_name filed_ms:int due_ms?:int kept_fen?:int "
-                 "taken_over_fen?:int}] next:text|null currency? access_height?:int",
+       .answer = "cases:[Case={claim case state?:ClaimState signed:bool work product_name "
+                 "product_name_en reporter_name filed_ms:int due_ms?:int policy stay kept_fen?:int "
+                 "taken_over_fen?:int paid_fen?:int by_terms_fen?:int}] next:text|null "
+                 "payouts_checked:bool currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
       {.method = "POST",
        .path = "/v1/claims/*/close-case",
-       .summary = "Ends the case of a bill that was corrected too late, or of kept money.",
+       .summary = "Ends a case that no decision ends, with a note.",
        .roles = {Role::claims_adjuster},
        .members = {required({"reason"}),
+                   {"case"},
                    {"same_person", Field::flag},
                    {"pay_in_full", Field::flag}},
-       .answer = "claim case same_person?:bool",
+       .answer = "claim case same_person?:bool closed?",
        .handler = std::bind_front(close_case, staff)},
       {.method = "GET",
        .path = "/v1/manual-reviews",

@@ -15,6 +15,7 @@
 #include "node/api/resources.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/chosen_pseudonyms.h"
+#include "node/cases/payout_checks.h"
 #include "node/claims/public_contents.h"
 #include "node/discharges/claim_filer.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -183,20 +184,18 @@ Subjects subjects_of_line(const Services& services, const EnrolmentRequest& requ
 /// What the policies of a line's person, under the pseudonyms of all years, mean for the line.
 struct EarlierPolicies {
   std::optional<PolicyId> until_the_end{};  ///< of this product; it lasts as long as the line
+  std::optional<PolicyId> renewed{};        ///< the last one of this product
   bool overlaps = false;
   bool has_ended = false;
   bool has_died = false;
-  std::size_t running = 0;  ///< of all products, under the line's pseudonym
+  std::vector<PolicyId> ended_in_year{};  ///< of this product, and begun less than a year before
+  std::size_t running = 0;                ///< of all products, under the line's pseudonym
 };
 
-/// Whether the line is for the year of a policy that ended early. The chain does not keep the last
-/// day that the policy had before.
+/// Whether the line is for the year of a policy that ended early, and could have its terms.
 bool is_of_ended_year(const Services& services, const contracts::PolicyState& policy,
                       const contracts::EnrolLine& line) {
-  constexpr std::uint32_t kDaysOfYear = 365;
-  if (policy.life.ended_at == TimeMs{} || line.from_day >= policy.from_day + kDaysOfYear) {
-    return false;
-  }
+  if (!may_be_of_ended_year(policy, line.from_day)) return false;
   const auto product =
       contracts::find_product(services.state(), policy.product, policy.product_version);
   return product && line.from_day <= product->to_day;
@@ -213,6 +212,7 @@ EarlierPolicies earlier_policies(const Services& services, const EnrolmentReques
       contracts::parameter(services.chain.epoch_at(services.chain.height().next()),
                            contracts::ParameterId::cover_days_min);
   EarlierPolicies out;
+  std::uint32_t renewed_from = 0;
   out.has_died = i < request.lines.size() && has_died(services, request.lines[i].row.person);
   for (const contracts::SubjectId& subject : subjects_of_line(services, request, i)) {
     for (const auto& row : state.scan(contracts::keys::subject_policies(subject),
@@ -225,12 +225,49 @@ EarlierPolicies earlier_policies(const Services& services, const EnrolmentReques
         ++out.running;
       if (policy->product != request.content.product || policy->from_day > line.to_day) continue;
       out.has_ended = out.has_ended || is_of_ended_year(services, *policy, line);
+      if (policy->from_day >= renewed_from) {
+        renewed_from = policy->from_day;
+        out.renewed = id;
+      }
+      if (may_be_of_ended_year(*policy, line.from_day)) out.ended_in_year.push_back(id);
       if (!policy->holds_its_days() || policy->to_day < line.from_day) continue;
       out.overlaps = true;
       if (policy->to_day >= line.to_day) out.until_the_end = id;
     }
   }
   return out;
+}
+
+/// Whether one of the policies has payouts or opening balances, or a claim that can get a payout.
+Result<bool> has_expenses(const Services& services, const std::vector<PolicyId>& policies) {
+  if (policies.empty()) return false;
+  const ledger::StateReader& state = services.state();
+  const auto has_total = [&](const PolicyId& id) {
+    return state.read(contracts::keys::policy_total(id)).has_value();
+  };
+  if (std::ranges::any_of(policies, has_total)) return true;
+  TRY(const auto filed, services.store.keys_of(kClaimsOfPolicies, policies));
+  return std::ranges::any_of(filed, [&](const auto& row) {
+    const auto claim = contracts::find_claim(state, row.second);
+    return claim && !contracts::is_over(claim->phase);
+  });
+}
+
+/// A mark that the node made itself is about the sums of one year, and stays with that policy.
+Result<std::optional<StaffNote>> mark_of_renewed(const Services& services,
+                                                 const EarlierPolicies& earlier) {
+  if (!earlier.renewed) return std::optional<StaffNote>();
+  TRY(std::optional<StaffNote> note, services.store.get(kHeldPolicies, *earlier.renewed));
+  if (note && note->by == services.vault_member) note.reset();
+  return note;
+}
+
+Error second_policy_refusal(std::size_t place) {
+  return bad_body("person " + std::to_string(place) +
+                  " had a policy of this product that ended early, and its year has expenses. A "
+                  "second policy would begin with new deductibles and limits. Nobody was enrolled. "
+                  "To enrol anyway, use --new-policy-year ('new_policy_year' in a request); "
+                  "'baolian policy set-balances' can then carry the sums over");
 }
 
 LineCode code_for_list(const EarlierPolicies& earlier, bool again) {
@@ -509,7 +546,14 @@ Result<void> leave_out_enrolled(const Services& services, const json& body,
                       "--again' ('again' in a request)");
     }
     LineCode code = earlier.overlaps ? LineCode::already : LineCode::none;
-    if (is_list) code = code_for_list(earlier, body.value("again", false));
+    const bool is_new_year = body.value("new_policy_year", false);
+    if (is_list) code = code_for_list(earlier, is_new_year || body.value("again", false));
+    // Sums belong to a policy, so a second one would grant the year's limits again.
+    if (!is_new_year && (code == LineCode::none || code == LineCode::ended)) {
+      TRY(const bool is_used, has_expenses(services, earlier.ended_in_year));
+      if (is_used && !is_list) return second_policy_refusal(line.place);
+      if (is_used) code = LineCode::year_has_expenses;
+    }
     if (code != LineCode::none && code != LineCode::already) {
       add_refusal(request, line.place, {code});
       continue;
@@ -523,6 +567,7 @@ Result<void> leave_out_enrolled(const Services& services, const json& body,
     on_chain.push_back(request.content.lines[i]);
     forms.push_back(request.forms.forms[i]);
     lines.push_back(line);
+    TRY(lines.back().manual_review, mark_of_renewed(services, earlier));
   }
   if (!request.skipped.empty() && !is_list && !body.value("skip_enrolled", false)) {
     return fail(Errc::already_exists,
@@ -563,6 +608,9 @@ void keep_enrolment(const ApiCall& call, EnrolmentRequest& request) {
   for (std::size_t i = 0; i < request.lines.size(); ++i) {
     const PolicyId policy = contracts::policy_id(request.content.lines[i]);
     changes.put(kEnrolledPolicies, policy, request.lines[i].row);
+    if (const auto& note = request.lines[i].manual_review)
+      changes.put(kHeldPolicies, policy, *note);
+    if (call.body.value("new_policy_year", false)) changes.put(kNewPolicyYears, policy, {});
     if (!holder.empty()) changes.put(kPoliciesOfHolders, {key, policy}, {});
   }
   call.services.store.commit(std::move(changes));

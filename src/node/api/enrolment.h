@@ -10,6 +10,7 @@
 #include "node/api/api_json.h"
 #include "node/store/consent_forms.h"
 #include "node/store/enrolled_policies.h"
+#include "node/store/staff_note.h"
 
 namespace baolian::node::api {
 
@@ -28,6 +29,7 @@ struct EnrolmentRequest {
     std::size_t place = 0;  ///< in the body, from 1
     std::string code{};
     EnrolledPolicy row{};
+    std::optional<StaffNote> manual_review{};  ///< of the policy that it renews
   };
   // One item for each person, in the same order.
   contracts::PoliciesEnrol content;

@@ -125,6 +125,26 @@ Result<void> check_list_keepers(const ApiCall& call, const Publication& publicat
   return ok();
 }
 
+/// Two policies in a row share a stay rightly only if they look at the same day of it.
+Result<void> check_cover_basis(const ApiCall& call, const contracts::ProductRegister& next) {
+  TRY(const bool is_allowed, api::flag_or(call.body, "change_cover_basis", false));
+  const auto earlier =
+      contracts::find_product(call.services.state(), next.product, next.product_version - 1);
+  if (is_allowed || !earlier || earlier->cover_basis == next.cover_basis) return ok();
+  return fail(Errc::bad_argument,
+              "cover_basis: version " + std::to_string(next.product_version - 1) + " has '" +
+                  std::string(enum_name(earlier->cover_basis)) + "', and this one has '" +
+                  std::string(enum_name(next.cover_basis)) +
+                  "'. A stay across a renewal would be paid by neither policy, or by both. Keep "
+                  "the basis, or use 'baolian product publish --change-cover-basis' "
+                  "('change_cover_basis' in a request)");
+}
+
+Result<void> check_terms_chosen(const ApiCall& call, const Publication& publication) {
+  TRY(check_list_keepers(call, publication));
+  return check_cover_basis(call, publication.registration);
+}
+
 /// The chain would refuse it too, but without naming the sharer.
 Result<void> check_sharers_signed(const Services& services,
                                   const contracts::ProductRegister& content,
@@ -161,8 +181,8 @@ Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call)
   if (!written) {
     TRY(check_sharers_signed(call.services, content, operation.cosignatures));
     TRY(check_published_once(call.services, content));
-    // The lists of a shared product are checked before its sharers sign.
-    if (content.sharers.empty()) TRY(check_list_keepers(call, publication));
+    // A shared product is checked before its sharers sign.
+    if (content.sharers.empty()) TRY(check_terms_chosen(call, publication));
     TRY(call.node.contents.put(publication.bytes));
     TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
     written = {std::move(outcome), content, /*repeated=*/false};
@@ -181,7 +201,7 @@ Result<std::string> show_registration(const ApiCall& call) {
   const contracts::ProductRegister& content = publication.registration;
   if (content.sharers.empty()) return api::bad_body("the product has no sharers: nobody signs it");
   if (lead == services.self) TRY(check_published_once(services, content));
-  if (!call.body.contains("institution")) TRY(check_list_keepers(call, publication));
+  if (!call.body.contains("institution")) TRY(check_terms_chosen(call, publication));
   json sharers = json::array();
   json own_share;
   for (const contracts::Sharer& one : content.sharers) {
@@ -354,6 +374,7 @@ std::vector<ApiRoute> product_routes() {
                    {"version", Field::number},
                    {"cosignatures", Field::texts},
                    {"foreign_lists", Field::flag},
+                   {"change_cover_basis", Field::flag},
                    {"content_hash"},
                    {"cover_basis"},
                    {"per_claim_authorization", Field::flag},
@@ -371,7 +392,8 @@ std::vector<ApiRoute> product_routes() {
                    {"product"},
                    {"version", Field::number},
                    {"institution"},
-                   {"foreign_lists", Field::flag}},
+                   {"foreign_lists", Field::flag},
+                   {"change_cover_basis", Field::flag}},
        .answer = "institution institution_name product version:int content name:{zh en} terms "
                  "sharers:[{institution name share:int}] own_share:int|null may_sign:bool "
                  "registration_base64 signature_ms:int",

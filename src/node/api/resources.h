@@ -18,6 +18,7 @@ class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
 class PaymentOutbox;
+class PayoutChecker;
 class PendingDecisions;
 class PublicContents;
 class Replica;
@@ -53,7 +54,8 @@ std::vector<ApiRoute> record_routes();
 std::vector<ApiRoute> discharge_routes();
 std::vector<ApiRoute> claim_routes();
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending, ClaimWork& work);
+                                  const PendingDecisions& pending, ClaimWork& work,
+                                  PayoutChecker& payouts);
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator);
 std::vector<ApiRoute> payment_routes();
 std::vector<ApiRoute> evidence_routes();

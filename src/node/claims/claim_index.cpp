@@ -6,6 +6,7 @@
 #include "node/base/decision_id.h"
 #include "node/records/record_index.h"
 #include "node/records/search_words.h"
+#include "node/store/payout_cases.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -44,7 +45,10 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
       out.insert(row_key(kClaimsOfParties, {party, {phase, {newest_first(claim.filed_at), id}}}));
     }
   }
-  if (claim.insurer() == services.self) add_letter_keys(rows, out);
+  if (claim.insurer() == services.self) {
+    add_letter_keys(rows, out);
+    if (services.store.has(kPayoutCases, id)) out.insert(row_key(kCases, {claims::kNever, id}));
+  }
   out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;
 }

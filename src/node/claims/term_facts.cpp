@@ -5,6 +5,7 @@
 
 #include "contracts/adjudication/terms.h"
 #include "contracts/calendar.h"
+#include "contracts/parameters.h"
 #include "crypto/signing.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
@@ -68,16 +69,37 @@ bool does_list_count(const Services& services, const PublicContents& contents, c
   return true;
 }
 
+Policies policies_of(const ledger::StateReader& state, const Person& person,
+                     const InstitutionId& insurer) {
+  Policies out;
+  for (const contracts::SubjectId& subject : person.lasting(insurer)) {
+    ledger::for_each_row(state, contracts::keys::subject_policies(subject), [&](const auto& row) {
+      const auto id = contracts::keys::last_id<PolicyId>(row.key);
+      if (const auto one = contracts::find_policy(state, id)) out.emplace_back(id, *one);
+    });
+  }
+  return out;
+}
+
+/// As of the time `until`. The chain does not keep the days that a policy had before it was ended.
+/// So one that was ended since, and that a decision has `stated`, counts with the longest cover.
 Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
                                  const contracts::PolicyState& policy, TimeMs until,
-                                 TermFacts& terms) {
+                                 const std::vector<PolicyId>& stated, TermFacts& terms) {
   if (!file.product.policies.renewal_gap_days) return ok();
   TRY(const Person person,
       services.pseudonyms.find(file.payload.person.value, {.audience = policy.insurer()}));
   if (!person.is_complete) {
     return fail(Errc::timed_out, "the evaluators do not answer, so earlier policies are not known");
   }
-  add_unbroken_cover(services.state(), file.product, policy, person, terms, until);
+  Policies others = policies_of(services.state(), person, policy.insurer());
+  std::erase_if(others, [&](const auto& one) { return one.second.enrolled_at > until; });
+  for (auto& [id, other] : others) {
+    if (other.life.ended_at < until || std::ranges::count(stated, id) == 0) continue;
+    if (other.holds_its_days()) other.to_day = other.from_day + contracts::kCoverDaysMax - 1;
+    other.phase = contracts::PolicyPhase::active;
+  }
+  add_unbroken_cover(file.product, policy, others, terms);
   return ok();
 }
 
@@ -155,20 +177,21 @@ TermFacts as_earlier_payer(const contracts::Product& product, TermFacts terms) {
 
 void add_unbroken_cover(const ledger::StateReader& state, const contracts::Product& product,
                         const contracts::PolicyState& policy, const Person& person,
-                        TermFacts& terms, TimeMs until) {
+                        TermFacts& terms) {
+  if (!product.policies.renewal_gap_days) return;
+  add_unbroken_cover(product, policy, policies_of(state, person, policy.insurer()), terms);
+}
+
+void add_unbroken_cover(const contracts::Product& product, const contracts::PolicyState& policy,
+                        const Policies& others, TermFacts& terms) {
   constexpr std::size_t kEarlierMax = 128;
   const auto& gap = product.policies.renewal_gap_days;
   if (!gap) return;
   std::map<std::pair<std::uint32_t, PolicyId>, std::uint32_t> last_days;  // by first day
-  for (const contracts::SubjectId& subject : person.lasting(policy.insurer())) {
-    ledger::for_each_row(state, contracts::keys::subject_policies(subject), [&](const auto& row) {
-      const auto id = contracts::keys::last_id<PolicyId>(row.key);
-      const auto other = contracts::find_policy(state, id);
-      if (other && other->product == policy.product && other->enrolled_at <= until &&
-          other->phase == contracts::PolicyPhase::active) {
-        last_days[{other->from_day, id}] = other->to_day;
-      }
-    });
+  for (const auto& [id, other] : others) {
+    if (other.product == policy.product && other.phase == contracts::PolicyPhase::active) {
+      last_days[{other.from_day, id}] = other.to_day;
+    }
   }
   std::uint32_t day = policy.from_day;
   for (auto one = last_days.rbegin(); one != last_days.rend(); ++one) {
@@ -187,7 +210,7 @@ Result<TermFacts> terms_of_case(const Services& services, const PublicContents& 
   if (!policy) return fail(Errc::not_found, "the policy is not on the chain");
   TRY(TermFacts out, public_terms(services, contents, file.product, *policy, file.payload,
                                   claim.reporter, claim.opened_at));
-  TRY(find_unbroken_cover(services, file, *policy, TimeMs{UINT64_MAX}, out));
+  TRY(find_unbroken_cover(services, file, *policy, TimeMs{UINT64_MAX}, {}, out));
   return out;
 }
 
@@ -241,7 +264,7 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
            does_list_count(services, contents, used, service_day(file.product, file.payload));
   };
   TermFacts found;
-  TRY(find_unbroken_cover(services, file, *policy, decided_at, found));
+  TRY(find_unbroken_cover(services, file, *policy, decided_at, stated.earlier_policies, found));
   return are_days_right && stated.premium_class == policy->premium_class &&
          stated.reporter == file.claim.reporter &&
          stated.reporter_name == institution_name(services.state(), file.claim.reporter) &&

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "contracts/catalog/state.h"
@@ -38,10 +39,15 @@ Result<contracts::TermFacts> public_terms(const Services& services, const Public
 contracts::TermFacts as_earlier_payer(const contracts::Product& product,
                                       contracts::TermFacts terms);
 
-/// Follows the person's earlier policies of the product that were enrolled until that time.
+using Policies = std::vector<std::pair<PolicyId, contracts::PolicyState>>;
+
+/// Follows the active policies of the product among `others`, which are the same person's.
+void add_unbroken_cover(const contracts::Product& product, const contracts::PolicyState& policy,
+                        const Policies& others, contracts::TermFacts& terms);
+/// The same with all policies of the person.
 void add_unbroken_cover(const ledger::StateReader& state, const contracts::Product& product,
                         const contracts::PolicyState& policy, const Person& person,
-                        contracts::TermFacts& terms, TimeMs until = TimeMs{UINT64_MAX});
+                        contracts::TermFacts& terms);
 
 /// Public terms and unbroken cover. Returns: as public_terms() and Pseudonyms::find().
 Result<contracts::TermFacts> terms_of_case(const Services& services, const PublicContents& contents,

@@ -21,6 +21,7 @@ CoverState cover_state(const Services& services, const Payer& payer, std::uint32
     return CoverState::person_decides;
   }
   const InstitutionId& insurer = payer.cover.policy.insurer();
+  if (insurer == services.self) return CoverState::person_decides;  // it gets a case, and no claim
   return contracts::may_act(contracts::standing_of(services.state(), insurer)) &&
                  services.readiness.since(insurer)
              ? CoverState::ready

@@ -17,6 +17,7 @@
 #include "node/correspondence/service_counters.h"
 #include "node/founding/pseudonym_keys.h"
 #include "node/pseudonyms/pseudonyms.h"
+#include "node/store/payout_cases.h"
 #include "node/submit/backoff.h"
 
 namespace baolian::node {
@@ -200,6 +201,17 @@ bool choose_filings(const Services& services, const RankedConsents& consents,
   return has_all;
 }
 
+/// Moves the policies that one of the consents serves to `out`.
+void take_served(const Services& services, const RankedConsents& consents, UnfiledPolicies& unfiled,
+                 std::vector<PolicyId>& out) {
+  std::erase_if(unfiled.policies, [&](const UnfiledPolicy& policy) {
+    const bool is_served = std::ranges::any_of(
+        consents, [&](const auto& one) { return may_file_under(services, one.second, policy); });
+    if (is_served) out.push_back(policy.id);
+    return is_served;
+  });
+}
+
 Person person_of_stay(const Services& services, const UnfiledEncounter& stay) {
   return services.pseudonyms.known(stay.person,
                                    PersonScope::of_stay(stay.admitted_day, stay.discharged_day));
@@ -309,7 +321,7 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEnc
   for (const SubjectId& subject : person.lasting()) {
     const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
-    const UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
+    UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
     out.awaits_premium |= !unfiled.pending.empty();
     if (unfiled.policies.empty()) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
@@ -319,8 +331,9 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEnc
       out.gone.push_back(audience);
       continue;
     }
-    out.policies += unfiled.policies.size();
     const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawn_at);
+    if (audience == services_.self) take_served(services_, consents, unfiled, out.own_policies);
+    out.policies += unfiled.policies.size();
     const bool has_all = choose_filings(services_, consents, unfiled.policies, out.filings);
     out.lacks_consent |= !has_all && !unfiled.withdrawn_at;
   }
@@ -368,6 +381,7 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   if (encounter->invoices.empty()) return forget(stay);  // reversed; its next version files again
   if (is_of_other_person(stay)) return;  // it waits, because the hospital may take that back
   const Fileable fileable = find(stay);
+  open_own_case(stay, fileable);
   // A policy with an insurer whose key is missing cannot be seen.
   const bool is_complete = fileable.policies == 0 && !fileable.awaits_premium &&
                            !fileable.lacks_secrets && insurers_without_key_.empty();
@@ -389,6 +403,14 @@ void ClaimFiler::look_at(const UnfiledEncounter& stay) {
   services_.submitter.submit(
       services_.gateway_key(), std::move(operations),
       [this, stay, fileable](const auto& outcomes) { end(stay, fileable, outcomes); });
+}
+
+void ClaimFiler::open_own_case(const UnfiledEncounter& stay, const Fileable& fileable) const {
+  if (fileable.own_policies.empty()) return;
+  const OwnStay row{{}, stay.list(), stay.admitted_day, fileable.own_policies};
+  const auto stored = services_.store.get(kOwnStays, stay.encounter);
+  if (stored && *stored == row) return;
+  services_.store.put(kOwnStays, stay.encounter, row);
 }
 
 void ClaimFiler::forget(const UnfiledEncounter& stay) {
@@ -509,6 +531,7 @@ void ClaimFiler::look_at_filed(TimeMs now) {
     // Asks no evaluators: after an insurer has joined, that would use up the day's limit.
     const Fileable fileable =
         find_for(services_.pseudonyms.known(stay.person), stay, /*is_correction=*/false);
+    open_own_case(stay, fileable);
     if (fileable.policies == 0 && !fileable.awaits_premium) continue;
     stays_.bring_back(stay.encounter, encounter->lapses_at);
     look_at(stay);

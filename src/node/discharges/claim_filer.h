@@ -25,6 +25,11 @@ namespace baolian::node {
 /// Confidentiality level of a sealed bill.
 inline constexpr auto kPayloadLevel = contracts::Level::three;
 
+/// For the report of a stay with Fileable::own_policies.
+inline constexpr const char* kOwnPolicyNote =
+    "this institution is also the person's insurer, and cannot countersign its own decision; no "
+    "claim was filed under that policy, and its adjusters have a case";
+
 /// For UnfiledEncounters.
 std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
                                                    const UnfiledEncounter& stay);
@@ -73,6 +78,8 @@ class ClaimFiler {
     std::vector<InstitutionId> gone;
     bool lacks_secrets = false;   ///< the evaluators have not answered about each insurer yet
     bool awaits_premium = false;  ///< a further policy may still cover the stay
+    /// With a consent, but of this very institution. Nobody could countersign their claims.
+    std::vector<PolicyId> own_policies{};
     friend bool operator==(const Fileable&, const Fileable&) = default;
   };
   /// `is_correction`: existing claims do not count, because a corrected report voids them.
@@ -104,6 +111,7 @@ class ClaimFiler {
   Fileable find_for(const Person& person, const UnfiledEncounter& stay, bool is_correction) const;
   void look_at_filed(TimeMs now);
   bool is_of_other_person(const UnfiledEncounter& stay) const;
+  void open_own_case(const UnfiledEncounter& stay, const Fileable& fileable) const;
   void forget(const UnfiledEncounter& stay);
   void put_aside(const UnfiledEncounter& stay, TimeMs lapses_at);
   void bring_back(const ledger::Event& event);

@@ -278,6 +278,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   // The client may never have got the first answer.
   out.message = or_throw(services_.store.get(kBillNotes, earlier.state.record_list)).value_or("");
   if (out.outcome == "unfiled" && out.message.empty()) out.message = wait_for_keys();
+  if (!filings_.find(stay).own_policies.empty()) add_to_message(out.message, kOwnPolicyNote);
   if (follows_wrong_person(services_, earlier)) {
     add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
   }
@@ -746,6 +747,7 @@ void DischargeReporter::conclude(const Prepared& prepared,
                       " was removed from the network or suspended, so no claim was filed there: "
                       "tell the person to ask that insurer";
   }
+  if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
   // A consent may have arrived while the report was in progress.
   filings_.look_at(prepared.stay);
 }

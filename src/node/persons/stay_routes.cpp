@@ -53,7 +53,8 @@ json stay_row(const StayParts& parts, const Services& services, const EarlierRep
   const auto waiting = parts.unfiled.waiting(report.state.record_list);
   const auto left = waiting ? parts.filer.find(*waiting) : ClaimFiler::Fileable{};
   const char* waits_for = "nothing";
-  if (waiting && claims.empty() && left.policies == 0) waits_for = "policy";
+  if (waiting && claims.empty() && left.policies == 0 && left.own_policies.empty())
+    waits_for = "policy";
   if (left.policies > 0 && left.filings.empty())
     waits_for = left.gone.empty() ? "consent" : "insurer";
   return {{"id", report.encounter.hex()},

@@ -74,7 +74,7 @@ Result<std::string> import_upload(const ApiCall& call) {
   TRY(const input::PersonList list, check_upload(file, std::move(options)));
   api::json part = input::PersonList::request_without_lines();
   part["version"] = product.version;
-  for (const char* name : {"product", "consent_to", "holder", "again"}) {
+  for (const char* name : {"product", "consent_to", "holder", "again", "new_policy_year"}) {
     if (call.body.contains(name)) part[name] = call.body[name];
   }
   const bool is_check = call.body.value("check", false);
@@ -125,6 +125,7 @@ std::vector<ApiRoute> policy_import_routes() {
                    {"class"},
                    {"columns"},
                    {"again", Field::flag},
+                   {"new_policy_year", Field::flag},
                    {"check", Field::flag}},
        .is_known_by_content = true,
        .allows_token = true,

@@ -6,6 +6,7 @@
 #include "node/store/enrolled_policies.h"
 #include "node/store/history_answers.h"
 #include "node/store/paid_policies.h"
+#include "node/store/payout_cases.h"
 #include "node/store/policy_life.h"
 #include "node/store/reported_deaths.h"
 #include "node/store/signed_settlements.h"
@@ -108,6 +109,9 @@ inline constexpr std::array kTables = {
     info_of(kUnplacedBills, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),
+    info_of(kClosedPayoutCases, "", true),
+    info_of(kOwnStays, "", true),
+    info_of(kNewPolicyYears, "", true),
     info_of(kPaidPolicies, "", false),
     info_of(kMoneyBack, "", true),
     info_of(kAccountReceipts, "", true),

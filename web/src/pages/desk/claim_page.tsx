@@ -11,6 +11,7 @@ import { Decisions, Explanations, Verdict } from './decisions';
 import { maySend } from './letters';
 import { workWords } from './list_words';
 import { type Claim, type Look, liabilityMark, nameOf, onNewestBill, otherDoubts, type Timeline } from './model';
+import { PayoutCases } from './payout_cases';
 import { Steps } from './steps';
 
 const DOUBTS_SHOWN = 20;
@@ -138,6 +139,7 @@ function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Lo
           )}
           {look.correction && <Correction look={look} />}
           {keptFen > 0 && <KeptMoney claim={claim} fen={keptFen} reopen={reopen} />}
+          <PayoutCases claim={claim.claim} />
           {!signed && <Doubts look={look} />}
           {look.papers.length > 0 && <Papers look={look} />}
           {signed ? (
@@ -197,6 +199,7 @@ export function ClaimPage({ id, next }: { id: string; next?: string }) {
     <>
       <Heading {...known} />
       <Loaded of={look}>{() => null}</Loaded>
+      {!look.loading && hasRole('claims_adjuster', 'compliance') && <PayoutCases claim={id} />}
       {!isAdjuster && hasRole('compliance', 'auditor') && <Explanations id={id} />}
       {!isAdjuster && hasRole('compliance', 'auditor') && known.claim.bill_version > 1 && (
         <Versions id={id} newest={known.claim.bill_version} />

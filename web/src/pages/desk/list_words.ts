@@ -135,6 +135,7 @@ export const listWords = defineWords({
   since: ['列入时间', 'Since'],
   reason: ['原因', 'Reason'],
   listPolicy: ['保单列入人工审核', 'List the policy for manual review'],
+  stillChecking: ['节点仍在核对以往的赔款，可能还有待办。', 'The node is still checking earlier payouts, so cases may follow.'],
   unlist: ['恢复自动理赔', 'Return to the program'],
 });
 
@@ -147,6 +148,14 @@ export const workWords = defineWords({
   paper_arrived: ['材料已补齐', 'The paper has arrived'],
   bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
   money_kept: ['多付的赔款未退回', 'Money was kept'],
+  year_differs: ['年度赔款与条款不符', 'The policy year differs from the terms'],
+  decided_late: ['顺序在后的公司已先赔付', 'A later payer decided first'],
+  earlier_payer_late: ['顺序在前的公司核定在后', 'An earlier payer decided after us'],
+  paid_without_cover: ['已赔付，但已不在保障期内', 'Paid for days without cover'],
+  cover_ends_in_stay: ['住院期间保障终止', 'Cover ended during the stay'],
+  gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],
+  second_policy: ['同一年度内再次投保', 'A second policy in one year'],
+  own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
 });
 
 export const paymentWords = defineWords({

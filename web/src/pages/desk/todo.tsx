@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   api,
   countsChanged,
@@ -16,20 +16,25 @@ import { claimStateWords, Empty, Id, LinkList, SearchField } from '../../ui';
 import { Deadline, useFound } from './claim_list';
 import { ClaimPage } from './claim_page';
 import { listWords, workWords } from './list_words';
+import { PayoutCase } from './payout_cases';
 
 /** A colleague's first signature is not on the chain, so the feed does not announce it. */
 const RELOAD_MS = 20_000;
 /** An opened claim can wait three days for an insurer that pays first. */
 const STALLED_MS = { filed: 60_000, opened: 3 * DAY_MS };
 
-type Row = Pick<GetAnswer<'/v1/cases'>['cases'][number], 'claim' | 'reporter_name' | 'due_ms'>;
+type Case = GetAnswer<'/v1/cases'>['cases'][number];
+type Row = Pick<Case, 'claim' | 'reporter_name' | 'due_ms'> & { stay?: string };
+
+/** A stay of this institution under its own policy has no claim. */
+const idOf = (row: Row) => row.claim || (row.stay ?? '');
 
 function QueueRow({ title, row, needsTwo }: { title: string; row: Row; needsTwo?: boolean }) {
   return (
     <>
       <b>{title}</b>
       <span class="soft small">
-        {row.reporter_name} · <Id of={row.claim} />
+        {row.reporter_name} · <Id of={idOf(row)} />
       </span>
       <span class="small">
         <Deadline ms={row.due_ms}>{needsTwo && ` · ${listWords.twoPersons}`}</Deadline>
@@ -65,9 +70,11 @@ function Stalled({
 export function ToDo({ route }: PageProps) {
   const [id] = route.parts;
   const [text, setText] = useState('');
+  const [isChecked, setChecked] = useState(true);
   const found = useFound(text, (claim) => [claim]);
   const cases = usePages(async (query) => {
     const answer = await api.get('/v1/cases', { query });
+    setChecked(answer.payouts_checked);
     return { rows: answer.cases, next: answer.next };
   }, []);
   useReloadOn(['claim.needs', 'claim.decided', 'claim.withdrawn', 'claim.void', 'stay.corrected'], cases.reload);
@@ -76,8 +83,11 @@ export function ToDo({ route }: PageProps) {
     const timer = setInterval(refreshCounts, RELOAD_MS);
     return () => clearInterval(timer);
   }, []);
-  const links = { href: (row: Row) => link(`todo/${row.claim}`), isCurrent: (row: Row) => row.claim === id };
-  const next = cases.data?.find((row) => row.claim !== id && !row.work.startsWith('waits_for'));
+  const links = { href: (row: Row) => link(`todo/${idOf(row)}`), isCurrent: (row: Row) => idOf(row) === id };
+  const next = cases.data?.find((row) => idOf(row) !== id && !row.work.startsWith('waits_for'));
+  const ownStay = useRef<Case>(undefined);
+  // It stays on the page after its case was closed.
+  if (ownStay.current?.stay !== id) ownStay.current = cases.data?.find((row) => !row.claim && row.stay === id);
   const Heading = id ? 'h2' : 'h1';
   return (
     <div class={`desk ${id ? 'has-claim' : ''}`}>
@@ -95,7 +105,12 @@ export function ToDo({ route }: PageProps) {
               {(row) => <QueueRow title={wordFor(claimStateWords, row.state)} row={row} />}
             </LinkList>
           ) : (
-            <LinkList rows={cases} rowKey={(row) => row.claim + row.case} empty={listWords.noCases} {...links}>
+            <LinkList
+              rows={cases}
+              rowKey={(row) => idOf(row) + row.case}
+              empty={isChecked ? listWords.noCases : listWords.stillChecking}
+              {...links}
+            >
               {(row) => <QueueRow title={wordFor(workWords, row.work)} row={row} needsTwo={row.case === 'review_requested'} />}
             </LinkList>
           )}
@@ -109,7 +124,9 @@ export function ToDo({ route }: PageProps) {
             ‹ {listWords.todo}
           </a>
         )}
-        {id ? <ClaimPage key={id} id={id} next={next && links.href(next)} /> : next && <Empty>{listWords.selectCase}</Empty>}
+        {ownStay.current && <PayoutCase key={id} of={ownStay.current} />}
+        {id && !ownStay.current && <ClaimPage key={id} id={id} next={next && links.href(next)} />}
+        {!id && next && <Empty>{listWords.selectCase}</Empty>}
       </div>
     </div>
   );

@@ -14,7 +14,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
+import { Checkbox, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
 import { nameOf, termsOf, type Version } from './data';
 import { consentWords, enrolWords as words } from './enrol_words';
 import { words as termWords } from './words';
@@ -47,10 +47,6 @@ function firstEntry(version: Version) {
 
 const filled = (typed: string) => normalized(typed) || undefined;
 
-function explainDouble(error: unknown): never {
-  throw error instanceof Problem && error.code === 'already_exists' ? badInput(words.enrolledAlready) : error;
-}
-
 async function prepare(client: Client, body: PostBody<'/v1/policies/past'>) {
   const file = await client.post('/v1/policies/past', { body });
   download(`past-cover-${shortId(file.request_id)}.json`, JSON.stringify(file, null, 1));
@@ -73,7 +69,17 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
   const [entry, setEntry] = useState(() => firstEntry(version));
   const [outcome, setOutcome] = useState({ person: '', state: '' });
   const [consentTo, setConsentTo] = useState('');
+  // Undefined until the node has refused a person for that reason.
+  const [newYear, setNewYear] = useState<{ person: string; isAgreed: boolean }>();
+  const isRefused = newYear?.person === entry.person;
   const write = useWrite();
+  const explainDouble = (error: unknown): never => {
+    if (!(error instanceof Problem)) throw error;
+    if (error.code === 'already_exists') throw badInput(words.enrolledAlready);
+    if (!error.message.includes('new_policy_year')) throw error;
+    setNewYear({ person: entry.person, isAgreed: false });
+    throw badInput(words.yearHasExpenses);
+  };
   const field = (name: keyof typeof entry) => ({
     value: entry[name],
     onChange: (value: string) => setEntry((old) => ({ ...old, [name]: value })),
@@ -94,7 +100,14 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
         guardian: filled(entry.guardian),
         payer: needsPayer ? filled(entry.payer) : undefined,
       };
-      const body = { ...CONSENT, product, version: version.version, consent_to: consentTo || undefined, lines: [line] };
+      const body = {
+        ...CONSENT,
+        product,
+        version: version.version,
+        consent_to: consentTo || undefined,
+        new_policy_year: isRefused ? newYear.isAgreed : undefined,
+        lines: [line],
+      };
       setOutcome({ person, state: await (isPast ? prepare : enrolNow)(client, body).catch(explainDouble) });
       if (!isPast) onEnrolled();
       setEntry((now) => (now.person === entry.person ? { ...now, person: '', code: '', guardian: '', payer: '' } : now));
@@ -128,6 +141,13 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
         <TextField label={words.code} {...field('code')} />
         <TextField label={words.consentTo} type="date" min={today()} value={consentTo} onChange={setConsentTo} />
       </div>
+      {isRefused && (
+        <Checkbox
+          label={words.newPolicyYear}
+          value={newYear.isAgreed}
+          onChange={(isAgreed) => setNewYear({ ...newYear, isAgreed })}
+        />
+      )}
       <WriteButton write={write} disabled={!(entry.person && entry.from && entry.to)} onClick={enrol}>
         {isPast ? words.prepare : words.enrol}
       </WriteButton>

@@ -142,7 +142,14 @@ const Progress = ({ text }: { text: string }) => (
 
 function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const from = firstDayOf(chosen.version);
-  const [entry, setEntry] = useState({ from, to: endOfYearFrom(from), holder: '', columns: '', again: false });
+  const [entry, setEntry] = useState({
+    from,
+    to: endOfYearFrom(from),
+    holder: '',
+    columns: '',
+    again: false,
+    new_policy_year: false,
+  });
   const [file, setFile] = useState<File>();
   const [asked, ask] = useState<{ file: File; entry: typeof entry }>();
   const [imported, setImported] = useState<Answer>();
@@ -186,6 +193,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
           <summary class="soft">{words.more}</summary>
           <TextField label={words.columns} placeholder="number=C,from=D,ignore=F" {...field('columns')} />
           <Checkbox label={words.again} {...field('again')} />
+          <Checkbox label={enrolWords.newPolicyYear} {...field('new_policy_year')} />
         </details>
         <div class="row">
           <FileButton class={file ? '' : 'main'} label={words.selectList} onFile={check} />

@@ -1,8 +1,20 @@
 // Publishing a product or a list.
 
 import { useState } from 'preact/hooks';
-import { api, config, go, type PostAnswer, randomHex, readBase64, shortId, useLoad, useWrite } from '../../core';
-import { FileButton, Loaded, Panel, Select, WriteButton, WriteState } from '../../ui';
+import {
+  api,
+  badInput,
+  config,
+  go,
+  type PostAnswer,
+  Problem,
+  randomHex,
+  readBase64,
+  shortId,
+  useLoad,
+  useWrite,
+} from '../../core';
+import { Checkbox, FileButton, Loaded, Panel, Select, WriteButton, WriteState } from '../../ui';
 import { allProducts, isOwn, type ListFile, mayWrite, nameOf, type Product, saveJson } from './data';
 import { sharingWords } from './sharing_words';
 import { words } from './words';
@@ -23,6 +35,13 @@ type Props = {
 function PublishAs({ checked, isShared, lists, letter, follows, products }: Props & { products: Product[] }) {
   const [target, setTarget] = useState(follows ?? '');
   const write = useWrite();
+  // Undefined until the node has refused the version for that reason.
+  const [changesBasis, setChangesBasis] = useState<boolean>();
+  const explainBasis = (error: unknown): never => {
+    if (!(error instanceof Problem && error.message.includes('change_cover_basis'))) throw error;
+    setChangesBasis(false);
+    throw badInput(words.basisChanged);
+  };
   const earlier = products.find(({ product }) => product === target);
   const publish = () =>
     write.run(async (client) => {
@@ -32,8 +51,12 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
         if (!is_published) await client.post('/v1/catalog', { body: { catalog, content_base64 } });
       }
       const body = { content_base64: checked?.content_base64 ?? '', product: earlier?.product, version: nextVersion(earlier) };
-      if (!isShared) return go(`products/${(await client.post('/v1/products', { body })).product}`, { version: body.version });
-      const { institution, product } = await api.post('/v1/products/registration', { body });
+      const asked = { body: { ...body, change_cover_basis: changesBasis } };
+      if (!isShared) {
+        const published = await client.post('/v1/products', asked).catch(explainBasis);
+        return go(`products/${published.product}`, { version: body.version });
+      }
+      const { institution, product } = await api.post('/v1/products/registration', asked).catch(explainBasis);
       const file = { ...body, chain_id: config.chain_id, request_id: randomHex(16), institution, product, cosignatures: {} };
       saveJson(`shared-product-${shortId(product)}.json`, file);
     });
@@ -44,6 +67,7 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
       {options.length > 0 && (
         <Select label={words.publishAs} value={target} onChange={setTarget} options={[['', words.newProduct], ...options]} />
       )}
+      {changesBasis !== undefined && <Checkbox label={words.changeBasis} value={changesBasis} onChange={setChangesBasis} />}
       <WriteButton write={write} disabled={!checked} onClick={publish}>
         {isShared ? sharingWords.saveForSharers : text}
       </WriteButton>

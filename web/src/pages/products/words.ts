@@ -50,6 +50,11 @@ export const words = defineWords({
     letter
       ? [`把方案 ${letter} 发布为第 ${n} 版`, `Publish design ${letter} as version ${n}`]
       : [`发布为第 ${n} 版`, `Publish as version ${n}`],
+  basisChanged: [
+    '本版的承保依据日期与上一版不同，跨续保日的住院可能两张保单都不赔，或者都赔，因此未予发布。确需变更，请勾选确认。',
+    'This version covers by another date than the last one. A stay across a renewal could be paid by neither policy, or by both, so nothing was published. To change the date anyway, tick the box.',
+  ],
+  changeBasis: ['确认变更承保依据日期', 'Change the date that must be covered'],
   aboutPublishing: [
     '发布后条款公开，哈希写入链上，不能再改，只能发布下一版。已有保单不变。',
     'The terms become public, with their hash on the chain. Changes need a next version. Existing policies stay as they are.',
