@@ -26,7 +26,20 @@ tests:
       - {series: 'baolian_disk_size_files{instance="a"}', values: '100x120'}
       - {series: 'baolian_certificate_expiry_timestamp_seconds{instance="a"}', values: '4000000x120'}
       - {series: 'baolian_refused_total{instance="a",what="transactions"}', values: '5x120'}
+      - {series: 'baolian_peer_connected{instance="a",peer="Clinic",address="c:1"}', values: '0x120'}  # off, and not needed
+      - {series: 'baolian_peer_needed{instance="a",peer="Clinic",address="c:1"}', values: '0x120'}
+      - {series: 'baolian_evaluators{instance="a"}', values: '3x120'}
+      - {series: 'baolian_evaluators_answering{instance="a"}', values: '3x120'}
+      - {series: 'baolian_pseudonyms_available{instance="a"}', values: '1x120'}
+      - {series: 'baolian_warnings{instance="a"}', values: '0x120'}
+      - {series: 'baolian_backup_timestamp_seconds{instance="a"}', values: '7200x120'}
+      - {series: 'baolian_backup_lacks_key_parts{instance="a"}', values: '0x120'}
     alert_rule_test:
+      - {eval_time: 2h, alertname: BaolianNoEvaluators}
+      - {eval_time: 2h, alertname: BaolianEvaluatorLost}
+      - {eval_time: 2h, alertname: BaolianWarning}
+      - {eval_time: 2h, alertname: BaolianBackupInFuture}
+      - {eval_time: 2h, alertname: BaolianKeyPartsWithoutBackup}
       - {eval_time: 2h, alertname: BaolianNodeDown}
       - {eval_time: 2h, alertname: BaolianNodeStopped}
       - {eval_time: 2h, alertname: BaolianNoQuorum}
@@ -53,6 +66,7 @@ tests:
       - {series: 'baolian_validators{instance="a"}', values: '4x60'}
       - {series: 'baolian_reserve{instance="a"}', values: '1x5 0x55'}
       - {series: 'baolian_peer_connected{instance="a",peer="B",address="b:1"}', values: '1x5 0x55'}
+      - {series: 'baolian_peer_needed{instance="a",peer="B",address="b:1"}', values: '1x60'}
     alert_rule_test:
       - {eval_time: 10m, alertname: BaolianPeerLost}
       - {eval_time: 10m, alertname: BaolianNoReserve}
@@ -123,6 +137,72 @@ tests:
             exp_annotations:
               summary: "The validators have changed their leader again and again for half an hour."
               what_to_do: "Look for overload, a slow disk or bad connections: baolian node status at several institutions."
+
+  # One evaluator is lost after five minutes, a second one after thirty. They are back after fifty, but the node stays not ready.
+  - interval: 1m
+    input_series:
+      - {series: 'baolian_evaluators{instance="a"}', values: '3x70'}
+      - {series: 'baolian_evaluators_answering{instance="a"}', values: '3x5 2x24 1x19 3x19'}
+      - {series: 'baolian_pseudonyms_available{instance="a"}', values: '1x30 0x19 1x19'}
+      - {series: 'baolian_ready{instance="a"}', values: '1x30 0x39'}
+      - {series: 'baolian_warnings{instance="a"}', values: '0x5 1x64'}
+      - {series: 'baolian_quorum_reachable{instance="a"}', values: '1x70'}
+      - {series: 'baolian_leader_known{instance="a"}', values: '1x70'}
+      - {series: 'baolian_stopped{instance="a"}', values: '0x70'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: BaolianEvaluatorLost}
+      - {eval_time: 10m, alertname: BaolianWarning}
+      - {eval_time: 25m, alertname: BaolianNoEvaluators}
+      - eval_time: 25m
+        alertname: BaolianEvaluatorLost
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "If one more evaluator fails, a gets no pseudonyms."
+              what_to_do: "baolian node doctor names the missing evaluator; inform that institution."
+      - eval_time: 25m
+        alertname: BaolianWarning
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The node a has warnings."
+              what_to_do: "Run baolian node doctor: it shows each with what to do."
+      - eval_time: 33m
+        alertname: BaolianNoEvaluators
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "Too few evaluators give a pseudonyms: no discharge is reported."
+              what_to_do: "Run baolian node doctor: it names the evaluators and the reasons."
+      - {eval_time: 48m, alertname: BaolianNotReady}  # the missing evaluators say enough
+      - eval_time: 65m
+        alertname: BaolianNotReady
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "No claim can be filed at a."
+              what_to_do: "Run baolian node doctor."
+
+  # An evaluator's only backup was made under a clock that was 40 days ahead, and before its newest key parts.
+  - interval: 1m
+    input_series:
+      - {series: 'baolian_backup_timestamp_seconds{instance="a"}', values: '3456000x70'}
+      - {series: 'baolian_backup_lacks_key_parts{instance="a"}', values: '1x70'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BaolianBackupInFuture
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The newest backup of a has a time in the future."
+              what_to_do: "Check the clock of its host, then run baolian backup again."
+      - eval_time: 65m
+        alertname: BaolianKeyPartsWithoutBackup
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "No backup has the newest key parts of the evaluator a."
+              what_to_do: "Run baolian backup on its host now."
 
   # One backup, which fails its check after ten minutes, and none after it.
   - interval: 1m

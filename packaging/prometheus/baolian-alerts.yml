@@ -36,6 +36,22 @@ groups:
           summary: "The validators have no leader, as far as {{ $labels.instance }} knows: writes wait."
           what_to_do: "Check the connections between the validators: baolian node status at several institutions."
 
+      - alert: BaolianNoEvaluators
+        expr: baolian_pseudonyms_available == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Too few evaluators give {{ $labels.instance }} pseudonyms: no discharge is reported."
+          what_to_do: "Run baolian node doctor: it names the evaluators and the reasons."
+
+      - alert: BaolianEvaluatorLost
+        expr: baolian_evaluators_answering < baolian_evaluators and baolian_pseudonyms_available == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "If one more evaluator fails, {{ $labels.instance }} gets no pseudonyms."
+          what_to_do: "baolian node doctor names the missing evaluator; inform that institution."
+
       - alert: BaolianNotVoting
         expr: baolian_validator == 1 and baolian_voting == 0 and baolian_leader_known == 1
         for: 5m
@@ -45,12 +61,20 @@ groups:
           what_to_do: "Run baolian node doctor: it says why, for example a wrong clock or a lost disk."
 
       - alert: BaolianNotReady
-        expr: baolian_ready == 0 and baolian_quorum_reachable == 1 and baolian_leader_known == 1 and baolian_stopped == 0
+        expr: baolian_ready == 0 and baolian_quorum_reachable == 1 and baolian_leader_known == 1 and baolian_stopped == 0 unless baolian_pseudonyms_available == 0
         for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "No claim can be filed at {{ $labels.instance }}."
+          what_to_do: "Run baolian node doctor."
+
+      - alert: BaolianWarning
+        expr: baolian_warnings > 0
+        for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The node {{ $labels.instance }} does not follow the chain."
-          what_to_do: "Run baolian node doctor."
+          summary: "The node {{ $labels.instance }} has warnings."
+          what_to_do: "Run baolian node doctor: it shows each with what to do."
 
       - alert: BaolianNoReserve
         expr: baolian_reserve == 0 and baolian_validators > 1
@@ -61,7 +85,7 @@ groups:
           what_to_do: "baolian node doctor names the validators that do not vote. If all vote, the network needs more of them."
 
       - alert: BaolianPeerLost
-        expr: baolian_peer_connected == 0
+        expr: baolian_peer_connected == 0 unless baolian_peer_needed == 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -106,6 +130,21 @@ groups:
         annotations:
           summary: "The node {{ $labels.instance }} has no backup of the last 26 hours."
           what_to_do: "Run baolian backup on its host, at least once a day."
+
+      - alert: BaolianBackupInFuture
+        expr: baolian_backup_timestamp_seconds - time() > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest backup of {{ $labels.instance }} has a time in the future."
+          what_to_do: "Check the clock of its host, then run baolian backup again."
+
+      - alert: BaolianKeyPartsWithoutBackup
+        expr: baolian_backup_lacks_key_parts == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup has the newest key parts of the evaluator {{ $labels.instance }}."
+          what_to_do: "Run baolian backup on its host now."
 
       - alert: BaolianBackupDamaged
         expr: baolian_backup_damaged == 1

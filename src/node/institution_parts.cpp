@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/accounts/account_routes.h"
+#include "node/administration/needs.h"
 #include "node/administration/routes.h"
 #include "node/api/api_attestation.h"
 #include "node/audit/audit_routes.h"
@@ -39,6 +40,7 @@
 #include "node/records/record_access.h"
 #include "node/reports/access_reports.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/deletion_time.h"
 #include "node/store/old_files.h"
 #include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
@@ -77,6 +79,7 @@ Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& 
   }
   InstitutionStores out{std::move(store), member->member.id};
   TRY(out.local, open_local_store(data, key, wall_clock()));
+  remove_expired_files(data, deletion_time(base.replica.chain(), wall_clock()));
   TRY(out.staff_log, StaffLog::open(data + "/staff-log", key));
   TRY(out.staff_log->begin(out.vault_member, wall_clock(),
                            std::filesystem::exists(data + "/agents.cursor")));
@@ -182,7 +185,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
 
   Result<void> open_discharges();
   Result<void> open_claims();
-  void report_problems();
+  void report_needs();
 };
 
 Result<void> InstitutionParts::State::open_discharges() {
@@ -269,9 +272,10 @@ Result<void> InstitutionParts::State::open_claims() {
   return ok();
 }
 
-void InstitutionParts::State::report_problems() {
-  monitor.set_problem(
-      "records", missing_records_warning(config.data_directory, chain.state(), config.institution));
+void InstitutionParts::State::report_needs() {
+  Needs needs = find_needs(services);
+  needs.unable = pseudonyms.unable_evaluators();
+  monitor.set_needs(std::move(needs));
   const auto own = contracts::find_institution(chain.state(), config.institution);
   monitor.set_lacks_keys(
       own &&
@@ -289,7 +293,10 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
   TRY(state->open_discharges());
   TRY(state->open_claims());
   TRY(state->reports.logs().load());
-  state->report_problems();
+  base.monitor.set_problem("records",
+                           missing_records_warning(base.config.data_directory, state->chain.state(),
+                                                   base.config.institution));
+  state->report_needs();
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
 }
 
@@ -358,6 +365,7 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
 
 bool InstitutionParts::watch() {
   state_->copier.watch();
+  state_->report_needs();
   state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
   if (!is_store_lost(state_->config.data_directory)) return true;

@@ -32,6 +32,7 @@
 #include "node/monitoring/administrator_term.h"
 #include "node/monitoring/metrics.h"
 #include "node/monitoring/monitor.h"
+#include "node/pseudonyms/key_warnings.h"
 #include "node/submit/outbox.h"
 #include "node/submit/submission_queue.h"
 #include "node/submit/submitter.h"
@@ -461,12 +462,14 @@ MetricFigures Node::State::figures() const {
   out.operations_rejected = operations.rejected;
   out.operations_expired = operations.expired;
   out.log_syncs = status.log_syncs;
-  out.warnings = warnings().size();
+  const Services& services = institution->services();
+  out.warnings = warnings().size() + old_key_warnings(services).size();
   const auto backups = read_backup_list(config.data_directory);
   if (backups && !backups->empty()) {
     out.newest_backup = backups->front().time_ms;
     out.is_backup_damaged = backups->front().damaged;
   }
+  out.backup_lacks_key_parts = backups && lacks_key_parts(*backups, services.store.rows());
   out.version = version_number();
   out.commit = commit_id();
   return out;

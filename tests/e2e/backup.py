@@ -124,7 +124,7 @@ def lose_store(net, policy, older):
     claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
     network.wait_for("without the marks, an adjuster decides", 90,
                      lambda: net.cli(f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "in_review")
-    after = backup(net, INSURER, folder="later-backups")
+    after = backup(net, INSURER, folder="backups-after-the-loss")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
         restore(net, made, "--missing", "--config", config)

@@ -166,7 +166,11 @@ def test(make, _options):
     plan = make_plan(net)
     refused, _, _ = make_block(net, plan)
     network.check("plan_invalid" in json.dumps(refused), f"two of four institutions are too few: {refused}")
-    emergency(net, "approve", plan, profile="insurer-b-security")
+    for profile, options in (("bureau-security", ()), ("hospital-a-system", ("--config", config_of(net, LEFT[0])))):
+        refused = emergency(net, "approve", plan, *options, profile=profile, fine=(3,))
+        network.check("would not count" in refused["message"], f"{profile} has no vote: {refused}")
+    counted = emergency(net, "approve", plan, "--config", config_of(net, LEFT[0]), profile="insurer-b-security")
+    network.check((counted["signatures"], counted["approvals"], counted["approvals_needed"]) == (3, 3, 3), f"three count: {counted}")
     made, block, node = make_block(net, plan)
     network.check(made["signatures"] == 1 and made["needed"] == 3, f"one signature: {made}")
     early = emergency(net, "install", block, "--config", config_of(net, node), fine=(1,))

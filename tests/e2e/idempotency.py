@@ -104,7 +104,9 @@ def ids_are_forgotten(net, body):
     net.kill("insurer-a")
     net.configure("insurer-a", request_ids_kept='"1s"')
     net.start("insurer-a")
-    network.wait_for("the node has its blocks", 30, lambda: net.post(ADJUSTER, "/v1/payments/send", {"request_id": secrets.token_hex(16)})[0] == 200)
+    network.wait_for("the node has its blocks", 30, lambda: net.status("insurer-a")["ready"])
+    net.cli(ADJUSTER, "product", "register", *network.bundles.cover())  # an id is forgotten only when a block is late enough
+    net.post(ADJUSTER, "/v1/payments/send", {"request_id": secrets.token_hex(16)})
     status, again = net.post(ADJUSTER, REVIEWS, body)
     network.check(status == 200 and "repeated" not in again and held(net) == body["policies"], f"after request_ids_kept: {again}")
 

@@ -99,11 +99,14 @@ def replace_again(net):
 
 
 def remove_old_backups(net):
+    backup(net, INSURER)
+    backup(net, INSURER)  # these two stay at any age
     folders = sorted((net.root / "backups" / INSURER).glob(f"{INSURER}-*"))
-    now = json.loads((folders[-1] / "backup.json").read_text())["finished_ms"]
+    now = json.loads((folders[-1] / "backup.json").read_text())["block_time_ms"]
     for folder, days, node in zip(folders, (36, 34, 36), (INSURER, INSURER, "another")):
         info = json.loads((folder / "backup.json").read_text())
-        (folder / "backup.json").write_text(json.dumps({**info, "node": node, "finished_ms": now - days * 86_400_000}))
+        then = now - days * 86_400_000
+        (folder / "backup.json").write_text(json.dumps({**info, "node": node, "finished_ms": then, "block_time_ms": then}))
     made = backup(net, INSURER, "--keep-days", "35")
     check(made["removed"] == [folders[0].name] == [one.name for one in folders if not one.exists()], f"only the old own one goes: {made}")
     restore(net, made, "--check", "--passphrase-file", home(net) / "passphrase")

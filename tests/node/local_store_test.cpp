@@ -4,6 +4,7 @@
 #include <atomic>
 #include <filesystem>
 
+#include "core/clock.h"
 #include "core/file.h"
 #include "crypto/hash.h"
 #include "crypto/secretstream.h"
@@ -366,6 +367,16 @@ TEST_CASE("local store: a row that cannot be read is a problem of the store", "[
   CHECK_FALSE(store->rows().problem().has_value());
   CHECK_FALSE(store->get(kPersons, id_of<Hash>(1)).has_value());
   CHECK(store->rows().problem().has_value());
+}
+
+TEST_CASE("old files: they stay until the given time is 30 days later", "[node]") {
+  constexpr std::uint64_t kOneDayMs = 86'400'000;
+  const Data data;
+  fs::create_directory(data.path + "/old-files");
+  remove_expired_files(data.path, wall_clock() + 29 * kOneDayMs);
+  CHECK(fs::exists(data.path + "/old-files"));
+  remove_expired_files(data.path, wall_clock() + 31 * kOneDayMs);
+  CHECK_FALSE(fs::exists(data.path + "/old-files"));
 }
 
 TEST_CASE("local store: an emptied folder is a lost store", "[node]") {

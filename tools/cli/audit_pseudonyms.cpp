@@ -43,12 +43,21 @@ void print_pseudonyms(const json& answer) {
   for (const json& one : answer["evaluators"]) print_filled(one, "evaluator  {institution_name}\n");
   for (const json& one : answer["keys"]) print_filled(one, "keys from  {from}: {state}\n");
   fmt::print("\n");
+  const json uncounted = answer.value("uncounted", json::array());
   if (!answer["questions"].empty()) {
     print_question_counts(answer);
   } else if (answer["is_evaluator"] == true) {
-    print_filled(answer, "no questions in {month}\n");
+    print_filled(answer,
+                 uncounted.empty() ? "no questions in {month}\n" : "no counts of {month}\n");
   } else {
     fmt::print("this institution is no evaluator; an auditor of an evaluator sees the questions\n");
+  }
+  for (const json& one : uncounted) {
+    print_filled(one, one["from_ms"].is_null()
+                          ? "INCOMPLETE: counts before {to_ms:time} may be missing: this node "
+                            "lost its data, or was no evaluator yet. Ask another evaluator\n"
+                          : "INCOMPLETE: counts from {from_ms:time} to {to_ms:time} are missing: "
+                            "this node was restored from a backup. Ask another evaluator\n");
   }
   for (const json& one : answer["wrong_answers"]) {
     print_filled(one,

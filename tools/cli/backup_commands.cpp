@@ -70,8 +70,8 @@ void run_backup(Context& context, const BackupArguments& arguments) {
   const auto done = node::make_backup(options, bar_of_files(context));
   clear_bar(context);
   if (!done) return context.failed(done.error());
-  warn_if_unlisted(
-      node::note_backup(config->data_directory, TimeMs{done->finished_ms}, done->bytes));
+  warn_if_unlisted(node::note_backup(config->data_directory, TimeMs{done->finished_ms}, done->bytes,
+                                     done->key_parts));
   if (context.json) {
     const json answer = {{"backup", done->path},
                          {"files", done->files},
@@ -79,6 +79,7 @@ void run_backup(Context& context, const BackupArguments& arguments) {
                          {"copied_files", done->copied_files},
                          {"copied_bytes", done->copied_bytes},
                          {"removed", done->removed},
+                         {"kept", done->kept},
                          {"earlier", done->earlier.empty() ? json(nullptr) : json(done->earlier)}};
     fmt::print("{}\n", answer.dump(1));
     return;
@@ -89,6 +90,13 @@ void run_backup(Context& context, const BackupArguments& arguments) {
                size_text(done->copied_bytes), done->earlier);
   }
   for (const std::string& name : done->removed) fmt::print("\nremoved {}", name);
+  if (!done->kept.empty()) {
+    fmt::print(
+        "\n{} backups stay although this machine's clock calls them too old: the newest three "
+        "always stay,\nand so do those that are not too old by the node's newest block. Check the "
+        "clock.",
+        done->kept.size());
+  }
   fmt::print("\nKeep a copy on another machine, as secret as the node's data.");
   const char* const passphrase =
       arguments.with_passphrase
@@ -283,8 +291,10 @@ void add_backup(CLI::App& app, Context& context) {
                     "leave out archived blocks; other nodes have the same files");
   command->add_flag("--full", arguments->full, "copy all files, link none to an earlier backup");
   command
-      ->add_option("--keep-days", arguments->keep_days,
-                   "afterwards remove this node's backups there that are older than so many days")
+      ->add_option(
+          "--keep-days", arguments->keep_days,
+          "afterwards remove this node's backups there that are older than so many days, by the "
+          "clock and by the newest block. The newest three stay")
       ->check(CLI::Range(1, 36500));
   command->callback([arguments, &context] { run_backup(context, *arguments); });
 }

@@ -70,16 +70,20 @@ Finding examine_connection(const Error& error, const Profile& profile) {
   return out;
 }
 
-/// `backups`: the newest first. Having none is no problem, because a new node must pass.
-Finding examine_backup(const json& backups) {
-  if (backups.empty()) {
-    const node::Finding none = node::examine_newest_backup(nullptr, now_ms());
-    return {none.subject, none.found.en + ": " + none.advice.en, ""};
-  }
+/// Having no backup is a problem only at an evaluator, because a new node must pass.
+Finding examine_backup(const json& answer) {
+  const json backups = answer.value("backups", json::array());
+  const bool lacks_parts = answer.value("lacks_key_parts", false);
   node::ListedBackup newest;
-  newest.time_ms = TimeMs{number_at(backups.front(), "time_ms")};
-  newest.damaged = backups.front().value("damaged", false);
-  const node::Finding found = node::examine_newest_backup(&newest, now_ms());
+  if (!backups.empty()) {
+    newest.time_ms = TimeMs{number_at(backups.front(), "time_ms")};
+    newest.damaged = backups.front().value("damaged", false);
+  }
+  const node::Finding found =
+      node::examine_newest_backup(backups.empty() ? nullptr : &newest, lacks_parts, now_ms());
+  if (backups.empty() && !lacks_parts) {
+    return {found.subject, found.found.en + ": " + found.advice.en, ""};
+  }
   return {found.subject, found.found.en, found.advice.en};
 }
 
@@ -102,9 +106,13 @@ std::vector<Finding> examine(const Context& context) {
   for (const node::Finding& one : node::examine_status(*status)) {
     out.push_back({one.subject, one.found.en, one.advice.en});
   }
-  // Only administrators get this list, and earlier programs have none.
-  if (const auto answer = client->request_json("GET", "/v1/backups?limit=1")) {
-    out.push_back(examine_backup(answer->value("backups", json::array())));
+  const auto backups = client->request_json("GET", "/v1/backups?limit=1");
+  if (backups) {
+    out.push_back(examine_backup(*backups));
+  } else if (const Errc code = backups.error().code;
+             code != Errc::not_authorized && code != Errc::not_found) {
+    // Only administrators get this list, and earlier programs have none.
+    out.push_back({"backup", backups.error().context, "correct that, and run the doctor again"});
   }
   return out;
 }

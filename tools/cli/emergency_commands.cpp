@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/commands.h"
@@ -10,6 +11,7 @@
 #include "cli/member_keys.h"
 #include "cli/output.h"
 #include "core/file.h"
+#include "ledger/members.h"
 #include "node/maintenance/emergency.h"
 
 namespace baolian::cli {
@@ -72,6 +74,23 @@ Result<json> plan(const Arguments& arguments) {
   return describe(made, arguments.output);
 }
 
+Error no_vote_error() {
+  return fail(Errc::not_authorized,
+              "this signature would not count: only security administrators of institutions with a "
+              "validator approve a plan. The plan is unchanged");
+}
+
+/// Without a chain, the genesis tells the voters, as long as it knows all validators.
+Result<void> check_voter_by_genesis(const Profile& profile, const node::PlanFile& file) {
+  TRY(const ledger::Genesis genesis, read_genesis(profile.genesis_file));
+  const ledger::Members members = ledger::first_members(genesis);
+  for (const PublicKey& validator : file.reports.front().report.epoch.validators) {
+    const auto home = members.home_of(validator);
+    if (home == nullptr || home->id == profile.institution) return ok();
+  }
+  return no_vote_error();
+}
+
 Result<json> approve_plan(const Context& context, const Arguments& arguments) {
   const std::string& file = arguments.file;
   TRY(node::PlanFile found, read_form<node::PlanFile>(file, kPlanBytesMax));
@@ -81,10 +100,18 @@ Result<json> approve_plan(const Context& context, const Arguments& arguments) {
     return fail(Errc::wrong_chain, "the plan is of another network than the profile");
   }
   TRY(const std::unique_ptr<crypto::Signer> signer, context.signer());
-  TRY(node::bind_to_plan(profile.keystore_file, found.content.plan));
+  TRY(check_voter_by_genesis(profile, found));
   node::add_signature(found, *signer);
+  json out = describe(found, file);
+  if (!arguments.config.empty()) {
+    TRY(const node::Config config, node::load_config(arguments.config));
+    TRY(const node::PlanApprovals counted, node::count_approvals(config, found));
+    if (std::ranges::count(counted.ignored, signer->public_key()) > 0) return no_vote_error();
+    out.update({{"approvals", counted.institutions}, {"approvals_needed", counted.needed}});
+  }
+  TRY(node::bind_to_plan(profile.keystore_file, found.content.plan));
   TRY(write_form(file, found));
-  return describe(found, file);
+  return out;
 }
 
 json describe(const node::EmergencyBlock& block, const std::string& file) {
@@ -139,7 +166,11 @@ void print_plan(const json& answer) {
   for (const json& one : answer.at("survivors")) {
     print_filled(one, "  {institution} (has block {height:d})\n");
   }
-  print_filled(answer, "signed by {signatures:d} security administrators\n");
+  print_filled(answer,
+               answer.contains("approvals")
+                   ? "approved by {approvals:d} institutions, {approvals_needed:d} are needed\n"
+                   : "{signatures:d} signatures; 'emergency approve --config' at a survivor "
+                     "says how many of them count\n");
 }
 
 void print_block(const json& answer) {
@@ -176,6 +207,8 @@ void add_plan_commands(CLI::App& group, Context& context) {
   auto* three = group.add_subcommand("approve", "Sign the plan, as security administrator");
   auto* approving = add_action<Arguments>(*three, context, approve_plan, print_plan);
   three->add_option("plan", approving->file, "collects the signatures; pass it on")->required();
+  three->add_option("--config", approving->config,
+                    "node.toml of a stopped survivor: counts the approvals by its chain");
   three->footer(
       "More than two thirds of the institutions with a validator must sign. A key signs "
       "one plan\nan epoch.\nExample:\n"

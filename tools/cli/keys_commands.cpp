@@ -503,6 +503,16 @@ Result<json> forget_old(const KeysPassOptions& options) {
                 "policies under the old keys can still get claims; run this command from " +
                     contracts::civil_date_text(*first + kNeededDays) + " on");
   }
+  TRY(const TimeMs block_time, node::stored_block_time(own.config.data_directory));
+  const std::uint32_t block_day = contracts::civil_day(block_time, own.genesis.utc_offset_minutes);
+  if (block_day < *first + kNeededDays) {
+    return fail(Errc::bad_argument,
+                fmt::format("the old keys are needed until {}, and this node's newest block is of "
+                            "{}. Check this machine's clock; if it is right, let the node get a "
+                            "newer block first",
+                            contracts::civil_date_text(*first + kNeededDays),
+                            contracts::civil_date_text(block_day)));
+  }
   crypto::Keystore rest = own.keystore.without(node::key_name::kSubjectPrefix)
                               .without(node::kJoinedPrefix)
                               .without("tag/");

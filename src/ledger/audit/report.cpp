@@ -27,7 +27,8 @@ std::string_view remedy_of(Damage damage) {
       return "Keep log/ for the inquiry and do not vote with it: the validator cannot take part in "
              "this chain again.";
     case Damage::record:
-      return "Restore the file from the backup of vault/; a received copy can be asked for again.";
+      return "Restore the file from the backup of vault/. `baolian record request` asks for a "
+             "received record again.";
     case Damage::book:
       return "Restore the file from the node's backup (docs/operations.md, What lies in the data "
              "directory).";
@@ -39,9 +40,8 @@ std::string_view remedy_of(Damage damage) {
              "and "
              "nodes that fetch from it refuse a damaged chunk.";
     case Damage::missing:
-      return "Restore the missing files from a backup (`baolian restore --help`). A received "
-             "record "
-             "can be asked for again.";
+      return "Restore the missing files from a backup (`baolian restore BACKUP --missing`). "
+             "`baolian record request` asks for a received record again.";
     case Damage::checkpoint:
       return "Compare with a third institution: one of the two nodes shows a history that the "
              "validators did not certify, or more than F of them signed twice.";

@@ -27,10 +27,12 @@ struct NodeFindings {
 struct ListedBackups {
   std::vector<ListedBackup> backups;
   std::optional<TimeMs> next;
+  bool lacks_key_parts = false;
 
   FIELDS(ListedBackups){
       FIELD(backups, at_most(api::kPageMax), "the newest first"),
       FIELD(next, "for `after`; null at the end"),
+      FIELD(lacks_key_parts, "this evaluator has key parts that the newest backup lacks"),
   };
 };
 
@@ -76,7 +78,8 @@ Result<json> own_answer(const std::vector<ApiRoute>& routes, std::string_view pa
 Result<NodeFindings> list_findings(const ApiCall& call) {
   TRY(const json status, own_answer(status_routes(), "/v1/status", call));
   NodeFindings out{examine_status(status)};
-  out.findings.push_back(examine_backups(call.services.config.data_directory, wall_clock()));
+  out.findings.push_back(examine_backups(call.services.config.data_directory,
+                                         call.services.store.rows(), wall_clock()));
   return out;
 }
 
@@ -85,7 +88,14 @@ Result<ListedBackups> list_backups(const ApiCall& call) {
   TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
   ListedBackups out;
   TRY(out.backups, read_backup_list(call.services.config.data_directory));
-  std::erase_if(out.backups, [&](const ListedBackup& one) { return one.time_ms.value >= after; });
+  out.lacks_key_parts = lacks_key_parts(out.backups, call.services.store.rows());
+  // After a wrong clock the times are not in the order of the list.
+  const auto last = std::ranges::find(out.backups, TimeMs{after}, &ListedBackup::time_ms);
+  if (last != out.backups.end()) {
+    out.backups.erase(out.backups.begin(), last + 1);
+  } else {
+    std::erase_if(out.backups, [&](const ListedBackup& one) { return one.time_ms.value >= after; });
+  }
   if (out.backups.size() > limit) {
     out.backups.resize(limit);
     out.next = out.backups.back().time_ms;

@@ -12,7 +12,9 @@
 
 #include "core/clock.h"
 #include "core/file.h"
+#include "crypto/hash.h"
 #include "node/administration/answer_members.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -45,6 +47,7 @@ Result<void> append_backup(const std::string& data, const ListedBackup& backup) 
   json row = {{"time_ms", backup.time_ms.value},
               {"size_bytes", backup.size_bytes},
               {"damaged", backup.damaged}};
+  if (!backup.key_parts.is_zero()) row["key_parts"] = backup.key_parts.hex();
   if (backup.checked_ms) row["checked_ms"] = backup.checked_ms->value;
   // The line break comes first, to end a line that a crash cut off.
   if (!files::write_all(file.value(), as_bytes("\n" + row.dump())) || ::fsync(file.value()) != 0) {
@@ -60,7 +63,7 @@ Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_direc
   const auto bytes = files::read_file(backup_list_in(data_directory));
   if (!bytes && bytes.error().code == Errc::not_found) return out;
   if (!bytes) return bytes.error();
-  std::map<TimeMs, ListedBackup, std::greater<>> newest;
+  std::map<TimeMs, std::size_t> places;
   std::istringstream lines{std::string(as_text(*bytes))};
   for (std::string line; std::getline(lines, line);) {
     const json row = json::parse(line, nullptr, /*allow_exceptions=*/false);
@@ -70,14 +73,19 @@ Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_direc
                      {},
                      row.value("damaged", json()) == json(true)};
     if (row.contains("checked_ms")) one.checked_ms = TimeMs{number_at(row, "checked_ms")};
-    newest[one.time_ms] = one;
+    const auto [place, is_new] = places.try_emplace(one.time_ms, out.size());
+    if (is_new) out.emplace_back();
+    const auto parts = Hash::from_hex_text(exact_text_at(row, "key_parts"));
+    one.key_parts = parts ? *parts : out[place->second].key_parts;
+    out[place->second] = one;
   }
-  for (const auto& one : newest) out.push_back(one.second);
+  std::ranges::reverse(out);
   return out;
 }
 
-Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes) {
-  return append_backup(data_directory, {made, bytes, {}, false});
+Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes,
+                         const Hash& key_parts) {
+  return append_backup(data_directory, {made, bytes, {}, false, key_parts});
 }
 
 Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole) {
@@ -88,26 +96,58 @@ Result<void> note_backup_check(const std::string& data_directory, TimeMs made, b
   return append_backup(data_directory, {made, found->size_bytes, wall_clock(), !is_whole});
 }
 
-Finding examine_backups(const std::string& data_directory, TimeMs now) {
+Result<Hash> hash_of_key_parts(const ledger::RowStore& store) {
+  TRY(const auto rows, store.scan({Bytes{kKeyParts.number}, {}, {}}, LocalStore::kAllRows));
+  if (rows.empty()) return Hash();
+  Bytes names;
+  for (const ledger::KeyValue& row : rows) append(names, row.key);
+  return crypto::sha256(names);
+}
+
+bool lacks_key_parts(const std::vector<ListedBackup>& backups, const ledger::RowStore& store) {
+  const auto held = hash_of_key_parts(store);
+  if (!held) return true;
+  return !held->is_zero() && (backups.empty() || backups.front().key_parts != *held);
+}
+
+Finding examine_backups(const std::string& data_directory, const ledger::RowStore& store,
+                        TimeMs now) {
   const auto backups = read_backup_list(data_directory);
   if (!backups) {
     return {"backup",
             untranslated(backups.error().context),
             {"let the node's user read this file", "请让节点的系统用户能读取此文件"}};
   }
-  return examine_newest_backup(backups->empty() ? nullptr : &backups->front(), now);
+  return examine_newest_backup(backups->empty() ? nullptr : &backups->front(),
+                               lacks_key_parts(*backups, store), now);
 }
 
-Finding examine_newest_backup(const ListedBackup* newest, TimeMs now) {
+Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, TimeMs now) {
+  constexpr std::uint64_t kAheadMaxMs = 5ULL * 60'000;
   constexpr std::uint64_t kHoursMax = 26;  // a daily backup, and the time that it takes
   const Words daily{"run 'baolian backup' on the node's host, at least once a day",
                     "请在节点主机上运行 baolian backup，每天至少一次"};
+  if (lacks_parts) {
+    return {"backup",
+            {"no backup is known that has this evaluator's newest key parts",
+             "本节点是假名计算方，其最新的密钥分片尚未备份"},
+            {"run 'baolian backup' on the node's host now: if two evaluators lose their parts, "
+             "no pseudonym can be derived again",
+             "请立即在节点主机上运行 baolian backup：两个假名计算方丢失分片后，假名将无法再计算"}};
+  }
   if (newest == nullptr) return {"backup", {"no backup is known", "没有备份记录"}, daily};
   const ListedBackup& last = *newest;
   if (last.damaged) {
     return {"backup",
             {"the newest backup is damaged", "最近一次备份已损坏"},
             {"run 'baolian backup --full' now", "请立即运行 baolian backup --full"}};
+  }
+  if (last.time_ms > now + kAheadMaxMs) {
+    return {"backup",
+            {"the newest backup has a time in the future, so its age is not known",
+             "最近一次备份的时间晚于当前时间，无法判断是否过期"},
+            {"check the clock of the node's host, then run 'baolian backup' again",
+             "请校准节点主机的时钟，再重新运行 baolian backup"}};
   }
   const std::uint64_t hours = (std::max(now, last.time_ms).value - last.time_ms.value) / 3'600'000;
   const Words found =

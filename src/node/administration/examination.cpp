@@ -34,6 +34,7 @@ constexpr ChineseReason kChineseReasons[] = {
     {"suspended", "本机构已被暂停", "须由其他机构表决恢复"},
     {"replaced_keys", "本节点程序的密钥已更换", "请重启节点"},
     {"no_keys", "本院尚无假名密钥，不能上报出院", "请向医保局或其他医院索取"},
+    {"no_evaluators", "可用的假名计算方不足，暂不能上报出院", "请联系缺席的假名计算方"},
     {"disk_full", "磁盘已满，不再受理新业务", "请清理磁盘"},
 };
 
@@ -106,6 +107,7 @@ bool is_key_refused(const json& status) {
 Finding examine_peers(const json& status) {
   std::string missing;
   std::size_t count = 0;
+  std::size_t not_needed = 0;
   bool all_answer = true;
   const json peers = status.value("peers", json::array());
   for (const json& peer : peers) {
@@ -113,18 +115,31 @@ Finding examine_peers(const json& status) {
     const std::string why = exact_text_at(
         peer, answers || exact_text_at(peer, "problem").empty() ? "no_vote_because" : "problem");
     if (answers && why.empty()) continue;
+    // An older node does not say whom it needs.
+    if (peer.contains("needed_as") && peer["needed_as"].is_null()) {
+      ++not_needed;
+      continue;
+    }
     ++count;
     all_answer = all_answer && answers;
     missing +=
         fmt::format("{}{} ({}{}{})", missing.empty() ? "" : "; ", text_at(peer, "name"),
                     text_at(peer, "address"), why.empty() ? "" : ": ", input::printable(why));
   }
-  if (count == 0)
-    return {
-        "peers", words("all {} other nodes answer", "其他 {} 个节点均有应答", peers.size()), {}};
+  const Words others = not_needed == 0
+                           ? Words{}
+                           : words("; {} nodes that it does not need now do not answer",
+                                   "；另有 {} 个节点无应答，目前不影响本机构业务", not_needed);
+  if (count == 0) {
+    const Words well =
+        not_needed == 0 ? words("all {} other nodes answer", "其他 {} 个节点均有应答", peers.size())
+                        : Words{"all nodes that this one needs answer", "本节点所需的节点均有应答"};
+    return {"peers", well + others, {}};
+  }
   const Words found =
       words("{} of {} do not answer, or do not vote: {}",
-            "{1} 个节点中有 {0} 个无应答或未参与共识：{2}", count, peers.size(), missing);
+            "{1} 个节点中有 {0} 个无应答或未参与共识：{2}", count, peers.size(), missing) +
+      others;
   if (all_answer) {
     return {"peers", found,
             Words{"the connections work; tell those institutions the reason",
@@ -133,11 +148,14 @@ Finding examine_peers(const json& status) {
   if (is_key_refused(status)) {
     return {
         "peers", found,
-        Words{"the others refuse this node's key, or it does not know theirs. If it was restored "
+        Words{"the others refuse this node's key, or it does not know theirs. A vote may have "
+              "removed or replaced it while it was off: ask another institution for `baolian gov "
+              "nodes`. If it was restored "
               "and they got new keys since the backup, set network_card: docs/operations.md, A "
               "lost disk. If it got a new key, restart it. If its keystore is an older copy, put "
               "back the newest one: docs/operations.md, A new key for a node",
-              "其他节点拒绝本节点的密钥，或本节点不认识对方的密钥。如本节点从备份恢复，"
+              "其他节点拒绝本节点的密钥，或本节点不认识对方的密钥。"
+              "本节点可能在停机期间被表决移出或更换，请向其他机构核实。如本节点从备份恢复，"
               "且其他节点此后换过密钥，请配置 network_card；如刚换过密钥，请重启节点；"
               "如密钥库是旧副本，请换回最新的"}};
   }
@@ -183,6 +201,18 @@ Finding examine_quorum(const json& status) {
                        ? Words{"; if one more fails, writes wait", "；再有一个故障，写入就会暂停"}
                        : words("; {} more may fail", "；还可容忍 {} 个故障", reserve)),
           {}};
+}
+
+Finding examine_evaluators(const json& status) {
+  const std::uint64_t places = number_at(status, "evaluators");
+  const std::uint64_t answering = number_at(status, "evaluators_answering");
+  const Words found = words("{} of {} evaluators give pseudonyms, 2 are needed",
+                            "{1} 个假名计算方中 {0} 个可用，至少需要 2 个", answering, places);
+  if (answering == places) return {"evaluators", found, {}};
+  return {"evaluators",
+          found + words("; missing: {}", "；缺席：{}", text_at(status, "evaluators_missing")),
+          Words{"inform those institutions: without two evaluators no discharge is reported",
+                "请通知上述机构：可用的假名计算方少于两个时，无法上报出院"}};
 }
 
 Finding examine_voting(const json& status) {
@@ -284,6 +314,8 @@ constexpr Warning kWarnings[] = {
     {"no leader", "quorum"},
     {"storage key", "warnings", "docs/operations.md, The storage key"},
     {"removed", "voting"},
+    {"new stays and persons wait", "evaluators"},
+    {"one evaluator is missing", "evaluators"},
     {"this node has stopped", "voting"},
     {"the disk of", "disk", "docs/operations.md, Disk space"},
     {"the certificate of", "certificate", "docs/operations.md, A certificate of your own"},
@@ -336,6 +368,7 @@ std::vector<Finding> examine_status(const json& status) {
         examine_certificate, examine_versions, examine_readiness}) {
     out.push_back(examine_one(status));
   }
+  if (number_at(status, "evaluators") > 0) out.insert(out.end() - 1, examine_evaluators(status));
   add_warnings(status, out);
   return out;
 }

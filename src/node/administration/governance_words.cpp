@@ -6,9 +6,11 @@
 #include <array>
 #include <set>
 
+#include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
+#include "core/clock.h"
 #include "crypto/validator_set.h"
 #include "ledger/json.h"
 #include "node/administration/answer_members.h"
@@ -313,6 +315,16 @@ std::vector<Words> words_of(const contracts::PseudonymChange& change, const Gove
       {"the evaluators make new pseudonym keys, which are used from the day after they are "
        "complete",
        "假名计算方生成新的假名密钥，自三方确认的次日起启用"});
+  // The chain lets the keys of 1 January stand if the new ones are complete on the day before.
+  constexpr std::uint32_t kDecember = 11;
+  if (contracts::civil_month(contracts::civil_day(wall_clock(), 0)) % 12 == kDecember) {
+    out.back() =
+        out.back() +
+        Words{
+            ". Finish this vote by 30 December, or the covers from 1 January get the keys from "
+            "before it",
+            "。请在 12 月 30 日（含）前完成表决，否则 1 月 1 日起保的保单仍使用表决前的密钥"};
+  }
   return out;
 }
 

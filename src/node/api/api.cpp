@@ -14,6 +14,7 @@
 #include "node/base/version.h"
 #include "node/monitoring/monitor.h"
 #include "node/store/local_store.h"
+#include "node/submit/withdrawals.h"
 
 namespace baolian::node {
 namespace {
@@ -126,6 +127,18 @@ Result<void> follow_earlier_writes(Submitter& submitter, const Monitor& monitor)
   if (!submitter.has_unanswered()) return ok();
   TRY(monitor.expect_blocks());
   return submitter.wait_for_unanswered();
+}
+
+/// Routes for signed operations take several kinds, so the operation in the body decides.
+bool sends_withdrawal(const ApiRoute& route, const json& body) {
+  if (!route.path.ends_with("/operations")) return route.withdraws_right;
+  const auto kind = api::number_or(body, "kind", 0, 1, UINT16_MAX);
+  auto content = api::hex_member(body, "content");
+  if (!kind || !content) return false;
+  ledger::Operation operation;
+  operation.kind = static_cast<std::uint16_t>(*kind);
+  operation.content = *std::move(content);
+  return withdraws_right(operation);
 }
 
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
@@ -301,6 +314,8 @@ void Api::take_transactions(Job job) {
     return;
   }
   auto accepted = parts_.monitor.accept_work();
+  if (!accepted && std::ranges::all_of(message->transactions, only_withdraws_rights))
+    accepted = ok();
   if (accepted) accepted = parts_.monitor.expect_blocks();
   if (!accepted) {
     job.responder.respond(error_response(accepted.error()));
@@ -503,10 +518,12 @@ net::HttpResponse Api::answer_signed(Job& job) {
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
-/// a read of a record goes on, because it may be urgent and writes little. A repeated request whose
-/// operation was sent before always goes on.
-Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const {
+/// a read of a record goes on, because it may be urgent and writes little. So does whatever
+/// withdraws a right. A repeated request whose operation was sent before always goes on.
+Result<void> Api::accept_work(const ApiRoute& route, const ApiCall& call,
+                              const RequestId& id) const {
   auto accepted = route.records_access ? ok() : parts_.monitor.accept_work();
+  if (!accepted && sends_withdrawal(route, call.body)) accepted = ok();
   if (accepted) accepted = parts_.monitor.expect_blocks();
   if (accepted && !services_.submitter.has_unanswered()) return ok();
   const auto earlier = services_.submitter.outcome_of(id);
@@ -528,7 +545,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
   call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.begin_change = [](std::uint32_t) -> Result<void> { return ok(); };
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
-    TRY(accept_work(route, id));
+    TRY(accept_work(route, call, id));
     const Hash keyed =
         crypto::hmac_sha256(services_.keys.salt_of("request-content", id).view(), {asked.view()});
     const auto content = RequestContent::from(keyed.view().first(RequestContent::kSize));

@@ -76,7 +76,7 @@ class Api {
   LaterAnswer answer_later(const ApiRoute& route, Job& job) const;
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
   net::HttpResponse answer_signed(Job& job);
-  Result<void> accept_work(const ApiRoute& route, const RequestId& id) const;
+  Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
                                    const std::optional<RequestId>& request_id) const;

@@ -117,6 +117,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .summary = "Removes the key of a person.",
        .roles = {Role::data_officer, Role::attestor},
        .members = {{"form"}},
+       .withdraws_right = true,
        .answer = "...Written",
        .handler = std::bind_front(&AttestationApi::remove_key, this)},
   };

@@ -122,6 +122,8 @@ struct ApiRoute {
   bool takes_file = false;  ///< the body is JSON or XML with rules of its own
   /// A write that does not call `bind`, and is refused while the disk is almost full.
   bool is_known_by_content = false;
+  /// It prepares or sends an operation of submit/withdrawals.h, so it works on a full disk.
+  bool withdraws_right = false;
   /// The response may contain medical facts, so the access is recorded first (record_access.h).
   /// Then even a GET waits for a certificate.
   bool records_access = false;

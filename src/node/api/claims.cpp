@@ -540,6 +540,7 @@ std::vector<ApiRoute> claim_routes() {
        .summary = "Withdraws a claim at the request of its person.",
        .roles = {Role::clinician, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"claim"}},
+       .withdraws_right = true,
        .answer = "...WrittenOrToSign",
        .handler = withdraw_claim},
       {.method = "POST",

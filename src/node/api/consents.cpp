@@ -284,6 +284,7 @@ std::vector<ApiRoute> consent_routes() {
        .summary = "Revokes a consent at the request of its person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"consent"}},
+       .withdraws_right = true,
        .answer = "...WrittenOrToSign",
        .handler = revoke_consent},
       {.method = "GET",

@@ -8,6 +8,7 @@
 
 #include "crypto/hash.h"
 #include "node/api/api_json.h"
+#include "node/store/deletion_time.h"
 #include "node/store/tables.h"
 #include "node/submit/submitter.h"
 
@@ -130,10 +131,9 @@ void forget_request(const TimeOfRequest& request, Changes& changes) {
 Result<Changes> forget_old_requests(const Services& services) {
   Changes out;
   TRY(const auto oldest, services.store.keys(kRequestsByTime, std::nullopt, kForgottenAtOnce));
+  const TimeMs now = deletion_time(services.chain, services.clock());
   for (const TimeOfRequest& one : oldest) {
-    if (one.first + services.config.request_ids_kept_ms < services.clock()) {
-      forget_request(one, out);
-    }
+    if (one.first + services.config.request_ids_kept_ms < now) forget_request(one, out);
   }
   return out;
 }

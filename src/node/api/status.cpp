@@ -1,5 +1,4 @@
 #include <array>
-#include <set>
 
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
@@ -9,8 +8,8 @@
 #include "node/api/resources.h"
 #include "node/base/version.h"
 #include "node/discharges/discharge_reporter.h"
-#include "node/founding/pseudonym_keys.h"
 #include "node/monitoring/monitor.h"
+#include "node/pseudonyms/key_warnings.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "replica/replica.h"
 
@@ -88,6 +87,7 @@ json peers_of(const NodeFacts& facts) {
                    {"connected", peer.is_connected},
                    {"answers", peer.is_reachable()},
                    {"validator", peer.votes},
+                   {"needed_as", peer.needed_as().empty() ? json(nullptr) : json(peer.needed_as())},
                    {"no_vote_because", no_vote_because(facts, peer)},
                    {"address", peer.address},
                    {"height", peer.height ? json(peer.height->value) : json(nullptr)},
@@ -114,6 +114,9 @@ json machine_of(const NodeFacts& facts) {
           {"validators_voting", voting_validators(facts)},
           {"reserve", reserve(facts)},
           {"has_leader", knows_leader(facts)},
+          {"evaluators", facts.evaluators.places},
+          {"evaluators_answering", facts.evaluators.answering},
+          {"evaluators_missing", facts.evaluators.missing},
           {"no_vote_because", no_vote_because(facts)},
           {"blocks_behind", heights_behind(facts)},
           {"disk",
@@ -125,16 +128,6 @@ json machine_of(const NodeFacts& facts) {
             {"size_files", facts.disk.space.size_files}}},
           {"certificate_expires_ms",
            facts.certificate ? json(facts.certificate->last.value) : json(nullptr)}};
-}
-
-/// Owners of the founding pseudonym keys that are no members now.
-std::set<InstitutionId> removed_institutions(const Services& services) {
-  std::set<InstitutionId> out;
-  const ledger::Members members = services.members();
-  for (const ledger::KeyCheck& key : services.genesis.subject_key_checks) {
-    if (members.institution(key.audience) == nullptr) out.insert(key.audience);
-  }
-  return out;
 }
 
 Result<std::string> show_status(const ApiCall& call) {
@@ -153,14 +146,7 @@ Result<std::string> show_status(const ApiCall& call) {
     for (const std::string& text : texts) warnings.push_back(text);
   };
   warn(call.services.submitter.warnings());
-  if (const auto own = call.services.members().institution(call.services.self)) {
-    const std::set<InstitutionId> removed = removed_institutions(call.services);
-    warn(missing_key_warnings(call.services.genesis, *own, call.services.subjects, removed));
-    if (!call.services.pseudonyms.are_evaluated()) {
-      warn(joined_key_warnings(call.services.genesis, call.services.members(), *own,
-                               call.services.subjects));
-    }
-  }
+  warn(old_key_warnings(call.services));
   warn(call.node.monitor.approaching());
   json out = {{"name", call.services.config.name},
               {"institution", call.services.self.hex()},
@@ -268,7 +254,8 @@ std::vector<ApiRoute> status_routes() {
            "durable_height:int stable_height:int first_block:int active:bool "
            "role:'validator'|'observer' stopped:bool state_root header_hash peers:[Peer={name "
            "connected:bool answers:bool validator:bool no_vote_because address height:int|null "
-           "clock_difference_ms:int|null version:text|null problem}] base_height:int "
+           "clock_difference_ms:int|null version:text|null problem "
+           "needed_as:'validator'|'evaluator'|'authority'|'partner'|null}] base_height:int "
            "snapshot_transfer:{height:int chunks:int chunks_total:int fetched_bytes:int "
            "snapshot_bytes:int sources:int}|null pending_stays:int log_syncs:int "
            "executor_us:{*:int} consensus_events:{*:int} pushes_refused:int warnings:[text] "
@@ -277,7 +264,8 @@ std::vector<ApiRoute> status_routes() {
            "clock_error_ms:int|null validators_reachable:int validators_voting:int reserve:int "
            "has_leader:bool no_vote_because blocks_behind:int disk:{state:'enough'|'low'|'full' "
            "path free_bytes:int size_bytes:int free_files:int size_files:int} "
-           "certificate_expires_ms:int|null",
+           "certificate_expires_ms:int|null evaluators:int evaluators_answering:int "
+           "evaluators_missing",
        .handler = show_status},
       {.method = "GET",
        .path = "/v1/headers/*",

@@ -7,6 +7,7 @@
 #include "node/pseudonyms/evaluator.h"
 #include "node/pseudonyms/evaluator_client.h"
 #include "node/pseudonyms/pseudonyms.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -67,6 +68,23 @@ Result<void> add_questions_of_day(const Services& services, std::uint32_t day, j
   return ok();
 }
 
+/// The periods that touch this month, and whose counts this node may lack.
+Result<json> uncounted_periods(const Services& services, std::uint32_t month) {
+  const auto month_of = [&](TimeMs time) {
+    return contracts::civil_month(contracts::civil_day(time, services.genesis.utc_offset_minutes));
+  };
+  TRY(const std::vector<StoreGap> gaps, store_gaps(services.store.rows()));
+  std::map<TimeMs, TimeMs> ends;
+  for (const auto& [from, until] : gaps) ends[from] = until;
+  json out = json::array();
+  for (const auto& [from, until] : ends) {
+    if (month < month_of(from) || month > month_of(until)) continue;
+    out.push_back(
+        {{"from_ms", from == TimeMs{} ? json() : json(from.value)}, {"to_ms", until.value}});
+  }
+  return out;
+}
+
 Result<std::string> list_pseudonym_questions(const ApiCall& call) {
   using contracts::ParameterId;
   const Services& services = call.services;
@@ -83,11 +101,15 @@ Result<std::string> list_pseudonym_questions(const ApiCall& call) {
                 {"ahead", contracts::parameter(services.epoch(), ParameterId::pseudonyms_ahead)},
                 {"tags", a_day * kTagsForEachPerson}}},
               {"questions", json::array()},
+              {"uncounted", json::array()},
               {"wrong_answers", json::array()}};
   for (const auto& one : places) out["evaluators"].push_back(named_institution(services, one));
   const std::uint32_t end = contracts::first_day_of_month(month + 1);
   for (std::uint32_t day = contracts::first_day_of_month(month); day < end; ++day) {
     TRY(add_questions_of_day(services, day, out));
+  }
+  if (out["is_evaluator"] == true || !out["questions"].empty()) {
+    TRY(out["uncounted"], uncounted_periods(services, month));
   }
   return out.dump();
 }
@@ -107,6 +129,7 @@ std::vector<ApiRoute> pseudonym_routes() {
                  "limits:{persons:int ahead:int tags:int} "
                  "questions:[{day institution institution_name persons:int customers:int "
                  "enrolled:int accesses:int tags:int refused:int}] "
+                 "uncounted:[{from_ms:int|null to_ms:int}] "
                  "wrong_answers:[{time_ms:int institution institution_name evidence_base64}]",
        .handler = list_pseudonym_questions},
   };

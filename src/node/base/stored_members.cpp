@@ -4,6 +4,7 @@
 #include "contracts/membership/pseudonym_state.h"
 #include "core/clock.h"
 #include "ledger/audit/chain_audit.h"
+#include "ledger/chain/chain_state.h"
 #include "ledger/members.h"
 
 namespace baolian::node {
@@ -67,6 +68,17 @@ Result<std::optional<std::uint32_t>> stored_first_key_day(const std::string& dat
   }
   TRY(state.problem());
   return out;
+}
+
+Result<TimeMs> stored_block_time(const std::string& data_directory) {
+  TRY(const auto opened, ledger::open_rocksdb_for_audit(data_directory + "/store"));
+  TRY(const auto row,
+      opened.store->read(ledger::Family::meta, ledger::chain_keys::newest_height()));
+  if (!row) return fail(Errc::not_found, data_directory + "/store has no block");
+  TRY(const auto newest, decode<ledger::HeightRow>(*row));
+  const auto header = ledger::header_in(*opened.store, newest.height);
+  if (!header) return fail(Errc::store_corrupt, data_directory + "/store lacks its newest header");
+  return header->timestamp;
 }
 
 }  // namespace baolian::node

@@ -19,4 +19,8 @@ Result<std::vector<ledger::Institution>> stored_members(const std::string& data_
 Result<std::optional<std::uint32_t>> stored_first_key_day(const std::string& data_directory,
                                                           const ledger::Genesis& genesis);
 
+/// The time of the newest block, for commands that delete by age: this machine's clock may be
+/// wrong. Returns: Errc::not_found, Errc::store_corrupt, Errc::io_failed.
+Result<TimeMs> stored_block_time(const std::string& data_directory);
+
 }  // namespace baolian::node

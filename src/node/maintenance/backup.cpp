@@ -22,10 +22,12 @@
 #include "node/administration/backup_list.h"
 #include "node/base/genesis_file.h"
 #include "node/base/start_check.h"
+#include "node/base/stored_members.h"
 #include "node/base/version.h"
 #include "node/store/old_files.h"
 #include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
+#include "node/store/store_history.h"
 
 namespace baolian::node {
 namespace {
@@ -41,6 +43,8 @@ constexpr std::string_view kUnfinished = ".partial";
 constexpr std::size_t kPieceBytes = std::size_t{1} << 20;
 /// A file that changed so shortly before a copy can change again without a new time of change.
 constexpr std::uint64_t kSameTickMs = 2'000;
+/// So many earlier backups stay at any age, because the chain's time can be wrong too.
+constexpr std::size_t kEarlierKept = 2;
 
 /// These refer to other files, so they are copied first, and only once.
 constexpr std::array<std::string_view, 3> kFirst = {"agents.cursor", "outbox.log", kStorageKeyFile};
@@ -124,6 +128,8 @@ json info_json(const BackupInfo& info) {
           {"data_directory", info.data_directory},
           {"started_ms", info.started_ms},
           {"finished_ms", info.finished_ms},
+          {"block_time_ms", info.block_time_ms},
+          {"store_made_ms", info.store_made.value_or(TimeMs{}).value},
           {"is_validator", info.is_validator},
           {"files", info.files},
           {"bytes", info.bytes},
@@ -183,6 +189,7 @@ class BackupRun {
     info_.program = version_text();
     if (is_utf8(data.string())) info_.data_directory = fs::absolute(data, error).string();
     info_.started_ms = wall_clock().value;
+    if (const auto newest = stored_block_time(data_)) info_.block_time_ms = newest->value;
     const ledger::Members members = ledger::first_members(genesis);
     for (const PublicKey& validator : members.epoch().validators) {
       const auto home = members.home_of(validator);
@@ -214,6 +221,21 @@ class BackupRun {
     }
   }
 
+  /// A store that was made later than that of the older backup lacks the rows of that one.
+  Result<void> check_same_store(const std::string& older, const BackupInfo& info,
+                                const std::vector<BackedUpFile>& files) const {
+    const bool has_store = std::ranges::count(files, "data/local/CURRENT", &BackedUpFile::path) > 0;
+    const TimeMs made = info_.store_made.value_or(TimeMs{});
+    if (!has_store || made <= info.store_made.value_or(TimeMs{info.finished_ms})) return ok();
+    return fail(
+        Errc::not_found,
+        fmt::format("{2}/local was made anew, so the new backup {0} lacks the rows that {1} has. "
+                    "No backup was removed. Stop the node and run `baolian restore BACKUP "
+                    "--missing` with the newest backup from before the loss, or move those "
+                    "backups to another folder",
+                    summary_.path, older, data_));
+  }
+
   /// A node never removes a sealed record or its local store. If they are gone, the disk may not be
   /// mounted, and the older backup may have the only copy.
   Result<void> check_nothing_lost(const std::string& older, const BackupInfo& info) const {
@@ -224,7 +246,7 @@ class BackupRun {
           one.path.starts_with("data/vault/records/") && one.path.ends_with(".sealed");
       return (is_record || one.path == "data/local/CURRENT") && !sums_.contains(one.path);
     });
-    if (lost == 0) return ok();
+    if (lost == 0) return check_same_store(older, info, *files);
     return fail(
         Errc::not_found,
         fmt::format("the new backup {0} lacks sealed records or the local store, which {1} has "
@@ -234,7 +256,8 @@ class BackupRun {
                     summary_.path, older, lost, data_));
   }
 
-  /// Compares with the newest backup, the oldest and those that are to go; then removes these.
+  /// Compares with the newest backups, the oldest and those that are to go; then removes these. A
+  /// backup goes only if it is too old by this machine's clock and by the chain.
   Result<void> replace_older() {
     std::multimap<std::uint64_t, std::pair<std::string, BackupInfo>> older;
     for (const std::string& name : entries_of(options_.directory)) {
@@ -246,13 +269,20 @@ class BackupRun {
       }
     }
     const std::uint64_t keep_ms = std::uint64_t{options_.keep_days} * 86'400'000;
+    const auto past = older.upper_bound(info_.finished_ms);
+    auto left = static_cast<std::size_t>(std::distance(older.begin(), past));
     std::vector<std::string> expired;
     for (const auto& [finished_ms, one] : older) {
-      const bool is_expired = keep_ms > 0 && finished_ms + keep_ms < info_.started_ms;
-      if (is_expired) expired.push_back(one.first);
-      if (is_expired || finished_ms == older.begin()->first ||
-          finished_ms == older.rbegin()->first) {
-        TRY(check_nothing_lost(options_.directory + "/" + one.first, one.second));
+      const auto& [name, info] = one;
+      const bool is_newest = left <= kEarlierKept;
+      if (!is_newest) --left;
+      const bool is_old = keep_ms > 0 && finished_ms + keep_ms < info_.started_ms;
+      const bool is_expired =
+          is_old && !is_newest &&
+          std::max(finished_ms, info.block_time_ms) + keep_ms < info_.block_time_ms;
+      if (is_old) (is_expired ? expired : summary_.kept).push_back(name);
+      if (is_expired || is_newest || finished_ms == older.begin()->first) {
+        TRY(check_nothing_lost(options_.directory + "/" + name, info));
       }
     }
     return remove(expired);
@@ -287,9 +317,9 @@ class BackupRun {
     for (const std::string& name : entries_of(options_.directory)) {
       const std::string path = options_.directory + "/" + name;
       const auto info = read_backup_info(path);
-      const bool is_newer = info && info->institution == info_.institution &&
-                            info->chain_id == info_.chain_id &&
-                            info->finished_ms >= earlier_.info.finished_ms;
+      const bool is_newer =
+          info && info->institution == info_.institution && info->chain_id == info_.chain_id &&
+          info->finished_ms <= info_.started_ms && info->finished_ms >= earlier_.info.finished_ms;
       if (is_newer) earlier_ = {name, path, *info, {}};
     }
     if (earlier_.name.empty()) return;
@@ -361,11 +391,16 @@ class BackupRun {
     return finish();
   }
 
-  Result<void> check_copied_store() const {
+  Result<void> check_copied_store() {
     const std::string copy = partial_ + "/data/local";
     if (!ledger::RowStore::exists(copy)) return ok();
     const auto whole = ledger::RowStore::check(copy);
-    if (whole) return ok();
+    if (whole) {
+      TRY(const auto store, ledger::RowStore::open(copy, ledger::RowStore::Access::read));
+      TRY(info_.store_made, store_made_at(*store));
+      TRY(summary_.key_parts, hash_of_key_parts(*store));
+      return ok();
+    }
     return fail(whole.error().code,
                 fmt::format("no backup was made and none was removed, because the copy of {}/local "
                             "does not open. {}{}",
@@ -574,6 +609,8 @@ Result<BackupInfo> read_backup_info(const std::string& backup) {
   out.data_directory = text("data_directory");
   out.started_ms = number("started_ms");
   out.finished_ms = number("finished_ms");
+  out.block_time_ms = number("block_time_ms");
+  if (read.contains("store_made_ms")) out.store_made = TimeMs{number("store_made_ms")};
   out.is_validator = read.value("is_validator", json(false)) == json(true);
   out.files = number("files");
   out.bytes = number("bytes");

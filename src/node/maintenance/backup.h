@@ -17,6 +17,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,7 +51,10 @@ struct BackupSummary {
   std::uint64_t copied_bytes = 0;
   std::string earlier;               ///< name of the earlier backup; empty if there was none
   std::vector<std::string> removed;  ///< names of the backups that were too old
+  /// Backups that are too old by this machine's clock, but not by the chain, or among the newest.
+  std::vector<std::string> kept;
   std::uint64_t finished_ms = 0;
+  Hash key_parts;  ///< as ListedBackup::key_parts
 };
 
 /// Reports finished files. `total` is the number of the earlier backup, or 0.
@@ -71,7 +75,9 @@ struct BackupInfo {
   std::string data_directory;  ///< of the node; empty in backups of earlier programs
   std::uint64_t started_ms = 0;
   std::uint64_t finished_ms = 0;
-  bool is_validator = false;  ///< according to the genesis
+  std::uint64_t block_time_ms = 0;   ///< of the node's newest block; 0: not known
+  std::optional<TimeMs> store_made;  ///< store_made_at(); none in backups of earlier programs
+  bool is_validator = false;         ///< according to the genesis
   std::uint64_t files = 0;
   std::uint64_t bytes = 0;
   Hash sums;  ///< SHA-256 of SHA256SUMS

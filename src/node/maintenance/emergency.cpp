@@ -1,5 +1,7 @@
 #include "node/maintenance/emergency.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 
@@ -44,23 +46,44 @@ Result<std::unique_ptr<Chain>> open_chain(const Config& config) {
                      contracts::genesis_writes(genesis));
 }
 
-/// The chain refuses a plan if one signature does not count, such as that of an institution without
-/// a validator. The others may suffice.
-contracts::MembershipEmergency with_counting_signatures(const Chain& chain,
-                                                        contracts::MembershipEmergency content,
-                                                        TimeMs now) {
+PlanApprovals approvals_on(const Chain& chain, const PlanFile& plan, TimeMs now) {
+  const crypto::EpochRecord& epoch = chain.epoch_at(chain.height().next());
   std::set<InstitutionId> voters;
-  for (const PublicKey& key : chain.epoch_at(chain.height().next()).validators) {
+  for (const PublicKey& key : epoch.validators) {
     const auto node =
         ledger::read_as<contracts::NodeState>(chain.state(), contracts::keys::node(key));
-    if (node) voters.insert(node->institution);
+    if (node && contracts::may_act(contracts::standing_of(chain.state(), node->institution))) {
+      voters.insert(node->institution);
+    }
   }
-  std::erase_if(content.signatures, [&](const contracts::AdministratorSignature& one) {
+  PlanApprovals out;
+  std::set<InstitutionId> signers;
+  for (const contracts::AdministratorSignature& one : plan.content.signatures) {
     const auto member = member_of_key(chain.state(), one.key);
-    return !member || !member->has(ledger::Role::security_admin) || !member->is_valid_at(now) ||
-           !voters.contains(member->institution);
+    if (member && member->has(ledger::Role::security_admin) && member->is_valid_at(now) &&
+        voters.contains(member->institution)) {
+      signers.insert(member->institution);
+    } else {
+      out.ignored.push_back(one.key);
+    }
+  }
+  out.institutions = signers.size();
+  while (out.needed < voters.size() && !contracts::is_enough(epoch, out.needed, voters.size())) {
+    ++out.needed;
+  }
+  return out;
+}
+
+/// The chain refuses a plan if one signature does not count, such as that of an institution without
+/// a validator. The others may suffice.
+contracts::MembershipEmergency with_counting_signatures(const Chain& chain, const PlanFile& plan,
+                                                        TimeMs now) {
+  const std::vector<PublicKey> ignored = approvals_on(chain, plan, now).ignored;
+  contracts::MembershipEmergency out = plan.content;
+  std::erase_if(out.signatures, [&](const contracts::AdministratorSignature& one) {
+    return std::ranges::count(ignored, one.key) > 0;
   });
-  return content;
+  return out;
 }
 
 Result<ledger::Transaction> courier_transaction(const Config& config, const crypto::Signer& signer,
@@ -76,7 +99,7 @@ Result<ledger::Transaction> courier_transaction(const Config& config, const cryp
   body.nonce = std::max(window ? window->highest.next() : Nonce{1}, outbox->next_nonce(sender));
   body.expires_at = now + contracts::transaction_life_ms(chain.epoch_at(chain.height().next()),
                                                          kTransactionLifeMs);
-  body.operations = {contracts::make_operation(with_counting_signatures(chain, plan.content, now),
+  body.operations = {contracts::make_operation(with_counting_signatures(chain, plan, now),
                                                crypto::random_id<RequestId>())};
   return ledger::sign_transaction(std::move(body), signer);
 }
@@ -213,6 +236,13 @@ Result<void> bind_to_plan(const std::string& keystore_file, const contracts::Eme
                    "plan");
 }
 
+Result<PlanApprovals> count_approvals(const Config& config, const PlanFile& plan) {
+  const AsOwner as_owner(config.data_directory);
+  TRY(const auto chain, open_chain(config));
+  return approvals_on(*chain, plan,
+                      std::max(wall_clock(), chain->header(chain->height())->timestamp));
+}
+
 Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
                                                     const crypto::Secret& passphrase,
                                                     const PlanFile& plan) {
@@ -222,6 +252,14 @@ Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
     const AsOwner as_owner(config.data_directory);
     TRY(const auto chain, open_chain(config));
     const TimeMs now = std::max(wall_clock(), chain->header(chain->height())->timestamp);
+    if (const PlanApprovals found = approvals_on(*chain, plan, now);
+        found.institutions < found.needed) {
+      return fail(
+          Errc::rejected,
+          fmt::format("plan_invalid: {} voting institutions have approved the plan, {} are "
+                      "needed; {} signatures are not those of their security administrators",
+                      found.institutions, found.needed, found.ignored.size()));
+    }
     TRY(const ledger::Transaction transaction,
         courier_transaction(config, *courier, *chain, plan, now));
     TRY(out, make_emergency_block(*chain, plan, transaction, now, crypto::ed25519_verifier()));

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "crypto/keystore.h"
 #include "node/base/config.h"
@@ -26,6 +27,15 @@ Result<void> check_plan_possible(const crypto::EpochRecord& epoch,
 /// Returns: Errc::bad_argument if it is no validator; the errors of check_plan_possible() and
 /// Replica::open().
 Result<SignedReport> report_survivor(const Config& config, const crypto::Secret& passphrase);
+
+/// The signatures of a plan as the chain counts them.
+struct PlanApprovals {
+  std::size_t institutions = 0;
+  std::size_t needed = 0;
+  std::vector<PublicKey> ignored{};  ///< no valid security administrators of a voting institution
+};
+/// Requires: the node is stopped. Returns: the errors of opening its chain.
+Result<PlanApprovals> count_approvals(const Config& config, const PlanFile& plan);
 
 /// Executes the plan on the chain of the survivor with the highest block, without storing it, and
 /// signs the block. Returns: Errc::rejected with the reason if the contract refuses the plan;

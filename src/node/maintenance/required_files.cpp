@@ -15,6 +15,7 @@
 #include "core/clock.h"
 #include "node/base/decision_id.h"
 #include "node/maintenance/verify_parts.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -187,17 +188,40 @@ class RequiredCheck {
         add(own_records_, vault_name({id, version}));
       }
     });
-    each<contracts::HolderState>("holder/", [&](BytesView key, const auto&) {
+    check_received();
+    each<contracts::MissingDelivery>("missing_delivery/", [&](BytesView, const auto& delivery) {
+      if (delivery.keeper == self_) add(deposits_, delivery.grant.hex());
+    });
+  }
+
+  /// No backup has a copy that arrived between the backup and its restore. That is no damage,
+  /// because its custodian has the original.
+  void check_received() {
+    std::vector<StoreGap> restores;
+    if (books_.local) {
+      if (auto gaps = store_gaps(*books_.local)) restores = *std::move(gaps);
+    }
+    std::uint64_t since_backup = 0;
+    each<contracts::HolderState>("holder/", [&](BytesView key, const auto& holder) {
       constexpr std::size_t kIdAt = std::string_view("holder/").size();
       constexpr std::size_t kVersionAt = kIdAt + RecordId::kSize;
       if (key.size() != kVersionAt + 4 + InstitutionId::kSize) return;
       if (keys::last_id<InstitutionId>(key) != self_) return;
       const auto version = static_cast<std::uint32_t>(read_big_endian(key.subspan(kVersionAt, 4)));
-      add(received_, vault_name({RecordId::from(key.subspan(kIdAt, RecordId::kSize)), version}));
+      const std::string name =
+          vault_name({RecordId::from(key.subspan(kIdAt, RecordId::kSize)), version});
+      const bool is_here = is_file(data_ + "/vault/records/" + name + ".sealed");
+      const bool is_in_gap = std::ranges::any_of(restores, [&](const StoreGap& gap) {
+        return gap.first != TimeMs{} && gap.first <= holder.since && holder.since <= gap.second;
+      });
+      if (is_here || !is_in_gap) return add(received_, name, {}, is_here);
+      ++since_backup;
     });
-    each<contracts::MissingDelivery>("missing_delivery/", [&](BytesView, const auto& delivery) {
-      if (delivery.keeper == self_) add(deposits_, delivery.grant.hex());
-    });
+    if (since_backup == 0) return;
+    report_.remark(fmt::format(
+        "{} records that were received after the restored backup are not here. Their custodians "
+        "have them: `baolian record request RECORD` asks for one again",
+        since_backup));
   }
 
   /// What opens the balances of a report was stored together. Earlier programs named the file by

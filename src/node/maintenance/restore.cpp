@@ -113,7 +113,10 @@ Result<void> complete_store(const std::vector<BackedUpFile>& listed, const std::
   if (std::ranges::none_of(summary.damaged, is_local)) {
     if (!RowStore::exists(local)) return ok();
     if (omits_empty_log(listed)) TRY(files::replace_file(local + RowStore::kEmptyLog, {}));
-    if (RowStore::check(local)) return erase_credentials(data);
+    if (RowStore::check(local)) {
+      TRY(note_restored_store(data, TimeMs{summary.info.started_ms}));
+      return erase_credentials(data);
+    }
     summary.damaged.emplace_back("data/local");
   }
   for (const BackedUpFile& file : listed) {
@@ -290,15 +293,16 @@ bool is_in_store(const std::string& folder) {
   return std::ranges::find(kTables, folder, &TableInfo::folder) != kTables.end();
 }
 
-/// The changes to kLosses that a restore of this backup makes. They erase each loss that came after
-/// the backup, and add the losses that the backup itself has.
-Result<std::vector<RowStore::Change>> losses_after(const std::string& backup,
+/// The changes to kLosses or kStoreMade that a restore of this backup makes. They erase each row
+/// that came after the backup, and add those that the backup itself has.
+Result<std::vector<RowStore::Change>> losses_after(const Table<TimeMs, Mark>& marks,
+                                                   const std::string& backup,
                                                    RowStore::Access access,
                                                    const std::string& data) {
   std::vector<RowStore::Change> out;
   if (!RowStore::exists(data + kLocal)) return out;
   TRY(const auto store, RowStore::open(data + kLocal, RowStore::Access::read));
-  const Bytes table = {kLosses.number};
+  const Bytes table = {marks.number};
   TRY(const auto losses, store->scan({table, {}, {}}, kRowsOfPage));
   std::unique_ptr<RowStore> old;  // a backup of format 1 has none
   if (!losses.empty() && RowStore::exists(backup + "/data/local")) {
@@ -424,9 +428,13 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   std::vector<RowStore::Change> losses;
   if (asked.empty()) {
     for (const std::string& folder : lost_folders(listed, data)) folders.push_back(folder);
-    TRY(losses, losses_after(backup, access_to_store(listed), data));
+    TRY(losses, losses_after(kLosses, backup, access_to_store(listed), data));
     for (const TableInfo& table : kTables) {
       if (!losses.empty()) folders.emplace_back(table.folder);
+    }
+    if (has_store) {
+      TRY(const auto made, losses_after(kStoreMade, backup, access_to_store(listed), data));
+      losses.insert(losses.end(), made.begin(), made.end());
     }
   } else {
     TRY(check_folders(listed, folders, has_store));

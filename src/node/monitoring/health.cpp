@@ -95,11 +95,20 @@ void add_clock_obstacles(const NodeFacts& facts, std::vector<std::string>& out) 
     return;
   }
   for (const PeerFacts& peer : facts.peers) {
-    if (!peer.clock_ms) continue;
+    if (!peer.clock_ms || peer.needed_as().empty()) continue;
     const std::int64_t apart = *peer.clock_ms + own;  // to the median
     if (std::abs(apart) <= kClockDifferenceMaxMs) continue;
     out.push_back(wrong_clock(peer.name, apart) + "; inform that institution");
   }
+}
+
+Health without_pseudonyms(const EvaluatorFacts& evaluators) {
+  return {false, "no_evaluators",
+          evaluators.has_keys
+              ? fmt::format("{} of {} evaluators give pseudonyms, {} are needed",
+                            evaluators.answering, evaluators.places, kEvaluatorsNeeded)
+              : "the evaluators have not made the first pseudonym keys yet",
+          "`baolian node status` names the missing evaluators; inform those institutions"};
 }
 
 }  // namespace
@@ -239,6 +248,7 @@ Health judge(const NodeFacts& facts) {
     return {false, "disk_full", "the disk is too full for new work",
             "make room; `baolian node doctor` names the folder"};
   }
+  if (!facts.evaluators.suffice()) return without_pseudonyms(facts.evaluators);
   return {true, "ok", "this node follows the chain and enough validators vote", ""};
 }
 
@@ -254,6 +264,14 @@ std::vector<std::string> obstacles(const NodeFacts& facts) {
   }
   add_clock_obstacles(facts, out);
   return out;
+}
+
+std::optional<std::string> evaluator_warning(const EvaluatorFacts& evaluators) {
+  if (evaluators.answering == evaluators.places) return std::nullopt;
+  return (evaluators.answering < kEvaluatorsNeeded
+              ? "new stays and persons wait, because evaluators are out of reach: "
+              : "one evaluator is missing, and without another one no discharge is reported: ") +
+         evaluators.missing;
 }
 
 std::optional<std::string> certificate_warning(const net::CertificateDates& dates, TimeMs now) {

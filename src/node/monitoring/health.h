@@ -40,8 +40,23 @@ struct PeerFacts {
   std::optional<std::int64_t> clock_ms{};  ///< its clock minus the clock of this machine
   std::string version{};                   ///< empty: not known
   std::string problem{};                   ///< why the last connection or attempt ended
+  std::string_view duty{};  ///< "evaluator", "authority", "partner" (of an open claim), or empty
 
   bool is_reachable() const { return is_connected && !is_silent; }
+  /// Why this node needs it. Empty: its problems are no alarm here.
+  std::string_view needed_as() const { return votes ? "validator" : duty; }
+};
+
+/// Two of the three evaluators give a pseudonym.
+inline constexpr std::size_t kEvaluatorsNeeded = 2;
+
+struct EvaluatorFacts {
+  std::size_t places = 0;  ///< 0: today's pseudonyms need no evaluators
+  std::size_t answering = 0;
+  std::string missing{};  ///< the others, with the reasons
+  bool has_keys = true;   ///< false: they have not made the first keys yet
+
+  bool suffice() const { return places == 0 || (has_keys && answering >= kEvaluatorsNeeded); }
 };
 
 struct NodeFacts {
@@ -68,6 +83,7 @@ struct NodeFacts {
   Height executed{};
   Height certified{};
   Height highest_seen{};
+  EvaluatorFacts evaluators{};
   DiskGuard::State disk{};
   std::optional<net::CertificateDates> certificate{};  ///< the institution's own
 };
@@ -104,13 +120,14 @@ struct Health {
   std::string_view what_to_do;
 };
 /// A node is ready if a claim can be filed here now: it follows the chain, enough validators vote,
-/// and they have a leader.
+/// they have a leader, and the evaluators give pseudonyms.
 Health judge(const NodeFacts& facts);
 
 /// Whether the node has all blocks that the network makes, as far as it can tell.
 inline bool follows_chain(const Health& health) {
   return health.is_ready || health.reason == "disk_full" || health.reason == "replaced_keys" ||
-         health.reason == "clock" || health.reason == "no_keys" || health.reason == "suspended";
+         health.reason == "clock" || health.reason == "no_keys" || health.reason == "suspended" ||
+         health.reason == "no_evaluators";
 }
 
 /// Notices when a node has caught up. On a busy chain a node is nearly always a block behind, so
@@ -125,6 +142,8 @@ class CatchUp {
 
 /// Problems that delay or prevent writes: no quorum, no leader, a wrong clock.
 std::vector<std::string> obstacles(const NodeFacts& facts);
+/// Names the evaluators that give no pseudonyms; nullopt if all do.
+std::optional<std::string> evaluator_warning(const EvaluatorFacts& evaluators);
 /// What is wrong with the dates of the certificate of public_api_listen, or will be soon.
 std::optional<std::string> certificate_warning(const net::CertificateDates& dates, TimeMs now);
 /// Problems that will prevent the node's work soon: disk, certificate.

@@ -100,6 +100,15 @@ void write_peers(const NodeFacts& facts, MetricPage& page) {
   page.begin("gauge", "baolian_peer_connected",
              "1 if the node of this institution is connected and answers.");
   for (const auto& peer : facts.peers) page.of_peer(peer, flag(peer.is_reachable()));
+  page.begin("gauge", "baolian_peer_needed",
+             "1 for a validator, an evaluator, an authority and a partner of an open claim.");
+  for (const auto& peer : facts.peers) page.of_peer(peer, flag(!peer.needed_as().empty()));
+  page.gauge("baolian_evaluators", "Evaluators of pseudonyms; 0 if today's pseudonyms need none.",
+             facts.evaluators.places);
+  page.gauge("baolian_evaluators_answering", "Those that give this node pseudonyms now.",
+             facts.evaluators.answering);
+  page.gauge("baolian_pseudonyms_available", "0 if the evaluators give this node no pseudonyms.",
+             flag(facts.evaluators.suffice()));
   page.begin("gauge", "baolian_peer_height", "Certified block that the peer has reported.");
   for (const auto& peer : facts.peers) {
     if (peer.height) page.of_peer(peer, peer.height->value);
@@ -158,6 +167,9 @@ void write_machine(const MetricFigures& figures, MetricPage& page) {
              figures.newest_backup.value / 1'000);
   page.gauge("baolian_backup_damaged", "1 if the newest backup has failed its check.",
              flag(figures.is_backup_damaged));
+  page.gauge("baolian_backup_lacks_key_parts",
+             "1 if this evaluator has key parts that its newest backup lacks.",
+             flag(figures.backup_lacks_key_parts));
   page.gauge("baolian_warnings", "Warnings that `baolian node status` shows now.",
              figures.warnings);
   page.begin("gauge", "baolian_build_info", "Version of the program.");

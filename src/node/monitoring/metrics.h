@@ -25,6 +25,7 @@ struct MetricFigures {
   std::size_t warnings = 0;
   TimeMs newest_backup;  ///< zero: none is known
   bool is_backup_damaged = false;
+  bool backup_lacks_key_parts = false;
   std::string version;
   std::string commit;
 };

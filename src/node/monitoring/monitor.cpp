@@ -3,6 +3,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <set>
 
 #include "contracts/membership/governance_state.h"
 #include "contracts/membership/membership.h"
@@ -34,6 +35,21 @@ std::string vote_problem(const Replica& replica, const MeshTransport& mesh) {
   if (silent == kEndedVotes) return "it reported for an emergency plan";
   if (!silent.empty() || mesh.are_votes_ignored()) return "it needs a new key";
   return mesh.may_vote() ? "" : "it waits for answers of the other validators";
+}
+
+EvaluatorFacts evaluator_facts(const ledger::StateReader& state, const Needs& needs,
+                               const std::set<InstitutionId>& reached) {
+  EvaluatorFacts out{.places = needs.evaluators.size(), .has_keys = needs.has_keys};
+  for (const InstitutionId& id : needs.evaluators) {
+    const auto unable = needs.unable.find(id);
+    if (reached.contains(id) && unable == needs.unable.end()) {
+      ++out.answering;
+      continue;
+    }
+    out.missing += (out.missing.empty() ? "" : ", ") + institution_name(state, id);
+    if (reached.contains(id)) out.missing += " (" + std::string(unable->second) + ")";
+  }
+  return out;
 }
 
 }  // namespace
@@ -132,6 +148,29 @@ PeerFacts Monitor::peer_facts(const MeshTransport::Peer& peer,
   return out;
 }
 
+void Monitor::add_peers(const std::map<ReplicaId, NetworkNode>& known, NodeFacts& out) const {
+  std::shared_ptr<const Needs> needs;
+  {
+    const std::lock_guard lock(mutex_);
+    needs = needs_;
+  }
+  std::set<InstitutionId> reached = {parts_.config.institution};
+  std::vector<InstitutionId> homes;
+  for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
+    const auto node = known.find(peer.id);
+    homes.push_back(node == known.end() ? InstitutionId() : node->second.institution);
+    out.peers.push_back(peer_facts(peer, known));
+    if (out.peers.back().is_reachable()) reached.insert(homes.back());
+  }
+  for (std::size_t i = 0; i < homes.size(); ++i) {
+    const auto duty = needs->duties.find(homes[i]);
+    // One node of an institution suffices.
+    const bool has_stand_in = !out.peers[i].is_reachable() && reached.contains(homes[i]);
+    if (duty != needs->duties.end() && !has_stand_in) out.peers[i].duty = duty->second;
+  }
+  out.evaluators = evaluator_facts(parts_.replica.chain().state(), *needs, reached);
+}
+
 NodeFacts Monitor::facts() const {
   const Replica::Status status = parts_.replica.status();
   const ledger::Chain& chain = parts_.replica.chain();
@@ -139,9 +178,7 @@ NodeFacts Monitor::facts() const {
   const crypto::Quorum quorum{epoch.validators.size()};
   NodeFacts out;
   const auto known = nodes();
-  for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
-    out.peers.push_back(peer_facts(peer, known));
-  }
+  add_peers(known, out);
   const auto& leader = status.consensus.leader;
   if (status.consensus.active && leader && *leader < epoch.validators.size()) {
     for (const auto& [id, one] : known) {
@@ -190,7 +227,12 @@ std::vector<std::string> Monitor::obstacles() const {
 }
 
 std::vector<std::string> Monitor::approaching() const {
-  std::vector<std::string> out = node::approaching(facts(), wall_clock());
+  const NodeFacts now = facts();
+  std::vector<std::string> out = node::approaching(now, wall_clock());
+  const bool is_starting = steady_ms() < started_at_ms_ + ChangeLog::kStartMs;
+  if (auto text = evaluator_warning(now.evaluators); text && !is_starting) {
+    out.push_back(*std::move(text));
+  }
   const std::lock_guard lock(mutex_);
   for (const auto& [subject, text] : found_) out.push_back(text);
   return out;
@@ -216,6 +258,12 @@ void Monitor::set_problem(const std::string& subject, std::optional<std::string>
   const std::lock_guard lock(mutex_);
   found_.erase(subject);
   if (text) found_.emplace(subject, *std::move(text));
+}
+
+void Monitor::set_needs(Needs needs) {
+  auto shared = std::make_shared<const Needs>(std::move(needs));
+  const std::lock_guard lock(mutex_);
+  needs_ = std::move(shared);
 }
 
 void Monitor::on_problem(const std::string& institution, const Error& error) {

@@ -5,6 +5,7 @@
 #include <atomic>
 #include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -24,6 +25,16 @@ namespace baolian::node {
 /// state has none.
 std::string removed_by(const ledger::StateReader& state, const PublicKey& node,
                        const InstitutionId& institution);
+
+/// What a node needs from other institutions, besides the votes of the validators.
+struct Needs {
+  std::map<InstitutionId, std::string_view> duties{};  ///< as PeerFacts::duty
+  /// By place; empty if today's pseudonyms need none.
+  std::vector<InstitutionId> evaluators{};
+  /// Evaluators that give no pseudonyms although they may be connected, with the reason.
+  std::map<InstitutionId, std::string_view> unable{};
+  bool has_keys = true;  ///< as in EvaluatorFacts
+};
 
 /// Threads: all functions are thread-safe, but watch() must always run on the same thread.
 class Monitor {
@@ -65,6 +76,7 @@ class Monitor {
   /// Whether the chain refuses what the node's programs sign.
   void set_programs_ended(bool have_ended) { have_programs_ended_ = have_ended; }
   void set_lacks_keys(bool lacks_keys) { lacks_keys_ = lacks_keys; }
+  void set_needs(Needs needs);
   /// A problem that another part has found, as a warning for the operator; nullopt: it is over.
   void set_problem(const std::string& subject, std::optional<std::string> text);
   /// The certificate of the public listener, if there is one.
@@ -75,6 +87,8 @@ class Monitor {
   std::map<ReplicaId, NetworkNode> nodes() const;
   PeerFacts peer_facts(const MeshTransport::Peer& peer,
                        const std::map<ReplicaId, NetworkNode>& known) const;
+  /// Adds the peers and the evaluators.
+  void add_peers(const std::map<ReplicaId, NetworkNode>& known, NodeFacts& out) const;
 
   const Parts parts_;
   const std::uint64_t started_at_ms_;
@@ -89,6 +103,7 @@ class Monitor {
   mutable std::mutex mutex_;  // guards the members below
   ChangeLog changes_;
   CatchUp catch_up_;
+  std::shared_ptr<const Needs> needs_ = std::make_shared<const Needs>();
   std::map<std::string, std::string> problems_;  // newest, by institution
   std::map<std::string, std::string> found_;     // by set_problem()
   std::optional<net::CertificateDates> certificate_;

@@ -250,6 +250,7 @@ std::vector<ApiRoute> signing_routes(Phones& phones) {
        .path = "/v1/my/consents/*/revoke",
        .summary = "Prepares the revocation of an own consent.",
        .roles = kPerson,
+       .withdraws_right = true,
        .answer = "to_sign:PhoneToSign",
        .handler = for_owner(phones, prepare_request<contracts::ConsentRevoke, ConsentId>)},
       {.method = "POST",
@@ -262,6 +263,7 @@ std::vector<ApiRoute> signing_routes(Phones& phones) {
        .path = "/v1/my/claims/*/withdraw",
        .summary = "Prepares the withdrawal of an own claim.",
        .roles = kPerson,
+       .withdraws_right = true,
        .answer = "to_sign:PhoneToSign",
        .handler = for_owner(phones, prepare_request<contracts::ClaimsWithdraw, ClaimId>)},
       {.method = "POST",
@@ -303,6 +305,7 @@ std::vector<ApiRoute> phone_routes(Phones& phones) {
        .summary = "Removes all keys of a person.",
        .roles = {Role::attestor, Role::data_officer},
        .members = {required(api::person_field()), required({"form"})},
+       .withdraws_right = true,
        .answer = "removed:int height:int",
        .handler = std::bind_front(remove_phone, std::ref(phones))},
   };

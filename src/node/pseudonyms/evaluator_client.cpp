@@ -119,6 +119,7 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
   while (attempt.checked.open_parts() != 0) {
     auto next = next_reply(request.request, deadline);
     if (!next) break;
+    note_limit(attempt.question, *next);
     auto& [from, reply] = *next;
     if (reply.refusal != EvaluatorRefusal::none || reply.answer.evaluator != from ||
         !is_signed(services_, attempt.question, reply.answer)) {
@@ -165,6 +166,31 @@ void EvaluatorClient::stop() {
 void EvaluatorClient::doubt(const InstitutionId& evaluator) {
   const MutexLock lock(mutex_);
   doubted_[evaluator] = Steady::now() + kDoubtFor;
+}
+
+/// The refusal of a long list, or of what has a limit of its own, stops no discharge.
+void EvaluatorClient::note_limit(const BlindQuestion& question, const Reply& reply) {
+  const bool is_of_patients = std::ranges::any_of(question.keys, [&](const KeyName& key) {
+    return key.use == KeyUse::person && key.audience != services_.self;
+  });
+  if (!is_of_patients) return;
+  const std::pair now{services_.pseudonyms.today(), services_.epoch().epoch};
+  const EvaluatorRefusal refusal = reply.second.refusal;
+  const MutexLock lock(mutex_);
+  if (refusal == EvaluatorRefusal::over_limit && question.points.size() == 1) {
+    limits_[reply.first] = now;
+  }
+  if (refusal == EvaluatorRefusal::none) limits_.erase(reply.first);
+}
+
+std::set<InstitutionId> EvaluatorClient::at_limit() {
+  const std::pair now{services_.pseudonyms.today(), services_.epoch().epoch};
+  std::set<InstitutionId> out;
+  const MutexLock lock(mutex_);
+  for (const auto& [evaluator, refused] : limits_) {
+    if (refused == now) out.insert(evaluator);
+  }
+  return out;
 }
 
 /// Keeps the first wrong answer of each evaluator and day.

@@ -43,6 +43,8 @@ class EvaluatorClient {
   /// As Pseudonyms::Ask.
   Result<std::vector<NumberSecret>> ask(Evaluation& asked);
   void on_reply(const InstitutionId& from, BytesView message);
+  /// Evaluators that refuse to name one more patient today.
+  std::set<InstitutionId> at_limit();
   /// Ends all waiting.
   void stop();
 
@@ -60,6 +62,7 @@ class EvaluatorClient {
   void exchange(Attempt& attempt, std::uint8_t proved);
   std::optional<Reply> next_reply(const RequestId& request, Steady::time_point deadline);
   void doubt(const InstitutionId& evaluator);
+  void note_limit(const BlindQuestion& question, const Reply& reply);
   void note_wrong(const Attempt& attempt);
   Error failure(const KeyCalendar& calendar, const Attempt& attempt) const;
 
@@ -70,6 +73,8 @@ class EvaluatorClient {
   std::map<RequestId, Inbox> inboxes_ GUARDED_BY(mutex_);
   /// Until then, a question does not count on this evaluator.
   std::map<InstitutionId, Steady::time_point> doubted_ GUARDED_BY(mutex_);
+  /// The day of such a refusal, and the epoch, whose parameters are the limits.
+  std::map<InstitutionId, std::pair<std::uint32_t, Epoch>> limits_ GUARDED_BY(mutex_);
   bool stopping_ GUARDED_BY(mutex_) = false;
 };
 

@@ -4,9 +4,12 @@
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "core/clock.h"
 #include "crypto/hash.h"
 #include "crypto/oprf.h"
 #include "node/pseudonyms/pseudonyms.h"
+#include "node/store/deletion_time.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 #include "node/submit/idempotent_submission.h"
 
@@ -14,6 +17,9 @@ namespace baolian::node {
 namespace {
 
 using contracts::kEvaluators;
+
+constexpr std::uint64_t kTellLackEveryMs = 900;
+constexpr std::uint64_t kLackCountsMs = 5'000;
 
 std::uint32_t next_new_year(std::uint32_t today) {
   return contracts::first_day_of_month(contracts::civil_month(today) / 12 * 12 + 12);
@@ -85,14 +91,43 @@ std::optional<GroupElement> KeyParts::obtain(const KeyCalendar& calendar, std::u
   for (const InstitutionId& one : calendar.evaluators.places) {
     if (!check && calendar.holds(one, name.part)) services_.send(one, encode(name));
   }
+  if (!check && is_needed_today(calendar, first_day)) tell_lack(calendar, name);
   return check;
 }
 
-/// By both clocks, because nothing undoes a destruction.
+bool KeyParts::is_needed_today(const KeyCalendar& calendar, std::uint32_t first_day) const {
+  const auto* row = calendar.row(first_day);
+  if (row == nullptr || !row->is_complete()) return false;
+  const std::uint32_t today = services_.pseudonyms.today();
+  const PersonScope stay = PersonScope::of_stay(today, today);
+  return first_day == contracts::kTagKeys ||
+         std::ranges::count(calendar.between(stay.first_day, stay.last_day), first_day) > 0;
+}
+
+void KeyParts::tell_lack(const KeyCalendar& calendar, const KeyPartRequest& name) {
+  {
+    const MutexLock lock(lacking_mutex_);
+    std::uint64_t& told_ms = lacking_ms_[services_.self];
+    if (steady_ms() < told_ms + kTellLackEveryMs) return;
+    told_ms = steady_ms();
+  }
+  for (const ledger::Institution& one : services_.members().institutions()) {
+    if (!calendar.holds(one.id, name.part)) services_.send(one.id, encode(name));
+  }
+}
+
+std::set<InstitutionId> KeyParts::lacking_evaluators() const {
+  std::set<InstitutionId> out;
+  const MutexLock lock(lacking_mutex_);
+  for (const auto& [id, told_ms] : lacking_ms_) {
+    if (steady_ms() < told_ms + kLackCountsMs) out.insert(id);
+  }
+  return out;
+}
+
 bool KeyParts::is_over(const KeyCalendar& calendar,
                        const contracts::PseudonymKeysState& row) const {
-  const TimeMs now =
-      std::min(services_.clock(), services_.chain.header(services_.chain.height())->timestamp);
+  const TimeMs now = deletion_time(services_.chain, services_.clock());
   const auto from = contracts::destruction_day(
       calendar.rows, row.first_day,
       contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonym_key_years));
@@ -153,6 +188,10 @@ bool KeyParts::may_share(const KeyCalendar& calendar, const InstitutionId& other
 void KeyParts::on_request(const InstitutionId& from, BytesView message) {
   const auto calendar = services_.pseudonyms.calendar();
   const auto name = decode<KeyPartRequest>(message);
+  if (name && calendar->holds(from, name->part) && is_needed_today(*calendar, name->first_day)) {
+    const MutexLock lock(lacking_mutex_);
+    lacking_ms_[from] = steady_ms();
+  }
   if (!name || !may_share(*calendar, from, *name)) return;
   const auto check = held(*calendar, *name);
   const auto part = check ? or_throw(services_.store.get(kKeyParts, *check)) : std::nullopt;
@@ -172,7 +211,13 @@ void KeyParts::on_reply(const InstitutionId& from, BytesView message) {
   if (!part || part->part != reply->name.part) return;
   const auto check = crypto::oprf::public_key(part->scalar);
   const GroupElement published = published_check(*calendar, reply->name);
-  if (check && (published.is_zero() || published == *check)) keep(reply->name, *check, *part);
+  if (!check || (!published.is_zero() && published != *check)) return;
+  // A store without the first keys has not counted the questions under them either.
+  const auto* row = calendar->row(reply->name.first_day);
+  if (reply->name.first_day == contracts::kTagKeys && row != nullptr && row->is_complete()) {
+    services_.store.put(kStoreGaps, {TimeMs{}, services_.clock()}, Mark());
+  }
+  keep(reply->name, *check, *part);
 }
 
 }  // namespace baolian::node

@@ -2,10 +2,12 @@
 /// check values, and destroys them at the end.
 ///
 /// The evaluator in place i makes part i. A holder that lacks a part asks the other holder, so one
-/// mechanism serves new keys, a lost disk and a new evaluator.
+/// mechanism serves new keys, a lost disk and a new evaluator. A request for a part that stays need
+/// today goes to all institutions: it tells them that this evaluator cannot answer.
 #pragma once
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "core/mutex.h"
@@ -62,8 +64,12 @@ class KeyParts {
   std::size_t work();
   void on_request(const InstitutionId& from, BytesView message);
   void on_reply(const InstitutionId& from, BytesView message);
+  /// Evaluators that lack a part which stays need today, this node included.
+  std::set<InstitutionId> lacking_evaluators() const;
 
  private:
+  bool is_needed_today(const KeyCalendar& calendar, std::uint32_t first_day) const;
+  void tell_lack(const KeyCalendar& calendar, const KeyPartRequest& name);
   bool may_share(const KeyCalendar& calendar, const InstitutionId& other,
                  const KeyPartRequest& name) const;
   std::optional<GroupElement> held(const KeyCalendar& calendar, const KeyPartRequest& name);
@@ -74,6 +80,9 @@ class KeyParts {
 
   const Services& services_;
   Mutex mutex_;  // from the look for a part until it is stored
+  mutable Mutex lacking_mutex_;
+  /// When each evaluator last said that it lacks a part, by the steady clock.
+  std::map<InstitutionId, std::uint64_t> lacking_ms_ GUARDED_BY(lacking_mutex_);
 };
 
 }  // namespace baolian::node

@@ -161,11 +161,15 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
   name("refused questions", refused_today(services_),
        "this evaluator refused questions for pseudonyms today (`baolian audit pseudonyms`). "
        "Somebody may be trying numbers at");
-  Institutions away = evaluators;
-  away.erase(services_.self);
-  for (const InstitutionId& one : ports_.connected()) away.erase(one);
-  if (away.size() < 2) away.clear();
-  name("evaluators", away, "new stays and persons wait, because evaluators are out of reach");
+}
+
+std::map<InstitutionId, std::string_view> PseudonymAgent::unable_evaluators() {
+  std::map<InstitutionId, std::string_view> out;
+  for (const InstitutionId& one : client_.at_limit()) {
+    out[one] = "this institution has reached today's limit of questions, pseudonyms_a_day";
+  }
+  for (const InstitutionId& one : parts_.lacking_evaluators()) out[one] = "lacks key parts";
+  return out;
 }
 
 }  // namespace baolian::node

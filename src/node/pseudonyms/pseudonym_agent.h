@@ -29,6 +29,9 @@ class PseudonymAgent {
   Pseudonyms& pseudonyms() { return pseudonyms_; }
   Evaluator& evaluator() { return evaluator_; }
 
+  /// Evaluators that are known to give this node no pseudonyms, with the reason.
+  std::map<InstitutionId, std::string_view> unable_evaluators();
+
   /// Requires: the node has executed its own blocks again.
   void start();
   void stop();

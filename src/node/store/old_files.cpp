@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
+#include <sys/stat.h>
 
 #include <array>
 #include <charconv>
-#include <chrono>
 #include <filesystem>
 
 #include "core/file.h"
@@ -28,7 +28,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kRowsOfCommit = 1000;
 constexpr std::size_t kBytesOfCommit = std::size_t{16} << 20;
-constexpr std::chrono::hours kKeptFor{24 * 30};
+constexpr std::uint64_t kKeptForMs = 30ULL * 24 * 3'600'000;
 constexpr std::string_view kOldFiles = "/old-files";
 /// Earlier programs cannot start while a file has this folder's name. They cannot read the local
 /// store, so they would find no payee for any claim.
@@ -295,16 +295,17 @@ class FolderImport {
   std::size_t bytes_ = 0;  ///< of the files in changes_
 };
 
+}  // namespace
+
 /// The folder's time of change is that of the last folder that was moved into it.
-void remove_expired(const std::string& data) {
-  const std::string old = data + std::string(kOldFiles);
+void remove_expired_files(const std::string& data_directory, TimeMs now) {
+  const std::string old = data_directory + std::string(kOldFiles);
+  struct stat folder {};
+  if (::stat(old.c_str(), &folder) != 0) return;
+  if (TimeMs{static_cast<std::uint64_t>(folder.st_mtime) * 1000} + kKeptForMs > now) return;
   std::error_code error;
-  const auto changed = fs::last_write_time(old, error);
-  if (error || changed + kKeptFor > fs::file_time_type::clock::now()) return;
   fs::remove_all(old, error);
 }
-
-}  // namespace
 
 bool is_store_lost(const std::string& data_directory) {
   std::error_code error;
@@ -340,7 +341,6 @@ Result<void> import_old_files(const std::string& data_directory, const LocalStor
       store.commit(std::move(none));
     }
   }
-  remove_expired(data_directory);
   const std::string guard = data_directory + std::string(kGuard);
   return fs::exists(guard) ? ok() : files::create_file(guard, as_bytes(kGuardText));
 }
@@ -348,7 +348,10 @@ Result<void> import_old_files(const std::string& data_directory, const LocalStor
 Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_directory,
                                                      const vault::StorageKeys& key, TimeMs now) {
   const bool is_lost = is_store_lost(data_directory);
+  const bool is_new = !ledger::RowStore::exists(data_directory + "/local");
   TRY(std::unique_ptr<LocalStore> store, LocalStore::open(data_directory + "/local", key));
+  if (is_new) store->put(kStoreMade, now, Mark());
+  TRY(take_note_of_restore(data_directory, *store, now));
   if (is_lost) store->put(kLosses, now, Mark());
   TRY(import_old_files(data_directory, *store, key));
   return store;

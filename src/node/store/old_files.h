@@ -18,6 +18,9 @@ namespace baolian::node {
 Result<void> import_old_files(const std::string& data_directory, const LocalStore& store,
                               const vault::StorageKeys& key);
 
+/// Deletes `<data>/old-files` if its time is over. `now`: as deletion_time().
+void remove_expired_files(const std::string& data_directory, TimeMs now);
+
 /// Whether this node had a local store before, which is gone.
 bool is_store_lost(const std::string& data_directory);
 

@@ -10,6 +10,7 @@
 #include "node/store/policy_life.h"
 #include "node/store/reported_deaths.h"
 #include "node/store/signed_settlements.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -87,6 +88,7 @@ inline constexpr std::array kTables = {
     info_of(kKeyParts, "", true),
     info_of(kQuestionCounts, "", true),
     info_of(kWrongAnswers, "", true),
+    info_of(kStoreGaps, "", true),
     info_of(kListsOfPseudonyms, "", true),
     info_of(kSubjectsOfKeys, "", true),
     info_of(kPersonSignatures, "", true),

@@ -196,6 +196,25 @@ TEST_CASE("health: the clock that differs from most others is named", "[operatio
                                  "nodes; inform that institution"});
 }
 
+TEST_CASE("health: the clock of a peer counts only if this node needs it", "[operation]") {
+  NodeFacts facts = healthy();
+  facts.peers.push_back({.name = "Clinic", .address = "10.0.0.9:7100", .clock_ms = 5'000});
+  CHECK(obstacles(facts).empty());
+  facts.peers.back().duty = "partner";
+  CHECK(obstacles(facts).size() == 1);
+}
+
+TEST_CASE("health: without evaluators a node follows the chain, but is not ready", "[operation]") {
+  NodeFacts facts = healthy();
+  facts.evaluators = {.places = 3, .answering = 2, .missing = "Bureau"};
+  CHECK(judge(facts).is_ready);
+  CHECK(evaluator_warning(facts.evaluators).has_value());
+  SECTION("one answers") { facts.evaluators.answering = 1; }
+  SECTION("they have no keys yet") { facts.evaluators.has_keys = false; }
+  CHECK(judge(facts).reason == "no_evaluators");
+  CHECK(follows_chain(judge(facts)));
+}
+
 TEST_CASE("health: two clocks do not tell which of them is wrong", "[operation]") {
   NodeFacts facts = healthy();
   facts.peers[0].clock_ms = 5'000;

@@ -98,8 +98,8 @@ export function WriteButton({ write, onClick, disabled, class: look = 'main', ch
   );
 }
 
-/** A node without pseudonym keys cannot file claims, but it can write everything else. */
-export const canWrite = (reason: string) => reason === 'ok' || reason === 'no_keys';
+/** Without pseudonyms a node still writes what names no person. With a full disk it still withdraws rights. */
+export const canWrite = (reason: string) => ['ok', 'no_keys', 'no_evaluators', 'disk_full'].includes(reason);
 
 export function WriteState({ write, done }: { write: Write; done?: ComponentChildren }) {
   const { state, error } = write;

@@ -61,17 +61,23 @@ const Findings = ({ findings }: { findings: Finding[] }) => (
   </ul>
 );
 
+type Peer = GetAnswer<'/v1/status'>['peers'][number];
+
+const isMissed = (peer: Peer) => !peer.answers && peer.needed_as !== null;
+
 const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
   <Table
-    rows={peers}
+    rows={[...peers].sort((a, b) => Number(isMissed(b)) - Number(isMissed(a)))}
     rowKey={(peer) => peer.address}
     empty={words.noPeers}
     columns={[
       { title: words.institution, cell: (peer) => peer.name },
-      { title: words.duty, cell: (peer) => (peer.validator ? words.validator : words.observer) },
+      { title: words.duty, cell: (peer) => words[peer.needed_as ?? 'observer'] },
       {
         title: words.state,
-        cell: ({ answers }) => <span class={`chip ${answers ? 'ok' : 'bad'}`}>{answers ? words.answers : words.silent}</span>,
+        cell: (peer) => (
+          <span class={`chip ${peer.answers ? 'ok' : isMissed(peer) ? 'bad' : ''}`}>{peer.answers ? words.answers : words.silent}</span>
+        ),
       },
       { title: words.block, class: 'num', cell: ({ height }) => (height == null ? '–' : count(height)) },
     ]}

@@ -25,6 +25,14 @@ export const pseudonymWords = defineWords({
   tags: ['住院号及票据', 'Tags'],
   refused: ['被拒', 'Refused'],
   peak: ['单日限额占用峰值', 'Busiest day, of the limit'],
+  uncounted: (from: string, to: string) => [
+    `本节点曾从备份恢复，缺少 ${from} 至 ${to} 的计数，请向其他计算方查询。`,
+    `Counts from ${from} to ${to} are missing: this node was restored from a backup. Ask another evaluator.`,
+  ],
+  uncountedBefore: (to: string) => [
+    `${to} 之前的计数可能缺失：本节点曾丢失数据，或当时尚未担任计算方。请向其他计算方查询。`,
+    `Counts before ${to} may be missing: this node lost its data, or was no evaluator yet. Ask another evaluator.`,
+  ],
   evaluators: ['假名计算方', 'Evaluators'],
   anyTwo: ['任意两家即可完成计算，单独一家无法识别任何人。', 'Any two suffice. One alone can name nobody.'],
   keys: ['密钥', 'Keys'],

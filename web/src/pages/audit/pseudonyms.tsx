@@ -99,6 +99,11 @@ function Month({ answer }: { answer: Answer }) {
           </button>
         </Notice>
       ))}
+      {answer.uncounted.map(({ from_ms, to_ms }) => (
+        <Notice tone="warn" key={to_ms}>
+          {from_ms === null ? words.uncountedBefore(dayTime(to_ms)) : words.uncounted(dayTime(from_ms), dayTime(to_ms))}
+        </Notice>
+      ))}
       <Counts answer={answer} />
     </Beside>
   );

@@ -1,0 +1,31 @@
+/// When the local store was made, and for which periods it may lack rows. The facts are in the
+/// keys, so commands read them without the storage key.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/store/tables.h"
+
+namespace baolian::node {
+
+/// From the first time until the second. A period from zero: the store has nothing older.
+using StoreGap = std::pair<TimeMs, TimeMs>;
+inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps"};
+/// At most one row; a store that an earlier program made has none. Not in kTables: a restore that
+/// brings the rows of an earlier store back replaces it.
+inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
+
+/// Zero if it is not known. Returns: as RowStore::scan().
+Result<TimeMs> store_made_at(const ledger::RowStore& store);
+/// Returns: as RowStore::scan().
+Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store);
+
+/// For a restore: the store is the copy of this time.
+Result<void> note_restored_store(const std::string& data_directory, TimeMs copied);
+/// For the node's start: turns that note into a gap.
+Result<void> take_note_of_restore(const std::string& data_directory, const LocalStore& store,
+                                  TimeMs now);
+
+}  // namespace baolian::node
