@@ -1,7 +1,7 @@
 /// The money of a stay together with what the counter has taken from the patient or paid out.
 ///
-/// Money that the hospital still holds for the patient is available to insurers like a refund.
-/// Otherwise the hospital would hand out a payout that is no longer due.
+/// Only recorded money moves. An insurer can take back what it credited to the hospital, and what
+/// the hospital holds for the patient by a recorded receipt or a stated refund.
 #pragma once
 
 #include <cstdint>
@@ -13,9 +13,16 @@ namespace baolian::claims {
 /// The functions are those of StayMoney.
 struct PatientAccount {
   const StayMoney& money;
-  std::int64_t paid = 0;    ///< by the patient in all; negative: the hospital paid out more
-  bool is_assumed = false;  ///< no clerk has recorded it, so refunds may have been paid too
+  std::int64_t paid = 0;         ///< by the patient in all; negative: the hospital paid out more
+  bool is_assumed = false;       ///< no clerk has recorded it, so refunds may have been paid too
+  bool refunds_assumed = false;  ///< the hospital has chosen to refund each fall of a bill
 
+  /// Whether money would go back to the patient or an insurer if the assumed receipt were true.
+  bool lacks_receipt() const;
+  /// `paid`, less the part of an assumed receipt that a correction has put in doubt.
+  std::int64_t counted() const;
+  /// Whether a receipt of this amount may be a typing error.
+  bool is_above_bill(std::int64_t amount) const;
   /// What the hospital owes the patient as the payouts stand.
   std::uint64_t held() const;
 

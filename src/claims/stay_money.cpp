@@ -38,6 +38,19 @@ std::uint64_t not_negative(std::int64_t amount) {
   return static_cast<std::uint64_t>(std::max<std::int64_t>(amount, 0));
 }
 
+/// An assumed receipt counts once the hospital has stated the refund for each fall of the bill.
+bool is_unconfirmed(const PatientAccount& account) {
+  if (!account.is_assumed || account.refunds_assumed) return false;
+  const std::vector<BillVersion>& versions = account.money.versions;
+  bool has_refund = false;
+  for (std::size_t v = 1; v < versions.size(); ++v) {
+    if (versions[v].open >= versions[v - 1].open) continue;
+    if (!versions[v].refund || versions[v].is_of_other_person) return true;
+    has_refund = true;
+  }
+  return !has_refund;
+}
+
 }  // namespace
 
 PayeeKind payee_of(bool is_at_counter, const PayoutChange& change) {
@@ -142,6 +155,31 @@ Result<void> StayMoney::check(const StayPayout& proposed) const {
   return ok();
 }
 
+bool PatientAccount::lacks_receipt() const {
+  return is_unconfirmed(*this) && paid > money.due_to_hospital();
+}
+
+std::int64_t PatientAccount::counted() const {
+  if (!lacks_receipt()) return paid;
+  const std::uint32_t paid_for = money.departure ? money.departure->version : 0;
+  std::uint64_t fall = 0;
+  for (const BillVersion& one : money.versions) {
+    if (one.number < paid_for) continue;
+    fall = one.open - std::min(one.open, money.versions.back().open);
+    break;
+  }
+  return std::max(paid - signed_amount(fall), money.due_to_hospital());
+}
+
+bool PatientAccount::is_above_bill(std::int64_t amount) const {
+  const auto is_open_amount = [&](const BillVersion& one) {
+    return signed_amount(one.open) == amount;
+  };
+  return amount > std::max({counted(), money.due_to_hospital(),
+                            signed_amount(money.versions.back().open)}) &&
+         std::ranges::none_of(money.versions, is_open_amount);
+}
+
 std::uint64_t PatientAccount::held() const {
   return is_assumed ? 0 : not_negative(paid - money.due_to_hospital());
 }
@@ -149,12 +187,15 @@ std::uint64_t PatientAccount::held() const {
 PayoutTerms PatientAccount::terms_of(const ClaimId& claim) const {
   PayoutTerms out = money.terms_of(claim);
   if (out.is_at_counter || money.versions.back().is_of_other_person) return out;
+  if (!refunds_assumed && (!is_assumed || is_unconfirmed(*this))) {
+    out.available = std::min(out.available, not_negative(credited_to_hospital(money, claim)));
+  }
   out.available = std::max(out.available, held());
   return out;
 }
 
 std::int64_t PatientAccount::due_now() const {
-  const std::int64_t due = money.due_now(paid);
+  const std::int64_t due = money.due_now(counted());
   if (held() == 0) return due;
   const BillVersion& bill = money.versions.back();
   std::uint64_t rest = held();
@@ -171,8 +212,11 @@ std::int64_t PatientAccount::due_now() const {
 Result<void> PatientAccount::check(const StayPayout& proposed) const {
   const StayPayout* const before = money.standing(proposed.claim);
   const bool falls = before != nullptr && proposed.payout < before->payout;
-  if (!falls || before->payout - proposed.payout > terms_of(proposed.claim).available) {
-    return money.check(proposed);
+  if (!falls || money.is_at_counter) return money.check(proposed);
+  if (before->payout - proposed.payout > terms_of(proposed.claim).available) {
+    TRY(money.check(proposed));
+    if (proposed.payee == PayeeKind::person) return ok();  // who has returned the money
+    return fail(Errc::bad_amount, "the payout falls further than money is available");
   }
   // The fall is within its bound, and all other rules for it are the same as at the counter.
   StayMoney unbounded = money;

@@ -219,20 +219,26 @@ Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
-           !is_held(services, one);
+    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
+  };
+  const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
+  const auto on_held = [this](std::size_t count) {
+    const std::string text = "payment orders are held: " + std::to_string(count) +
+                             ". An adjuster finds the reasons with `baolian payment list`";
+    monitor.set_problem("held payments", count > 0 ? std::optional(text) : std::nullopt);
   };
   PaymentService* service = payment_service.get();
   if (!config.payment_program.empty()) {
-    const auto is_still_owed = [this, is_owed](const Hash& decision) {
+    const auto is_still_owed = [this, is_owed, check](const Hash& decision) {
       const auto order = payments->find(decision);
-      return order && !order->answer && is_owed(*order);
+      return order && !order->answer && is_owed(*order) && check(*order).hold == Hold::none;
     };
     service = &payment_program.emplace(
         config, is_still_owed, std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
   }
-  TRY(payments,
-      PaymentOutbox::open(*local, *service, wall_clock, {.is_owed = is_owed, .on_answer = wake}));
+  TRY(payments, PaymentOutbox::open(
+                    *local, *service, wall_clock,
+                    {.is_owed = is_owed, .on_answer = wake, .check = check, .on_held = on_held}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services,
       ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work,

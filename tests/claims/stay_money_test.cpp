@@ -195,6 +195,23 @@ TEST_CASE("money: a kept part that the patient brings back is not handed out aga
   CHECK(PatientAccount{stay, 0}.check(stay.proposal(1, kHospital, 0)));
 }
 
+TEST_CASE("money: the fall of a bill is refunded only as far as its receipt goes", "[money]") {
+  Stay stay(50'000, false);
+  stay.decide(1, kPatient, 26'800);
+  stay.correct(10'000);
+  const StayPayout fallen = stay.proposal(1, kHospital, 800);
+  const PatientAccount assumed{stay, 50'000, /*is_assumed=*/true};
+  CHECK(assumed.lacks_receipt());
+  CHECK(assumed.due_now() == 0);
+  CHECK(!assumed.check(fallen));
+  CHECK(PatientAccount{stay, 50'000, /*is_assumed=*/true, /*refunds_assumed=*/true}.check(fallen));
+  CHECK(PatientAccount{stay, 50'000}.check(fallen));
+  CHECK(PatientAccount{stay, 15'000}.terms_of(fallen.claim).available == 5'000);
+  CHECK(!PatientAccount{stay, 15'000}.check(fallen));
+  CHECK(!assumed.is_above_bill(50'000));
+  CHECK(assumed.is_above_bill(10'001));
+}
+
 TEST_CASE("money: the payout for a wrong person is not handed out", "[money]") {
   Stay stay(100, true);
   stay.decide(1, kHospital, 10'250);

@@ -12,10 +12,10 @@ PERSON, CUSTOMER = "999999198504040046", "999999199203030034"
 ADJUSTER, HOSPITAL, PHARMACY = "insurer-a-adjuster", "hospital-a-registrar", "pharmacy-registrar"
 
 
-def send(net, clerk, number, amount, person=PERSON, fine=(0,), **details):
+def send(net, clerk, number, amount, person=PERSON, fine=(0,), options=(), **details):
     file = net.root / "bill.json"
     file.write_text(json.dumps(bundles.stay(number, person, [("drug", amount, "C")], **details)))
-    return net.cli(clerk, "discharge", file, fine=fine)
+    return net.cli(clerk, "discharge", file, *options, fine=fine)
 
 
 def claim_of(answer):
@@ -46,7 +46,7 @@ def test(make, _):
     sale = {"kind": "pharmacy_sale", "prescription": "CF-1"}
     refused = send(net, HOSPITAL, 3, 5000, fine=(1, 3), **sale)
     network.check("only a pharmacy" in refused["message"], f"a hospital reports no sale: {refused}")
-    claim = claim_of(send(net, PHARMACY, 3, 5000, **sale))
+    claim = claim_of(send(net, PHARMACY, 3, 5000, options=("--paid", "5000.00"), **sale))
     wait_paid(net, policy, 180000)
     letter = net.cli(PHARMACY, "letter", "deliver", claim, "--reference", "L-1", "--language", "en")
     network.check("1,000.00" in json.dumps(letter), f"the pharmacy hands over the letter: {letter}")

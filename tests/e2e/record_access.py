@@ -234,6 +234,7 @@ def person_routes(world):
         "GET /v1/proposals": Line("/v1/proposals"),
         "POST /v1/proposals/*": None,  # as POST /v1/claims/*/proposal; called by desk_requests.py
         "POST /v1/payments/send": Line("/v1/payments/send", {}),
+        "POST /v1/payments/outcome": None,  # needs a held order: recorded_money.py
         "GET /v1/cases": Line("/v1/cases"),
         "POST /v1/claims/*/close-case": Line(f"/v1/claims/{world.settled}/close-case", {"reason": REASON}, may_fail=True),
         # They need a corrected bill: replaced_decisions.py checks their entries.

@@ -75,7 +75,7 @@ class Patient:
 
         return self.city.wait(f"the payers of {self.number} are {states or 'agreed'}", probe)
 
-    def leave(self, **members: int) -> Json:
+    def leave(self, **members: Any) -> Json:
         return self.city.ask(CLERK, f"/v1/stays/{self.stay}/leave", members)
 
     def settle_and_leave(self, amount: int = BILL) -> Json:
@@ -205,7 +205,7 @@ def no_refund(scene: Scene) -> None:
     expect(patient.wait(), pays_fen=[BY_TOWN], kept_fen=[BY_TOWN - BY_TOWN_LATER], paid_fen=SMALLER, due_now_fen=0)
     scene.city.wait("a case for the adjusters", lambda: patient.claims[TOWN] in [one["claim"] for one in scene.city.ask(f"{TOWN}-adjuster", "/v1/cases")["cases"]])
     time.sleep(2)  # the insurer has found that no money is available
-    expect(patient.leave(paid_fen=SMALLER + BY_TOWN - BY_TOWN_LATER), due_now_fen=0)
+    expect(patient.leave(paid_fen=SMALLER + BY_TOWN - BY_TOWN_LATER, above_bill=True), due_now_fen=0)
     expect(patient.wait(), pays_fen=[BY_TOWN_LATER], kept_fen=[0], due_now_fen=0)
 
 
@@ -354,7 +354,7 @@ def wrong_person_and_invoice(scene: Scene) -> None:
     """Only the number and the days connect the two bills, so the clerk must say what happened."""
     for is_reversed_before in (False, True):
         wrong, right = Patient(scene, TOWN), Patient(scene, TOWN)
-        scene.city.ask(CLERK, "/v1/discharges", wrong.bundle(BILL))
+        scene.city.ask(CLERK, f"/v1/discharges?paid={BILL}", wrong.bundle(BILL))
         wrong.stay = scene.city.ask(CLERK, "/v1/stays/query", {"number": wrong.number})["stays"][0]["id"]
         expect(wrong.wait(), pays_fen=[BY_TOWN], to_hospital_fen=[0])
         if is_reversed_before:
@@ -583,13 +583,18 @@ def restored_hospital(scene: Scene) -> None:
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", patient.stay).stdout
     check("public funds: not known" in screen, f"no figure is invented: {screen}")
+    expect(undecided.split(), share_is_unknown=True, due_now_fen=0)
+    check("what is due" in str(city.try_to_ask(CLERK, f"/v1/stays/{undecided.stay}/leave", {})[1]), "an unknown share is not recorded as 0.00")
     patient.settle()
     expect(patient.wait(), bill_version=2, total=BILL, to_hospital_fen=[BY_TOWN, BY_INDEMNITY], due_now_fen=0)
     patient.settle(SMALLER)
+    expect(patient.wait(), receipt_missing=True, due_now_fen=0)
+    patient.leave(paid_fen=paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN_LATER, SMALLER - BY_TOWN_LATER], kept_fen=[0, 0], due_now_fen=-paid)
     expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER - BY_TOWN_LATER, due_now_fen=0)
     corrected.settle(SMALLER)
     corrected.wait()
+    corrected.leave()
     city.ask(CLERK, f"/v1/stays/{corrected.stay}/reverse", {})
     expect(corrected.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[0], due_now_fen=BY_TOWN_LATER - SMALLER)
     expect(undecided.settle(), paid_fen=BILL, paid_is_assumed=True, due_now_fen=0)

@@ -153,7 +153,7 @@ class Player:
         clerk, target = f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}"
         split = self.city.ask(clerk, target)
         have_answered = all(one["state"] == "agreed" or one["pays_fen"] is None for one in split["payers"])
-        if have_answered and not split["at_counter"] and not split["paid_is_assumed"]:
+        if have_answered and not split["at_counter"]:
             self.city.ask(clerk, f"{target}/leave", {})
 
     def bill(self, step: Json) -> None:
@@ -171,7 +171,8 @@ class Player:
             check(split["bill_version"] == stay.version, f"the hospital has version {split['bill_version']} of the bill, not {stay.version}")
             stay.id, claims = split["stay"], split["payers"]
         else:
-            report, = self.city.ask(f"{stay.reporter}-registrar", "/v1/discharges", bundle)["discharges"]
+            paid = sum(sum(fen(item["amount"]) for item in one["items"]) - fen(one["public"]) - fen(one.get("other_funds", "0")) for one in step["invoices"])
+            report, = self.city.ask(f"{stay.reporter}-registrar", f"/v1/discharges?paid={paid}", bundle)["discharges"]
             check(report["outcome"] != "rejected", f"the bill is refused: {report}")
             claims = [self.city.claim(stay.reporter, one["claim"]) for one in report["claims"]]
             stay.id = self.city.ask(f"{stay.reporter}-registrar", f"/v1/stays/{report['record']}")["id"]
@@ -229,6 +230,14 @@ class Player:
         self.city.ask(f"{self.node(claim.policy)}-adjuster", f"/v1/claims/{claim.id}/money-back",
                       {"amount_fen": fen(step["amount"]), "reference": f"BANK-{len(self.played.results)}"})
 
+    def wait_for_bank(self, claim: Claim, number: int) -> None:
+        """In a case the money has left before the next step. A correction would hold an order that is still here."""
+        def has_paid() -> bool:
+            rows = self.city.ask(f"{self.node(claim.policy)}-adjuster", f"/v1/payments?amounts=0&claim={claim.id}")["payments"]
+            return any(row["decision"] == number and row["reference"] for row in rows)
+
+        self.city.wait(f"{claim.policy} pays for {claim.stay}", has_paid)
+
     def observe(self, step: Json) -> None:
         """Waits for the step's own decision, and for those that the case says follow from it."""
         result = []
@@ -245,6 +254,8 @@ class Player:
             payee = decision["payee"] if decision["difference_fen"] else "none"
             result.append(entry | {"pays": decision["payable_fen"], "difference": decision["difference_fen"], "kept": decision["kept_fen"],
                                    "settled_with": payee})
+            if payee == "person" and decision["difference_fen"] > 0:
+                self.wait_for_bank(claim, decision["number"])
             self.city.follow(self.stays[claim.stay].reporter, self.node(claim.policy))
         self.played.results.append(result)
 

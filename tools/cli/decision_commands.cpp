@@ -213,6 +213,30 @@ void print_recomputed(const json& answer) {
                                                   : "NOT RECOMPUTED: something differs");
 }
 
+void add_payment_outcome(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("outcome", "Record whether the bank has paid a held order");
+  command->footer(
+      "For a held order to which the payment program gave no answer. Ask the bank first, and have\n"
+      "it stop an order that is still open. An unpaid order stays held until its reason is "
+      "gone.\n\n"
+      "Examples:\n  baolian payment outcome 41d0… --decision 1 --unpaid\n"
+      "  baolian payment outcome 41d0… --decision 1 --reference BANK-0071");
+  const auto id = add_required(*command, "claim", "claim id");
+  auto number = std::make_shared<std::uint16_t>();
+  command->add_option("--decision", *number, "as in 'payment list'")->required();
+  const auto reference = add_optional(*command, "--reference", "the bank has paid, with this one");
+  const auto is_unpaid = add_switch(*command, "--unpaid", "the bank has not paid, and will not");
+  command->callback([id, number, reference, is_unpaid, &context] {
+    const json body = {
+        {"claim", *id}, {"decision", *number}, {"reference", *reference}, {"unpaid", *is_unpaid}};
+    show(context, context.post("/v1/payments/outcome", body), [](const json& answer) {
+      print_filled(answer, exact_text_at(answer, "reference").empty()
+                               ? "recorded: not paid\n"
+                               : "recorded: paid, reference {reference}\n");
+    });
+  });
+}
+
 }  // namespace
 
 void add_decision_commands(CLI::App& claim_group, Context& context) {
@@ -265,6 +289,7 @@ void add_payment_commands(CLI::App& app, Context& context) {
     }
     show(context, answer, print_payments);
   });
+  add_payment_outcome(*group, context);
 }
 
 void add_payout_command(CLI::App& audit_group, Context& context) {

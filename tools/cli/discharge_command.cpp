@@ -5,6 +5,7 @@
 
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/settlement_commands.h"
 #include "fhir/dates.h"
 #include "fhir/fhir.h"
 #include "fhir/money.h"
@@ -23,6 +24,9 @@ struct DischargeOptions {
   bool base_cost_item = false;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
+  std::optional<std::string> paid;
+  std::optional<std::string> refund;
+  bool above_bill = false;
 };
 
 /// A text to report, and the file that it is from; no file for several ones together.
@@ -145,14 +149,43 @@ std::uint32_t time_for_size_ms(const std::vector<Source>& sources) {
   return static_cast<std::uint32_t>(std::min(bytes / kBytesPerMs, kMaxMs));
 }
 
+/// Adds the receipt and the refund to the query of a request.
+Result<void> add_payment_statement(const Context& context, const DischargeOptions& options,
+                                   std::size_t files, std::string& target) {
+  const auto add = [&](const std::string& name, std::uint64_t value) {
+    target +=
+        fmt::format("{}{}={}", target.find('?') == std::string::npos ? '?' : '&', name, value);
+  };
+  for (const auto& [name, text] :
+       {std::pair(std::string("paid"), options.paid), {"refund", options.refund}}) {
+    if (!text) continue;
+    if (files > 1) return fail(Errc::bad_argument, "--" + name + " is for one stay; send it alone");
+    TRY(const std::uint64_t amount, counter_amount(context, *text, ("--" + name).c_str()));
+    add(name, amount);
+  }
+  if (options.above_bill) add("above_bill", 1);
+  return ok();
+}
+
+void add_payment_options(CLI::App& command, DischargeOptions& options) {
+  command.add_option("--paid", options.paid,
+                     "for one stay: what the patient has paid in all, less refunds that were\n"
+                     "handed out. Without a receipt, a correction refunds nothing");
+  command.add_option("--refund", options.refund,
+                     "for one corrected stay: what the hospital pays back; 0.00 if only the\n"
+                     "report was wrong");
+  command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
+}
+
 Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(const std::vector<Source> sources, read_files(options));
   if (context.timeout_ms == ApiClient::kTimeoutMs) context.timeout_ms += time_for_size_ms(sources);
   TRY(ApiClient client, context.connect());
   const std::uint32_t wait_ms = context.timeout_ms - std::min(context.timeout_ms, kAnswerMs);
   const net::HttpHeaders prefer = {{"Prefer", fmt::format("wait={}", wait_ms / 1000)}};
-  const std::string target =
+  std::string target =
       options.base_cost_item ? "/v1/discharges?base_cost_item=1" : "/v1/discharges";
+  TRY(add_payment_statement(context, options, sources.size(), target));
   json out;
   for (const Source& source : sources) {
     const auto answer =
@@ -250,6 +283,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
                       "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
   command->add_option("--utc-offset", options->utc_offset_minutes,
                       "with --dry-run: time zone in minutes east of UTC");
+  add_payment_options(*command, *options);
   command->add_flag("--json", context.json, "JSON for programs");
   command->callback([options, &context] {
     if (options->dry_run) return dry_run(context, *options);

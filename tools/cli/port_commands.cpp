@@ -46,6 +46,13 @@ Result<json> test_payment_port(const node::PortRun& run, const std::string& pers
                 "twice. For a decision that is paid, the program must repeat the first reference");
   }
   out["reference"] = first->reference;
+  if (run.config.payment_inquiry_program.empty()) return out;
+  const auto found = node::run_inquiry_program(run, order.decision);
+  if (!found || !*found || (*found)->reference != first->reference) {
+    return fail(Errc::rejected,
+                "it has paid, but payment_inquiry_program does not answer with that reference" +
+                    (found ? "" : ": " + found.error().context));
+  }
   return out;
 }
 

@@ -489,7 +489,7 @@ void add_close_case(CLI::App& group, Context& context) {
       "of the policy year pay less only under a yearly deductible or a benefit per year, not "
       "under\n"
       "a daily benefit or a deductible per claim. If it comes back, use 'claim money-back'.\n"
-      "If the bank has refused the order, use 'claim lower-payment'.\n\n"
+      "If the bank order is held, use 'claim lower-payment'.\n\n"
       "A correction of a bill that was decided before protocol version 3: what was paid stays "
       "paid.\n"
       "Speak with the hospital, then close the case.\n"

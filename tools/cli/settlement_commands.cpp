@@ -35,22 +35,9 @@ struct SettleOptions {
   std::uint32_t wait_ms = 2'000;
   bool anyway = false;
   bool wrong_person = false;
+  bool above_bill = false;
   bool base_cost_item = false;
 };
-
-/// Takes an amount as the screen shows it, or without separators.
-Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option) {
-  TRY(const ledger::Genesis genesis, context.genesis());
-  const std::string written = text;
-  std::erase(text, ',');
-  const auto out = fhir::parse_amount(text, genesis.minor_digits);
-  // "16,20" must not count as 1,620.
-  if (out && (text == written ||
-              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
-    return out;
-  }
-  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
-}
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
@@ -133,7 +120,10 @@ void print_split(const json& split) {
   // Another stay may have the same number, or get it before the command is run.
   const std::string stay = exact_text_at(split, "stay").substr(0, 12);
   const auto due = split.value("due_now_fen", std::int64_t{0});
-  if (is_at_counter) {
+  if (split.value("receipt_missing", false)) {
+    fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
+               stay);
+  } else if (is_at_counter) {
     fmt::print("when {}: baolian counter leave {}\n",
                due < 0 ? "the hospital has paid the patient" : "the patient has paid", stay);
   } else if (due != 0) {
@@ -173,6 +163,7 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
     TRY(body[is_paid_out ? "paid_out_fen" : "paid_fen"],
         counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
   }
+  if (options.above_bill) body["above_bill"] = true;
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   return context.post("/v1/stays/" + id + "/leave", body);
 }
@@ -249,7 +240,7 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
   command.add_option("--refund", options.refund,
-                     "what the hospital pays back in all; default: the fall of the open amount.\n"
+                     "what the hospital pays back in all; default: by the recorded receipt.\n"
                      "0.00 if only the report was wrong and the hospital never took the money.\n"
                      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
@@ -309,8 +300,8 @@ void add_commands_that_report(CLI::App& group, Context& context) {
 void add_commands_about_stays(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("show", "Stays with open points, or the split of one stay");
   list->footer(
-      "Open points: patients at the counter, insurers that have not decided, and money between\n"
-      "hospital and patient. The access is recorded.\n\n"
+      "Open points: patients at the counter, insurers that have not decided, missing receipts,\n"
+      "and money between hospital and patient. The access is recorded.\n\n"
       "Examples:\n  baolian counter show\n  baolian counter show ZY-2026-0311");
   auto* options = add_action<SettleOptions>(*list, context, ask_splits, print_splits);
   list->add_option("stay", options->stay, "its number or id");
@@ -320,7 +311,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
       "Insurers that decide later pay the patient by bank. An insurer may have decided since your\n"
       "last look: with --paid the answer says what to pay back. After a correction, run the "
       "command\n"
-      "again when the refund is paid.\n\nExamples:\n"
+      "again when the refund is paid. A new --paid corrects a wrong one.\n\nExamples:\n"
       "  baolian counter leave ZY-2026-0311 --paid 26200.00\n  baolian counter leave ZY-2026-0311");
   options = add_action<SettleOptions>(*leave, context, let_leave, print_split);
   leave->add_option("stay", options->stay, "its number or id")->required();
@@ -330,6 +321,8 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
                    "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
+  leave->add_flag("--above-bill", options->above_bill,
+                  "confirm an amount above the bill, such as a deposit");
 
   auto* print =
       group.add_subcommand("print", "The split and the insurers' letters, for the patient");
@@ -348,6 +341,19 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
 }
 
 }  // namespace
+
+Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option) {
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const std::string written = text;
+  std::erase(text, ',');
+  const auto out = fhir::parse_amount(text, genesis.minor_digits);
+  // "16,20" must not count as 1,620.
+  if (out && (text == written ||
+              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
+    return out;
+  }
+  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
+}
 
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds) {

@@ -20,6 +20,9 @@ enum class StayUse : std::uint8_t {
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds = "encounter");
 
+/// Takes an amount as the screen shows it, or without separators.
+Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option);
+
 /// `counter`.
 void add_settlement_commands(CLI::App& app, Context& context);
 

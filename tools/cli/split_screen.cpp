@@ -47,7 +47,8 @@ class SplitScreen {
                      remarks(payer)});
     }
     table.add_row({say({"患者自付", "the patient pays"}), "",
-                   amount(signed_at(split_, "patient_pays_fen")), patient_remark()});
+                   is_share_known() ? amount(signed_at(split_, "patient_pays_fen")) : "-",
+                   is_share_known() ? patient_remark() : say({"不详", "not known"})});
     const std::string rows = table.text();
     out += rows.substr(rows.find('\n') + 1);  // the columns need no headings
     if (split_.value("consent_missing", false)) {
@@ -58,6 +59,11 @@ class SplitScreen {
       out +=
           say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",
                "premium pending: a further policy gets its claim once its premium is debited\n"});
+    }
+    if (!is_share_known()) return out;
+    if (split_.value("receipt_missing", false)) {
+      return out + say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
+                        "the receipt is missing: nothing is paid back until it is recorded\n"});
     }
     return out + surplus() + correction() + cash() + assumption();
   }
@@ -72,7 +78,9 @@ class SplitScreen {
     }
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
     const std::int64_t due = signed_at(split_, "due_now_fen");
-    if (due < 0) all.push_back("the hospital owes the patient " + amount(-due));
+    const bool lacks_receipt = split_.value("receipt_missing", false);
+    if (lacks_receipt) all.emplace_back("receipt missing");
+    if (due < 0 && !lacks_receipt) all.push_back("the hospital owes the patient " + amount(-due));
     if (due > 0) all.push_back("the patient owes " + amount(due));
     return fmt::format("{}", fmt::join(all, "; "));
   }
@@ -88,6 +96,8 @@ class SplitScreen {
     return (minor < 0 ? "-" : "") +
            fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)), digits, "");
   }
+
+  bool is_share_known() const { return !split_.value("share_is_unknown", false); }
 
   bool is_total_known() const {
     return signed_at(split_, "total") > 0 || split_.value("reversed", false);

@@ -1,9 +1,11 @@
 
 #include <charconv>
 
+#include "contracts/adjudication/payout.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/discharges/discharge_reporter.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/monitoring/monitor.h"
 
 namespace baolian::node {
@@ -23,12 +25,32 @@ std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
   return seconds * std::uint64_t{1000};
 }
 
+Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
+  PaymentStatement out;
+  for (const auto& [name, amount] : {std::pair("paid", &out.paid), {"refund", &out.refund}}) {
+    if (!call.http.query.contains(name)) continue;
+    TRY(*amount, api::query_number(call.http, name, 0));
+    if (*amount > contracts::kExpenseMax) {
+      return api::bad_body(std::string("'") + name + "' is above the highest amount of a bill");
+    }
+  }
+  if (!out.is_empty() && !call.services.rules().has_settlement) {
+    return api::bad_body("a receipt or refund needs protocol version 3; send the file without it");
+  }
+  TRY(const std::uint64_t is_above_bill, api::query_number(call.http, "above_bill", 0));
+  out.is_above_bill = is_above_bill == 1;
+  out.at = call.services.clock();
+  if (!out.is_empty()) TRY(Roles{Role::data_officer}.require(call.member));
+  return out;
+}
+
 Result<std::string> report_discharges(const ApiCall& call) {
+  TRY(const PaymentStatement statement, read_payment_statement(call));
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   TRY(const DischargeReport report,
       call.node.discharges.report(
           call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http)));
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement)));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
@@ -72,7 +94,10 @@ std::vector<ApiRoute> discharge_routes() {
        .path = "/v1/discharges",
        .summary = "Reports the stays of a FHIR file and files their claims.",
        .roles = {Role::clinician, Role::data_officer},
-       .parameters = {{"base_cost_item", Field::flag}},
+       .parameters = {{"base_cost_item", Field::flag},
+                      {"paid", Field::number},
+                      {"refund", Field::number},
+                      {"above_bill", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
        .allows_token = true,

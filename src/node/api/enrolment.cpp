@@ -18,6 +18,7 @@
 #include "node/cases/payout_checks.h"
 #include "node/claims/public_contents.h"
 #include "node/discharges/claim_filer.h"
+#include "node/payments/payee.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/reported_deaths.h"
 #include "node/submit/idempotent_submission.h"
@@ -590,13 +591,7 @@ Salt holder_key(const Services& services, std::string_view holder) {
 }
 
 bool has_died(const Services& services, const std::string& person) {
-  const auto id = or_throw(services.store.get(kReportedDeaths, death_key(services, person)));
-  const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
-  return policy && policy->life.ended_at != TimeMs{};
-}
-
-Salt death_key(const Services& services, std::string_view person) {
-  return services.keys.keyed_hash("death", as_bytes(person));
+  return or_throw(is_dead(services, person));
 }
 
 void keep_enrolment(const ApiCall& call, EnrolmentRequest& request) {

@@ -62,8 +62,6 @@ Result<json> enrol_list_part(const ApiCall& call, const json& body);
 
 /// The first part of a key in kPoliciesOfHolders.
 Salt holder_key(const Services& services, std::string_view holder);
-/// The key of a normalized number in kReportedDeaths.
-Salt death_key(const Services& services, std::string_view person);
 /// Whether this insurer has ended a policy for the death of the person with this normalized number.
 bool has_died(const Services& services, const std::string& person);
 

@@ -121,8 +121,10 @@ Result<std::string> list_payments(const ApiCall& call) {
   json payments = json::array();
   for (const auto& order : orders) {
     payments.push_back(payment_json(order, with_amounts == 1 && view.shows(order.claim)));
-    if (is_held(call.services, order)) {
-      payments.back()["reason"] = "held after a correction: see 'baolian claim lower-payment'";
+    if (const Hold hold = check_order(call.services, order).hold; hold != Hold::none) {
+      payments.back().update({{"held", enum_name(hold)},
+                              {"may_be_paid", !order.is_known_unpaid()},
+                              {"reason", hold_text(hold, order)}});
     }
   }
   for (const auto& one : returned) {
@@ -140,6 +142,30 @@ Result<std::string> send_payments(const ApiCall& call) {
   const api::StaffAction action{call, "payment send", ""};
   TRY(action.log());
   return json{{"sent", call.node.payments.send_now()}}.dump();
+}
+
+/// Only for a held order: the payment service answers for all others.
+Result<std::string> record_payment_outcome(const ApiCall& call) {
+  TRY(const ClaimId claim, api::id_member<ClaimId>(call.body, "claim"));
+  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 1, UINT16_MAX));
+  TRY(const bool is_unpaid, api::flag_or(call.body, "unpaid", false));
+  const std::string reference = api::text_or(call.body, "reference", "");
+  if (is_unpaid == !reference.empty() || reference.size() > PaymentAnswer::kReferenceBytesMax) {
+    return api::bad_body(
+        "give either the bank's 'reference' of the payment, at most 128 bytes, or 'unpaid'");
+  }
+  const Hash decision = decision_id(claim, static_cast<std::uint16_t>(number));
+  TRY(const PaymentOrder order, call.node.payments.find(decision));
+  if (!order.answer || order.answer->reference != reference) {
+    if (!order.answer && check_order(call.services, order).hold == Hold::none) {
+      return api::bad_body("this order is not held, so the node asks the bank itself");
+    }
+    const api::StaffAction action{call, "payment outcome", claim.hex()};
+    TRY(action.log(is_unpaid ? "unpaid" : reference));
+    TRY(action.step(call.node.payments.record_outcome(decision, reference)));
+  }
+  TRY(const PaymentOrder recorded, call.node.payments.find(decision));
+  return payment_json(recorded, /*with_amount=*/false).dump();
 }
 
 }  // namespace
@@ -165,6 +191,16 @@ std::vector<ApiRoute> payment_routes() {
        .roles = {Role::claims_adjuster},
        .answer = "sent:int",
        .handler = send_payments},
+      {.method = "POST",
+       .path = "/v1/payments/outcome",
+       .summary = "Records whether the bank has paid an order that is held without an answer.",
+       .roles = {Role::claims_adjuster},
+       .members = {required({"claim"}),
+                   required({"decision", Field::count}),
+                   {"reference"},
+                   {"unpaid", Field::flag}},
+       .answer = "...Payment",
+       .handler = record_payment_outcome},
   };
 }
 

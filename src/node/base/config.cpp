@@ -282,6 +282,8 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
       {"notice_program_limit", span(config.notice_program_limit_ms)},
       {"payment_program", command(config.payment_program)},
       {"payment_program_limit", span(config.payment_program_limit_ms)},
+      {"payment_inquiry_program", command(config.payment_inquiry_program)},
+      {"refund_assumed_receipts", number(config.refund_assumed_receipts, 0, 1)},
       {"letter_program", command(config.letter_program)},
       {"settlement_program", command(config.settlement_program)},
       {"history_program", command(config.history_program)},

@@ -63,8 +63,12 @@ struct Config {
   /// Like `letter_program`, for each notice and each payment order. Empty: the node writes files.
   std::vector<std::string> notice_program;
   std::vector<std::string> payment_program;
+  /// Looks up and cancels an order, and never pays. Empty: an adjuster asks the bank.
+  std::vector<std::string> payment_inquiry_program;
   std::uint64_t notice_program_limit_ms = 60'000;
   std::uint64_t payment_program_limit_ms = 60'000;
+  /// 1: a correction refunds the fall of a bill also if nobody has recorded the patient's payment.
+  std::uint32_t refund_assumed_receipts = 0;
   /// Address for access logs over syslog, and a PEM file of the senders. Empty: none.
   std::string access_syslog_listen;
   std::string access_syslog_senders;

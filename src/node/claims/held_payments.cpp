@@ -4,6 +4,8 @@
 
 #include "node/base/decision_id.h"
 #include "node/claims/claim_adjudicator.h"
+#include "node/correspondence/claimant_index.h"
+#include "node/payments/payee.h"
 #include "node/store/commitment_openings.h"
 
 namespace baolian::node {
@@ -18,22 +20,68 @@ std::vector<PaymentOrder> orders_of(const PaymentOutbox& payments, const claims:
   return out;
 }
 
+bool is_open_order(const PaymentOrder& order) {
+  return order.state == PaymentState::ordered || order.state == PaymentState::refused;
+}
+
+Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
+                   const PaymentOrder& order) {
+  if (!is_open_order(order) || !rows.payout) return Hold::none;
+  // Until the corrected bill is decided, nobody knows what is due.
+  if (rows.payout->payload_version != rows.claim.payload.version &&
+      !contracts::is_over(rows.claim.phase)) {
+    return Hold::bill_corrected;
+  }
+  if (rows.payout->number == order.number) return Hold::none;
+  if (!services.openings.amounts(services.state(), rows.id, rows.payout->number)) {
+    return Hold::unreadable;
+  }
+  return open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
+}
+
+Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows& rows,
+                               const PaymentOrder& order) {
+  TRY(std::string insured, ClaimantIndex(services.store).find(rows.id));
+  TRY(std::string payee, payee_of_claim(services, rows.claim, std::move(insured)));
+  TRY(const bool has_died, is_dead(services, payee));
+  if (has_died) return OrderCheck{Hold::payee_dead};
+  if (payee == order.instruction.payee) return OrderCheck{};
+  if (!order.is_known_unpaid()) return OrderCheck{Hold::payee_changed};
+  return OrderCheck{Hold::none, std::move(payee)};
+}
+
 }  // namespace
 
-bool is_held(const Services& services, const PaymentOrder& order) {
-  if (!order.is_known_unpaid() || !services.rules().has_settlement) return false;
+OrderCheck check_order(const Services& services, const PaymentOrder& order) {
+  if (!is_open_order(order) || !services.rules().has_settlement) return {};
   const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
-  if (!rows || !rows->payout) return false;
-  // Until the corrected bill is decided, nobody knows what is due.
-  const bool is_undecided = rows->payout->payload_version != rows->claim.payload.version &&
-                            !contracts::is_over(rows->claim.phase);
-  return is_undecided || open_kept_money(services, *rows) > 0;
+  if (!rows) return {};
+  if (const Hold hold = hold_for_bill(services, *rows, order); hold != Hold::none) return {hold};
+  const Result<OrderCheck> out = check_payee(services, *rows, order);
+  return out ? *out : OrderCheck{Hold::unreadable};
+}
+
+std::string hold_text(Hold hold, const PaymentOrder& order) {
+  constexpr auto kTexts = std::to_array<std::string_view>({
+      "",
+      "held until the corrected bill is decided",
+      "held after a correction: see 'baolian claim lower-payment'",
+      "held, because the payee has died: name the heir with 'baolian policy payee'",
+      "held, because another payee was named",
+      "held, because this node cannot read payee or payout: see 'baolian node status'",
+  });
+  static_assert(kTexts.size() == enum_names(Hold{}).size());
+  return std::string(kTexts[static_cast<std::size_t>(hold)]) +
+         (order.is_known_unpaid()
+              ? ""
+              : ". It may have been paid: ask the bank, then run 'baolian payment outcome'");
 }
 
 bool has_held_order(const Services& services, const PaymentOutbox& payments,
                     const claims::ClaimRows& rows) {
-  return std::ranges::any_of(orders_of(payments, rows),
-                             [&](const PaymentOrder& one) { return is_held(services, one); });
+  return std::ranges::any_of(orders_of(payments, rows), [&](const PaymentOrder& one) {
+    return hold_for_bill(services, rows, one) != Hold::none;
+  });
 }
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,
@@ -45,7 +93,10 @@ Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox&
     if (decided) out += decided->by_bank() - std::min(decided->by_bank(), one.instruction.amount);
   }
   for (const PaymentOrder& one : orders) {
-    if (out >= limit || !is_held(services, one)) continue;
+    if (out >= limit || !one.is_known_unpaid() ||
+        hold_for_bill(services, rows, one) != Hold::money_kept) {
+      continue;
+    }
     const std::uint64_t part = std::min(limit - out, one.instruction.amount);
     TRY(payments.lower(one.instruction.decision, part));
     out += part;

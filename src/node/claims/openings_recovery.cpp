@@ -103,29 +103,6 @@ SumOpenings balances_before(const contracts::ClaimsDecide& content, const Decisi
   return out;
 }
 
-/// What the patient paid was lost with the newest bill, and no other node knows it. Most patients
-/// have paid what was due, so that is assumed until a clerk records the payment.
-void assume_payment(const Services& services, const EncounterId& stay) {
-  const auto reported = contracts::find_encounter(services.state(), stay);
-  if (!reported || services.store.has(kBillTotals, reported->record_list) ||
-      services.records.contains({reported->payload.record, reported->payload.version})) {
-    return;
-  }
-  const auto money = read_stay_money(services, stay);
-  if (!money) return;  // this follows the last decision that arrives
-  const claims::BillVersion& bill = money->versions.back();
-  if (bill.open == 0 && !reported->invoices.empty()) return;  // no insurer has decided on it
-  // What a clerk has recorded for this bill stands.
-  const auto kept = find_receipt(services, stay);
-  if (kept && !kept->is_assumed && kept->departure && kept->departure->version == bill.number) {
-    return;
-  }
-  CounterReceipt receipt = receipt_without_answer(bill, /*is_waiting=*/false);
-  receipt.departure->decisions = static_cast<std::uint32_t>(money->payouts.size());
-  receipt.paid = money->due_to_hospital();
-  services.store.put(kCounterReceipts, stay, receipt);
-}
-
 /// For a decision that the regulator signed in the reporter's place, or that the reporter lost.
 Result<void> fetch_as_reporter(const Services& services, PendingReplies<OpeningsReply>& asking,
                                const claims::ClaimOfStay& claim, std::uint16_t number) {
@@ -153,9 +130,8 @@ Result<void> fetch_as_reporter(const Services& services, PendingReplies<Openings
   put_posted(services.store, changes, kept);
   put_openings(changes, balances_before(content, sent));
   services.store.commit(std::move(changes));
-  assume_payment(services, claim.claim.encounter);
   watch_stay(services, claim.claim.encounter);
-  return ok();
+  return assume_lost_receipt(services, claim.claim.encounter);
 }
 
 }  // namespace

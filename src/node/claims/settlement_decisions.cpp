@@ -561,8 +561,9 @@ Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, Payment
   if (taken_off > booked) return post_money_back(rows, taken_off - booked, "", adjuster);
   if (last > 0) return last;
   return fail(Errc::bad_argument,
-              "no order of this claim is held ('baolian payment list'). Only an order that the "
-              "bank has refused can be lowered, and only by the kept part");
+              "no order of this claim is held ('baolian payment list'). Only an order that is "
+              "known to be unpaid can be lowered, and only by the kept part. If it may have been "
+              "paid, first run 'baolian payment outcome'");
 }
 
 Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows& rows,

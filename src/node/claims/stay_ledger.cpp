@@ -7,8 +7,10 @@
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/payout.h"
 #include "crypto/commitment.h"
+#include "fhir/money.h"
 #include "node/base/refusal.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/receipts.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
 
@@ -62,18 +64,41 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
   return out;
 }
 
-std::int64_t never_paid(const Services& services, const EncounterId& stay) {
+Result<std::int64_t> never_paid(const Services& services, const EncounterId& stay) {
   const auto reported = contracts::find_encounter(services.state(), stay);
-  const auto totals =
-      reported ? or_throw(services.store.get(kBillTotals, reported->record_list)) : std::nullopt;
+  if (!reported) return std::int64_t{0};
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
   return totals ? totals->never_paid : 0;
+}
+
+/// Keeps an assumption from replacing a receipt that a clerk records at the same time.
+std::mutex& receipts_mutex() {
+  static std::mutex mutex;
+  return mutex;
 }
 
 }  // namespace
 
-std::optional<CounterReceipt> find_receipt(const Services& services, const EncounterId& stay) {
-  const auto out = or_throw(services.store.get(kCounterReceipts, stay));
-  return out && out->unanswered_in == this_run() ? std::nullopt : out;
+bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay) {
+  const auto is_opened = [&](const InvoiceTag& tag) {
+    const auto invoice = contracts::find_invoice(services.state(), tag, stay.reporter);
+    return invoice && services.openings.sum(invoice->reported);
+  };
+  return services.store.has(kBillTotals, stay.record_list) ||
+         std::ranges::all_of(stay.invoices, is_opened);
+}
+
+Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
+                                                   const EncounterId& stay) {
+  TRY(std::optional<CounterReceipt> out, services.store.get(kCounterReceipts, stay));
+  if (out && out->unanswered_in == this_run()) out.reset();
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return out;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  if (!stated) return out;
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  if (recorded && recorded->at >= stated->at) return out;
+  return std::optional(CounterReceipt{{}, out ? out->departure : std::nullopt, stated->paid});
 }
 
 CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting) {
@@ -100,26 +125,60 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   }
   TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
   out.versions = totals ? totals->versions : bill_versions(services, *reported);
-  if (const auto receipt = find_receipt(services, stay)) {
-    out.departure = receipt->departure;
-  }
+  TRY(const auto receipt, find_receipt(services, stay));
+  if (receipt) out.departure = receipt->departure;
   out.is_at_counter = totals && totals->was_at_counter && !out.departure;
   return out;
 }
 
-std::int64_t paid_by_patient(const Services& services, const EncounterId& stay,
-                             const claims::StayMoney& money) {
-  if (money.is_at_counter) return 0;
-  const auto receipt = find_receipt(services, stay);
-  return (receipt ? receipt->paid : static_cast<std::int64_t>(money.versions.front().open)) -
-         never_paid(services, stay);
+Result<void> assume_lost_receipt(const Services& services, const EncounterId& stay) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || services.store.has(kBillTotals, reported->record_list) ||
+      services.records.contains({reported->payload.record, reported->payload.version}) ||
+      !is_open_amount_known(services, *reported)) {
+    return ok();
+  }
+  const std::lock_guard lock(receipts_mutex());
+  const auto money = read_stay_money(services, stay);
+  // This follows the last decision that arrives.
+  if (!money) return money.error().code == Errc::not_found ? ok() : Result<void>(money.error());
+  const claims::BillVersion& bill = money->versions.back();
+  TRY(const auto kept, find_receipt(services, stay));
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  if (kept && !kept->is_assumed &&
+      ((recorded && recorded->bill_version == bill.number) ||
+       (kept->departure && kept->departure->version == bill.number))) {
+    return ok();
+  }
+  CounterReceipt receipt = receipt_without_answer(bill, /*is_waiting=*/false);
+  receipt.departure->decisions = static_cast<std::uint32_t>(money->payouts.size());
+  receipt.paid = money->due_to_hospital();
+  services.store.put(kCounterReceipts, stay, receipt);
+  return ok();
 }
 
-claims::PatientAccount patient_account(const Services& services, const EncounterId& stay,
-                                       const claims::StayMoney& money) {
-  const auto receipt = find_receipt(services, stay);
-  return {money, paid_by_patient(services, stay, money),
-          !money.is_at_counter && (!receipt || receipt->is_assumed)};
+Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
+                                               const claims::StayMoney& money) {
+  if (money.is_at_counter) return claims::PatientAccount{money};
+  TRY(const auto receipt, find_receipt(services, stay));
+  TRY(const std::int64_t denied, never_paid(services, stay));
+  const std::int64_t paid =
+      receipt ? receipt->paid : static_cast<std::int64_t>(money.versions.front().open);
+  return claims::PatientAccount{money, paid - denied, !receipt || receipt->is_assumed,
+                                services.config.refund_assumed_receipts != 0};
+}
+
+Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,
+                           std::int64_t paid) {
+  if (!account.is_above_bill(paid)) return ok();
+  const auto text = [&](std::uint64_t amount) {
+    return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
+  };
+  return fail(Errc::rejected,
+              "receipt_above_bill: nothing was done. The receipt of " +
+                  text(static_cast<std::uint64_t>(paid)) + " is above the bill's open amount of " +
+                  text(account.money.versions.back().open) +
+                  ". Correct it, or confirm it with --above-bill (above_bill in a request)");
 }
 
 void watch_stay(const Services& services, const EncounterId& stay) {
@@ -136,7 +195,8 @@ Result<claims::PayoutTerms> StayLedger::terms(const EncounterId& stay, const Cla
   has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
   lock.unlock();
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
-  return patient_account(services_, stay, money).terms_of(claim);
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  return account.terms_of(claim);
 }
 
 Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout& payout,
@@ -144,7 +204,8 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
   std::unique_lock lock(mutex_);
   has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
-  if (const auto checked = patient_account(services_, stay, money).check(payout); !checked) {
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  if (const auto checked = account.check(payout); !checked) {
     const Error& error = checked.error();
     if (error.code != Errc::bad_argument) return error;
     return refuse(error.code, contracts::Code::payee_wrong, error.context);
@@ -167,7 +228,8 @@ void StayLedger::answered(const EncounterId& stay) {
     services_.store.erase(kCounterReceipts, stay);
 }
 
-Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid) {
+Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                               bool is_above_bill) {
   std::unique_lock lock(mutex_);
   has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
   leaving_.insert(stay);
@@ -180,7 +242,7 @@ Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64
     signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
   }
   wait_for(signatures);
-  const Result<void> out = write_receipt(stay, paid);
+  const Result<void> out = write_receipt(stay, paid, is_above_bill);
   lock.lock();
   leaving_.erase(stay);
   has_left_.notify_all();
@@ -200,18 +262,33 @@ void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
   }
 }
 
-Result<void> StayLedger::write_receipt(const EncounterId& stay,
-                                       std::optional<std::int64_t> paid) const {
+Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                                       bool is_above_bill) const {
+  const std::lock_guard lock(receipts_mutex());
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
-  const claims::PatientAccount account = patient_account(services_, stay, money);
-  CounterReceipt receipt{{}, money.departure, paid.value_or(account.paid + account.due_now())};
-  receipt.paid += never_paid(services_, stay);
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  const auto reported = contracts::find_encounter(services_.state(), stay);
+  if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
+  if (!paid && (account.lacks_receipt() || !is_open_amount_known(services_, *reported))) {
+    return fail(
+        Errc::rejected,
+        "receipt_missing: nothing was done. This node does not know what is due for this "
+        "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
+  }
+  if (paid && !is_above_bill) TRY(check_receipt(services_, account, *paid));
+  TRY(const std::int64_t denied, never_paid(services_, stay));
+  CounterReceipt receipt{
+      {}, money.departure, paid.value_or(account.paid + account.due_now()) + denied};
   if (money.is_at_counter) {
     receipt.departure = {money.versions.back().number,
                          static_cast<std::uint32_t>(money.payouts.size())};
   }
+  // It replaces a stated receipt also if the clock was set back.
+  TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
+  const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
   Changes changes;
   changes.put(kCounterReceipts, stay, receipt);
+  changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});
   changes.put(kCounterStays, stay, Mark());
   services_.store.commit(std::move(changes));
   return ok();

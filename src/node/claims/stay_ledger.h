@@ -25,19 +25,28 @@ std::vector<claims::BillVersion> bill_versions(const Services& services,
 /// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout.
 Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay);
 
-std::optional<CounterReceipt> find_receipt(const Services& services, const EncounterId& stay);
+/// False if the newest bill was lost with a disk, and no insurer has decided on it.
+bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay);
+
+/// The later one of what a clerk recorded and what came with a report. This function and those
+/// below return the errors of LocalStore::get().
+Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
+                                                   const EncounterId& stay);
 
 /// A clerk who gets no answer lets the patient pay the open amount, and insurers then pay by bank.
 /// `is_waiting`: this receipt counts only if the node ends before StayLedger::answered().
 CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting);
 
-/// What the patient has paid to the hospital in all, as far as the counter has recorded it.
-std::int64_t paid_by_patient(const Services& services, const EncounterId& stay,
-                             const claims::StayMoney& money);
+/// If the receipt was lost with the newest bill, assumes that the patient has paid what was due.
+Result<void> assume_lost_receipt(const Services& services, const EncounterId& stay);
 
 /// `money` outlives the result.
-claims::PatientAccount patient_account(const Services& services, const EncounterId& stay,
-                                       const claims::StayMoney& money);
+Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
+                                               const claims::StayMoney& money);
+
+/// Returns: Errc::rejected with the code receipt_above_bill.
+Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,
+                           std::int64_t paid);
 
 /// Puts the stay on the counter's list, which drops it once nothing is open.
 void watch_stay(const Services& services, const EncounterId& stay);
@@ -63,8 +72,11 @@ class StayLedger {
   void answered(const EncounterId& stay);
 
   /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
-  /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money().
-  Result<void> leave(const EncounterId& stay, std::optional<std::int64_t> paid);
+  /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money(); as
+  /// check_receipt(), unless `is_above_bill`; Errc::rejected with the code receipt_missing if what
+  /// is due rests on an assumption.
+  Result<void> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                     bool is_above_bill = false);
 
  private:
   struct Signature {
@@ -73,7 +85,8 @@ class StayLedger {
   };
 
   void wait_for(const std::vector<Signature>& signatures) const;
-  Result<void> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid) const;
+  Result<void> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                             bool is_above_bill) const;
 
   const Services& services_;
   /// Signatures of an earlier run are not known here, and have expired by this time.

@@ -510,12 +510,15 @@ Result<std::string> Counter::leave(const ApiCall& call) {
         api::number_or(call.body, "paid_out_fen", 0, 0, contracts::kExpenseMax));
     paid = static_cast<std::int64_t>(taken) - static_cast<std::int64_t>(given);
   }
+  TRY(const bool is_above_bill, api::flag_or(call.body, "above_bill", false));
   // Also without the network the patient must be able to leave.
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  if (const Result<void> left = stays_.leave(stay, paid); !left) return amounts_error(left.error());
+  if (const Result<void> left = stays_.leave(stay, paid, is_above_bill); !left) {
+    return amounts_error(left.error());
+  }
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (!recorded) {
@@ -585,7 +588,9 @@ std::vector<ApiRoute> Counter::routes() {
        .path = "/v1/stays/*/leave",
        .summary = "Lets the patient go, and records what the patient paid or got back.",
        .roles = {Role::data_officer},
-       .members = {{"paid_fen", Field::number}, {"paid_out_fen", Field::number}},
+       .members = {{"paid_fen", Field::number},
+                   {"paid_out_fen", Field::number},
+                   {"above_bill", Field::flag}},
        .is_known_by_content = true,
        .allows_token = true,
        .answer = split_shape(),

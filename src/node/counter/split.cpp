@@ -147,7 +147,15 @@ void add_correction(const claims::StayMoney& money, Split& out) {
   const std::int64_t back = std::max(money.gets_back(), -static_cast<std::int64_t>(rise));
   (back >= 0 ? out.patient_gets_back_fen : out.patient_pays_more_fen) =
       static_cast<std::uint64_t>(std::abs(back));
-  out.certain_fen = money.certain();
+  // The fall of a bill gives back only what the hospital holds.
+  const auto limit = [](std::uint64_t amount, std::int64_t most) {
+    return std::min(amount, static_cast<std::uint64_t>(std::max<std::int64_t>(most, 0)));
+  };
+  if (out.patient_gets_back_fen) {
+    out.patient_gets_back_fen =
+        limit(*out.patient_gets_back_fen, out.paid_fen - money.due_to_hospital());
+  }
+  out.certain_fen = limit(money.certain(), -out.due_now_fen);
 }
 
 }  // namespace
@@ -171,7 +179,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.public_funds = out.total - std::min(out.total, bill.open);
   out.complete = true;
   bool is_final = true;
-  const claims::PatientAccount account = patient_account(services, stay, money);
+  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
   TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
   add_person_and_days(services, times, out);
   for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
@@ -195,10 +203,12 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.consent_missing = left.lacks_consent;
   out.premium_pending = left.awaits_premium;
   out.patient_pays_fen = money.patients_share();
-  out.paid_fen = account.paid;
+  out.share_is_unknown = !is_open_amount_known(services, *reported);
+  out.paid_fen = account.counted();
   out.paid_is_assumed = account.is_assumed;
-  out.due_now_fen = account.due_now();
-  add_correction(money, out);
+  out.receipt_missing = account.lacks_receipt();
+  out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
+  if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
   add_previewed(services, out);
   return out;
 }

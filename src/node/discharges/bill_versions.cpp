@@ -57,10 +57,9 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
   // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
-  const auto receipt = find_receipt(services, stay);
-  const bool is_recorded = receipt && !receipt->is_assumed;
-  if (!counter.refund && (counter.is_present || is_recorded)) return ok();
-  const std::int64_t paid = paid_by_patient(services, stay, *money);
+  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
+  if (!counter.refund && (counter.is_present || !account.is_assumed)) return ok();
+  const std::int64_t paid = account.paid;
   const std::uint64_t denied = fall - refund - std::min(fall - refund, not_negative(due - paid));
   out.never_paid += static_cast<std::int64_t>(std::min(denied, not_negative(paid)));
   return ok();
@@ -93,7 +92,7 @@ Result<BillTotals> add_version(const Services& services,
   bool has_left = false;
   if (earlier) {
     TRY(const auto before, services.store.get(kBillTotals, earlier->state.record_list));
-    const auto receipt = find_receipt(services, earlier->encounter);
+    TRY(const auto receipt, find_receipt(services, earlier->encounter));
     out.versions = bill_versions(services, earlier->state);
     if (!before && earlier->bill == Hash{}) {
       TRY(fill_lost_version(services, *earlier, next, out.versions.back()));

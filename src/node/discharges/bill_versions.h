@@ -13,11 +13,15 @@
 
 namespace baolian::node {
 
-/// What the clerk at a counter adds to a bill.
+/// What the clerk at a counter, or the hospital's system, adds to a bill.
 struct CounterOptions {
   bool is_present = false;  ///< the request comes from the counter
   std::optional<std::uint64_t> refund{};
   bool is_of_other_person = false;  ///< the version reverses a stay that named the wrong person
+  /// The receipt that came with the report: as in PaymentStatement.
+  std::optional<std::uint64_t> paid{};
+  bool is_above_bill = false;
+  TimeMs paid_at{};
 };
 
 /// Sets the bill's details that the counter states, and returns its amounts with those of the

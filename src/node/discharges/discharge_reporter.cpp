@@ -17,6 +17,7 @@
 #include "node/discharges/old_reports.h"
 #include "node/discharges/prepared_report.h"
 #include "node/discharges/reported_numbers.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/discharges/stay_persons.h"
 #include "node/discharges/tag_scope.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -372,6 +373,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     stores_.reported.keep_repeated(*earlier, source.arrived);
     if (!is_newer) TRY(confirm_report(*earlier, bill));
     TRY(check_repeated(*earlier, source));
+    TRY(restate_receipt(services_, *earlier, source.counter, source.was_kept || is_newer));
     out.outcome = first_result(*earlier, bill);
     if (is_same) return out;
     out.outcome.message = "a newer file has this stay; this is its result";
@@ -594,7 +596,10 @@ std::optional<std::string> DischargeReporter::reported_as(const fhir::Discharge&
 
 Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
   if (source.reversal != nullptr) return fhir::DischargeFile{{*source.reversal}, {}, {}};
-  return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
+  TRY(fhir::DischargeFile out,
+      fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
+  TRY(check_one_stay(source.counter, out));
+  return out;
 }
 
 Result<DischargeReport> DischargeReporter::report_once(const Source& source) {

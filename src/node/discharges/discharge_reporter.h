@@ -100,7 +100,8 @@ class DischargeReporter {
   /// file was kept.
   Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
                                  const Result<void>& network = ok(),
-                                 std::uint64_t wait_ms = kWaitMs);
+                                 std::uint64_t wait_ms = kWaitMs,
+                                 const CounterOptions& counter = {});
   static constexpr std::uint64_t kWaitMs = 65'000;
   /// As report(), for a patient at the counter. A file that the network does not take is kept only
   /// without a refund, and reported later as if the patient had left.

@@ -9,6 +9,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
@@ -148,9 +149,14 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const bool is_correction = earlier && takes_corrections(services_, *earlier);
   if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
   const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
+  std::optional<StatedReceipt> receipt;
   if (services_.rules().has_settlement) {
-    TRY(out.totals, add_version(services_, out.amends, source.counter, payload));
+    CounterOptions counter = source.counter;
+    // The refund of a kept file went with the reversal of a wrong person's stay.
+    if (source.was_kept && !out.amends) counter.refund.reset();
+    TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
+    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
   contracts::ClaimsReport& report = out.report;
   report.kind = payload.details.kind;
@@ -179,7 +185,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   } else if (!earlier && out.totals) {
     changes.erase(kCounterReceipts, out.stay.encounter);  // of an attempt that never arrived
   }
-  if (out.amends || payload.details.is_at_counter)
+  if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
+  if (out.amends || payload.details.is_at_counter || receipt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
   if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
@@ -199,7 +206,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::
   const auto first = stores_.claimants.find(place.earlier->encounter);
   fhir::Discharge reversal = reversal_of(bill, first ? *first : bill.person.value);
   const BillHashes hashes = hashes_of(reversal.payload);
-  return prepare(std::move(reversal), place, hashes, {}, source);
+  Source without_receipt = source;  // that belongs to the stay which has the bill
+  without_receipt.counter.paid.reset();
+  return prepare(std::move(reversal), place, hashes, {}, without_receipt);
 }
 
 void DischargeReporter::close_counter(const Prepared& prepared) const {

@@ -8,6 +8,7 @@
 
 #include "fhir/dates.h"
 #include "node/discharges/prepared_report.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/discharges/stay_persons.h"
 
 namespace baolian::node {
@@ -111,7 +112,9 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
 
 Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) {
   auto out = report_file(source);
-  if (out || !is_unanswered(out.error()) || source.counter.refund) return out;
+  if (out || !is_unanswered(out.error())) return out;
+  if (source.counter.is_present && source.counter.refund) return out;
+  keep_statement(services_, source.content, source.counter);
   if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived)) return out;
   send_unsent_later();
   return fail(Errc::not_certified,
@@ -123,9 +126,10 @@ Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) 
 Result<DischargeReport> DischargeReporter::report(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
                                                   const Result<void>& network,
-                                                  std::uint64_t wait_ms) {
-  return report_or_keep(
-      {file, base_cost_item, services_.clock(), false, network, std::max(wait_ms, kWaitMs)});
+                                                  std::uint64_t wait_ms,
+                                                  const CounterOptions& counter) {
+  return report_or_keep({file, base_cost_item, services_.clock(), false, network,
+                         std::max(wait_ms, kWaitMs), counter});
 }
 
 Result<DischargeReport> DischargeReporter::settle(std::string_view file,
@@ -180,13 +184,15 @@ void DischargeReporter::send_unsent() {
     }
     awaited_.erase(file.name);
     const auto content = stores_.unsent.content(file);
-    if (!content) {
+    const auto stated = content ? kept_statement(services_, as_text(content->view()))
+                                : Result<CounterOptions>(content.error());
+    if (!stated) {
       spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
-                    errc_name(content.error().code));
+                    errc_name(stated.error().code));
       continue;
     }
-    const auto report =
-        report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
+    const auto report = report_file({as_text(content->view()), file.base_cost_item, file.arrived,
+                                     true, ok(), kWaitMs, *stated});
     if (!report && report.error().code == Errc::busy) {
       send_unsent_later();  // only a stay of this file waits
       continue;
@@ -220,6 +226,7 @@ void DischargeReporter::send_unsent() {
                    report.error().context);
     }
     stores_.unsent.forget(file);
+    forget_statement(services_, as_text(content->view()));
   }
 }
 

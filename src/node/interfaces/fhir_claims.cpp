@@ -29,6 +29,7 @@ struct Settlement {
   std::vector<KeptDecision> kept;
   bool is_known = true;  ///< this node can open all of them
   std::uint64_t payable = 0;
+  std::uint64_t kept_part = 0;
   std::int64_t paid = 0;         ///< by bank and through accounts, less what came back
   bool is_for_hospital = false;  ///< the last money that moved
   bool is_outdated = false;      ///< the bill was corrected since
@@ -53,6 +54,7 @@ Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
     if (decision->settled) out.kept.clear();
     out.kept.push_back(*std::move(kept));
     out.payable = amounts->payout + (decision->settled ? 0 : out.payable);
+    out.kept_part = amounts->kept;
     if (decision->paid_at == TimeMs{} || amounts->difference == 0) continue;
     out.paid += amounts->difference;
     out.is_for_hospital = amounts->payee == PayeeKind::institution;
@@ -100,12 +102,19 @@ json claim_resource(const Services& services, const char* type, const ClaimOfSta
               {"disposition", disposition(claim.phase, settled)}};
   out["insurance"].push_back(
       {{"focal", true}, {"coverage", reference("Coverage", "policy", claim.policy.hex())}});
+  if (stay && stay->invoices.empty()) {
+    out["adjudication"].push_back({{"category", coded(own_system("adjudication"), "reversed")}});
+  }
   if (!settled.is_known) {
     out["processNote"].push_back({{"text", "This node cannot open the amounts of a decision."}});
     return out;
   }
   if (settled.decided_at == TimeMs{}) return out;
   out["total"].push_back(adjudication("benefit", money(services, settled.payable)));
+  if (settled.kept_part > 0) {
+    out["total"].push_back({{"category", coded(own_system("adjudication"), "kept")},
+                            {"amount", money(services, settled.kept_part)}});
+  }
   if (settled.paid <= 0) return out;
   const auto paid = static_cast<std::uint64_t>(settled.paid);
   const char* const extent = paid == settled.payable ? "complete" : "partial";

@@ -13,7 +13,9 @@ namespace {
 
 using nlohmann::json;
 
-Result<std::optional<PaymentAnswer>> read_payment_answer(const std::string& output) {
+/// `unpaid`: the outcome which says that no money has left.
+Result<std::optional<PaymentAnswer>> read_payment_answer(const std::string& output,
+                                                         const std::string& unpaid) {
   const auto text = json_file_text(output);
   const json object = text ? json::parse(*text, nullptr, false) : json();
   if (!object.is_object())
@@ -24,13 +26,13 @@ Result<std::optional<PaymentAnswer>> read_payment_answer(const std::string& outp
     return value.is_string() ? value.get<std::string>() : std::string();
   };
   if (member("outcome") == "pending") return std::optional<PaymentAnswer>();
-  if (member("outcome") == "refused") {
+  if (member("outcome") == unpaid) {
     std::string reason = member("reason").substr(0, PaymentAnswer::kReasonBytesMax);
     while (!is_utf8(reason)) reason.pop_back();
     return std::optional(PaymentAnswer{PaymentOutcome::refused, "", reason, wall_clock()});
   }
   if (member("outcome") != "paid") {
-    return fail(Errc::bad_json, "its 'outcome' is none of paid, refused and pending");
+    return fail(Errc::bad_json, "its 'outcome' is none of paid, " + unpaid + " and pending");
   }
   if (!is_text_within(member("reference"), PaymentAnswer::kReferenceBytesMax)) {
     return fail(Errc::bad_json, "its 'reference' is no text of 1 to 128 bytes");
@@ -68,7 +70,21 @@ Result<std::optional<PaymentAnswer>> run_payment_program(const PortRun& run,
   TRY(const std::string output,
       ask_program(run.config.payment_program, as_bytes(input.dump() + "\n"),
                   run.config.payment_program_limit_ms, run.stopping));
-  return read_payment_answer(output);
+  return read_payment_answer(output, "refused");
+}
+
+Result<std::optional<PaymentAnswer>> run_inquiry_program(const PortRun& run, const Hash& decision) {
+  std::optional<PaymentAnswer> out;
+  for (const char* const request : {"look_up", "cancel"}) {
+    // No member of an order, so that a payment program that is named here by mistake cannot pay.
+    const json input = {{"request", request}, {"order", decision.hex()}};
+    TRY(const std::string output,
+        ask_program(run.config.payment_inquiry_program, as_bytes(input.dump() + "\n"),
+                    run.config.payment_program_limit_ms, run.stopping));
+    TRY(out, read_payment_answer(output, "unpaid"));
+    if (out) break;
+  }
+  return out;
 }
 
 Result<std::string> NoticeProgram::deliver(const Notice& notice) {
@@ -83,12 +99,39 @@ Result<std::string> NoticeProgram::deliver_to_group(const GroupNotice&) {
 }
 
 void PaymentProgram::instruct(const PaymentInstruction& instruction, Done done) {
+  begin(
+      instruction.decision, [this, instruction] { return run(instruction); }, std::move(done));
+}
+
+void PaymentProgram::recall(const Hash& decision, const Done& done) {
+  if (config_.payment_inquiry_program.empty()) return;
+  const auto ask = [this, decision]() -> std::optional<PaymentAnswer> {
+    if (stopping_) return std::nullopt;
+    const auto answer = run_inquiry_program({config_, stopping_}, decision);
+    if (answer) {
+      report_failures(decision, answer);
+      return *answer;
+    }
+    spdlog::warn("payment of decision {}: no answer of payment_inquiry_program ({}); asked again",
+                 decision.hex(), answer.error().context);
+    return std::nullopt;
+  };
+  begin(decision, ask, done);
+}
+
+bool PaymentProgram::is_busy_with(const Hash& decision) const {
   const std::lock_guard lock(mutex_);
-  if (!begun_.insert(instruction.decision).second) return;
-  runs_.post([this, instruction, tell = std::move(done)] {
-    if (const auto answer = run(instruction)) tell(*answer);
+  return begun_.contains(decision);
+}
+
+void PaymentProgram::begin(const Hash& decision, std::function<std::optional<PaymentAnswer>()> work,
+                           Done done) {
+  const std::lock_guard lock(mutex_);
+  if (!begun_.insert(decision).second) return;
+  runs_.post([this, decision, ask = std::move(work), tell = std::move(done)] {
+    if (const auto answer = ask()) tell(*answer);
     const std::lock_guard ending(mutex_);
-    begun_.erase(instruction.decision);
+    begun_.erase(decision);
   });
 }
 

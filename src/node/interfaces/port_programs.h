@@ -28,6 +28,8 @@ Result<void> run_notice_program(const PortRun& run, const Notice& notice);
 /// its output, which may name a person.
 Result<std::optional<PaymentAnswer>> run_payment_program(const PortRun& run,
                                                          const PaymentInstruction& instruction);
+/// Looks the order up, and cancels it if it is still open. A refusal: it is unpaid for good.
+Result<std::optional<PaymentAnswer>> run_inquiry_program(const PortRun& run, const Hash& decision);
 
 /// Tells the operator why the last run failed; nullopt: it did not.
 using ReportProblem = std::function<void(std::optional<std::string>)>;
@@ -59,10 +61,13 @@ class PaymentProgram final : public PaymentService {
       : config_(config), is_owed_(std::move(is_owed)), report_(std::move(report)) {}
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
+  void recall(const Hash& decision, const Done& done) override;
+  bool is_busy_with(const Hash& decision) const override;
   /// Kills the runs. Their orders stay open.
   void stop();
 
  private:
+  void begin(const Hash& decision, std::function<std::optional<PaymentAnswer>()> work, Done done);
   std::optional<PaymentAnswer> run(const PaymentInstruction& instruction);
   void report_failures(const Hash& decision, const Result<std::optional<PaymentAnswer>>& answer);
 
@@ -70,7 +75,7 @@ class PaymentProgram final : public PaymentService {
   const IsOwed is_owed_;
   const ReportProblem report_;
   std::atomic<bool> stopping_ = false;
-  std::mutex mutex_;
+  mutable std::mutex mutex_;
   std::set<Hash> begun_;  ///< waiting or running
   std::mutex failures_mutex_;
   std::map<Hash, Error> failures_;  ///< payments whose last run gave no usable answer

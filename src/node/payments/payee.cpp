@@ -10,6 +10,7 @@
 #include "node/store/consent_forms.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/policy_life.h"
+#include "node/store/reported_deaths.h"
 
 namespace baolian::node {
 namespace {
@@ -74,6 +75,16 @@ Result<std::string> payee_of_claim(const Services& services, const contracts::Cl
     if (auto guardian = read_reference(kept->form).guardian) return *std::move(guardian);
   }
   return insured;
+}
+
+Salt death_key(const Services& services, std::string_view person) {
+  return services.keys.keyed_hash("death", as_bytes(person));
+}
+
+Result<bool> is_dead(const Services& services, const std::string& person) {
+  TRY(const auto id, services.store.get(kReportedDeaths, death_key(services, person)));
+  const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
+  return policy && policy->life.ended_at != TimeMs{};
 }
 
 }  // namespace baolian::node

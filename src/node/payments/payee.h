@@ -24,4 +24,9 @@ Result<std::string> named_payee(const Services& services, const PolicyId& policy
 Result<std::string> payee_of_claim(const Services& services, const contracts::ClaimState& claim,
                                    std::string insured);
 
+/// The key of a normalized number in kReportedDeaths.
+Salt death_key(const Services& services, std::string_view person);
+/// Whether this insurer has ended a policy for the death of the person with this normalized number.
+Result<bool> is_dead(const Services& services, const std::string& person);
+
 }  // namespace baolian::node

@@ -14,6 +14,8 @@ namespace {
 
 /// After this time an order that was not owed is looked at again.
 constexpr std::uint64_t kNotOwedMs = 200;
+/// The same for a held order, which may wait for months.
+constexpr std::uint64_t kHeldMs = 2'000;
 
 bool is_paid(const PaymentOrder& order) {
   return order.state == PaymentState::paid || order.state == PaymentState::posted;
@@ -67,6 +69,7 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order) {
   changes.put(kPaymentsByTime, {newest_first(fresh.ordered_at), decision}, Mark());
   store_.commit(std::move(changes));
   open_.emplace(decision, std::move(fresh));
+  never_sent_.insert(decision);
   sends_.add(decision, TimeMs{});
   return ok();
 }
@@ -123,7 +126,9 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
     }
     return nullptr;
   }
+  if (!is_payment && answered.recalled_at.value_or(next.attempts) != next.attempts) return nullptr;
   if (is_payment) {
+    held_.erase(answered.decision);
     next.state = PaymentState::paid;
     next.answer = PaymentAnswer{PaymentOutcome::paid, answer.reference, "", answer.at};
     next.reference_salt = crypto::new_salt();
@@ -143,41 +148,75 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
 }
 
 void PaymentOutbox::send_due(TimeMs now) {
-  std::vector<PaymentInstruction> due;
+  Round round;
+  std::size_t held = 0;
   {
     const std::lock_guard lock(mutex_);
-    Changes repeated;
-    while (due.size() < config_.sends_at_once) {
+    while (round.instructions.size() < config_.sends_at_once) {
       const std::optional<Hash> decision = sends_.take_due(now);
       if (!decision) break;
       const auto found = open_.find(*decision);
       if (found == open_.end() || is_paid(found->second)) continue;
-      PaymentOrder& order = found->second;
-      const std::uint64_t longest =
-          std::max(config_.backoff.max_ms, pause_without_answer_ms(order.attempts));
-      const bool is_due = Backoff::is_due(order.next_attempt.value, now.value, longest);
-      const bool is_sent = is_due && (!config_.is_owed || config_.is_owed(order));
-      if (is_sent) {
-        if (order.attempts < std::numeric_limits<std::uint32_t>::max()) ++order.attempts;
-        order.next_attempt = now + pause_without_answer_ms(order.attempts);
-        due.push_back(order.instruction);
-        // After a crash the refusal must not hide that this instruction may have been paid.
-        if (std::exchange(order.answer, std::nullopt))
-          repeated.put(kOpenPayments, *decision, order);
-      }
-      sends_.add(*decision, is_due && !is_sent ? now + kNotOwedMs : order.next_attempt);
+      sends_.add(*decision, attempt(found->second, now, round));
     }
-    if (repeated.size() > 0) store_.commit(std::move(repeated));
+    Changes changes;
+    for (const Hash& one : round.changed) changes.put(kOpenPayments, one, open_.at(one));
+    if (changes.size() > 0) store_.commit(std::move(changes));
+    held = held_.size();
   }
-  for (const auto& instruction : due) {
-    service_.instruct(instruction, [inbox = inbox_, on_answer = config_.on_answer,
-                                    decision = instruction.decision](PaymentAnswer answer) {
-      std::unique_lock lock(inbox->mutex);
-      inbox->answers.push_back({decision, std::move(answer)});
-      lock.unlock();
-      on_answer();
-    });
+  for (const auto& one : round.instructions) {
+    service_.instruct(one, to_inbox(one.decision, std::nullopt));
   }
+  for (const auto& [decision, attempts] : round.recalls) {
+    service_.recall(decision, to_inbox(decision, attempts));
+  }
+  if (std::exchange(told_held_, held) != held) config_.on_held(held);
+}
+
+/// Returns when the order is to be looked at again.
+TimeMs PaymentOutbox::attempt(PaymentOrder& order, TimeMs now, Round& round) {
+  const Hash& decision = order.instruction.decision;
+  const std::uint64_t longest =
+      std::max(config_.backoff.max_ms, pause_without_answer_ms(order.attempts));
+  if (!Backoff::is_due(order.next_attempt.value, now.value, longest)) return order.next_attempt;
+  held_.erase(decision);
+  if (config_.is_owed && !config_.is_owed(order)) return now + kNotOwedMs;
+  OrderCheck check = config_.check ? config_.check(order) : OrderCheck{};
+  if (check.hold != Hold::none) return hold(order, now, round);
+  never_sent_.erase(decision);
+  if (!check.payee.empty()) order.instruction.payee = std::move(check.payee);
+  if (order.attempts < std::numeric_limits<std::uint32_t>::max()) ++order.attempts;
+  order.next_attempt = now + pause_without_answer_ms(order.attempts);
+  round.instructions.push_back(order.instruction);
+  // After a crash the refusal must not hide that this instruction may have been paid.
+  if (std::exchange(order.answer, std::nullopt)) round.changed.push_back(decision);
+  return order.next_attempt;
+}
+
+/// Staff can change an order only once it is known to be unpaid. Asking to pay again would tell,
+/// but it would also pay.
+TimeMs PaymentOutbox::hold(PaymentOrder& order, TimeMs now, Round& round) {
+  const Hash& decision = order.instruction.decision;
+  held_.insert(decision);
+  if (never_sent_.erase(decision) > 0) {
+    order.answer = PaymentAnswer{PaymentOutcome::refused, "", "", now};
+    round.changed.push_back(decision);
+  }
+  if (order.is_known_unpaid()) return now + kHeldMs;
+  round.recalls.emplace_back(decision, order.attempts);
+  order.next_attempt = now + pause_without_answer_ms(order.attempts);
+  return order.next_attempt;
+}
+
+PaymentService::Done PaymentOutbox::to_inbox(const Hash& decision,
+                                             std::optional<std::uint32_t> recalled_at) const {
+  return
+      [inbox = inbox_, on_answer = config_.on_answer, decision, recalled_at](PaymentAnswer answer) {
+        std::unique_lock lock(inbox->mutex);
+        inbox->answers.push_back({decision, std::move(answer), recalled_at});
+        lock.unlock();
+        on_answer();
+      };
 }
 
 std::uint64_t PaymentOutbox::pause_without_answer_ms(std::uint32_t attempts) const {
@@ -191,7 +230,7 @@ std::size_t PaymentOutbox::send_now() {
     if (is_paid(order)) continue;
     order.next_attempt = TimeMs{};
     sends_.add(decision, TimeMs{});
-    ++count;
+    if (!held_.contains(decision)) ++count;
   }
   lock.unlock();
   config_.on_answer();
@@ -206,6 +245,7 @@ Result<void> PaymentOutbox::lower(const Hash& decision, std::uint64_t part) {
     return fail(Errc::busy, "the order was sent again a moment ago; see 'baolian payment list'");
   }
   PaymentOrder& order = found->second;
+  held_.erase(decision);
   order.instruction.amount -= part;
   order.next_attempt = TimeMs{};
   if (order.instruction.amount == 0) {
@@ -235,6 +275,30 @@ bool PaymentOutbox::readdress(const Hash& decision, const std::string& payee) {
   lock.unlock();
   config_.on_answer();
   return true;
+}
+
+Result<void> PaymentOutbox::record_outcome(const Hash& decision, const std::string& reference) {
+  std::unique_lock lock(mutex_);
+  const auto found = open_.find(decision);
+  if (found == open_.end()) return fail(Errc::not_found, "this decision has no open order here");
+  const std::optional<PaymentAnswer>& known = found->second.answer;
+  if (known && known->reference == reference) return ok();
+  if (known) {
+    return fail(Errc::request_conflict,
+                "this order has another outcome already; see 'baolian payment list'");
+  }
+  if (service_.is_busy_with(decision)) {
+    return fail(Errc::busy, "the payment program still works on this order; try again later");
+  }
+  const TimeMs now = clock_();
+  const PaymentOutcome outcome = reference.empty() ? PaymentOutcome::refused : PaymentOutcome::paid;
+  const PaymentOrder* const order =
+      take({decision, {outcome, reference, "not paid, as an adjuster has recorded", now}}, now);
+  if (order == nullptr) return fail(Errc::bad_argument, "a reference has 1 to 128 bytes of UTF-8");
+  store_.put(kOpenPayments, decision, *order);
+  lock.unlock();
+  config_.on_answer();
+  return ok();
 }
 
 Result<void> PaymentOutbox::posted(const Hash& decision) {
@@ -276,6 +340,8 @@ void PaymentOutbox::rebuild(PaymentOrder order) {
   const std::lock_guard lock(mutex_);
   store_.commit_later(std::move(changes));
   open_.erase(decision);
+  never_sent_.erase(decision);
+  held_.erase(decision);
 }
 
 Result<PaymentOrder> PaymentOutbox::find(const Hash& decision) const {

@@ -5,6 +5,7 @@
 /// No order is lost, because it stays open until claims.pay is certified.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -12,6 +13,8 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "core/codec.h"
@@ -24,6 +27,26 @@
 namespace baolian::node {
 
 class LocalStore;
+
+/// Why an order is not sent.
+enum class Hold : std::uint8_t {
+  none,
+  bill_corrected,  ///< and not decided again yet
+  money_kept,
+  payee_dead,
+  payee_changed,  ///< and the order may have been paid to the earlier one
+  unreadable,     ///< this node lacks what it needs for the check
+};
+constexpr auto enum_names(Hold) {
+  return std::to_array<std::string_view>(
+      {"none", "bill_corrected", "money_kept", "payee_dead", "payee_changed", "unreadable"});
+}
+
+/// What bill and payee say about an order now.
+struct OrderCheck {
+  Hold hold = Hold::none;
+  std::string payee{};  ///< another one, who gets an order that is known to be unpaid; or empty
+};
 
 /// Invariants:  (1) an order is durable before its first instruction is sent  (2) reference and
 ///              salt of a payment are durable before on_paid is called  (3) the first reference is
@@ -43,6 +66,10 @@ class PaymentOutbox {
     std::function<bool(const PaymentOrder&)> is_owed = nullptr;
     /// Called on the service's thread when an answer waits for work().
     std::function<void()> on_answer = [] {};
+    /// Asked before each attempt. Null: all orders are sent as they are.
+    std::function<OrderCheck(const PaymentOrder&)> check = nullptr;
+    /// Told by work() when the number of held orders has changed.
+    std::function<void(std::size_t)> on_held = [](std::size_t) {};
   };
   using OnPaid = std::function<void(const PaymentOrder&)>;
   using Clock = std::function<TimeMs()>;
@@ -61,7 +88,7 @@ class PaymentOutbox {
   /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
   void work(TimeMs now, const OnPaid& on_paid);
 
-  /// Ends the pause of all orders that are not paid. Returns how many they are.
+  /// Ends the pause of all orders that are not paid. Returns how many of them are not held.
   std::size_t send_now();
 
   /// Takes `part` off an order. With nothing left, the order counts as paid and is not sent.
@@ -70,6 +97,11 @@ class PaymentOutbox {
 
   /// Sends an order to another payee. Returns false unless it is known to be unpaid.
   bool readdress(const Hash& decision, const std::string& payee);
+
+  /// Records what the bank says about an order without an answer. `reference`: of the payment;
+  /// empty if nothing was paid. Returns: Errc::busy while the service has the order;
+  /// Errc::request_conflict if another outcome is known; Errc::not_found.
+  Result<void> record_outcome(const Hash& decision, const std::string& reference);
 
   /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
   /// Returns: Errc::not_found; Errc::bad_argument if it is not paid.
@@ -99,6 +131,14 @@ class PaymentOutbox {
   struct Answered {
     Hash decision;
     PaymentAnswer answer;
+    /// Of a recall: the order's attempts then. Its refusal says nothing about later ones.
+    std::optional<std::uint32_t> recalled_at{};
+  };
+  /// What one call of work() has to do.
+  struct Round {
+    std::vector<PaymentInstruction> instructions;
+    std::vector<std::pair<Hash, std::uint32_t>> recalls;  ///< with the attempts so far
+    std::vector<Hash> changed;
   };
   /// Shared with the callbacks given to the service, which may outlive this object.
   struct Inbox {
@@ -111,6 +151,10 @@ class PaymentOutbox {
   void take_answers(TimeMs now);
   const PaymentOrder* take(const Answered& answered, TimeMs now);
   void send_due(TimeMs now);
+  TimeMs attempt(PaymentOrder& order, TimeMs now, Round& round);
+  TimeMs hold(PaymentOrder& order, TimeMs now, Round& round);
+  PaymentService::Done to_inbox(const Hash& decision,
+                                std::optional<std::uint32_t> recalled_at) const;
   std::uint64_t pause_without_answer_ms(std::uint32_t attempts) const;
 
   const LocalStore& store_;
@@ -122,6 +166,9 @@ class PaymentOutbox {
   std::map<Hash, PaymentOrder> open_;  ///< not posted
   Schedule<Hash> sends_;               ///< of those that are not paid
   std::deque<Hash> unannounced_;       ///< paid; on_paid not called since the start
+  std::set<Hash> never_sent_;  ///< made since the start; `attempts` of others may be too low
+  std::set<Hash> held_;        ///< at their last check
+  std::size_t told_held_ = 0;  ///< work() only
 };
 
 }  // namespace baolian::node

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <filesystem>
 
 #include "core/file.h"
 #include "crypto/random.h"
@@ -81,6 +82,25 @@ void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Don
   wake_.notify_one();
 }
 
+void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (requests_.size() + late_.size() >= kWaitingMax) return;
+    requests_.push_back({{decision, PayeeKind::person, "", 0, ""}, done, /*is_recall=*/true});
+  }
+  wake_.notify_one();
+}
+
+std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
+  const std::string path = directory_ + "/" + decision.hex() + ".json";
+  std::error_code error;
+  if (!std::filesystem::exists(path, error) && !error) return refusal("not paid");
+  const auto file = files::read_file(path);
+  if (!file || !files::sync_directory(directory_)) return std::nullopt;
+  const auto known = read_payment(*file);
+  return known ? std::optional(answer_of(*known)) : std::nullopt;
+}
+
 void EmbeddedPaymentService::run() {
   std::unique_lock lock(mutex_);
   while (!stopping_) {
@@ -94,7 +114,8 @@ void EmbeddedPaymentService::run() {
       requests_.pop_front();
       lock.unlock();
       const auto lateness = delay();
-      auto answer = carry_out(request.instruction);
+      auto answer = request.is_recall ? look_up(request.instruction.decision)
+                                      : carry_out(request.instruction);
       const Instant due = std::chrono::steady_clock::now() + lateness;
       lock.lock();
       if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});

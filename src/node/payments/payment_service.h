@@ -42,6 +42,13 @@ class PaymentService {
   /// `done` is called on any thread, at most once. Without an answer, for example after a crash,
   /// the caller must repeat the instruction.
   virtual void instruct(const PaymentInstruction& instruction, Done done) = 0;
+
+  /// Finds out what came of the earlier instructions, stops one that is still open, and never pays.
+  /// A refusal means that none was paid or will be. A service that cannot tell gives no answer.
+  virtual void recall(const Hash& /*decision*/, const Done& /*done*/) {}
+
+  /// Whether an instruction for this decision waits or is being carried out.
+  virtual bool is_busy_with(const Hash& /*decision*/) const { return false; }
 };
 
 /// One payment of the embedded service, in <decision>.json, mode 0600, in the JSON form of this
@@ -84,6 +91,7 @@ class EmbeddedPaymentService final : public PaymentService {
   EmbeddedPaymentService& operator=(const EmbeddedPaymentService&) = delete;
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
+  void recall(const Hash& decision, const Done& done) override;
   void stop();
 
  private:
@@ -91,6 +99,7 @@ class EmbeddedPaymentService final : public PaymentService {
   struct Request {
     PaymentInstruction instruction;
     Done done;
+    bool is_recall = false;
   };
   struct LateAnswer {
     PaymentAnswer answer;
@@ -102,6 +111,7 @@ class EmbeddedPaymentService final : public PaymentService {
   /// Returns the answer after its effects are durable; nullopt if they could not be stored.
   std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
   Result<PaymentAnswer> answer_known(const PaymentInstruction& instruction, BytesView file) const;
+  std::optional<PaymentAnswer> look_up(const Hash& decision) const;
   Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
   std::chrono::milliseconds delay() const;
   PaymentAnswer refusal(std::string reason) const;

@@ -7,6 +7,7 @@
 #include "contracts/policies/policies.h"
 #include "node/api/consent_request.h"
 #include "node/api/enrolment.h"
+#include "node/payments/payee.h"
 #include "node/policies/life_requests.h"
 #include "node/policies/life_routes.h"
 #include "node/store/policy_life.h"
@@ -169,7 +170,7 @@ void note_deaths(const Services& services, EndReason reason, const PolicyChoice&
   for (const ChosenPolicy& one : choice.policies) {
     const auto row = or_throw(services.store.get(kEnrolledPolicies, one.id));
     if (!row) continue;
-    const Salt key = api::death_key(services, row->person);
+    const Salt key = death_key(services, row->person);
     if (reason == EndReason::death) {
       changes.put(kReportedDeaths, key, one.id);
     } else if (one.state.life.ended_at == TimeMs{} &&

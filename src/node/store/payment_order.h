@@ -79,8 +79,8 @@ struct PaymentOrder {
   std::optional<PaymentAnswer> answer;  ///< of the service to the last instruction
   Salt reference_salt;                  ///< for claims.pay's commitment to the reference
 
-  /// The service has refused the last instruction, and no later one is on its way.
-  bool is_known_unpaid() const { return state == PaymentState::refused && answer.has_value(); }
+  /// No instruction has been paid, and none is on its way.
+  bool is_known_unpaid() const { return answer && answer->outcome == PaymentOutcome::refused; }
 
   FIELDS(PaymentOrder){
       FIELD(instruction, "what the service is asked to pay"),

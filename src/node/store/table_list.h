@@ -8,6 +8,7 @@
 #include "node/store/paid_policies.h"
 #include "node/store/payout_cases.h"
 #include "node/store/policy_life.h"
+#include "node/store/receipts.h"
 #include "node/store/reported_deaths.h"
 #include "node/store/signed_settlements.h"
 #include "node/store/store_history.h"
@@ -108,6 +109,9 @@ inline constexpr std::array kTables = {
     info_of(kBillNotes, "", true),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),
+    info_of(kStatedReceipts, "", false),
+    info_of(kReceiptTimes, "", false),
+    info_of(kUnsentStatements, "", false),
     info_of(kUnplacedBills, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),

@@ -46,8 +46,8 @@ export const settleWords = defineWords({
   corrected: ['账单已更正，保险公司重新核定。', 'The bill was corrected. Insurers decide again.'],
   refund: ['本院实际退费（选填）', 'Refund by this institution (optional)'],
   refundHint: [
-    '留空即按个人应付部分的减少额。只是报错了、并未多收时，填 0；保险公司已与本院直接结算的，请留空。',
-    'Empty: the fall of the open amount. Type 0 if only the report was wrong and the money was never taken. Leave it empty if an insurer settled with this institution.',
+    '留空即按已登记的收款计算。只是报错了、并未多收时，填 0；保险公司已与本院直接结算的，请留空。',
+    'Empty: it follows from the recorded payment. Type 0 if only the report was wrong and the money was never taken. Leave it empty if an insurer settled with this institution.',
   ],
   reverse: ['整单冲红', 'Reverse the bill'],
   confirmReverse: (number: string) => [`冲红 ${number}`, `Reverse ${number}`],
@@ -107,6 +107,18 @@ export const settleWords = defineWords({
   otherAmount: ['实际金额不同', 'Another amount'],
   actualAmount: ['实际金额', 'Actual amount'],
   aboveReceived: ['该金额超过了患者已付和应退的金额。', 'That is more than the patient has paid, and more than is due.'],
+  receiptMissing: ['请先登记患者实付金额', 'First record what the patient has paid'],
+  receiptAdvice: [
+    '本院尚未登记这次就诊的收款，登记之前不办理退款。请按收费记录填写。',
+    'No payment is recorded for this stay, so nothing is paid back yet. Take the amount from the cash records.',
+  ],
+  paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
+  recordReceipt: ['登记实付金额', 'Record the receipt'],
+  correctReceipt: ['更正实付金额', 'Correct the receipt'],
+  aboveBill: [
+    '金额高于账单，已核对无误（如预交金）',
+    'The amount is above the bill, and I have checked it (a deposit, for example)',
+  ],
   laterByBank: (names: string) => [
     `${names}以后赔付的钱，直接汇到患者的银行卡。`,
     `What ${names} pays later goes to the patient by bank.`,

@@ -23,6 +23,7 @@ import { LargeSum, LetterText } from '../person/parts';
 import { type Bill, BillHead, BillNames, Faults, faultsOf, NoStay, type Step } from './bill';
 import { CoverButton } from './cover';
 import { EnterClasses } from './papers';
+import { needsReceipt, Receipt, useAboveBill } from './receipt';
 import { Reverse } from './refund';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
@@ -41,6 +42,7 @@ const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, s
 function headline(split: Split): string {
   const due = split.due_now_fen;
   if (!split.complete) return settleWords.missing(missingOf(split).length);
+  if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter) return settleWords.patientPays(unbroken(due));
   if (due === 0) return settleWords.done;
   return due < 0 ? settleWords.patientGets(unbroken(-due)) : settleWords.patientPaysMore(unbroken(due));
@@ -48,7 +50,7 @@ function headline(split: Split): string {
 
 function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
   const { payers, complete } = split;
-  const isPaid = !split.at_counter && split.due_now_fen === 0;
+  const isPaid = !split.at_counter && !needsReceipt(split) && split.due_now_fen === 0;
   const next = (isNext: boolean) => (isNext ? 'open' : undefined);
   return [
     { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
@@ -60,7 +62,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
     },
     {
       name: settleWords.payment,
-      note: split.at_counter ? '' : settleWords.paidSoFar(amount(split.paid_fen)),
+      note: split.at_counter || needsReceipt(split) ? '' : settleWords.paidSoFar(amount(split.paid_fen)),
       state: isPaid ? 'done' : next(complete),
     },
     { name: settleWords.printout, note: isPrinted ? settleWords.printed : '', state: isPrinted ? 'done' : next(isPaid) },
@@ -69,6 +71,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
 
 /** What the amount due is made of. */
 function Sums({ split }: { split: Split }) {
+  if (needsReceipt(split) || split.share_is_unknown) return null;
   const { advances, ownFen } = advancesOf(split);
   const byBank = split.payers.reduce((sum, one) => sum + one.by_bank_fen, 0);
   const rows: [name: string, fen: number | null | undefined, part?: string][] = [
@@ -108,13 +111,14 @@ const dueTitle = ({ at_counter, due_now_fen: due }: Split) =>
 function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
   const [typed, setTyped] = useState<string>();
   const write = useWrite();
+  const { above_bill, question } = useAboveBill(write.error?.code, typed);
   const isRefund = split.due_now_fen < 0;
   const fen = typed === undefined ? Math.abs(split.due_now_fen) : parseAmount(typed);
   const leave = async (client: Client) => {
     if (fen === null) throw badInput(settleWords.badAmount);
     const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
     if (isRefund && paid_fen < 0 && fen > -split.due_now_fen) throw badInput(settleWords.aboveReceived);
-    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen } : { paid_fen };
+    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen } : { paid_fen, above_bill };
     // The patient has left also if the node cannot show the split.
     await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body }).finally(onDone);
   };
@@ -126,6 +130,7 @@ function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
         <TextField label={settleWords.actualAmount} inputMode="decimal" value={typed} onChange={setTyped} focus />
       )}
       <WriteState write={write} />
+      {question}
       <WriteButton write={write} disabled={write.state === 'done'}>
         {label(fen === null ? '…' : money(fen))}
       </WriteButton>
@@ -170,7 +175,7 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
         <Bar {...sharesOf(split)} />
         <PayerTable bill={bill} {...sharesOf(split)} />
         <Sums split={split} />
-        {split.due_now_fen !== 0 && <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>}
+        {split.due_now_fen !== 0 && !needsReceipt(split) && <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>}
         {later.length > 0 && split.patient_gets_back_fen === null && <p>{settleWords.laterByBank(listed(later))}</p>}
         {gaps.map((gap) => (
           <p>{gap}</p>
@@ -234,7 +239,8 @@ function Waiting({ split }: { split: Split }) {
 function Settled({ split, bill, remark, reload }: Props & { remark?: string; reload: () => void }) {
   const { serve } = useContext(Visit);
   const [isPrinted, setPrinted] = useState(false);
-  const isDue = split.at_counter || split.due_now_fen !== 0;
+  const isUnknown = needsReceipt(split) || split.share_is_unknown;
+  const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
   const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
   // While an insurer is missing, Enter must not let the patient go.
   useFocusOnMain((split.complete || !isDue) && `${isDue}`);
@@ -260,14 +266,17 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
           )}
           <Faults bill={bill} isDecided={split.complete && split.payers.length > 0} />
         </div>
-        <Panel title={dueTitle(split)} padded>
+        <Panel title={isUnknown ? settleWords.payment : dueTitle(split)} padded>
           <div>
-            <LargeSum fen={Math.abs(split.due_now_fen)} />
+            {!isUnknown && <LargeSum fen={Math.abs(split.due_now_fen)} />}
             <Sums split={split} />
           </div>
           {isDue && <TakePayment key={`${split.at_counter}${split.paid_fen}`} split={split} onDone={reload} />}
+          {!split.at_counter && <Receipt key={`${needsReceipt(split)}`} split={split} onDone={reload} />}
           <Waiting split={split} />
-          {!split.at_counter && <Print split={split} bill={bill} isNext={!isDue} onPrinted={() => setPrinted(true)} />}
+          {!split.at_counter && (
+            <Print split={split} bill={bill} isNext={!isDue && !isUnknown} onPrinted={() => setPrinted(true)} />
+          )}
           <button type="button" class="button" onClick={() => serve(bill.person)}>
             {words.serve}
           </button>

@@ -58,7 +58,7 @@ export function splitShares(split: Split): Share[] {
     const fen = advances[at];
     return fen ? { ...share, fen, sum: settleWords.about(amount(fen)) } : share;
   });
-  return [...shares, ownShare(ownFen)];
+  return [...shares, { ...ownShare(ownFen), ...(split.share_is_unknown && { sum: words.notKnown }) }];
 }
 
 /** The node names a previewed amount only beside a decision that differs from it. */

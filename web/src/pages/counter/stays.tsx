@@ -56,14 +56,17 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
 
 export const staysTitle = () => (isKind('hospital') ? words.stays : settleWords.sales);
 
-function openPoints({ at_counter, consent_missing, payers = [], due_now_fen: due = 0 }: Row) {
+function openPoints({ at_counter, consent_missing, receipt_missing, payers = [], due_now_fen: due = 0 }: Row) {
   return [
     at_counter && settleWords.stillHere,
     ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
     consent_missing && settleWords.lacksConsent,
-    !at_counter && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
+    receipt_missing && settleWords.receiptMissing,
+    !at_counter && !receipt_missing && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
   ].map((point) => point && <p>{point}</p>);
 }
+
+const dueCell = (row: Row) => (row.receipt_missing || row.share_is_unknown ? words.notKnown : amount(row.due_now_fen ?? 0));
 
 function OpenStays({ rows }: { rows: Load<Row[]> }) {
   return (
@@ -77,7 +80,7 @@ function OpenStays({ rows }: { rows: Load<Row[]> }) {
           { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
           { title: settleWords.openPoints, cell: openPoints },
-          { title: settleWords.dueNow, class: 'num strong', cell: (row) => amount(row.due_now_fen ?? 0) },
+          { title: settleWords.dueNow, class: 'num strong', cell: dueCell },
         ]}
       />
     </Panel>

@@ -32,8 +32,8 @@ export const correctionWords = defineWords({
   aboveKept: (sum: string) => [`不能超过多付的 ${sum}。`, `That is more than the ${sum} that were kept.`],
   book: ['登记退款', 'Book the money'],
   heldAdvice: [
-    '更正后这部分已不应赔付。银行退回了付款指令，款项尚未付出，可直接从付款中扣除。',
-    'This part is no longer due. The bank has refused the order, so the money has not left and can be taken off the payment.',
+    '更正后这部分已不应赔付。付款已暂停，款项尚未付出，可直接从付款中扣除。',
+    'This part is no longer due. The order is held. The money has not left, and can be taken off the payment.',
   ],
   lowerPayment: ['扣除后付款', 'Lower the payment'],
   payInFull: ['仍全额付款', 'Pay in full anyway'],

@@ -23,6 +23,7 @@ import { words as claimWords, classWords } from './claim_words';
 import { changeWords, correctionWords as words } from './correction_words';
 import { workWords } from './list_words';
 import { type Claim, checkedReason } from './model';
+import { PaymentOutcome } from './payment_outcome';
 
 const ROWS_SHOWN = 20;
 
@@ -159,8 +160,9 @@ export function KeptMoney({ claim: { claim: id }, fen, reopen }: { claim: Claim;
   const [reason, setReason] = useState<string>();
   const booking = useWrite();
   const closing = useWrite();
-  const refused = useLoad(() => api.get('/v1/payments', { query: { claim: id, state: 'refused', amounts: 0 } }), [id]);
-  const isHeld = (refused.data?.payments.length ?? 0) > 0;
+  const orders = useLoad(() => api.get('/v1/payments', { query: { claim: id, amounts: 0 } }), [id]);
+  const isHeld = orders.data?.payments.some((one) => one.held === 'money_kept') ?? false;
+  const unanswered = orders.data?.payments.find((one) => one.may_be_paid);
   const lower = async (client: Client) => {
     await client.post('/v1/claims/{id}/lower-payment', { path: { id }, body: {} });
     refreshCounts();
@@ -182,8 +184,15 @@ export function KeptMoney({ claim: { claim: id }, fen, reopen }: { claim: Claim;
     });
     refreshCounts();
   };
+  const sum = <span class="desk-sum warn">{money(fen)}</span>;
+  if (unanswered)
+    return (
+      <Panel title={workWords.money_kept} aside={sum} padded>
+        <PaymentOutcome order={unanswered} onDone={orders.reload} />
+      </Panel>
+    );
   return (
-    <Panel title={workWords.money_kept} aside={<span class="desk-sum warn">{money(fen)}</span>} padded>
+    <Panel title={workWords.money_kept} aside={sum} padded>
       <p>{isHeld ? words.heldAdvice : words.keptAdvice}</p>
       {!isHeld && (
         <div class="fields">

@@ -96,6 +96,14 @@ export const listWords = defineWords({
   month: ['月份', 'Month'],
   ordered: ['指令时间', 'Ordered'],
   reference: ['凭证号', 'Reference'],
+  heldOrder: ['暂停付款', 'Held'],
+  mayBePaid: [
+    '这笔付款可能已经付出。请向银行核实（仍在处理中的请先撤销），再登记结果。',
+    'This order may have been paid. Ask the bank, have it stop an open order, and record the outcome.',
+  ],
+  recordPaid: ['登记：银行已付款', 'Record: the bank has paid'],
+  recordUnpaid: ['登记：银行未付款', 'Record: the bank has not paid'],
+  referenceMissing: ['请填写银行凭证号。', "Type the bank's reference."],
   lastReason: ['最近退回原因', 'Last reason'],
   amountIn: (unit: string) => [`金额（${unit}）`, `Amount (${unit})`],
   showAmounts: ['显示金额', 'Show amounts'],
@@ -156,6 +164,14 @@ export const workWords = defineWords({
   gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],
   second_policy: ['同一年度内再次投保', 'A second policy in one year'],
   own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
+});
+
+export const holdWords = defineWords({
+  bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
+  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
+  payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
+  payee_changed: ['收款人已变更', 'Another payee was named'],
+  unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 
 export const paymentWords = defineWords({

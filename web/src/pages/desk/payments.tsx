@@ -25,9 +25,10 @@ import {
 } from '../../core';
 import { type Column, common, Id, Loaded, Notice, Panel, PrintButton, Select, Table, WriteButton, WriteState } from '../../ui';
 import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list';
-import { listWords, paymentWords } from './list_words';
+import { holdWords, listWords, paymentWords } from './list_words';
 import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
+import { PaymentOutcome } from './payment_outcome';
 
 const MONTHS_OFFERED = 60;
 const TONES: Record<string, string> = { refused: 'bad', posted: 'ok', returned: 'accent' };
@@ -90,15 +91,48 @@ function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] 
     { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
     {
       title: listWords.state,
-      cell: (row) => <span class={`chip ${TONES[row.state] ?? ''}`}>{wordFor(paymentWords, row.state)}</span>,
+      cell: (row) =>
+        row.held ? (
+          <span class="chip warn">{listWords.heldOrder}</span>
+        ) : (
+          <span class={`chip ${TONES[row.state] ?? ''}`}>{wordFor(paymentWords, row.state)}</span>
+        ),
     },
     { title: listWords.reference, cell: (row) => <span class="mono">{row.reference}</span> },
-    { title: listWords.lastReason, cell: (row) => row.reason },
+    { title: listWords.lastReason, cell: (row) => (row.held ? wordFor(holdWords, row.held) : row.reason) },
   ];
   if (Array.isArray(rows))
     columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });
   return (
     <Table rows={rows} rowKey={(row) => `${row.claim}.${row.decision}`} empty={empty} onOpen={openClaim} columns={columns} />
+  );
+}
+
+/** Of all months, because a held order can wait for long. */
+function HeldPayments({ onChange }: { onChange: () => void }) {
+  const load = useLoad(async () => {
+    const pages = await Promise.all(
+      ['ordered', 'refused'].map((state) => api.get('/v1/payments', { query: { amounts: 0, state } })),
+    );
+    return pages.flatMap((page) => page.payments).filter((one) => one.held);
+  }, []);
+  useReloadOn(['claim.'], load.reload);
+  const changed = () => {
+    load.reload();
+    onChange();
+  };
+  if (!load.data?.length) return null;
+  return (
+    <Panel title={listWords.heldOrder} padded>
+      {load.data.map((one) => (
+        <div class="stack" key={`${one.claim}.${one.decision}`}>
+          <p>
+            <Id of={one.claim} /> {wordFor(holdWords, one.held ?? '')}
+          </p>
+          {one.may_be_paid && <PaymentOutcome order={one} onDone={changed} />}
+        </div>
+      ))}
+    </Panel>
   );
 }
 
@@ -243,6 +277,7 @@ export function Payments() {
         )}
       </div>
       {note}
+      <HeldPayments onChange={payments.reload} />
       {hasAmounts ? (
         <MonthWithAmounts month={month} state={state} />
       ) : (

@@ -1,0 +1,123 @@
+#include "node/discharges/stated_receipts.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+#include "node/claims/stay_ledger.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+Salt statement_key(const Services& services, std::string_view file) {
+  return services.keys.keyed_hash("unsent statement", as_bytes(file));
+}
+
+/// Requires: counter.paid.
+Result<void> check_stated_receipt(const Services& services,
+                                  const std::optional<EarlierReport>& earlier,
+                                  const BillTotals& totals, const CounterOptions& counter) {
+  claims::StayMoney money;
+  std::int64_t before = 0;
+  if (earlier) {
+    auto known = read_stay_money(services, earlier->encounter);
+    if (!known && known.error().code != Errc::not_found) return known.error();
+    if (known) {
+      money = *std::move(known);
+      TRY(const claims::PatientAccount account,
+          patient_account(services, earlier->encounter, money));
+      if (!account.is_assumed) before = account.paid;
+    }
+  }
+  if (money.is_at_counter) {
+    return fail(Errc::bad_argument,
+                "the patient is still at the counter. Send the bill without a receipt, and record "
+                "the payment with 'baolian counter leave'");
+  }
+  if (counter.is_above_bill) return ok();
+  money.versions = totals.versions;
+  return check_receipt(services, {money, before}, static_cast<std::int64_t>(*counter.paid));
+}
+
+}  // namespace
+
+CounterOptions options_of(const PaymentStatement& statement) {
+  CounterOptions out;
+  out.refund = statement.refund;
+  out.paid = statement.paid;
+  out.is_above_bill = statement.is_above_bill;
+  out.paid_at = statement.at;
+  return out;
+}
+
+Result<void> check_one_stay(const CounterOptions& counter, const fhir::DischargeFile& file) {
+  const std::size_t stays = file.discharges.size() + file.skipped.size();
+  if (stays <= 1 || (!counter.paid && !counter.refund)) return ok();
+  return fail(Errc::bad_argument, "a receipt or refund is for one stay, and this file has " +
+                                      std::to_string(stays) + "; send each stay alone");
+}
+
+Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
+                                                  const std::optional<EarlierReport>& earlier,
+                                                  const BillTotals& totals,
+                                                  const CounterOptions& counter, bool was_kept) {
+  std::optional<StatedReceipt> before;
+  TimeMs last;
+  if (earlier) {
+    TRY(before, services.store.get(kStatedReceipts, earlier->state.record_list));
+    TRY(const auto recorded, services.store.get(kReceiptTimes, earlier->encounter));
+    last = std::max(before ? before->at : TimeMs{}, recorded ? recorded->at : TimeMs{});
+  }
+  // A clerk or a newer report may have recorded the receipt while the file waited.
+  if (!counter.paid || (was_kept && counter.paid_at <= last)) return before;
+  if (const auto checked = check_stated_receipt(services, earlier, totals, counter); !checked) {
+    if (!was_kept) return checked.error();
+    spdlog::warn("the receipt of a discharge that waited for the network is not recorded: {}",
+                 errc_name(checked.error().code));
+    return before;
+  }
+  return std::optional(StatedReceipt{{},
+                                     static_cast<std::int64_t>(*counter.paid) + totals.never_paid,
+                                     std::max(counter.paid_at, last + 1)});
+}
+
+Result<void> restate_receipt(const Services& services, const EarlierReport& report,
+                             const CounterOptions& counter, bool was_kept) {
+  if (!counter.paid) return ok();
+  const Commitment& list = report.state.record_list;
+  TRY(auto totals, services.store.get(kBillTotals, list));
+  if (!totals) totals.emplace().versions = bill_versions(services, report.state);
+  // A client that got no answer must not undo a refund that a clerk has recorded since.
+  TRY(const auto before, services.store.get(kStatedReceipts, list));
+  if (before && before->paid - totals->never_paid == static_cast<std::int64_t>(*counter.paid)) {
+    return ok();
+  }
+  TRY(const auto receipt, next_receipt(services, report, *totals, counter, was_kept));
+  if (!receipt) return ok();
+  Changes changes;
+  changes.put(kStatedReceipts, list, *receipt);
+  changes.put(kCounterStays, report.encounter, Mark());
+  services.store.commit(std::move(changes));
+  return ok();
+}
+
+void keep_statement(const Services& services, std::string_view file,
+                    const CounterOptions& counter) {
+  const PaymentStatement statement{
+      {}, counter.paid, counter.refund, counter.is_above_bill, counter.paid_at};
+  if (statement.is_empty()) return;
+  services.store.put(kUnsentStatements, statement_key(services, file), statement);
+}
+
+Result<CounterOptions> kept_statement(const Services& services, std::string_view file) {
+  TRY(const auto kept, services.store.get(kUnsentStatements, statement_key(services, file)));
+  return kept ? options_of(*kept) : CounterOptions{};
+}
+
+void forget_statement(const Services& services, std::string_view file) {
+  const Salt key = statement_key(services, file);
+  if (services.store.has(kUnsentStatements, key)) services.store.erase(kUnsentStatements, key);
+}
+
+}  // namespace baolian::node

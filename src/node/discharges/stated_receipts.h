@@ -1,0 +1,35 @@
+/// Receipts and refunds that a hospital's system states with its report. The functions return the
+/// errors of LocalStore::get().
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "node/discharges/bill_versions.h"
+#include "node/store/receipts.h"
+
+namespace baolian::node {
+
+CounterOptions options_of(const PaymentStatement& statement);
+
+/// Returns: Errc::bad_argument if the options state an amount, and the file has several stays.
+Result<void> check_one_stay(const CounterOptions& counter, const fhir::DischargeFile& file);
+
+/// The row of kStatedReceipts for the next version of a bill, which has these totals. Returns: as
+/// check_receipt(); Errc::bad_argument for a patient at the counter. A file that `was_kept` has no
+/// client to ask, so it is reported without such a receipt.
+Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
+                                                  const std::optional<EarlierReport>& earlier,
+                                                  const BillTotals& totals,
+                                                  const CounterOptions& counter, bool was_kept);
+
+/// Records the receipt that came with a bill which is reported already. Returns: as next_receipt().
+Result<void> restate_receipt(const Services& services, const EarlierReport& report,
+                             const CounterOptions& counter, bool was_kept);
+
+/// For a file that waits for the network. Durable when it returns.
+void keep_statement(const Services& services, std::string_view file, const CounterOptions& counter);
+Result<CounterOptions> kept_statement(const Services& services, std::string_view file);
+void forget_statement(const Services& services, std::string_view file);
+
+}  // namespace baolian::node

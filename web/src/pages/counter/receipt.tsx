@@ -1,0 +1,49 @@
+// What the patient has paid in all: a receipt that is missing or wrong.
+
+import { useState } from 'preact/hooks';
+import { badInput, type Client, parseAmount, useWrite } from '../../core';
+import { Checkbox, Form, TextField, WriteButton, WriteState } from '../../ui';
+import { settleWords } from './settle_words';
+import type { Split } from './split';
+
+/** Nothing is due until a clerk has typed the amount. */
+export const needsReceipt = (split: Split) => split.receipt_missing || (split.share_is_unknown && split.paid_is_assumed);
+
+/** Offers the confirmation only after the node has refused the amount, and only for that amount. */
+export function useAboveBill(code: string | undefined, typed: string | undefined) {
+  const [confirmed, setConfirmed] = useState<string>();
+  const above_bill = typed !== undefined && confirmed === typed;
+  const question = (code === 'receipt_above_bill' || above_bill) && (
+    <Checkbox label={settleWords.aboveBill} value={above_bill} onChange={(is) => setConfirmed(is ? typed : undefined)} />
+  );
+  return { above_bill, question };
+}
+
+export function Receipt({ split, onDone }: { split: Split; onDone: () => void }) {
+  const isNeeded = needsReceipt(split);
+  const [typed, setTyped] = useState(isNeeded ? '' : undefined);
+  const write = useWrite();
+  const { above_bill, question } = useAboveBill(write.error?.code, typed);
+  const record = async (client: Client) => {
+    const paid_fen = parseAmount(typed ?? '');
+    if (paid_fen === null) throw badInput(settleWords.badAmount);
+    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body: { paid_fen, above_bill } });
+    setTyped(undefined);
+    onDone();
+  };
+  if (typed === undefined)
+    return (
+      <button type="button" class="button plain small" onClick={() => setTyped('')}>
+        {split.paid_is_assumed ? settleWords.recordReceipt : settleWords.correctReceipt}
+      </button>
+    );
+  return (
+    <Form onSubmit={() => write.run(record)}>
+      {isNeeded && <p>{settleWords.receiptAdvice}</p>}
+      <TextField label={settleWords.paidInAll} inputMode="decimal" value={typed} onChange={setTyped} focus />
+      <WriteState write={write} />
+      {question}
+      <WriteButton write={write}>{settleWords.recordReceipt}</WriteButton>
+    </Form>
+  );
+}
