@@ -241,7 +241,7 @@ Result<void> InstitutionParts::State::open_claims() {
                     {.is_owed = is_owed, .on_answer = wake, .check = check, .on_held = on_held}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services,
-      ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work,
+      ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work, index,
                                std::bind_front(&PreExistingExchange::ask, &history)},
       kAdjudicationThreads);
   TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));

@@ -1,3 +1,3 @@
 baolian_test(baolian_claims_test LABEL unit
-  SOURCES decision_sums_test.cpp next_steps_test.cpp stay_money_test.cpp
+  SOURCES bill_comparison_test.cpp decision_sums_test.cpp next_steps_test.cpp stay_money_test.cpp
   LINK baolian::claims)

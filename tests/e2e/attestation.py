@@ -10,7 +10,6 @@ filed, no bill is read. Then the same with each kind of evidence, and it works.
 import datetime
 import json
 import pathlib
-import re
 import sys
 
 import network
@@ -71,9 +70,6 @@ class Desk:
         """The person's stay of today, reported by hospital A."""
         self.stays += 1
         text = json.dumps(bundles.stay(self.stays, number, [("surgery", 4200.0, "A")]), ensure_ascii=False)
-        text = re.sub(r'("start": ")\d{4}-\d\d-\d\dT[\d:]+', rf"\g<1>{TODAY}T00:01:00", text)
-        text = re.sub(r'("(?:end|created|date|authoredOn)": ")\d{4}-\d\d-\d\dT[\d:]+', rf"\g<1>{TODAY}T00:02:00", text)
-        text = re.sub(r"2026-03-\d\d", str(TODAY), text)
         return self.net.cli("hospital-a-registrar", "discharge", self.file(text, "stay.json"))["discharges"][0]
 
     def nothing_filed(self, number, why):

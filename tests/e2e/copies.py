@@ -15,7 +15,7 @@ COPY, TAKEN = "encounter_already_reported", "invoice_already_reported"
 
 
 def bill(net, number, invoice, amount, person=PERSON, has_code=True, hour=0):
-    bundle = bundles.stay(number, person, [("surgery", amount, "A")])
+    bundle = bundles.at_time_of(0, bundles.stay(number, person, [("surgery", amount, "A")]))
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = invoice
     claim["identifier"] = claim["identifier"][0 if has_code else 1:]

@@ -355,7 +355,7 @@ def two_numbers_for_one(net, full):
     shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "stay 00888 of this person overlaps")
     check(settle(net, numbered(net, person, "888", "142", 600))["corrected"], "a second stay is corrected as any other")
 
-    both = insured_stays.many_stays([person] * 2, 40)
+    both = bundles.at_time_of(40, insured_stays.many_stays([person] * 2, 40))
     for claim, invoice in zip(bundles.resources(both, "Claim"), ("0151", "151")):
         claim["identifier"] = [claim["identifier"][1] | {"value": invoice}]
     bundles.resources(both, "Claim")[1]["item"][0]["net"]["value"] = 110.0

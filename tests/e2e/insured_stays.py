@@ -38,14 +38,15 @@ def settled_bundle(_net, number, person, items, funds):
 
 
 def many_stays(persons, first_number=0):
-    """One bundle with a stay for each of these persons, of whom one may occur again; each stay has numbers of its own."""
+    """One bundle with a stay for each of these persons, of whom one may occur again; each stay has numbers and a time of its own."""
     first = bundles.stay(0, "PERSON", [("bed", 120.0, "A"), ("drug", 80.5, "B")])
     text = json.dumps(first["entry"], ensure_ascii=False)
     entries = []
     for number, person in enumerate(persons, first_number):
         entries += json.loads(text.replace("urn:uuid:0000", f"urn:uuid:{number + 1:04x}").replace("PERSON", person)
                               .replace("published-case", f"stay-{number}").replace("ZY-DEMO-00000", f"ZY-MANY-{number}")
-                              .replace('"90000000"', f'"{91000000 + number}"'))
+                              .replace('"90000000"', f'"{91000000 + number}"')
+                              .replace(json.dumps(bundles.period_of(0)), json.dumps(bundles.period_of(number))))
     return first | {"entry": entries}
 
 

@@ -16,8 +16,8 @@ INSURER, ADJUSTER, REGISTRAR = "insurer-a", "insurer-a-adjuster", "hospital-a-re
 SNAPSHOT_HEIGHTS = 8
 
 
-def stay(number, invoice, amount=1000.0, person=PERSON, has_code=True):
-    bundle = bundles.stay(number, person, [("surgery", amount, "A")])
+def stay(number, invoice, amount=1000.0, person=PERSON, has_code=True, copy_of=None):
+    bundle = bundles.at_time_of(copy_of or number, bundles.stay(number, person, [("surgery", amount, "A")]))
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = invoice
     claim["identifier"] = claim["identifier"][0 if has_code else 1:]
@@ -55,10 +55,10 @@ def is_held(net, claim):
 def late_version_under_another_number(net):
     paid_claim(net, 1, "3001")
     check_refused(report(net, 1, "3002"), "payable_already_decided")
-    check_refused(report(net, 2, "3002"), "encounter_already_reported")
+    check_refused(report(net, 2, "3002", copy_of=1), "encounter_already_reported")
     paid_claim(net, 3, "8001")
     check_refused(report(net, 3, "8001", amount=1200.0), "payable_already_decided")
-    check_refused(report(net, 4, "8001", amount=1200.0, has_code=False), "encounter_already_reported")
+    check_refused(report(net, 4, "8001", amount=1200.0, has_code=False, copy_of=3), "encounter_already_reported")
 
 
 def late_version_with_another_invoice(net):
@@ -66,12 +66,12 @@ def late_version_with_another_invoice(net):
     paid_claim(net, 5, "5001")
     check_refused(report(net, 5, "5001", person=OTHER), "payable_already_decided")
     check_refused(report(net, 5, "5002", amount=900.0, person=OTHER), "payable_already_decided")
-    check_refused(report(net, 7, "5001", person=OTHER, has_code=False), "encounter_already_reported")
+    check_refused(report(net, 7, "5001", person=OTHER, has_code=False, copy_of=5), "encounter_already_reported")
 
 
 def copy_before_its_original_in_a_file(net):
     paid_claim(net, 8, "8101")
-    copy, late = stay(9, "8102", amount=1100.0), stay(8, "8102", amount=1100.0)
+    copy, late = stay(9, "8102", amount=1100.0, copy_of=8), stay(8, "8102", amount=1100.0)
     late = json.loads(json.dumps(late).replace("urn:uuid:0000", "urn:uuid:0001").replace("published-case", "late"))
     answers = report_file(net, "both", copy | {"entry": copy["entry"] + late["entry"]})
     check_refused(answers[0], "encounter_already_reported")
@@ -84,14 +84,14 @@ def decided_while_the_correction_is_on_its_way(net):
         report(net, number, f"90{number}")
         time.sleep((number - 40) / 200)  # 0 to 50 ms, so that some correction meets the decision
         report(net, number, f"90{number}", person=OTHER)
-        check_refused(report(net, number + 1, f"90{number}", person=OTHER, has_code=False), "encounter_already_reported")
+        check_refused(report(net, number + 1, f"90{number}", person=OTHER, has_code=False, copy_of=number), "encounter_already_reported")
 
 
 def copies_at_the_same_moment(net):
     """Neither the number of the stay nor the invoice's code shows the chain that they are one bill."""
     with concurrent.futures.ThreadPoolExecutor() as pool:
         for number in range(20, 30, 2):
-            calls = [pool.submit(report, net, number + i, f"70{number}", has_code=i == 0) for i in (0, 1)]
+            calls = [pool.submit(report, net, number + i, f"70{number}", has_code=i == 0, copy_of=number) for i in (0, 1)]
             outcomes = sorted(call.result()["outcome"] for call in calls)
             network.check(outcomes == ["filed", "rejected"], f"one of them counts: {outcomes}")
 

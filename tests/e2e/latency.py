@@ -25,8 +25,8 @@ def stay(number):
                 {"system": "urn:oid:2.16.156.10011.1.3", "value": PERSON}]}},
         {"fullUrl": "urn:uuid:e", "resource": {
             "resourceType": "Encounter", "id": "e", "status": "finished",
-            "class": {"code": "IMP"}, "subject": person, "identifier": [{"value": number}],
-            "period": {"start": "2026-03-01T08:00:00+08:00", "end": "2026-03-05T10:00:00+08:00"}}},
+            "class": {"code": "IMP"}, "subject": person, "identifier": [{"value": f"stay-{number}"}],
+            "period": network.bundles.period_of(number)}},
         {"fullUrl": "urn:uuid:c", "resource": {
             "resourceType": "Claim", "id": f"invoice-{number}", "status": "active",
             "use": "claim", "type": {"coding": [{"code": "institutional"}]}, "patient": person,
@@ -38,7 +38,7 @@ def stay(number):
 def settled_ms(net, number):
     """Milliseconds from the request to the blocks in which the claim was opened and paid."""
     file = net.root / "stay.json"
-    file.write_text(json.dumps(network.bundles.as_of_today(stay(number))))
+    file.write_text(json.dumps(stay(number)))
     report = net.cli("hospital-a-registrar", "discharge", file)["discharges"][0]
     network.check(report["outcome"] == "filed", f"the discharge files a claim: {report}")
     claim = report["claims"][0]["claim"]
@@ -71,7 +71,7 @@ def test(make, options):
     print(json.dumps({"readings": summary}), flush=True)
     net.check_receipts()
     enrol(net)
-    stages = [settled_ms(net, f"stay-{i}") for i in range(DISCHARGES)]
+    stages = [settled_ms(net, i) for i in range(DISCHARGES)]
     print(json.dumps({"discharges": DISCHARGES,
                       "opened": percentiles([one["opened"] for one in stages]),
                       "paid": percentiles([one["claim_paid"] for one in stages])}), flush=True)

@@ -13,6 +13,7 @@ import shutil
 import signal
 import tempfile
 import time
+import zlib
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any, Callable, Iterator
@@ -44,6 +45,8 @@ def bill(number: str, person: str, step: Json, version: int = 1, **details: Any)
     encounter["identifier"][0]["value"] = number
     encounter["serviceType"]["text"] = f"ward {version}"  # a node takes an equal bill for a repeated one
     encounter["period"] = {"start": f"{step['from']}T00:00:01+08:00", "end": f"{step['to']}T00:00:02+08:00"}
+    if step["from"] == step["to"]:
+        encounter["period"] = bundles.period_of(zlib.crc32(number.encode()), step["from"])
     bundle["entry"] = [entry for entry in bundle["entry"] if entry["resource"] is not prototype]
     # A reversal names an invoice that is cancelled.
     invoices = step["invoices"] or [{"number": "cancelled", "public": "0", "items": [{"name": "charge", "class": "A", "amount": "1"}]}]

@@ -204,12 +204,24 @@ class Player:
             claim.decisions = answer["decisions"] if answer else claim.decisions
         return claim.new()
 
+    def accept_overlap(self, claim: Claim) -> bool:
+        """The stays of a case may overlap, and its amounts are those after an adjuster has accepted that."""
+        adjuster = f"{self.node(claim.policy)}-adjuster"
+        doubts = {one["code"] for one in self.city.ask(adjuster, f"/v1/claims/{claim.id}/options", {})["doubts"]}
+        if not doubts or doubts - {"probable_duplicate", "stays_overlap"}:
+            return False
+        self.city.net.cli(adjuster, "claim", "review", claim.id, "--reason", "both stays are real", "--pay-nothing")
+        claim.is_reviewed = True
+        return True
+
     def next_outcome(self, claim: Claim) -> str:
         def probe() -> str | None:
             state = self.state(claim)
             if claim.new() or self.read_decisions(claim):
                 return "payable"
-            return None if claim.is_reviewed else {"in_review": "person", "waiting_paper": "paper"}.get(state)
+            if claim.is_reviewed or (state == "in_review" and self.accept_overlap(claim)):
+                return None
+            return {"in_review": "person", "waiting_paper": "paper"}.get(state)
 
         return self.city.wait(f"{claim.policy} decides on {claim.stay}", probe)
 

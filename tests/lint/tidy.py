@@ -32,7 +32,7 @@ LAYERS = {
 # Subfolders in the order of their layers: each may include those before it. "" is the folder itself.
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
-    "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "payments", "claims",
+    "node": ["base", "store", "founding", "submit", "mesh", "monitoring", "pseudonyms", "correspondence", "attestation", "records", "payments", "duplicates", "claims",
              "cases", "discharges", "api", "counter", "accounts", "policies", "products", "governance", "reports", "audit", "desk", "persons", "pricing", "administration", "interfaces", "console", "maintenance", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way; src/sim is one program

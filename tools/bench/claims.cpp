@@ -17,8 +17,15 @@ constexpr auto kClaimAgainAfter = std::chrono::milliseconds(20);
 /// A claim that is not paid after this counts as dropped.
 constexpr std::uint64_t kClaimGiveUpUs = 60'000'000;
 
-/// A finished stay with one invoice.
-json stay(const std::string& person, const std::string& number, const std::string& day) {
+/// A finished stay with one invoice. The stays of a person follow each other, by `turn`: an
+/// adjuster would have to decide on those that overlap.
+json stay(const std::string& person, const std::string& number, const std::string& day,
+          std::uint64_t turn) {
+  const auto time = [&](std::uint64_t second) {
+    return fmt::format("{}T{:02}:{:02}:{:02}+08:00", day, second / 3600, second / 60 % 60,
+                       second % 60);
+  };
+  const std::uint64_t start = turn % 86'000 + 1;
   const json reference = {{"reference", "urn:uuid:p"}};
   const json amount = {{"value", 100.25}, {"currency", "CNY"}};
   // The patient paid all of it: a bill that does not say so waits for a paper.
@@ -29,14 +36,13 @@ json stay(const std::string& person, const std::string& number, const std::strin
       {"resourceType", "Patient"},
       {"id", "p"},
       {"identifier", {{{"system", "urn:oid:2.16.156.10011.1.3"}, {"value", person}}}}};
-  const json encounter = {
-      {"resourceType", "Encounter"},
-      {"id", "e"},
-      {"status", "finished"},
-      {"class", {{"code", "IMP"}}},
-      {"subject", reference},
-      {"identifier", {{{"value", number}}}},
-      {"period", {{"start", day + "T00:00:00+08:00"}, {"end", day + "T00:00:01+08:00"}}}};
+  const json encounter = {{"resourceType", "Encounter"},
+                          {"id", "e"},
+                          {"status", "finished"},
+                          {"class", {{"code", "IMP"}}},
+                          {"subject", reference},
+                          {"identifier", {{{"value", number}}}},
+                          {"period", {{"start", time(start)}, {"end", time(start + 1)}}}};
   const json invoice = {{"resourceType", "Claim"},
                         {"id", "invoice-" + number},
                         {"status", "active"},
@@ -80,7 +86,7 @@ std::optional<Claims::Followed> Claims::report(Crew& crew, Caller& caller, std::
   const std::uint64_t number = next_stay_++;
   const std::string body =
       stay(persons_.number(number % settings_.subjects), crypto::random_id<RequestId>().hex(),
-           contracts::civil_date_text(insurers_.front().today))
+           contracts::civil_date_text(insurers_.front().today), number / settings_.subjects)
           .dump();
   const double late_ms = static_cast<double>(crew.elapsed_us() - due_us) / 1000;
   const double due_ms = static_cast<double>(cli::now_ms().value) - late_ms;

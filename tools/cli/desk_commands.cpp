@@ -5,6 +5,8 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <utility>
 
 #include "cli/bill_view.h"
 #include "core/file.h"
@@ -37,10 +39,63 @@ std::string review_flags(const json& ruling, const BillMoney& unit) {
   return out.empty() ? "none" : out;
 }
 
+/// A bill of the route /v1/claims/{id}/options.
+void print_compared_bill(const json& bill, const BillMoney& unit) {
+  const auto amount = [&](const json& of, const char* name) {
+    if (of.at(name).is_null()) return std::string("-");
+    return (of.value("returned", false) ? "-" : "") +
+           fhir::format_money(number_at(of, name), unit.minor_digits, unit.currency);
+  };
+  print_filled(bill, "stay {encounter}, {admitted} to {discharged}");
+  fmt::print("; diagnoses: {}\n", listed(bill["diagnoses"], "none"));
+  input::Table table({{"item"}, {"code"}, {"class"}, {"amount", input::Align::right}});
+  for (const json& one : bill["items"]) {
+    table.add_row({text_at(one, "name"), text_at(one, "code"), text_at(one, "class"),
+                   amount(one, "amount_fen")});
+  }
+  for (const json& one : bill["invoices"]) {
+    table.add_row({"invoice " + text_at(one, "number"), "", "", amount(one, "total_fen")});
+  }
+  fmt::print("{}", table.text());
+}
+
+std::string shared_text(const json& other) {
+  static const std::map<std::string, std::string> kSigns = {
+      {"overlap", "the stays overlap"},
+      {"invoice_number", "the same invoice number"},
+      {"items_and_time", "the same items at the same time"},
+      {"items_and_number", "the same items and stay number"}};
+  std::string out;
+  for (const json& sign : other["signs"]) {
+    const auto found = kSigns.find(sign.get<std::string>());
+    if (found != kSigns.end()) out += found->second + "; ";
+  }
+  return out + fmt::format("days in common: {}", number_at(other, "common_days"));
+}
+
+void print_similar_bills(const json& answer, const BillMoney& unit) {
+  bool has_own = false;
+  for (const json& other : answer.value("similar_bills", json::array())) {
+    if (other.contains("obstacle")) {
+      fmt::print("\nthe bill of claim {} cannot be opened: {}\n", short_id(other["claim"]),
+                 text_at(other["obstacle"], "message"));
+    }
+    if (!other.contains("bill")) continue;
+    if (!std::exchange(has_own, true)) {
+      fmt::print("\nthis bill\n");
+      print_compared_bill(answer["bill"], unit);
+    }
+    fmt::print("\nclaim {} ({}) of {}: {}\n", short_id(other["claim"]), text_at(other, "state"),
+               text_at(other, "reporter_name"), shared_text(other));
+    print_compared_bill(other["bill"], unit);
+  }
+}
+
 void print_claim_options(const json& answer, const BillMoney& unit) {
   print_filled(answer, "claim {claim}: {state}; recorded at height {access_height:d}\n");
   if (answer.contains("obstacle")) print_filled(answer["obstacle"], "{message}\n");
   for (const json& doubt : answer["doubts"]) print_filled(doubt, "- {text_en}\n");
+  print_similar_bills(answer, unit);
   for (const json& question : answer["questions"]) {
     json names = json::array();
     for (const json& item : question["items"])
@@ -76,7 +131,10 @@ void add_claim_options(CLI::App& group, Context& context) {
   auto* options =
       group.add_subcommand("options", "The open questions of a claim, and what each answer pays");
   options->footer(
-      "One access is recorded in your name.\n\nExamples:\n  baolian claim options 41d0…\n  baolian "
+      "One access is recorded in your name. A bill that may be a duplicate is shown with the "
+      "other\n"
+      "bill, and the access to that one is recorded too.\n\nExamples:\n  baolian claim options "
+      "41d0…\n  baolian "
       "claim options 41d0… --answer C");
   const auto id = add_required(*options, "claim", "claim id");
   const auto answers = std::make_shared<std::vector<std::string>>();

@@ -208,7 +208,11 @@ std::string money_text(const json& answer, const char* name, const BillMoney& mo
   return fhir::format_money(number_at(answer, name), money.minor_digits, money.currency);
 }
 
-void print_other_payouts(const json& answer, const BillMoney& money) {
+/// What speaks against the payout.
+void print_objections(const json& answer, const BillMoney& money) {
+  for (const json& one : answer.value("doubts", json::array())) {
+    print_filled(one, "note: {text_en} (see 'claim options')\n");
+  }
   for (const json& one : answer.value("other_payouts", json::array())) {
     std::string expense = fhir::format_money(number_at(one, "amount_fen"), money.minor_digits, "");
     std::erase(expense, ',');
@@ -220,17 +224,19 @@ void print_other_payouts(const json& answer, const BillMoney& money) {
   }
 }
 
-/// Only a person at a terminal is asked; a program finds `other_payouts` in the answer.
+/// Only a person at a terminal is asked; a program has `other_payouts` and `doubts`.
 Result<void> confirm_payout(const Context& context, const json& proposal) {
   const bool can_ask = !context.json && ::isatty(STDIN_FILENO) != 0;
-  if (!can_ask || proposal["other_payouts"].empty()) return ok();
+  const bool has_doubts = !proposal.value("doubts", json::array()).empty();
+  if (!can_ask || (proposal["other_payouts"].empty() && !has_doubts)) return ok();
   const BillMoney money = bill_money(context);
-  print_other_payouts(proposal, money);
+  print_objections(proposal, money);
   fmt::print("Sign the decision that pays {}? [y/N]\n", money_text(proposal, "payable_fen", money));
   std::fflush(stdout);
   std::string typed;
   std::getline(std::cin, typed);
   if (typed == "y" || typed == "Y" || typed == "yes") return ok();
+  if (has_doubts) return fail(Errc::bad_argument, "nothing was signed; see 'claim options'");
   return fail(
       Errc::bad_argument,
       "nothing was signed; decide again, with --expense if the items belong to that liability");
@@ -257,7 +263,7 @@ Result<json> review(Context& context, const ReviewOptions& options) {
   for (const char* name :
        {"payable_fen", "billed_fen", "withheld", "content", "content_alone", "content_hash",
         "due_ms", "explanation_zh", "explanation_en", "persons_needed", "reasons", "difference_fen",
-        "kept_fen", "benefit_fen", "bill_version", "payee", "other_payouts"}) {
+        "kept_fen", "benefit_fen", "bill_version", "payee", "other_payouts", "doubts"}) {
     if (proposal.contains(name)) answer[name] = proposal[name];
   }
   answer["claim"] = options.claim;
@@ -284,7 +290,7 @@ void print_preview(const Context& context, const ReviewOptions& options, const j
   fmt::print("{}{} pays {}{}. {} must sign.\n", change, options.verdict,
              money_text(answer, "payable_fen", money), declined,
              number_at(answer, "persons_needed") > 1 ? "Two adjusters" : "One adjuster");
-  print_other_payouts(answer, money);
+  print_objections(answer, money);
   if (answer.contains("policy_note")) {
     print_filled(answer, "note: staff decides the claims of this policy: {policy_note}\n");
   }
@@ -296,7 +302,7 @@ void print_review(const Context& context, const ReviewOptions& options, const js
              exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
   const BillMoney money = bill_money(context);
   fmt::print("{}", payout_change_text(answer, money.currency));
-  print_other_payouts(answer, money);
+  print_objections(answer, money);
   if (answer.contains("waits_for")) {
     print_filled(answer, "signed; it is posted by itself. Waits for: {waits_for}\n");
   }

@@ -35,12 +35,25 @@ def cover():
 def as_of_today(bundle):
     """The same bundle with all dates of today but those of birth; stays begin and end in its first seconds."""
     day = today().isoformat()
-    time = r"\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)"
+    time = rf"(?!{day}T00:00:0\d\.)\d{{4}}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)"  # but those of period_of()
     text = json.dumps(bundle, ensure_ascii=False)
     text = re.sub(rf'("end": "){time}"', rf'\g<1>{day}T00:00:02+08:00"', text)
     text = re.sub(rf'(?<!"birthDate": )"{time}"', f'"{day}T00:00:01+08:00"', text)
     text = re.sub(r'(?<!T00:00:02\+08:00)(?<!"birthDate": )"\d{4}-\d\d-\d\d"', f'"{day}"', text)
     return json.loads(text)
+
+
+def period_of(number: int, day: object = None) -> dict:
+    """A millisecond in the first seconds of the day for each number. An adjuster would have to decide on stays of a person that overlap."""
+    start = 1000 + number % 8000
+    return {name: f"{day or today()}T00:00:{ms / 1000:06.3f}+08:00" for name, ms in (("start", start), ("end", start + 1))}
+
+
+def at_time_of(number: int, bundle: dict) -> dict:
+    """Gives the stays of the bundle the time of the stay with this number, as a copy has it."""
+    for encounter in resources(bundle, "Encounter"):
+        encounter["period"] = period_of(number)
+    return bundle
 
 
 def product(name):
@@ -91,7 +104,7 @@ def item_of(prototype, sequence, name, amount, catalogue_class, code=None):
 
 
 def copy_for(number: int, person: str, example: str = "published_case") -> dict:
-    """An example as a stay of `person`. `number` makes encounter and invoice its own."""
+    """An example as a stay of `person`. `number` makes encounter, time and invoice its own."""
     bundle = read(example)
     for patient in resources(bundle, "Patient"):
         for identifier in patient["identifier"]:
@@ -99,6 +112,7 @@ def copy_for(number: int, person: str, example: str = "published_case") -> dict:
                 identifier["value"] = person
     for encounter in resources(bundle, "Encounter"):
         encounter["identifier"][0]["value"] = f"ZY-DEMO-{number:05}"
+        encounter["period"] = period_of(number)
     claim = resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = f"{90000000 + number}"
     return bundle

@@ -79,6 +79,14 @@ Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall&
 
 }  // namespace
 
+json bill_doubts_json(const std::vector<BillDoubt>& doubts) {
+  json out = json::array();
+  for (const BillDoubt& one : doubts) {
+    out.push_back({{"code", one.code}, {"text_zh", one.text_zh}, {"text_en", one.text_en}});
+  }
+  return out;
+}
+
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
                                     const Proposal& proposal) {
   TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
@@ -102,6 +110,7 @@ Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
   out["persons_needed"] = proposal.persons_needed;
   out["explanation_zh"] = proposal.explanation_zh;
   out["explanation_en"] = proposal.explanation_en;
+  out["doubts"] = bill_doubts_json(proposal.doubts);
   const auto claim = contracts::find_claim(call.services.state(), id);
   TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
   if (note) out["policy_note"] = note->reason;

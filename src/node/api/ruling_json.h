@@ -10,6 +10,7 @@
 
 namespace baolian::node {
 
+struct BillDoubt;
 struct Proposal;
 
 Fields ruling_fields();
@@ -20,6 +21,7 @@ Fields ruling_fields();
 Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
 
 // In review_routes.cpp.
+nlohmann::json bill_doubts_json(const std::vector<BillDoubt>& doubts);
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
                                     const Proposal& proposal);
 /// The signed proposals for the decision that the claim waits for, by content hash. It omits a

@@ -275,6 +275,7 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
       claimants_(stores.claimants),
       pending_(stores.pending),
       work_(stores.work),
+      index_(stores.index),
       ask_history_(stores.ask_history),
       signatures_(services, stores.pending),
       idle_workers_(threads),
@@ -597,12 +598,15 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
       out.file.input(out.kept.file.standings, std::move(accumulators), out.kept.file.ruling);
   TRY(contracts::check_ruling(input));
   out.decision = contracts::decide(input);
+  TRY(const bool has_doubt, ruling ? Result<bool>(false) : has_bill_doubt(out, input));
   if (is_outdated) {
     leave_to_person(out.decision, ReasonCode::ruling_outdated);
   } else if (!ruling && is_prescription_filled(out)) {
     leave_to_person(out.decision, ReasonCode::prescription_filled);
   } else if (!ruling) {
     keep_from_program(services_, out.file, out.decision, out.kept.file.ruling.has_value());
+    // No reason is stored: the engines have none for it, and the hospital must not learn it.
+    if (has_doubt) leave_to_person(out.decision);
   }
   TRY(complete(out));
   return out;

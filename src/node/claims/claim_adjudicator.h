@@ -29,6 +29,7 @@
 #include "node/claims/countersignatures.h"
 #include "node/claims/pending_decisions.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/duplicates/bill_doubts.h"
 #include "node/submit/submitter.h"
 #include "replica/work_queue.h"
 
@@ -38,6 +39,7 @@ struct DecisionVoided;
 
 namespace baolian::node {
 
+class ClaimIndex;
 class PaymentOutbox;
 
 /// A decision that an adjuster of the insurer is to sign.
@@ -55,6 +57,7 @@ struct Proposal {
   std::vector<BalanceOpening> payouts;  ///< open the content's lines, so a signer can check the sum
   BalanceOpening kept;                  ///< opens its kept part
   BalanceOpening benefit;               ///< opens its fixed benefits
+  std::vector<BillDoubt> doubts;        ///< of the node, if the ruling accepts the bill
 };
 
 /// What adjusters ruled about the person's history in another claim of the same unbroken cover.
@@ -74,6 +77,7 @@ struct CaseLook {
   bool is_at_counter = false;
   bool is_hospital_silent = false;
   std::optional<HistoryRuling> against_bureau{};
+  Comparison comparison{};  ///< with the person's other bills; only while the claim is in review
 };
 
 /// Who gets the difference if this decision is made now.
@@ -117,6 +121,7 @@ class ClaimAdjudicator {
     const ClaimantIndex& claimants;
     PendingDecisions& pending;
     ClaimWork& work;
+    const ClaimIndex& index;
     /// Asks the bureaus about the person of a claim. Null: none is asked.
     std::function<Result<HistoryAnswer>(const ClaimId&, const std::string&)> ask_history = nullptr;
   };
@@ -274,6 +279,10 @@ class ClaimAdjudicator {
   friend bool may_pay_otherwise(const Services&, const claims::ClaimRows&);
 
   // review_decisions.cpp
+  Result<Comparison> compare_bill(const CaseFile& file, bool for_program);
+  Result<bool> has_bill_doubt(const Draft& draft, const contracts::DecisionInput& input);
+  Result<Proposal> with_duplicates(Proposal proposal, const CaseFile& file,
+                                   const std::optional<contracts::Ruling>& ruling);
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
   Result<OperationOutcome> try_to_post(const Hash& name);
   Result<OperationOutcome> post_applied(const contracts::ClaimsDecide& content,
@@ -284,8 +293,10 @@ class ClaimAdjudicator {
   const ClaimantIndex& claimants_;
   PendingDecisions& pending_;
   ClaimWork& work_;
+  const ClaimIndex& index_;
   const decltype(Stores::ask_history) ask_history_;
   Countersignatures signatures_;
+  DuplicateCheck duplicates_{services_};
   mutable std::mutex mutex_;
   std::condition_variable turn_;
   std::set<PolicyId> busy_;

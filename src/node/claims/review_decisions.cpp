@@ -1,13 +1,16 @@
-/// ClaimAdjudicator: decisions by persons. Signed ones are stored and posted once countersigned.
+/// ClaimAdjudicator: decisions by persons, and the doubts for which a bill goes to them. Signed
+/// decisions are stored and posted once countersigned.
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "fhir/dates.h"
 #include "node/base/refusal.h"
 #include "node/claims/claim_adjudicator.h"
+#include "node/claims/claim_index.h"
 #include "node/claims/term_facts.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/consent_forms.h"
@@ -202,6 +205,39 @@ std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& de
   return decision.outcome == Outcome::payable && (file.claim.reviews > 0 || is_large) ? 2 : 1;
 }
 
+Result<Comparison> ClaimAdjudicator::compare_bill(const CaseFile& file, bool for_program) {
+  // A complete index has each claim before it is decided, so the newest block need not be awaited.
+  if (!index_.is_complete()) TRY(index_.wait());
+  return duplicates_.compare({file.id, file.claim}, file.encounter, file.payload, for_program);
+}
+
+/// Whether a person must decide although the engine has computed a payout. A bill is looked at once
+/// for each version. A duplicate that pays nothing still counts if it uses up a deductible, and a
+/// payout may always fall.
+Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
+                                              const contracts::DecisionInput& input) {
+  if (draft.standing && !draft.file.settlement.is_corrected) return false;
+  TRY(const Comparison comparison, compare_bill(draft.file, /*for_program=*/true));
+  const contracts::Decision& decision = draft.decision;
+  if (decision.outcome != Outcome::payable) return false;
+  if (claims::decision_with_self_pay(input, decision)) return true;
+  const std::optional<contracts::Decision>& standing = draft.file.settlement.standing;
+  const std::uint64_t due = decision.payable - decision.kept();
+  const bool falls = standing && due < standing->payable - standing->kept();
+  const bool counts = due > 0 || decision.before != decision.after;
+  return comparison.is_duplicate() && counts && !falls;
+}
+
+/// An adjuster who signs for another reason must not pay a duplicate unawares.
+Result<Proposal> ClaimAdjudicator::with_duplicates(Proposal proposal, const CaseFile& file,
+                                                   const std::optional<contracts::Ruling>& ruling) {
+  if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return proposal;
+  TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
+  if (comparison.similar.empty()) return proposal;
+  std::ranges::move(duplicate_doubts(comparison), std::back_inserter(proposal.doubts));
+  return proposal;
+}
+
 Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
                                            const contracts::MemberState& adjuster, Height look) {
   using contracts::ReviewDecision;
@@ -216,10 +252,12 @@ Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
   Result<void> ready = check_decider(services_, claim, adjuster.member.signing_key);
   if (ready) ready = check_turn(services_, id);
   if (ready) ready = open_sums(out);
-  if (!ready) {
-    out.obstacle = ready.error();
+  auto comparison = ready ? compare_bill(out.file, /*for_program=*/false) : ready.error();
+  if (!comparison) {
+    out.obstacle = comparison.error();
     return out;
   }
+  out.comparison = *std::move(comparison);
   if (check_undecided(services_, id, claim)) out.verdicts.push_back(ReviewDecision::accept);
   if (check_expressible(services_, claim, {ReviewDecision::ask_paper, ""})) {
     out.verdicts.push_back(ReviewDecision::ask_paper);
@@ -263,8 +301,11 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   // Adjusters sign both forms now. Without a countersignature they would have to sign again.
   if (pays) TRY(leave_uncountersigned(drafted));
   proposal.content_alone = drafted.kept.file.content;
-  return shown_proposal(pending_.propose(proposal), proposal, drafted.file, drafted.kept,
-                        drafted.decision);
+  Proposal out = shown_proposal(pending_.propose(proposal), proposal, drafted.file, drafted.kept,
+                                drafted.decision);
+  out.doubts = self_pay_doubts(
+      drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruling));
+  return with_duplicates(std::move(out), drafted.file, ruling);
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,
@@ -281,7 +322,8 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
   TRY(CaseFile file, open_case(services_, contents_, id, &adjuster, look));
   TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
   TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
-  return shown_proposal(content_hash, *found, file, kept, decision);
+  return with_duplicates(shown_proposal(content_hash, *found, file, kept, decision), file,
+                         kept.file.ruling);
 }
 
 Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& content_hash,

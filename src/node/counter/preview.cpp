@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
 #include "contracts/membership/membership.h"
@@ -86,12 +87,17 @@ class PreviewRound {
     add_unbroken_cover(services.state(), file_.product, policy,
                        services.pseudonyms.known(file_.payload.person.value),
                        file_.settlement.terms);
-    const contracts::Decision decision = contracts::decide(file_.input(left_, {}, std::nullopt));
+    const contracts::DecisionInput input = file_.input(left_, {}, std::nullopt);
+    const contracts::Decision decision = contracts::decide(input);
     if (decision.outcome != contracts::Outcome::payable) {
       out.state = decision.outcome == contracts::Outcome::needs_paper
                       ? PreviewState::needs_paper
                       : PreviewState::person_decides;
       return set_reason(out, waiting_text(decision.reasons));
+    }
+    if (claims::decision_with_self_pay(input, decision)) {
+      out.state = PreviewState::person_decides;
+      return set_reason(out, kSelfPayPart);
     }
     if (!waits_for_.empty()) {
       return set_reason(

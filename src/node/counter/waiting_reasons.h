@@ -34,6 +34,9 @@ Result<ReasonsAnswer> answer_reasons(const Services& services, const Institution
 
 inline const CounterText kNoProgramMayRead{"患者未同意程序自动调阅账单，由保险公司人工审核",
                                            "the person's consent lets no program read the bill"};
+inline const CounterText kSelfPayPart{
+    "有非丙类项目注明了自费金额，请将该金额单列为丙类项目",
+    "an item that is not of class C has a self-pay part; send that part as an item of class C"};
 inline const CounterText kInsurerOffline{"保险公司节点未连接",
                                          "the insurer's node is not connected"};
 

@@ -17,6 +17,7 @@
 #include "node/desk/case_json.h"
 #include "node/desk/claim_questions.h"
 #include "node/desk/desk_routes.h"
+#include "node/desk/similar_bills.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/staff_note.h"
@@ -157,8 +158,11 @@ Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruli
 }
 
 json doubts_json(const CaseLook& look) {
-  json out = json::array();
-  if (look.verdicts.empty()) return out;
+  if (look.verdicts.empty()) return json::array();
+  std::vector<BillDoubt> of_node = duplicate_doubts(look.comparison);
+  std::ranges::move(self_pay_doubts(input_of(look, Ruling{ReviewDecision::accept, "…"})),
+                    std::back_inserter(of_node));
+  json out = bill_doubts_json(of_node);
   if (const auto& ruled = look.against_bureau) {
     const std::string claim = ruled->claim.hex().substr(0, 8);
     const std::string zh = ruled->is_pre_existing ? "属于" : "不属于";
@@ -285,6 +289,9 @@ Result<std::string> show_options(const PendingDecisions& pending, const ApiCall&
   if (look.obstacle)
     out["obstacle"] = {{"code", errc_name(look.obstacle->code)},
                        {"message", look.obstacle->context}};
+  // Each access to a decided claim is a new entry, so a look that goes on does not repeat it.
+  const bool goes_on = access != 0 && out["access_height"] == access;
+  TRY(out["similar_bills"], desk::similar_bills_json(call, look.comparison, !goes_on));
   add_staff_facts(services, file, out);
   TRY(out["proposals"], signed_proposals(services, pending, file));
   TRY(add_questions(call, look, asked, out));
@@ -348,8 +355,10 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
            "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
            "total_fen:int has_payment_split:bool basic_insurance_fen:int other_funds_fen:int "
            "bill_version:int kind interim:bool registration?:{number code} prescription?:{hospital "
-           "number day:text|null days_of_supply:int|null}} doubts:[{code "
-           "text_zh text_en}] "
+           "number day:text|null days_of_supply:int|null}} doubts:[Doubt] "
+           "similar_bills:[{claim? state?:ClaimState reporter_name? common_days?:int "
+           "signs?:['overlap'|'invoice_number'|'items_and_time'|'items_and_number'] bill?:Bill "
+           "obstacle?:{code message}}] "
            "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
            "liability:int choices:[{choice payable_fen:int ...PayoutChange "
            "lines:[PayoutLine={liability:int "

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <future>
 
+#include "claims/self_pay.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
@@ -283,7 +284,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
   if (follows_wrong_person(services_, earlier)) {
     add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
   }
-  for (const auto& one : payload.problems) out.problems.push_back(contracts::problem_text(one));
+  out.problems = claims::problem_texts(payload);
   const auto other =
       services_.rules().has_settlement ? stores_.reported.find_other_person(payload) : std::nullopt;
   if (other) add_to_message(out.message, wrong_person_advice(*other));

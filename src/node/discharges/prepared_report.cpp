@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "claims/self_pay.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/commitment.h"
@@ -143,8 +144,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.hashes = hashes;
-  for (const auto& problem : payload.problems)
-    out.problems.push_back(contracts::problem_text(problem));
+  out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   const bool is_correction = earlier && takes_corrections(services_, *earlier);
   if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;

@@ -28,7 +28,9 @@ constexpr const char* kSharedObjects[] = {
     "ProposedDecision={claim outcome ...Amounts access_height:int content content_hash kind:int "
     "content_alone? due_ms:int persons_needed:int explanation_zh explanation_en policy_note? "
     "bill_base64? papers?:[text] payouts:[{amount_fen:int blinding}] kept_blinding "
-    "benefit_blinding}",
+    "benefit_blinding doubts:[Doubt]}",
+    // bill_doubts_json()
+    "Doubt={code text_zh text_en}",
     // payout_json()
     "Payout={outcome ruling:Ruling|null payable_fen:int ...PayoutChange paid_before_fen:int "
     "lines:[PayoutLine] "

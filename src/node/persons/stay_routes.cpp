@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
@@ -228,8 +229,6 @@ json bill_summary(const contracts::ClaimPayload& bill) {
     unclassified.push_back(
         {{"item", i}, {"name", item.name}, {"amount_fen", item.amount.value_or(0)}});
   }
-  json problems = json::array();
-  for (const auto& one : bill.problems) problems.push_back(contracts::problem_text(one));
   return {{"number", bill.encounter_number},
           {"person", vault::normalize_person_id(bill.person.value)},
           {"admitted", contracts::civil_date_text(bill.admitted_day)},
@@ -244,7 +243,7 @@ json bill_summary(const contracts::ClaimPayload& bill) {
           {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
           {"items", bill.items.size()},
           {"items_without_class", unclassified},
-          {"problems", problems}};
+          {"problems", claims::problem_texts(bill)}};
 }
 
 Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/pseudonyms/pseudonyms.h"
+#include "node/store/compared_bills.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -62,6 +63,17 @@ void add_amended_stay(const Services& services, const EncounterId& id, const Enc
   for (const auto& one : stay.records) changes.put(kStaysOfRecords, one.record, id);
 }
 
+/// The chain does not have an institution yet whose node is reading the blocks before its entry.
+bool may_be_insurer(const Services& services) {
+  const auto own = contracts::find_institution(services.state(), services.self);
+  return !own || own->is(ledger::InstitutionKind::insurer);
+}
+
+void add_days(const EncounterId& id, const EncounterState& stay, Changes& changes) {
+  if (stay.kind != contracts::ReportKind::inpatient_discharge) return;
+  for (const DayTag& tag : stay.day_tags) changes.put(kStaysOfDays, {start_of(tag), id}, {});
+}
+
 /// Commits at once, because the person of a bill is found by its stay.
 void add_own_stay(const Services& services, const EncounterId& id) {
   const auto stay = contracts::find_encounter(services.state(), id);
@@ -97,11 +109,13 @@ void build_record_index(const Services& services) {
     const auto claim = decode<ClaimState>(row.value);
     if (claim) add_claim(services.state(), keys::last_id<ClaimId>(row.key), *claim, changes);
   });
+  const bool needs_days = may_be_insurer(services);
   read("encounter/", [&](const ledger::KeyValue& row) {
     const auto stay = decode<EncounterState>(row.value);
     if (!stay) return;
     const auto id = keys::last_id<EncounterId>(row.key);
     add_amended_stay(services, id, *stay, changes);
+    if (needs_days) add_days(id, *stay, changes);
     if (stay->reporter == services.self) changes.put(kStaysOfRecords, stay->payload.record, id);
   });
   read("record/", [&](const ledger::KeyValue& row) {
@@ -140,6 +154,10 @@ void index_records(const Services& services, const ledger::Event& event) {
   } else if (const auto amended = event_as<contracts::EncounterAmended>(event)) {
     const auto stay = contracts::find_encounter(services.state(), amended->encounter);
     if (stay) add_amended_stay(services, amended->encounter, *stay, changes);
+    if (stay && may_be_insurer(services)) add_days(amended->encounter, *stay, changes);
+  } else if (const auto filed = event_as<contracts::Filed>(event)) {
+    const auto stay = contracts::find_encounter(services.state(), filed->encounter);
+    if (stay && may_be_insurer(services)) add_days(filed->encounter, *stay, changes);
   }
   const auto kind = static_cast<contracts::EventKind>(event.kind);
   const bool is_filing = kind == contracts::Filed::kKind;

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "node/store/compared_bills.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/history_answers.h"
 #include "node/store/paid_policies.h"
@@ -50,6 +51,7 @@ inline constexpr std::array kTables = {
     info_of(kHeldStays, "staff-reviews", false),
     info_of(kClosedCases, "staff-reviews", false),
     info_of(kSamePersons, "staff-reviews", false),
+    info_of(kComparedBills, "", true),
     info_of(kAuditQuestions, "questions", false),
     info_of(kBillOrders, "questions", false),
     info_of(kDecisions, "openings", true),

@@ -335,6 +335,10 @@ export const problemWords = defineWords({
     '各方支付之和与总额不符，可能漏填了基金',
     'the payments do not add up to the total; a fund may be missing',
   ],
+  self_pay_part: [
+    '甲、乙类项目注明了自费金额，请将该金额单列为丙类项目',
+    'an item of class A or B has a self-pay part; send that part as an item of class C',
+  ],
   self_pay_exceeds_amount: ['自付金额大于项目金额', 'a self-paid part exceeds its item'],
   discharged_before_admitted: ['出院时间早于入院时间', 'the discharge is before the admission'],
   time_without_hours: ['入院或出院时间只有日期', 'admission or discharge has no time of day'],

@@ -72,7 +72,9 @@ function Sums({ look }: Props) {
         const sum = items.reduce((all, item) => all + (item.invoice === index ? (signedFen(item) ?? 0) : 0), 0);
         return (
           <>
-            {invoices.length > 1 && <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />}
+            {(invoices.length > 1 || look.similar_bills.length > 0) && (
+              <SumRow title={`${words.invoice} ${one.number}`} fen={one.total_fen} look="soft" />
+            )}
             {sum !== one.total_fen && <SumRow title={words.itemsSum} fen={sum} look="warn" />}
           </>
         );

@@ -12,6 +12,7 @@ import { maySend } from './letters';
 import { workWords } from './list_words';
 import { type Claim, type Look, liabilityMark, nameOf, onNewestBill, otherDoubts, type Timeline } from './model';
 import { PayoutCases } from './payout_cases';
+import { SimilarBills } from './similar_bills';
 import { Steps } from './steps';
 
 const DOUBTS_SHOWN = 20;
@@ -126,6 +127,7 @@ function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Lo
         <div class="stack">
           {version > 1 && <Versions id={claim.claim} newest={version} isOpen />}
           <Bill {...shown} />
+          <SimilarBills look={opened} />
           <Shares {...shown} />
         </div>
         <div class="stack">
