@@ -1,3 +1,4 @@
 baolian_test(baolian_claims_test LABEL unit
-  SOURCES bill_comparison_test.cpp decision_sums_test.cpp next_steps_test.cpp stay_money_test.cpp
+  SOURCES decision_sums_test.cpp next_steps_test.cpp stay_money_test.cpp
   LINK baolian::claims)
+baolian_test(baolian_duplicates_test LABEL unit SOURCES bill_comparison_test.cpp LINK baolian::claims)
