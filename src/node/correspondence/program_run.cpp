@@ -9,8 +9,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <chrono>
+#include <string_view>
 #include <thread>
 
 #include "core/assert.h"
@@ -40,6 +42,23 @@ Result<files::Descriptor> memory_file(BytesView bytes) {
   return out;
 }
 
+/// Beginnings of the variables that name the node's credentials, folders and sockets
+/// (systemd.exec(5)). All others stay: an operator sets some for the programs.
+constexpr auto kVariablesOfNode = std::to_array<std::string_view>(
+    {"CREDENTIALS_DIRECTORY=", "STATE_DIRECTORY=", "NOTIFY_SOCKET=", "LISTEN_FDS=", "LISTEN_PID=",
+     "LISTEN_FDNAMES=", "JOURNAL_STREAM="});
+
+std::vector<char*> environment_of_program() {
+  std::vector<char*> out;
+  for (char** at = environ; *at != nullptr; ++at) {
+    const std::string_view variable = *at;
+    const auto is_it = [&](std::string_view one) { return variable.starts_with(one); };
+    if (std::ranges::none_of(kVariablesOfNode, is_it)) out.push_back(*at);
+  }
+  out.push_back(nullptr);
+  return out;
+}
+
 /// Starts the program in its own process group, with default signals and no file of the node.
 Result<pid_t> start_program(const std::vector<std::string>& command, int input, int output) {
   std::vector<char*> arguments;
@@ -66,8 +85,8 @@ Result<pid_t> start_program(const std::vector<std::string>& command, int input, 
   ::posix_spawnattr_setflags(
       &attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   pid_t pid = 0;
-  const int error =
-      ::posix_spawn(&pid, arguments.front(), &files, &attributes, arguments.data(), environ);
+  const int error = ::posix_spawn(&pid, arguments.front(), &files, &attributes, arguments.data(),
+                                  environment_of_program().data());
   ::posix_spawnattr_destroy(&attributes);
   ::posix_spawn_file_actions_destroy(&files);
   if (error != 0) {

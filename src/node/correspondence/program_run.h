@@ -1,4 +1,5 @@
-/// Runs a program without a shell. It gets the input on stdin.
+/// Runs a program without a shell. It gets the input on stdin, and the node's environment without
+/// what systemd gave to the node itself.
 #pragma once
 
 #include <atomic>
