@@ -32,5 +32,10 @@ install(FILES ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION ${documents})
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs ${CMAKE_SOURCE_DIR}/examples DESTINATION ${documents})
 install(FILES node.toml DESTINATION ${documents}/examples)
 install(DIRECTORY prometheus DESTINATION ${documents}/packaging OPTIONAL PATTERN *-test.yml EXCLUDE)
+install(CODE "
+  execute_process(
+    COMMAND \"${Python3_EXECUTABLE}\" -B \"${CMAKE_CURRENT_SOURCE_DIR}/documents.py\"
+            \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${documents}\"
+    COMMAND_ERROR_IS_FATAL ANY)")
 
 include(${CMAKE_CURRENT_SOURCE_DIR}/debian.cmake)

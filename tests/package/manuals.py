@@ -101,6 +101,13 @@ def configuration_problems(root):
         yield f"packaging/node.toml lacks {known - named}; the node lacks {named - known}"
 
 
+def link_problems(root):
+    for page in (root / "usr/share/doc/baolian").rglob("*.md"):
+        for target in re.findall(r"]\(([^)#:\s]+)[#)]", page.read_text(encoding="utf-8")):
+            if not (page.parent / target).exists():
+                yield f"{page.name} has a link to {target}, which the package lacks"
+
+
 def main():
     package = max(pathlib.Path(sys.argv[1]).glob("*.deb"), key=lambda file: file.stat().st_mtime)
     problems = []
@@ -114,7 +121,7 @@ def main():
                 *completion_problems(root, name, commands),
             ]
             print(f"{name}: {len(commands)} commands compared")
-        problems += configuration_problems(root)
+        problems += [*configuration_problems(root), *link_problems(root)]
     print("\n".join(problems))
     return 1 if problems else 0
 
