@@ -8,8 +8,8 @@ namespace {
 constexpr std::array kCodes = std::to_array<CodeEntry>({
     {Code::applied, "applied", "The operation was applied.", "Nothing."},
     {Code::sender_unknown, "sender_unknown", "No member has the key that signed the transaction.",
-     "Use the key of a member in the genesis; none can be registered later. The transaction had no "
-     "effect and its nonce is still free."},
+     "Use the key of a member, or have this one enrolled (since protocol version 2). The "
+     "transaction had no effect and its nonce is still free."},
     {Code::sender_not_valid, "sender_not_valid",
      "The sender's membership does not hold at the block's time.",
      "Use a key whose validity includes now."},

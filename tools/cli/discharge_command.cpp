@@ -238,6 +238,11 @@ void print_discharges(const json& answer) {
       if (!message.empty()) fmt::print("  {}\n", message);
     } else if (!discharge.value("message", "").empty()) {
       print_filled(discharge, "  note: {message}\n");
+    } else if (discharge.value("outcome", "") == "unfiled" &&
+               !discharge.value("corrected", false)) {
+      fmt::print(
+          "  note: this node knows no paid policy of the person that covers the days of the "
+          "stay\n");
     }
   }
   const auto& skipped = answer.value("skipped", json::array());

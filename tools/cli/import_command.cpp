@@ -169,9 +169,9 @@ class PartSender {
     }
     if (!answer) {
       return fail(answer.error().code,
-                  fmt::format("{}; {} of {} persons are done. The same command goes on from there, "
-                              "and insures nobody twice",
-                              answer.error().context, done_, persons_));
+                  fmt::format("{}; {} of {} persons are done, and the next {} may be. The same "
+                              "command goes on from there, and insures nobody twice",
+                              answer.error().context, done_, persons_, count));
     }
     done_ += count;
     if (tools::ProgressBar::is_wanted()) {
