@@ -1,6 +1,6 @@
 /// baoliand(8): one node. Thin: reads the configuration and the passphrase, starts the node, waits
 /// for a signal. With --reindex: makes the index of a stopped node's chain again; with --compact:
-/// rewrites its store.
+/// rewrites its store; with --repair: opens its damaged local database.
 #include <fmt/format.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -25,6 +25,7 @@
 #include "node/base/version.h"
 #include "node/maintenance/compact.h"
 #include "node/maintenance/reindex.h"
+#include "node/maintenance/repair.h"
 #include "node/monitoring/health.h"
 #include "node/node.h"
 #include "node/openapi_of_program.h"
@@ -89,6 +90,7 @@ struct Options {
   bool join = false;
   bool reindex = false;
   bool compact = false;
+  bool repair = false;
 };
 
 /// Bounds the writing to the terminal: a picture every so many blocks.
@@ -138,6 +140,22 @@ Result<void> compact(const std::string& config_file) {
               static_cast<double>(done.bytes_after) / kMib,
               static_cast<double>(done.bytes_before) / kMib,
               static_cast<double>(elapsed.ms()) / 1000);
+  return ok();
+}
+
+Result<void> repair(const Options& options) {
+  TRY(const node::Config config, config_of_stopped_node(options.config_file));
+  TRY(const crypto::Secret passphrase, read_passphrase(config, options.passphrase_fd));
+  TRY(const auto copy, node::repair_local_store(config, passphrase));
+  if (!copy) {
+    std::puts("local/ opens as it is; nothing was changed");
+    return ok();
+  }
+  std::printf(
+      "local/ has its rows from before the damage; later ones are lost, and so are all tokens and "
+      "one-time codes. A copy of the damaged files is in %s. Now run 'baolian restore BACKUP "
+      "--missing' with the newest backup\n",
+      copy->c_str());
   return ok();
 }
 
@@ -293,7 +311,8 @@ void print_openapi() {
 
 /// Why the program ends. A node says it in its log, the other commands at the terminal.
 void report_end(const Options& options, const std::string& why) {
-  const bool is_node = !options.check_only && !options.reindex && !options.compact;
+  const bool is_node =
+      !options.check_only && !options.reindex && !options.compact && !options.repair;
   if (is_node) return node::log_fatal(why);
   std::fprintf(stderr, "baoliand: %s\n", why.c_str());
 }
@@ -322,6 +341,9 @@ int main(int argc, char** argv) {
   app.add_flag("--compact", options.compact,
                "rewrite the stopped node's store without what is erased or loosely packed, and "
                "exit");
+  app.add_flag("--repair", options.repair,
+               "if the start asks for it: keep a copy of the stopped node's damaged local/, drop "
+               "the rows from the damage on, and exit");
   app.add_flag(
       "--join", options.join,
       "get the newest snapshot from the other nodes, then the blocks above it, and show the "
@@ -337,6 +359,7 @@ int main(int argc, char** argv) {
     baolian::tools::protect_process();
     const auto done = options.reindex   ? reindex(options.config_file)
                       : options.compact ? compact(options.config_file)
+                      : options.repair  ? repair(options)
                                         : run(options);
     if (done) return 0;
     report_end(options, fmt::format("{}: {}", errc_name(done.error().code), done.error().context));

@@ -181,6 +181,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   AccountAgent accounts{services};
   FiguresAgent figures{services, std::bind_front(&Monitor::set_problem, &monitor, "figures")};
   std::unique_ptr<EventDispatcher> dispatcher;
+  std::atomic<bool> is_stopping{false};
+  std::uint64_t next_rewrite_ms = 0;
   WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
 
   Result<void> open_discharges();
@@ -327,6 +329,7 @@ void InstitutionParts::end_waiting() {
 void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
 
 void InstitutionParts::stop() {
+  state_->is_stopping = true;
   state_->pseudonyms.stop();
   state_->matcher.stop();
   state_->bureau_desk.stop();
@@ -372,6 +375,14 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
 bool InstitutionParts::watch() {
   state_->copier.watch();
   state_->report_needs();
+  if (steady_ms() >= state_->next_rewrite_ms) {
+    state_->next_rewrite_ms = steady_ms() + kLapseDayMs;
+    state_->sweeper.post([&all = *state_] {
+      const auto done = all.local->rows().rewrite_old_files(all.is_stopping);
+      if (done || all.is_stopping) return;
+      spdlog::warn("erased rows stay on the disk for now: {}", done.error().context);
+    });
+  }
   state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
   if (!is_store_lost(state_->config.data_directory)) return true;

@@ -323,7 +323,7 @@ std::optional<std::string> loss_warning(const LocalStore& store) {
   const std::optional<TimeMs> lost = lost_at(store);
   if (!lost) return std::nullopt;
   return fmt::format(
-      "the database local/ was missing and was made anew, so this node lacks what the chain does "
+      "the database local/ was made anew or repaired, so this node lacks what the chain does "
       "not have, such as the persons of claims. Stop the node and run `baolian restore BACKUP "
       "--missing` with the newest backup from before {}",
       fhir::format_time(*lost, 0));
