@@ -12,6 +12,7 @@
 #include "node/claims/claim_messages.h"
 #include "node/mesh/institution_messages.h"
 #include "node/records/record_index.h"
+#include "node/store/skipped_blocks.h"
 #include "node/submit/readiness.h"
 
 namespace baolian::node {
@@ -21,6 +22,7 @@ namespace {
 /// queued again after the restart.
 constexpr std::uint64_t kReplayHeights = 64;
 constexpr auto kResendEvery = std::chrono::milliseconds(500);
+constexpr auto kLookForSkippedEvery = std::chrono::seconds(1);
 /// Threads that answer other institutions. Some wait for a block.
 constexpr std::size_t kRequestThreads = 8;
 /// For messages, and for the events of new blocks, before the other ones have a turn. A claim
@@ -80,6 +82,8 @@ Height EventDispatcher::done() const {
 void EventDispatcher::save_cursor() const {
   parts_.index.reach(done());
   parts_.index.save();
+  // Makes the rows of commit_later() durable: nothing writes those behind the cursor again.
+  services_.store.commit({});
   const std::uint64_t behind = std::max(done().value, kReplayHeights) - kReplayHeights;
   const Height height = std::min(Height{behind}, parts_.release.oldest_open());
   // A failed write is harmless: after a restart more heights are processed again.
@@ -140,6 +144,7 @@ void EventDispatcher::run(Height known_certified) {
   requests_.start(kRequestThreads);
   parts_.pseudonyms.start();
   records_.done = claims_.done = load_cursor();
+  note_skipped(claims_.done);
   parts_.contents.start();
   parts_.claims.start(claims_.done);
   bool has_more = true;
@@ -176,6 +181,7 @@ bool EventDispatcher::take_turn(Height target) {
               [this](std::vector<Occurred> events) { return queue(std::move(events)); });
   act_on_queue(Steady::now() + kTurn);
   parts_.index.reach(done());
+  const bool has_skipped = read_skipped(Steady::now() + kTurn);
   const TimeMs now = services_.clock();
   services_.readiness.work(now);
   parts_.reading.work();
@@ -194,7 +200,7 @@ bool EventDispatcher::take_turn(Height target) {
   if (has_state) parts_.premiums.work(now);
   parts_.governance.work(now);
   sweeper_.work(now);
-  return has_more || has_checks || !events_.empty();
+  return has_more || has_checks || has_skipped || !events_.empty();
 }
 
 /// On a thread of its own, because the channel may block.
@@ -268,6 +274,7 @@ void EventDispatcher::take_message(const InstitutionId& from, Bytes message) {
       return parts_.deposits.on_answer(from, message);
     case kReadinessQuestion:
       services_.send(from, encode(KnownRules{{}, crypto::kProtocolVersionMax}));
+      parts_.errands.on_connected(from);
       return services_.readiness.on_question(from);
     case kKnownRules:
     case kReadinessAnswer:
@@ -296,6 +303,48 @@ void EventDispatcher::read_events(Position& at, Height target, Steady::time_poin
     at = {height, 0, nullptr};
     if (&at == &claims_ && height.value % kReplayHeights == 0) save_cursor();
   }
+}
+
+/// Stores the gap between the cursor and the chain's snapshot, and goes to the oldest open gap.
+void EventDispatcher::note_skipped(Height cursor) {
+  const Height base = services_.chain.base();
+  if (cursor < base && !services_.store.has(kSkippedBlocks, base)) {
+    services_.store.put(kSkippedBlocks, base, cursor);
+  }
+  const auto open = or_throw(services_.store.scan(kSkippedBlocks, std::nullopt, 1));
+  skipped_last_.reset();
+  if (open.empty()) return;
+  skipped_last_ = open.front().key;
+  skipped_ = {open.front().value, 0, nullptr};
+}
+
+/// Returns whether more skipped blocks can be read now.
+bool EventDispatcher::read_skipped(Steady::time_point end) {
+  if (!skipped_last_ || Steady::now() < next_skipped_) return false;
+  const Height last = *skipped_last_;
+  const Act act = [this](const std::vector<Occurred>& events) {
+    for (const Occurred& one : events) act_on_reading(one.event, one.height, one.index);
+    for (const Occurred& one : events) act_on(one);
+    return true;
+  };
+  const Height before = skipped_.done;
+  while (skipped_.done < last && Steady::now() < end) {
+    if (!skipped_.leaves) skipped_.leaves = services_.chain.shared_leaves(skipped_.done.next());
+    if (!skipped_.leaves) {
+      next_skipped_ = Steady::now() + kLookForSkippedEvery;
+      break;
+    }
+    read_events(skipped_, skipped_.done.next(), end, act);
+  }
+  if (skipped_.done >= last) {
+    services_.store.erase(kSkippedBlocks, last);
+    note_skipped(services_.chain.base());
+  } else if (skipped_.done != before) {
+    Changes progress;
+    progress.put(kSkippedBlocks, last, skipped_.done);
+    services_.store.commit_later(std::move(progress));
+  }
+  return Steady::now() >= next_skipped_;
 }
 
 /// Returns false if a hospital has too many events that wait: reading goes on when they are fewer.

@@ -5,6 +5,7 @@
 ///              of their own (mesh/institution_requests.h).
 /// Persistence: a cursor, saved every 64 blocks and behind the last processed one. Processing a
 ///              block twice is harmless, because every step checks the state before it acts.
+///              Blocks that a snapshot skipped are processed when other nodes have sent them.
 #pragma once
 
 #include <atomic>
@@ -12,6 +13,7 @@
 #include <condition_variable>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -107,6 +109,8 @@ class EventDispatcher {
   void run(Height known_certified);
   bool take_turn(Height target);
   void read_events(Position& at, Height target, Steady::time_point end, const Act& act);
+  void note_skipped(Height cursor);
+  bool read_skipped(Steady::time_point end);
   bool queue(std::vector<Occurred> events);
   void act_on_queue(Steady::time_point end);
   InstitutionId hospital_of(const ledger::Event& event) const;
@@ -133,6 +137,9 @@ class EventDispatcher {
   // events wait in `events_`, by the hospital whose claim they are about.
   Position records_;
   Position claims_;
+  Position skipped_;
+  std::optional<Height> skipped_last_;  ///< key of its row in kSkippedBlocks; nullopt: none is left
+  Steady::time_point next_skipped_;
   FairQueue<InstitutionId, Occurred, 256> events_;
   std::thread thread_;
   InstitutionRequests requests_;

@@ -253,7 +253,6 @@ def failing_program(scene):
     number = scene.report(patient, "2027-01-01", "7000.00")["encounter"]
     scene.paid(patient, 20_000)
     check(scene.net.cli(CLERK, "counter", "show", number)["premium_pending"], "the split says that a further policy waits")
-    # The block also lets the insurer's node notice that the bureau is away. Otherwise it may wait two minutes for a lost answer.
     scene.restart("bureau", meanwhile=lambda: (scene.failure.unlink(), scene.policy("received", scene.file(hasty))))
     scene.expect(policies[0], state="active", premium_source="own_account")
     scene.paid(patient, 680_000)

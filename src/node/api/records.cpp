@@ -18,6 +18,7 @@
 #include "node/api/resources.h"
 #include "node/base/attested_consents.h"
 #include "node/claims/claim_index.h"
+#include "node/discharges/bill_versions.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -439,6 +440,8 @@ Result<std::string> read_record(const ApiCall& call) {
   static std::mutex one_large;
   std::unique_lock large(one_large, std::defer_lock);
   if (call.services.records.size_of(content.record) > kLargeRecordBytes) large.lock();
+  // After a crash, the vault may not have this version of a corrected bill yet.
+  if (is_own) place_bill(call.services, content.record);
   TRY(const crypto::Secret plain, call.services.access.open_read(content.record, reading.outcome));
   return with_content(std::move(out), plain).dump();
 }

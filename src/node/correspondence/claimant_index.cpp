@@ -61,8 +61,8 @@ Result<std::set<std::string>> ClaimantIndex::later_persons(const RecordId& recor
 bool ClaimantIndex::is_of_other_person(const EncounterId& stay, const RecordId& bill) const {
   const auto later = later_persons(bill);
   if (later && later->empty()) return false;
-  auto first = find(bill);
-  if (!first) first = find(stay);
+  auto first = get(bill);
+  if (!first && first.error().code == Errc::not_found) first = get(stay);
   return !later || !first || *later != std::set{*first};
 }
 

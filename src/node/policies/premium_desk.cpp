@@ -99,7 +99,9 @@ std::vector<PremiumOutcome> PremiumDesk::answer(const InstitutionId& insurer,
       at->second = refusal->reason;
     } else if (api::civil_today(services_) >
                contracts::policies::last_debit_day(policy, services_.genesis.utc_offset_minutes)) {
-      at->second = PremiumOutcome::late;
+      // A debit may be on its way to the chain, so only the chain's time makes it late.
+      const bool is_begun = services_.store.has(kOpenDebits, one.policy);
+      at->second = is_begun ? PremiumOutcome::open : PremiumOutcome::late;
     } else if (policy.from_day > api::civil_today(services_) + PersonScope::kDaysUntilCover) {
       at->second = PremiumOutcome::open;  // an account pays for no cover in a distant year
     } else if (!premium || !has_confirmed_consent(services_, one.policy)) {
@@ -195,7 +197,7 @@ void PremiumDesk::close(const std::vector<PolicyId>& policies) const {
   Changes closed;
   for (const PolicyId& id : policies) closed.erase(kOpenDebits, id);
   const std::lock_guard lock(closing_);
-  // on_event() may have added the row since the caller's look at the policy.
+  // open_refunds() may have added the row since the caller's look at the policy.
   for (const PolicyId& id : policies) {
     if (is_refund_due_from(services_, id)) closed.put(kOpenDebits, id, {});
   }
@@ -218,9 +220,25 @@ void PremiumDesk::post(const ByInsurer& policies, bool is_return) const {
 void PremiumDesk::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   if (!contracts::event_as<contracts::PoliciesEnded>(event)) return;
   const auto operation = decode<ledger::Operation>(leaf.operation);
-  if (!operation) return;
+  if (operation) open_refunds(changed_policies(*operation));
+}
+
+void PremiumDesk::find_refunds() {
+  if (round_.is_over() ||
+      !api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
+    return;
+  }
+  std::vector<PolicyId> due;
+  round_.advance(services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
+    if (policy.phase == contracts::PolicyPhase::refund_due) due.push_back(id);
+  });
+  open_refunds(due);
+  attempts_ = 0;
+}
+
+void PremiumDesk::open_refunds(const std::vector<PolicyId>& policies) {
   Changes due;
-  for (const PolicyId& id : changed_policies(*operation)) {
+  for (const PolicyId& id : policies) {
     if (is_refund_due_from(services_, id)) due.put(kOpenDebits, id, {});
   }
   if (due.size() == 0) return;
@@ -235,6 +253,7 @@ void PremiumDesk::work(TimeMs now) {
   last_turn_ = now;
   if (!services_.rules().manages_policies || is_busy_.exchange(true)) return;
   thread_.post([this] {
+    find_refunds();
     settle_open();
     is_busy_ = false;
   });

@@ -2,7 +2,8 @@
 /// persons of an early end.
 ///
 /// Invariant: a policy is in kOpenDebits from before its debit until the chain and the account
-/// agree. So after any crash the money is either on the chain or goes back.
+/// agree. So after any crash the money is either on the chain or goes back. After each start the
+/// desk also looks for refunds that the chain has as due.
 #pragma once
 
 #include <atomic>
@@ -17,6 +18,7 @@
 #include "node/correspondence/notification_outbox.h"
 #include "node/policies/personal_accounts.h"
 #include "node/policies/policy_forms.h"
+#include "node/policies/policy_round.h"
 #include "replica/work_queue.h"
 
 namespace baolian::node {
@@ -49,6 +51,8 @@ class PremiumDesk {
   void give_back(const std::vector<PolicyId>& policies);
   void close(const std::vector<PolicyId>& policies) const;
   void post(const ByInsurer& policies, bool is_return) const;
+  void open_refunds(const std::vector<PolicyId>& policies);
+  void find_refunds();
   void settle_open();
   Outcomes reported(Result<Outcomes> outcomes) const;
 
@@ -60,8 +64,10 @@ class PremiumDesk {
   std::atomic<bool> is_busy_{false};
   std::atomic<std::uint32_t> attempts_{0};  ///< turns that have left something open
   TimeMs last_turn_;
-  std::timed_mutex mutex_;      ///< held from the look at a policy until its money has moved
-  mutable std::mutex closing_;  ///< between close() and on_event(), which cannot wait for mutex_
+  PolicyRound round_;       // own thread only
+  std::timed_mutex mutex_;  ///< held from the look at a policy until its money has moved
+  mutable std::mutex
+      closing_;  ///< between close() and open_refunds(), which cannot wait for mutex_
   const std::unique_ptr<PersonalAccounts> accounts_;
   WorkQueue thread_{"premiums", 1};
 };

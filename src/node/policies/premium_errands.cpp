@@ -90,6 +90,7 @@ void PremiumErrands::work(TimeMs now) {
   last_turn_ = now;
   if (!services_.rules().manages_policies || is_busy_.exchange(true)) return;
   thread_.post([this] {
+    (void)find_pending();  // the store reports an error, and the next turn tries again
     take_turn();
     is_busy_ = false;
   });
@@ -98,6 +99,39 @@ void PremiumErrands::work(TimeMs now) {
 void PremiumErrands::stop() {
   is_stopping_ = true;
   thread_.close();
+}
+
+Result<void> PremiumErrands::find_pending() {
+  if (round_.is_over() || !api::is_own_kind(services_, ledger::InstitutionKind::insurer))
+    return ok();
+  if (!in_errands_) {
+    TRY(const auto rows, services_.store.scan(kBureauErrands, std::nullopt, LocalStore::kAllRows));
+    in_errands_.emplace();
+    for (const auto& [place, errand] : rows) {
+      if (!errand.is_end) in_errands_->insert(errand.policies.begin(), errand.policies.end());
+    }
+  }
+  std::vector<BureauErrand> found;
+  round_.advance(services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
+    if (policy.insurer() != services_.self || policy.phase != contracts::PolicyPhase::pending ||
+        in_errands_->contains(id) || !waits_for_debit(services_, id)) {
+      return;
+    }
+    // Without its numbers the premium would be refused for good, although a backup may have them.
+    if (!services_.store.has(kEnrolledPolicies, id)) return;
+    if (found.empty() || found.back().policies.size() == contracts::kPolicyLinesMax) {
+      found.emplace_back();
+    }
+    found.back().policies.push_back(id);
+  });
+  for (const BureauErrand& errand : found) {
+    const LeafNumber name{
+        read_big_endian(errand.policies.front().view().first(sizeof(LeafNumber)))};
+    services_.store.put(kBureauErrands, {Height{}, name}, errand);
+  }
+  if (round_.is_over()) in_errands_.reset();
+  failures_ = 0;
+  return ok();
 }
 
 /// Ends at an errand with which no bureau gets further. The next turn begins behind it, so it
@@ -247,6 +281,7 @@ Result<std::vector<PremiumOutcome>> PremiumErrands::ask(const InstitutionId& bur
   std::unique_lock lock(mutex_);
   asked_ = {bureau, request.request};
   reply_.reset();
+  is_request_lost_ = false;
   lock.unlock();
   services_.send(bureau, encode(request));
   std::optional<PremiumReply> reply;
@@ -256,6 +291,7 @@ Result<std::vector<PremiumOutcome>> PremiumErrands::ask(const InstitutionId& bur
     const std::lock_guard waiting(lock);
     replied_.wait_for(lock, kErrandLook, [&] { return reply_.has_value(); });
     reply = reply_;
+    if (is_request_lost_) break;
   }
   if (!reply) return fail(Errc::timed_out, "its node did not answer");
   for (const Stopwatch watch;
@@ -266,6 +302,13 @@ Result<std::vector<PremiumOutcome>> PremiumErrands::ask(const InstitutionId& bur
       crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
   TRY(PremiumOutcomes outcomes, decode<PremiumOutcomes>(plain.view()));
   return std::move(outcomes.lines);
+}
+
+void PremiumErrands::on_connected(const InstitutionId& from) {
+  const std::lock_guard lock(mutex_);
+  if (asked_.first != from) return;
+  is_request_lost_ = true;
+  failures_ = 0;
 }
 
 void PremiumErrands::on_reply(const InstitutionId& from, BytesView message) {

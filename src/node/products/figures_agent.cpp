@@ -15,6 +15,7 @@
 #include "node/store/commitment_openings.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/paid_policies.h"
+#include "node/store/skipped_blocks.h"
 #include "node/submit/backoff.h"
 #include "node/submit/submitter.h"
 
@@ -66,6 +67,21 @@ PoliciesByVersion policies_paid_by(const ledger::StateReader& state,
   return out;
 }
 
+/// The archive has the blocks below a snapshot, whose headers the store lacks.
+std::optional<std::uint32_t> day_of_block(const Services& services, Height height) {
+  auto header = services.chain.header(height);
+  if (const auto block = header ? std::nullopt : services.chain.block(height))
+    header = block->header;
+  if (!header) return std::nullopt;
+  return contracts::civil_day(header->timestamp, services.genesis.utc_offset_minutes);
+}
+
+/// Whether policies of this day may be in blocks that a snapshot skipped.
+bool may_be_skipped(const Services& services, std::uint32_t day) {
+  const auto gaps = services.store.keys(kSkippedBlocks, std::nullopt, LocalStore::kAllRows);
+  return !gaps || (!gaps->empty() && day <= day_of_block(services, gaps->back()).value_or(day));
+}
+
 std::vector<ProductId> own_products(const Services& services) {
   std::vector<ProductId> out;
   const Bytes prefix = contracts::keys::products();
@@ -88,16 +104,15 @@ void FiguresAgent::on_event(const ledger::Event& event, const ledger::OperationL
   if (!pays_own_policies(services_, event)) return;
   const contracts::Rules rules{services_.chain.epoch_at(height).protocol_version};
   if (!rules.manages_policies) return;
-  const auto header = services_.chain.header(height);
+  const auto day = day_of_block(services_, height);
   const auto operation = decode<ledger::Operation>(leaf.operation);
-  if (!header || !operation) return;
-  const auto day = contracts::civil_day(header->timestamp, services_.genesis.utc_offset_minutes);
+  if (!day || !operation) return;
   Changes changes;
   for (const auto& [version, paid] : policies_paid_by(services_.state(), *operation)) {
     changes.put(kPaidPolicies,
-                {product_day(version.first, version.second, day), paid.policies.front()}, paid);
+                {product_day(version.first, version.second, *day), paid.policies.front()}, paid);
   }
-  // After a crash the dispatcher reads its last blocks again.
+  // The dispatcher makes the rows durable before its cursor passes their block.
   if (changes.size() > 0) services_.store.commit_later(std::move(changes));
 }
 
@@ -133,7 +148,8 @@ void FiguresAgent::take_turn(Height noted) {
     Pending& pending = at->second;
     bool is_done = false;
     if (Backoff::is_due(pending.next.value, services_.clock().value, kFiguresPauses.max_ms)) {
-      const bool has_days = report_days(at->first, days);
+      pending.problem.reset();
+      const bool has_days = report_days(at->first, days, pending);
       is_done = report_month(at->first, days, pending) && has_days;
       pending.next = services_.clock() + kFiguresPauses.pause_ms(++pending.attempts);
       has_acted = true;
@@ -146,7 +162,7 @@ void FiguresAgent::take_turn(Height noted) {
   erase_reported();
 }
 
-bool FiguresAgent::report_days(const ProductId& product, const Days& days) {
+bool FiguresAgent::report_days(const ProductId& product, const Days& days, Pending& pending) {
   std::vector<contracts::ProductPersons> due;
   ledger::for_each_row(services_.state(), contracts::keys::product_persons(product),
                        [&](const ledger::KeyValue& row) {
@@ -159,7 +175,11 @@ bool FiguresAgent::report_days(const ProductId& product, const Days& days) {
   const bool has_all = services_.chain.height() <= days.noted;
   for (const contracts::ProductPersons& one : due) {
     if (!has_all && one.day >= days.of_noted) continue;
-    if (auto report = day_report(product, one)) send({{}, product, std::move(report), {}});
+    if (may_be_skipped(services_, one.day)) {
+      pending.problem = "the persons of product " + product.hex().substr(0, 8) +
+                        " are published when the blocks below this node's snapshot are in archive/";
+    } else if (auto report = day_report(product, one))
+      send({{}, product, std::move(report), {}});
   }
   return due.empty();
 }
@@ -198,7 +218,6 @@ bool FiguresAgent::report_month(const ProductId& product, const Days& days, Pend
   };
   const auto last = static_cast<std::uint16_t>(contracts::civil_month(days.today) - 1);
   const auto report = next_month_report(services_.state(), product, last, open);
-  pending.problem.reset();
   if (!report) {
     pending.problem = "the payouts of product " + product.hex().substr(0, 8) +
                       " cannot be opened: " + report.error().context +

@@ -45,7 +45,7 @@ class FiguresAgent {
   };
   void take_turn(Height noted);
   /// These return whether nothing is left to report.
-  bool report_days(const ProductId& product, const Days& days);
+  bool report_days(const ProductId& product, const Days& days, Pending& pending);
   bool report_month(const ProductId& product, const Days& days, Pending& pending);
   std::optional<contracts::DayReport> day_report(const ProductId& product,
                                                  const contracts::ProductPersons& day) const;
