@@ -9,7 +9,7 @@
 #include "node/base/node_keys.h"
 #include "node/interfaces/tokens.h"
 #include "node/maintenance/stopped_node.h"
-#include "node/store/tables.h"
+#include "node/store/store_history.h"
 
 namespace baolian::node {
 namespace {
@@ -54,7 +54,14 @@ Result<std::optional<std::string>> repair_local_store(const Config& config,
   TRY(files::replace_file(data + kOldTokensMark, {}));
   TRY(RowStore::open(local, RowStore::Access::write_until_damage));
   TRY(const auto store, LocalStore::open(local, keys.storage()));
-  store->put(kLosses, now, Mark());
+  // As a store that was made anew: no older backup is removed until a restore has added its rows.
+  TRY(const TimeMs made, store_made_at(store->rows()));
+  Changes marks;
+  marks.erase(kStoreMade, made);
+  marks.put(kStoreMade, now, Mark());
+  marks.put(kLosses, now, Mark());
+  marks.put(kStoreGaps, {TimeMs{}, now}, Mark());  // the log does not say when it was damaged
+  store->commit(std::move(marks));
   return std::optional(copy);
 }
 
