@@ -59,6 +59,16 @@ bool identifies(const JsonNode& reference, const BundleEntry& patient) {
   });
 }
 
+/// The number by which the chain would know the person. An insurer may know a resident number whose
+/// check character is wrong, so the node decides on that.
+Result<std::string> usable_number(const std::string& value, const std::string& system) {
+  const auto read = read_person_number(value, {system});
+  if (read) return read->number;
+  std::string written = vault::normalize_person_id(value);
+  if (has_resident_form(written)) return written;
+  return read.error();
+}
+
 }  // namespace
 
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {
@@ -119,7 +129,10 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
   TRY(refuse_modifiers(*patient.resource, place));
   TRY(const auto identifiers, list_member(*patient.resource, "identifier", place));
   std::string wrong;
+  std::optional<PersonId> found;
+  std::string found_number;
   for (const JsonNode& identifier : identifiers) {
+    if (found && text_in(&identifier, "system") != normalized(found->system)) continue;
     TRY(const bool is_valid, is_in_use(identifier, place, day));
     if (!is_valid) continue;
     TRY(std::string system, code_member(identifier, "system", kSystemBytesMax, place));
@@ -127,13 +140,20 @@ Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::
         systems, [&](const std::string& one) { return same_normalized(one, system); });
     if (known == systems.end()) continue;
     TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
-    const auto number = read_person_number(value, {*known});
-    // An insurer may know a resident number whose check character is wrong. The node decides.
-    if (number || has_resident_form(vault::normalize_person_id(value))) {
-      return PersonId{std::move(system), std::move(value)};
+    const auto number = usable_number(value, *known);
+    if (!number) {
+      if (wrong.empty()) wrong = number.error().context;
+    } else if (!found) {
+      found = PersonId{std::move(system), std::move(value)};
+      found_number = *number;
+    } else if (*number != found_number) {
+      // Neither their order nor `use` proves which one is the patient's.
+      return fail_at(Errc::fhir_no_person, place,
+                     "two different numbers of one system name the person; send only the right "
+                     "one, or give the other the use 'old'");
     }
-    if (wrong.empty()) wrong = number.error().context;
   }
+  if (found) return *std::move(found);
   if (!wrong.empty()) {
     return fail(Errc::fhir_no_person, place + " identifier: " + wrong + "; correct the number");
   }

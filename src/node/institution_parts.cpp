@@ -208,7 +208,10 @@ Result<void> InstitutionParts::State::open_discharges() {
   unsent.emplace(std::move(waiting));
   discharges = std::make_unique<DischargeReporter>(
       services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
-      *filings, std::bind_front(&BureauClient::confirm, &bureaus));
+      *filings, std::bind_front(&BureauClient::confirm, &bureaus),
+      [this](const contracts::ClaimPayload& bill) {
+        return bureaus.compare(bill).value_or(std::vector<BillFault>());
+      });
   errands.emplace(services, *contents, *notices);
   premiums.emplace(services, *contents, *notices,
                    std::bind_front(&Monitor::set_problem, &monitor, "premiums"));

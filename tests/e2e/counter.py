@@ -349,10 +349,10 @@ def two_numbers_for_one(net, full):
     file = numbered(net, person, "889", "143", 650, change=reissued)
     check(fault_codes(net, file) == ["second_stay"], "nor if its invoice replaces that one")
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person", "this bill replaces")
-    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "stay 00888 of this person", "this bill replaces")
+    shows(json.dumps(net.cli(CLERK, "discharge", file, fine=(3,))), "stay 00888 of this person", "this bill replaces")
     file = numbered(net, person, "888", "142", 700)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "stay 00888 of this person overlaps")
-    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "stay 00888 of this person overlaps")
+    shows(json.dumps(net.cli(CLERK, "discharge", file, "--anyway")), "stay 00888 of this person overlaps")
     check(settle(net, numbered(net, person, "888", "142", 600))["corrected"], "a second stay is corrected as any other")
 
     both = bundles.at_time_of(40, insured_stays.many_stays([person] * 2, 40))
@@ -389,7 +389,7 @@ def invoice_left_out(net, full):
     check(fault_codes(net, file) == ["invoice_missing"], "a late invoice alone")
     shows(json.dumps(settle(net, file, fine=(3,))), "invoice 0061")
     for _ in ("first", "repeated"):
-        shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0061")
+        shows(net.cli(CLERK, "discharge", file, "--anyway")["discharges"][0]["message"], "count as reversed: 0061")
 
     def cancelled(bundle):
         bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
@@ -397,7 +397,7 @@ def invoice_left_out(net, full):
     check(fault_codes(net, numbered(net, person, "S6", "0063", 50, False, cancelled)) == [], "a reversal of the valid invoice")
     file = numbered(net, person, "S6", "0061", 800, False, cancelled)
     shows(json.dumps(settle(net, file, fine=(3,))), "bill_has_faults", "invoice 0063")
-    shows(net.cli(CLERK, "discharge", file)["discharges"][0]["message"], "count as reversed: 0063")
+    shows(net.cli(CLERK, "discharge", file, "--anyway")["discharges"][0]["message"], "count as reversed: 0063")
 
 
 def preview_that_differs(net, full):
@@ -423,6 +423,7 @@ def bureau(net, table, confirmed):
     found = counter(net, "preview", with_class("C"))["faults"]
     check([one["code"] for one in found] == ["bureau_class_c"], f"{found}")
     shows(json.dumps(settle(net, with_class("C"), fine=(3,))), "sum of class C")
+    shows(json.dumps(net.cli(CLERK, "discharge", with_class("C"), fine=(3,))), "bureau_class_c")
     check(not is_reported(net, 6), "a wrong class is stopped")
     split = settle(net, with_class("C"), "--anyway")
     check(payers(split) == [("person_decides", None)] and "class_c" in split["message"], f"unsigned, it goes to a person: {split}")

@@ -38,7 +38,7 @@ def keep_order_across_restart(net):
     right, wrong = (network.bundles.stay(1, PERSON, [("surgery", amount, "A")]) for amount in (420.0, 4200.0))
 
     def report():
-        status, body = net.post(clerk, "/v1/discharges", right)
+        status, body = net.post(clerk, "/v1/discharges?anyway=1", right)
         network.check(status in (200, 503), f"{status} {body}")
         return body["discharges"][0] if status == 200 else None
 
@@ -49,7 +49,7 @@ def keep_order_across_restart(net):
     net.kill("hospital-a")
     unanswered.communicate()
     net.start("hospital-a")
-    early = net.begin_post(clerk, "/v1/discharges", right)
+    early = net.begin_post(clerk, "/v1/discharges?anyway=1", right)  # a clerk goes back to the first bill
     time.sleep(1)
     net.start(*away)
     if net.answer_of(early)[0] != 200:

@@ -420,7 +420,7 @@ def right_person_after_reversal(scene: Scene) -> None:
     file = net.root / "other_bill.json"
     file.write_text(json.dumps(other_bill))
     for _ in ("reported", "repeated"):
-        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file).stdout
+        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file, "--anyway").stdout
         check("--wrong-person" in screen, f"a second person under one number is noted: {screen}")
 
 
@@ -560,6 +560,10 @@ def restored_hospital(scene: Scene) -> None:
     undecided.settle()
     undecided.wait("person_decides")
     undecided.leave()
+    mistaken = Patient(scene, TOWN)
+    mistaken.settle_and_leave()
+    city.ask(CLERK, f"/v1/stays/{mistaken.stay}/reverse", {"wrong_person": True})
+    mistaken.wait()
     uninsured = Patient(scene)
     uninsured.person = "999999198505040046"  # a person whom no insurer knows needs the right check digit
     uninsured.stay = city.settle(HOSPITAL, visit(uninsured, "W", uninsured.day, "1"))["stay"]
@@ -592,12 +596,16 @@ def restored_hospital(scene: Scene) -> None:
     patient.leave(paid_fen=paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN_LATER, SMALLER - BY_TOWN_LATER], kept_fen=[0, 0], due_now_fen=-paid)
     expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER - BY_TOWN_LATER, due_now_fen=0)
-    corrected.settle(SMALLER)
+    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "an outdated bill is no correction")
+    corrected.settle(SMALLER, anyway=True)
     corrected.wait()
+    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "nor is it after the newest one")
     corrected.leave()
     city.ask(CLERK, f"/v1/stays/{corrected.stay}/reverse", {})
     expect(corrected.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[0], due_now_fen=BY_TOWN_LATER - SMALLER)
     expect(undecided.settle(), paid_fen=BILL, paid_is_assumed=True, due_now_fen=0)
+    why = json.dumps(net.cli(CLERK, "counter", "show", mistaken.number, fine=(1, 2)))
+    check("wrong person" in why and mistaken.stay[:12] in why, f"the number does not open a reversed stay that was lost: {why}")
     bills_like_lost_ones(scene, regular, other, lost)
     # Without a claim the chain does not show the person, so the copy is taken.
     copy = city.settle(HOSPITAL, visit(uninsured, "W9", uninsured.day, "1", has_code=False))["stay"]

@@ -172,7 +172,7 @@ class Player:
             stay.id, claims = split["stay"], split["payers"]
         else:
             paid = sum(sum(fen(item["amount"]) for item in one["items"]) - fen(one["public"]) - fen(one.get("other_funds", "0")) for one in step["invoices"])
-            report, = self.city.ask(f"{stay.reporter}-registrar", f"/v1/discharges?paid={paid}", bundle)["discharges"]
+            report, = self.city.ask(f"{stay.reporter}-registrar", f"/v1/discharges?anyway=1&paid={paid}", bundle)["discharges"]
             check(report["outcome"] != "rejected", f"the bill is refused: {report}")
             claims = [self.city.claim(stay.reporter, one["claim"]) for one in report["claims"]]
             stay.id = self.city.ask(f"{stay.reporter}-registrar", f"/v1/stays/{report['record']}")["id"]

@@ -88,9 +88,9 @@ TEST_CASE("a bureau compares a bill with what its program prints", "[counter]") 
 }
 
 TEST_CASE("the refusal of a bill with many faults stays short", "[counter]") {
-  const Error error = faults_error(std::vector(500, bureau_fault(SettlementPart::total)));
-  CHECK(error.context.size() < 2'000);
-  CHECK_THAT(error.context, Catch::Contains("480 more"));
+  const std::string text = faults_message(std::vector(500, bureau_fault(SettlementPart::total)));
+  CHECK(text.size() < 2'000);
+  CHECK_THAT(text, Catch::Contains("480 more"));
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "fhir/text_encoding.h"
 #include "input/dry_run.h"
 #include "input/table.h"
+#include "net/http_target.h"
 
 namespace baolian::cli {
 namespace {
@@ -22,6 +23,8 @@ struct DischargeOptions {
   std::vector<std::string> files;
   bool dry_run = false;
   bool base_cost_item = false;
+  bool anyway = false;
+  std::string anyway_for;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
   std::optional<std::string> paid;
@@ -177,14 +180,24 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
   command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
 }
 
+/// Names only the options that are given, because a node refuses those that it does not know.
+std::string discharges_target(const DischargeOptions& options) {
+  std::string query;
+  if (options.base_cost_item) query += "&base_cost_item=1";
+  if (options.anyway) query += "&anyway=1";
+  if (!options.anyway_for.empty())
+    query += "&anyway_for=" + net::percent_encode(options.anyway_for);
+  if (!query.empty()) query.front() = '?';
+  return "/v1/discharges" + query;
+}
+
 Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(const std::vector<Source> sources, read_files(options));
   if (context.timeout_ms == ApiClient::kTimeoutMs) context.timeout_ms += time_for_size_ms(sources);
   TRY(ApiClient client, context.connect());
   const std::uint32_t wait_ms = context.timeout_ms - std::min(context.timeout_ms, kAnswerMs);
   const net::HttpHeaders prefer = {{"Prefer", fmt::format("wait={}", wait_ms / 1000)}};
-  std::string target =
-      options.base_cost_item ? "/v1/discharges?base_cost_item=1" : "/v1/discharges";
+  std::string target = discharges_target(options);
   TRY(add_payment_statement(context, options, sources.size(), target));
   json out;
   for (const Source& source : sources) {
@@ -244,6 +257,10 @@ void print_discharges(const json& answer) {
           "  note: this node knows no paid policy of the person that covers the days of the "
           "stay\n");
     }
+    if (discharge.value("outcome", "") == "rejected") continue;
+    for (const auto& fault : discharge.value("faults", json::array())) {
+      print_filled(fault, "  reported in spite of this fault: {text}\n");
+    }
   }
   const auto& skipped = answer.value("skipped", json::array());
   for (const auto& stay : skipped) {
@@ -268,6 +285,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "is filed by itself.\n\n"
       "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
       "stay whose Claims are all cancelled is reversed.\n\n"
+      "A bill that may be outdated, or may repeat another stay, is rejected with its faults, and\n"
+      "the exit code is 3. If it is right all the same, send it again with --anyway-for.\n\n"
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; in UTF-8, UTF-16 or GB18030.\n\n"
@@ -280,6 +299,9 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->add_option("file", options->files, "files of FHIR resources; '-' reads standard input")
       ->required();
   command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
+  command->add_flag("--anyway", options->anyway, "report all bills, also those with faults");
+  command->add_option("--anyway-for", options->anyway_for,
+                      "the same for the stay with this number only");
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
                     "difference, named as added: Synthea puts an encounter's base cost into the\n"

@@ -93,6 +93,8 @@ Result<json> ask_preview(Context& context, const SettleOptions& options) {
 
 void print_previewed_split(const json& answer) {
   for (const json& fault : answer["faults"]) print_filled(fault, "FAULT: {text}\n");
+  for (const json& note : answer.value("notes", json::array()))
+    print_filled(note, "NOTE: {text}\n");
   fmt::print("{}", split_text(answer));
   if (answer["payers"].empty()) fmt::print("no policy of this person covers the stay\n");
 }
@@ -365,7 +367,17 @@ Result<std::string> named_stay(Context& context, const std::string& text, StayUs
     if (Hash::from_hex_text(id)) return id;
     return fail(Errc::not_found, "no stay has this number or id; 'baolian stay list' shows them");
   }
-  if (stays.size() == 1) return exact_text_at(stays[0], "id");
+  if (stays.size() == 1) {
+    const std::string id = exact_text_at(stays[0], "id");
+    // A node that has lost the bill does not know its number either.
+    if (!stays[0].value("reversed", false) || !exact_text_at(stays[0], "number").empty()) return id;
+    return fail(
+        Errc::bad_argument,
+        fmt::format(
+            "stay {} had this number and is reversed. This node has lost its bill, so it may be "
+            "that of a wrong person. Send the newest bill with this number again, or give the id",
+            id.substr(0, 12)));
+  }
   std::vector<std::string> valid;
   std::string ids;
   for (const json& one : stays) {

@@ -30,7 +30,6 @@ constexpr std::size_t kJobsMax = 10'000;
 /// Threads that may wait for a height; fewer than there are for questions.
 constexpr std::size_t kWaitingMax = 24;
 constexpr auto kHeightWait = std::chrono::seconds(5);
-constexpr auto kHeightPoll = std::chrono::milliseconds(5);
 
 std::vector<std::string> segments(const std::string& path) {
   std::vector<std::string> out;
@@ -411,10 +410,8 @@ Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patie
     --waiting_;
     return fail(Errc::busy, behind() + ", and others wait already");
   }
-  const auto deadline = std::chrono::steady_clock::now() + patience;
-  while (chain.certified_height() < height && std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(kHeightPoll);
-  }
+  services_.submitter.wait_until([&] { return chain.certified_height() >= height; },
+                                 std::chrono::steady_clock::now() + patience);
   --waiting_;
   if (chain.certified_height() < height) return fail(Errc::timed_out, behind());
   return ok();

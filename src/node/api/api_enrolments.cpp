@@ -237,7 +237,7 @@ Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
   };
   if (!written) {
     const api::EnrolmentRequest request{as_listed(enrolment), forms};
-    TRY(const auto turn, client_.turns().begin(api::subjects_of(services_, request)));
+    TRY(const auto locked, client_.lock_persons(api::subjects_of(services_, request)));
     if (api::has_enrolled(services_, request)) {
       return fail(
           Errc::already_exists,

@@ -20,6 +20,9 @@ constexpr std::string_view kCorrect = "correct the request and send it again";
 constexpr std::string_view kSendLess = "send less in one request";
 constexpr std::string_view kInformOperator = "inform this node's operator; its log has the details";
 
+/// An Error has only a text, so with_faults() appends its list after this mark.
+constexpr std::string_view kFaultsMark = "\nfaults=";
+
 constexpr ErrorKind kErrorKinds[] = {
     {Errc::bad_json, 400, "send one JSON object in UTF-8"},
     {Errc::not_authorized, 403, "sign as a member that may do this"},
@@ -88,13 +91,26 @@ net::HttpResponse error_response(const Error& error, const std::optional<Request
       error.context.find("request id") == std::string::npos) {
     shown.advice = "look at what was done before, and correct the request";
   }
-  if (error.code == Errc::rejected) shown = read_rejection(error.context);
-  out.body = nlohmann::json{{"code", shown.code},
-                            {"message", shown.message},
-                            {"what_to_do", shown.advice},
-                            {"request_id", request_id ? request_id->hex() : ""}}
-                 .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  nlohmann::json body = {{"request_id", request_id ? request_id->hex() : ""}};
+  if (error.code == Errc::rejected) {
+    std::string text = error.context;
+    if (const std::size_t mark = text.rfind(kFaultsMark); mark != std::string::npos) {
+      auto faults = nlohmann::json::parse(text.substr(mark + kFaultsMark.size()), nullptr, false);
+      if (faults.is_array()) {
+        body["faults"] = std::move(faults);
+        text.resize(mark);
+      }
+    }
+    shown = read_rejection(text);
+  }
+  body.update({{"code", shown.code}, {"message", shown.message}, {"what_to_do", shown.advice}});
+  out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   return out;
+}
+
+Error with_faults(Error rejection, std::string_view faults) {
+  rejection.context.append(kFaultsMark).append(faults);
+  return rejection;
 }
 
 net::HttpResponse unsigned_response(const Error& error) {

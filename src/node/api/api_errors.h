@@ -20,6 +20,9 @@ net::HttpResponse error_response(const Error& error,
                                  const std::optional<RequestId>& request_id = {},
                                  std::string_view what_to_do = {});
 
+/// Lets the response to a rejection have the member `faults`. `faults`: a JSON list on one line.
+Error with_faults(Error rejection, std::string_view faults);
+
 /// 401: the request has no valid signature (RFC 9110, 15.5.2).
 net::HttpResponse unsigned_response(const Error& error);
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <thread>
 
 #include "contracts/operations.h"
 #include "core/clock.h"
@@ -81,13 +80,12 @@ json facts_json(const DecisionFacts& facts) {
 /// The chain would refuse the paper but keep its record, which then belongs to no claim. The block
 /// with the insurer's question may still be on its way to this node.
 Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) {
-  constexpr int kLooks = 20;
-  constexpr auto kLookEvery = std::chrono::milliseconds(100);
-  for (int look = 0; look < kLooks; ++look) {
+  const auto waits = [&] {
     const auto claim = contracts::find_claim(services.state(), id);
-    if (claim && claim->phase == contracts::ClaimPhase::waiting_paper) return ok();
-    std::this_thread::sleep_for(kLookEvery);
-  }
+    return claim && claim->phase == contracts::ClaimPhase::waiting_paper;
+  };
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+  if (services.submitter.wait_until(waits, end)) return ok();
   return node::refuse(Errc::rejected, contracts::Code::claim_state,
                       "the claim does not wait for a paper; nothing was stored");
 }

@@ -2,6 +2,7 @@
 #include <charconv>
 
 #include "contracts/adjudication/payout.h"
+#include "node/api/api_answer.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
 #include "node/discharges/discharge_reporter.h"
@@ -47,10 +48,17 @@ Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
 Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const PaymentStatement statement, read_payment_statement(call));
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  GateOptions gate;
+  TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
+  gate.anyway = anyway == 1;
+  if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
+    gate.anyway_for = one->second;
+  }
   TRY(const DischargeReport report,
       call.node.discharges.report(
           call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement)));
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement),
+          gate));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
@@ -64,6 +72,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
          {"outcome", outcome.outcome},
          {"code", outcome.code},
          {"message", outcome.message},
+         {"faults", api::answer_json(outcome.faults)},
          {"repeated", outcome.is_repeated},
          {"corrected", outcome.is_corrected},
          {"record", outcome.payload.hex()},
@@ -97,11 +106,15 @@ std::vector<ApiRoute> discharge_routes() {
        .parameters = {{"base_cost_item", Field::flag},
                       {"paid", Field::number},
                       {"refund", Field::number},
-                      {"above_bill", Field::flag}},
+                      {"above_bill", Field::flag},
+                      {"anyway", Field::flag},
+                      {"anyway_for"}},
        .takes_file = true,
        .is_known_by_content = true,
        .allows_token = true,
-       .answer = "discharges:[Discharge={encounter outcome code message repeated:bool "
+       .answer = "discharges:[Discharge={encounter outcome code message faults:[" +
+                 api::shape_of<BillFault>() +
+                 "] repeated:bool "
                  "corrected:bool record claims:[{claim insurer insurer_name}] problems:[text] "
                  "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
                  "skipped:[{encounter error message}] passed_over:[text]",

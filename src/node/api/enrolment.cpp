@@ -388,7 +388,7 @@ Result<std::string> enrol_persons(const ApiCall& call) {
   std::size_t skipped = 0;
   if (!written) {
     TRY(EnrolmentRequest request, read_enrolment(call, call.body));
-    TRY(const auto turn, call.node.attestation.turns().begin(subjects_of(call.services, request)));
+    TRY(const auto locked, call.node.attestation.lock_persons(subjects_of(call.services, request)));
     TRY(leave_out_enrolled(call.services, call.body, request));
     skipped = request.skipped.size();
     codes = request.codes();
@@ -618,7 +618,7 @@ Result<json> enrol_list_part(const ApiCall& call, const json& body) {
   TRY(EnrolmentRequest request, read_enrolment(call, body));
   std::optional<Written<contracts::PoliciesEnrol>> written;
   {
-    TRY(const auto turn, call.node.attestation.turns().begin(subjects_of(services, request)));
+    TRY(const auto locked, call.node.attestation.lock_persons(subjects_of(services, request)));
     // The state cannot show a part that is still on its way, for example after a crash. Its request
     // id does. The id is on the chain, so the hash of the persons has a key.
     const std::string content = request.content.product.hex() + body["lines"].dump();

@@ -195,26 +195,6 @@ Repeats repeats_of(const ApiRoute& route) {
   return is_question || is_exception ? Repeats::anew : Repeats::kept;
 }
 
-/// Only one call with an id runs at a time.
-class KeptRequests::Turn {
- public:
-  Turn(KeptRequests& requests, const Salt& key) : requests_(requests), key_(key) {
-    std::unique_lock lock(requests_.mutex_);
-    requests_.has_ended_.wait(lock, [&] { return requests_.running_.insert(key_).second; });
-  }
-  ~Turn() {
-    const std::lock_guard lock(requests_.mutex_);
-    requests_.running_.erase(key_);
-    requests_.has_ended_.notify_all();
-  }
-  Turn(const Turn&) = delete;
-  Turn& operator=(const Turn&) = delete;
-
- private:
-  KeptRequests& requests_;
-  const Salt key_;
-};
-
 Result<void> KeptRequests::check_id(const ApiRoute& route, const ApiCall& call) const {
   if (!call.body.contains("request_id") || repeats_of(route) == Repeats::anew) return ok();
   TRY(const RequestId id, api::id_member<RequestId>(call.body, "request_id"));
@@ -227,7 +207,7 @@ Result<void> KeptRequests::check_id(const ApiRoute& route, const ApiCall& call) 
 Result<std::string> KeptRequests::answer(const ApiRoute& route, const ApiCall& call) {
   if (!call.request_id || repeats_of(route) != Repeats::kept) return route.handler(call);
   const Salt key = key_of_request(services_, *call.request_id);
-  const Turn turn(*this, key);
+  const auto locked = running_.lock({key});
   TRY(const auto kept, services_.store.get(kKeptRequests, key));
   if (!kept) {
     const auto sent = services_.submitter.outcome_of(*call.request_id);

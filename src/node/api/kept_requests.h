@@ -2,13 +2,11 @@
 /// retries"). The node stores the id before the handler runs, and the answer before it is sent.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
-#include <set>
 #include <string>
 
 #include "node/api/api_route.h"
 #include "node/base/services.h"
+#include "node/submit/key_locks.h"
 
 namespace baolian::node {
 
@@ -36,12 +34,8 @@ class KeptRequests {
   Result<std::string> answer(const ApiRoute& route, const ApiCall& call);
 
  private:
-  class Turn;
-
   const Services& services_;
-  std::mutex mutex_;  // guards running_
-  std::condition_variable has_ended_;
-  std::set<Salt> running_;
+  KeyLocks<Salt> running_;  ///< only one call with an id runs at a time
 };
 
 }  // namespace baolian::node

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <thread>
 
 #include "contracts/consent/consent.h"
 #include "contracts/membership/network.h"
@@ -15,6 +14,7 @@
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/founding/institution_card.h"
+#include "node/submit/submitter.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -245,11 +245,15 @@ void AttestationClient::confirm_by_code(const ShownForms& forms, const Instituti
 /// Waits until this node has the height, so that a client that is told of a consent's effect finds
 /// it here. After 5 s it returns anyway.
 void AttestationClient::reach(Height height) const {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-  while (services_.chain.certified_height() < height &&
-         std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
-  }
+  services_.submitter.wait_until([&] { return services_.chain.certified_height() >= height; },
+                                 std::chrono::steady_clock::now() + std::chrono::seconds(5));
+}
+
+Result<AttestationClient::Enrolling> AttestationClient::lock_persons(
+    std::set<contracts::SubjectId> persons) {
+  return enrolling_.lock(
+      std::move(persons), {},
+      "another command enrols one of these persons at this moment: repeat yours when it has ended");
 }
 
 ledger::Cosignature AttestationClient::own(const Services& services,

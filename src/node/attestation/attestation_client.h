@@ -9,10 +9,10 @@
 
 #include "contracts/operations.h"
 #include "node/attestation/attestor.h"
-#include "node/attestation/enrolment_turns.h"
 #include "node/base/services.h"
 #include "node/mesh/institution_messages.h"
 #include "node/mesh/pending_replies.h"
+#include "node/submit/key_locks.h"
 
 namespace baolian::node {
 
@@ -59,7 +59,10 @@ class AttestationClient {
   static ledger::Cosignature own(const Services& services, const ledger::Operation& operation);
 
   Attestor& attestor() { return attestor_; }
-  EnrolmentTurns& turns() { return turns_; }
+  /// Hold it until the policies are on the chain. Otherwise two commands would each find that a
+  /// person has no policy yet, and every stay would be paid twice. Returns: Errc::busy, at once.
+  using Enrolling = KeyLocks<contracts::SubjectId>::Locked;
+  Result<Enrolling> lock_persons(std::set<contracts::SubjectId> persons);
 
   void on_reply(const InstitutionId& from, BytesView message);
 
@@ -75,7 +78,7 @@ class AttestationClient {
 
   const Services& services_;
   Attestor& attestor_;
-  EnrolmentTurns turns_;
+  KeyLocks<contracts::SubjectId> enrolling_;
   PendingReplies<AttestReply> asking_;
   PendingReplies<ConfirmReply> confirming_;
 };

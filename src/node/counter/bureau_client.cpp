@@ -64,10 +64,13 @@ Result<SettlementAnswer> BureauClient::ask_all(const SettlementQuestion& questio
   return fail(Errc::not_found, reasons.empty() ? "the network has no bureau" : reasons);
 }
 
-Result<std::vector<SettlementPart>> BureauClient::compare(
-    const contracts::PublicSettlement& settlement) {
-  TRY(SettlementAnswer answer, ask_all({{}, settlement, {}, std::nullopt}));
-  return std::move(answer.differences);
+std::optional<std::vector<BillFault>> BureauClient::compare(const contracts::ClaimPayload& bill) {
+  if (bill.details.settlement_number.empty() || bill.invoices.empty()) return std::nullopt;
+  const auto answer = ask_all({{}, contracts::public_settlement(bill), {}, std::nullopt});
+  if (!answer) return std::nullopt;
+  std::vector<BillFault> out;
+  for (const SettlementPart part : answer->differences) out.push_back(bureau_fault(part));
+  return out;
 }
 
 Result<ledger::Cosignature> BureauClient::confirm(const ledger::Operation& operation,

@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 
+#include "node/counter/bill_faults.h"
 #include "node/counter/counter_exchange.h"
 
 namespace baolian::node {
@@ -18,9 +19,8 @@ class BureauClient {
   BureauClient(const Services& services, CounterExchange& exchange)
       : services_(services), exchange_(exchange) {}
 
-  /// What differs in the bureau's settlement. Returns: Errc::not_found with the reason why no
-  /// bureau has compared it.
-  Result<std::vector<SettlementPart>> compare(const contracts::PublicSettlement& settlement);
+  /// What differs in the bureau's settlement; nullopt if no bureau has compared the bill.
+  std::optional<std::vector<BillFault>> compare(const contracts::ClaimPayload& bill);
 
   /// For DischargeReporter::Confirm. The chain takes the signature: a faulty bureau cannot make it
   /// refuse the report.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -12,6 +11,7 @@
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
 #include "node/api/api_answer.h"
+#include "node/api/api_errors.h"
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
 #include "node/api/resources.h"
@@ -87,14 +87,13 @@ Result<Steady::time_point> end_of_waiting(const ApiCall& call) {
 void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady::time_point end) {
   const Services& services = splits.services;
   const auto is_agreed = [](const SplitPayer& one) { return one.state == PayerState::agreed; };
-  for (Height seen; Steady::now() < end;
-       std::this_thread::sleep_for(std::chrono::milliseconds(2))) {
-    const Height height = services.chain.height();
-    if (std::exchange(seen, height) == height || is_being_decided(services.state(), stay)) continue;
+  const auto have_answered = [&] {
+    if (is_being_decided(services.state(), stay)) return false;
     // After all have agreed, one may still take back what it kept.
     const auto split = splits.read(stay);
-    if (!split || split->complete || !std::ranges::all_of(split->payers, is_agreed)) return;
-  }
+    return !split || split->complete || !std::ranges::all_of(split->payers, is_agreed);
+  };
+  if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
 }
 
 /// The one bill of a request.
@@ -111,10 +110,8 @@ Result<fhir::Discharge> only_bill(const ApiCall& call, fhir::BaseCostItem base_c
 }
 
 /// Why the report would be rejected, also with `anyway`.
-std::optional<BillFault> rejection_fault(const ApiCall& call, const ReportedStays::Place& place,
-                                         const fhir::Discharge& discharge) {
-  const contracts::ClaimPayload& bill = discharge.payload;
-  if (!call.services.rules().has_settlement || bill.invoices.empty()) return std::nullopt;
+std::optional<BillFault> rejection_fault(const ExaminedBill& bill) {
+  const ReportedStays::Place& place = bill.place;
   if (place.is_ambiguous && place.earlier && place.earlier->bill == Hash{}) {
     const std::string lost = place.earlier->encounter.hex().substr(0, 12);
     return BillFault{"stay_ambiguous",
@@ -135,8 +132,7 @@ std::optional<BillFault> rejection_fault(const ApiCall& call, const ReportedStay
                      {},
                      {}};
   }
-  if (place.earlier && is_repetition(*place.earlier, bill)) return std::nullopt;
-  const auto other = call.node.discharges.reported_as(discharge, place);
+  const std::optional<std::string>& other = bill.reported_as;
   if (!other) return std::nullopt;
   return BillFault{
       "invoice_already_reported",
@@ -146,70 +142,14 @@ std::optional<BillFault> rejection_fault(const ApiCall& call, const ReportedStay
       {}};
 }
 
-/// The clerk confirms a second stay once, and not again with each correction of its amounts.
-std::optional<BillFault> second_stay_fault(const Services& services, const ReportedStays& stays,
-                                           const ReportedStays::Place& place,
-                                           const fhir::Discharge& discharge) {
-  const contracts::ClaimPayload& bill = discharge.payload;
-  if (bill.invoices.empty()) return std::nullopt;
-  StayFacts outline = outline_of(services, bill, discharge.numbered_by_id);
-  // An invoice that this bill replaces may still be valid in another stay.
-  for (const std::string& one : discharge.void_invoices) outline.numbers.insert(bare_number(one));
-  if (place.earlier && !place.earlier->state.invoices.empty()) {
-    const auto times = or_throw(services.store.get(kStayTimes, place.earlier->state.record_list));
-    const auto person = ClaimantIndex(services.store).find(place.earlier->encounter);
-    if (times && times->admitted == bill.admitted && times->discharged == bill.discharged &&
-        person && *person == outline.person) {
-      return std::nullopt;
-    }
-  }
-  const auto other =
-      stays.find_second_stay(outline, contracts::encounter_id(services.self, place.tag), {});
-  if (!other) return std::nullopt;
-  return BillFault{"second_stay",
-                   second_stay_text(*other) +
-                       ", so insurers would pay both. Unless they are two stays, first reverse "
-                       "that one ('baolian counter reverse " +
-                       other->stay.hex().substr(0, 12) + "'), or send this bill as its correction",
-                   "该患者的就诊 " + other->number +
-                       (other->has_time ? " 与本次时间重叠" : " 的票据与本次同号或已被本次替换") +
-                       "，上报后两次都会赔付；如系同一次就诊，请更正原账单，或先将其冲红",
-                   {},
-                   {}};
-}
-
-CheckedBill checked_bill(const Previewer& previews, const ReportedStays& stays,
-                         const ReportedStays::Place& place, const fhir::Discharge& discharge) {
-  const Services& services = previews.services;
-  const contracts::ClaimPayload& bill = discharge.payload;
-  CheckedBill out = previews.check(bill, contracts::encounter_id(services.self, place.tag));
-  const auto reported =
-      place.earlier ? or_throw(services.store.get(kBillTotals, place.earlier->state.record_list))
-                    : std::nullopt;
-  if (const auto other = place.earlier ? std::nullopt : stays.find_other_person(bill)) {
-    out.faults.push_back(
-        {"number_of_other_person",
-         wrong_person_advice(*other),
-         "他人在同一期间已使用该住院号；如系身份录入错误，请先按“身份有误”将该账单冲红",
-         {},
-         {}});
-  }
-  if (!reported) return out;
-  const contracts::EncounterState& stay = place.earlier->state;
-  const auto others = ClaimantIndex(services.store).later_persons(stay.payload.record);
-  const bool was_given = (others && !others->empty()) || is_of_wrong_person(services, stay);
-  if (stay.invoices.empty() && !bill.invoices.empty() && was_given) {
-    out.faults.push_back({"given_to_other_person",
-                          "this stay was corrected to another person; reverse that person's stay "
-                          "first ('baolian counter reverse --wrong-person'), or both are paid",
-                          "该次就诊已更正为他人；请先将他人的账单冲红，否则会重复赔付",
-                          {},
-                          {}});
-  }
-  for (BillFault& one : version_faults(*reported, discharge)) {
-    out.faults.push_back(std::move(one));
-  }
-  return out;
+BillFault other_person_note(const EncounterId& stay) {
+  const std::string id = stay.hex().substr(0, 12);
+  return {
+      "reverses_other_person",
+      "stay " + id +
+          " was reported for another person. This bill reverses it as a wrong person's, and "
+          "becomes a new stay",
+      "就诊 " + id + " 此前以他人名义上报；结算后该账单将按“身份有误”冲红，本账单作为新的就诊上报"};
 }
 
 contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& stay,
@@ -380,33 +320,35 @@ Result<Preview> Counter::preview(const ApiCall& call) const {
   TRY(const fhir::Discharge draft, only_bill(call, base_cost_item, tags, kDraftDaysAhead));
   const contracts::ClaimPayload& bill = draft.payload;
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
-  const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
-  const EncounterId stay = contracts::encounter_id(services.self, place.tag);
-  CheckedBill checked = checked_bill(previews_, reported_, place, draft);
-  auto fault = rejection_fault(call, place, draft);
-  if (!fault) fault = second_stay_fault(services, reported_, place, draft);
-  if (fault) checked.faults.push_back(*std::move(fault));
-  Preview out = previews_.preview(bill, checked, recorded, place.earlier ? stay : EncounterId{});
+  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}));
+  const ExaminedBill& examined = all.front();
+  const EncounterId stay = contracts::encounter_id(services.self, examined.place.tag);
+  CheckedBill checked = previews_.check(bill, stay);
+  checked.faults.insert(checked.faults.end(), examined.faults.begin(), examined.faults.end());
+  if (auto fault = services.rules().has_settlement ? rejection_fault(examined) : std::nullopt) {
+    checked.faults.push_back(*std::move(fault));
+  }
+  const bool corrects = examined.place.earlier.has_value();
+  Preview out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
+  if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
   keep_preview(services, stay, out);
   return out;
 }
 
-Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const {
+Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
+                                 GateOptions& gate) const {
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
+  gate.anyway = anyway == 1;
   TagScope tags(call.services);
   TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item, tags));
   const contracts::ClaimPayload& bill = discharge.payload;
   const Hash hash = hashes_of(bill).bill;
-  if (anyway == 1) return hash;
+  if (gate.anyway) return hash;
   const ReportedStays::Place place = reported_.place_of(bill, {}, call.services.clock());
   // A client that got no answer sends the same bill again.
   if (place.earlier && is_repetition(*place.earlier, bill)) return hash;
-  CheckedBill checked = checked_bill(previews_, reported_, place, discharge);
-  // A rejection names the other stay itself, and does not offer `anyway`.
-  const auto second = second_stay_fault(call.services, reported_, place, discharge);
-  if (second && !rejection_fault(call, place, discharge)) checked.faults.push_back(*second);
-  if (checked.faults.empty()) return hash;
-  return faults_error(checked.faults);
+  gate.found = previews_.check(bill, contracts::encounter_id(call.services.self, place.tag)).faults;
+  return hash;
 }
 
 Result<std::string> Counter::settle(const ApiCall& call) {
@@ -417,10 +359,11 @@ Result<std::string> Counter::settle(const ApiCall& call) {
   if (call.http.query.contains("refund")) {
     TRY(refund, api::query_number(call.http, "refund", 0));
   }
-  TRY(const Hash sent, check_bill(call, base_cost_item));
+  GateOptions gate;
+  TRY(const Hash sent, check_bill(call, base_cost_item, gate));
   TRY(const DischargeReport report,
       call.node.discharges.settle(call.http.body, base_cost_item, call.node.monitor.expect_blocks(),
-                                  refund));
+                                  refund, gate));
   return answer_report(call, report.outcomes.front(), end, sent);
 }
 
@@ -469,6 +412,10 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
 Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeOutcome& outcome,
                                            Steady::time_point end,
                                            const std::optional<Hash>& sent) {
+  if (outcome.code == kBillHasFaults) {
+    return api::with_faults(fail(Errc::rejected, outcome.code + ": " + outcome.message),
+                            api::answer_json(outcome.faults).dump());
+  }
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;
     for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;

@@ -17,6 +17,7 @@
 namespace baolian::node {
 
 struct DischargeOutcome;
+struct GateOptions;
 
 /// Records that a member of the hospital reads the newest bill of one of its stays.
 Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay,
@@ -50,8 +51,9 @@ class Counter {
   Result<Preview> preview(const ApiCall& call) const;
   Result<std::string> settle(const ApiCall& call);
   Result<std::string> reverse(const ApiCall& call);
-  /// Returns the BillHashes::bill of the request's bill if it may be reported.
-  Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item) const;
+  /// Adds the faults that only the counter stops for. Returns the BillHashes::bill of the bill.
+  Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
+                          GateOptions& gate) const;
   /// `sent`: of check_bill(); none for a reversal.
   Result<std::string> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
                                     std::chrono::steady_clock::time_point end,

@@ -181,11 +181,10 @@ CheckedBill Previewer::check(const contracts::ClaimPayload& bill, const Encounte
     if (payer.product) products.push_back(*payer.product);
   }
   out.faults = find_faults(bill, std::move(products), contracts::engine_for(services.rules()));
-  if (bill.details.settlement_number.empty() || bill.invoices.empty()) return out;
-  const auto differences = bureaus.compare(contracts::public_settlement(bill));
+  const auto differences = bureaus.compare(bill);
   if (!differences) return out;
   out.is_confirmed = differences->empty();
-  for (const SettlementPart part : *differences) out.faults.push_back(bureau_fault(part));
+  out.faults.insert(out.faults.end(), differences->begin(), differences->end());
   return out;
 }
 

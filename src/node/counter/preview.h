@@ -55,6 +55,7 @@ struct Preview {
   bool complete = true;
   std::uint64_t patient_pays_fen = 0;
   std::vector<BillFault> faults;
+  std::vector<BillFault> notes;
   std::vector<PreviewPayer> payers;
 
   FIELDS(Preview){
@@ -65,6 +66,7 @@ struct Preview {
       FIELD(complete, "all insurers have agreed"),
       FIELD(patient_pays_fen, "the open amount less the payouts that were named"),
       FIELD(faults, at_most(32768), "for which `settle` would refuse the bill"),
+      FIELD(notes, at_most(16), "what else `settle` would do"),
       FIELD(payers, at_most(1024), "in the order of payers"),
   };
 };

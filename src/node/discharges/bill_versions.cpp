@@ -11,7 +11,6 @@
 #include "node/store/tables.h"
 
 namespace baolian::node {
-namespace {
 
 claims::BillVersion amounts_of(const contracts::ClaimPayload& bill) {
   claims::BillVersion out;
@@ -22,6 +21,8 @@ claims::BillVersion amounts_of(const contracts::ClaimPayload& bill) {
   }
   return out;
 }
+
+namespace {
 
 /// Sets the refund of the next version, which lowers the open amount by `fall`. The hospital cannot
 /// deny what insurers have credited to it, so that much is always available to them. Bank payments
@@ -205,12 +206,6 @@ std::string wrong_person_note(bool is_at_counter) {
 std::string taken_invoice_advice(const std::string& number) {
   return "an invoice of this bill was reported with stay " + number +
          ". To correct that stay, send the bill under its number, or reverse it first";
-}
-
-std::string second_stay_text(const SecondStay& other) {
-  return "stay " + other.number + " of this person " +
-         (other.has_time ? "overlaps this one in time"
-                         : "has the same invoice number, or one that this bill replaces");
 }
 
 std::vector<std::string> dropped_invoices(const BillTotals& reported, const fhir::Discharge& next) {

@@ -31,6 +31,9 @@ Result<BillTotals> add_version(const Services& services,
                                const std::optional<EarlierReport>& earlier,
                                const CounterOptions& counter, contracts::ClaimPayload& bill);
 
+/// Only total and open amount.
+claims::BillVersion amounts_of(const contracts::ClaimPayload& bill);
+
 /// Whether the stay was reversed because it named the wrong person.
 bool is_of_wrong_person(const Services& services, const contracts::EncounterState& stay);
 
@@ -39,8 +42,6 @@ std::string wrong_person_advice(const EncounterId& other);
 std::string wrong_person_note(bool is_at_counter);
 /// For a bill that is refused because the stay with this number has one of its invoices.
 std::string taken_invoice_advice(const std::string& number);
-/// What the other stay has in common with a bill.
-std::string second_stay_text(const SecondStay& other);
 
 /// The invoices of the reported bill that the file has neither as valid nor as cancelled. They
 /// would count as reversed, although the file may only be meant to add to them.

@@ -1,7 +1,6 @@
 #include "node/discharges/discharge_reporter.h"
 
 #include <algorithm>
-#include <chrono>
 #include <future>
 
 #include "claims/self_pay.h"
@@ -11,11 +10,11 @@
 #include "contracts/events.h"
 #include "core/clock.h"
 #include "core/normalized_text.h"
-#include "crypto/hash.h"
 #include "crypto/random.h"
 #include "fhir/person_number.h"
 #include "node/claims/stay_ledger.h"
 #include "node/discharges/old_reports.h"
+#include "node/discharges/other_stays.h"
 #include "node/discharges/prepared_report.h"
 #include "node/discharges/reported_numbers.h"
 #include "node/discharges/stated_receipts.h"
@@ -27,8 +26,6 @@
 namespace baolian::node {
 namespace {
 
-/// While an earlier call reports the same stay.
-constexpr auto kTurnMax = std::chrono::seconds(10);
 /// Of one file. Operations of other institutions wait for the block that has them.
 constexpr std::size_t kReportsInFlight = 2;
 /// On a slow network more are in flight, so that all are sent this long before the client needs
@@ -123,11 +120,10 @@ std::string ambiguity_message(const ReportedStays::Place& place) {
 }
 
 /// Rejects a bill that may be that of another stay. No sign here is sure enough to reverse the
-/// report that the bill was to correct. `outline`: of outline_of().
-bool refuse_likely_copy(const Services& services, const ReportedStays& reported,
-                        const UnfiledEncounters& stays, const contracts::ClaimPayload& bill,
-                        const StayFacts& outline, const ReportedStays::Place& place,
-                        const StaysOfFile& others, DischargeOutcome& outcome) {
+/// report that the bill was to correct. `original`: of BillGate::Findings.
+bool refuse_likely_copy(const Services& services, const UnfiledEncounters& stays,
+                        const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
+                        const std::optional<std::string>& original, DischargeOutcome& outcome) {
   const EncounterId own = contracts::encounter_id(services.self, place.tag);
   // A lost bill was compared with the others when it came first.
   if (!has_lost_bill(place) && is_old_copy(services, stays, bill, own)) {
@@ -137,9 +133,8 @@ bool refuse_likely_copy(const Services& services, const ReportedStays& reported,
            "this one. If it is still rejected and is another stay, speak with the insurer");
     return true;
   }
-  const auto second = reported.find_second_stay(outline, own, others);
-  if (!second || !second->is_certain()) return false;
-  reject(outcome, contracts::Code::invoice_already_reported, taken_invoice_advice(second->number));
+  if (!original) return false;
+  reject(outcome, contracts::Code::invoice_already_reported, taken_invoice_advice(*original));
   return true;
 }
 
@@ -162,19 +157,6 @@ std::string holder_message(const Services& services, const ReportedStays& report
   return holder ? taken_invoice_advice(*holder) : "";
 }
 
-/// Runs after the report, so that the later one of two simultaneous stays sees the other.
-void note_second_stay(const ReportedStays& reported, StayFacts outline,
-                      const std::vector<std::string>& void_invoices, DischargeOutcome& outcome) {
-  if (outline.person.empty() || outcome.outcome == "rejected") return;
-  for (const std::string& number : void_invoices) outline.numbers.insert(bare_number(number));
-  const auto other = reported.find_second_stay(outline, outcome.encounter, {});
-  if (!other) return;
-  outcome.has_second_stay = true;
-  add_to_message(outcome.message,
-                 second_stay_text(*other) + " (its id: " + other->stay.hex().substr(0, 12) +
-                     "), so insurers pay both. If they are one stay, reverse the wrong one");
-}
-
 /// The discharges that pass `check`. The report lists the others as skipped.
 template <typename Check>
 std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharges,
@@ -192,21 +174,6 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
 }
 
 }  // namespace
-
-/// The tags of the bill's invoices, in their order.
-std::vector<InvoiceTag> DischargeReporter::invoice_tags(const fhir::Discharge& discharge,
-                                                        const EncounterTag& stay,
-                                                        const StaysOfFile& others) const {
-  const auto& by_id = discharge.numbered_by_id;
-  const contracts::ClaimPayload& bill = discharge.payload;
-  const EncounterId encounter = contracts::encounter_id(services_.self, stay);
-  std::vector<InvoiceTag> out;
-  for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
-    const bool is_id = std::find(by_id.begin(), by_id.end(), i) != by_id.end();
-    out.push_back(stores_.reported.tag_of(bill, bill.invoices[i], is_id, encounter, others));
-  }
-  return out;
-}
 
 /// Refuses stays that cannot be reported at all. Other defects become problems of the bill.
 Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge,
@@ -259,10 +226,9 @@ Result<void> DischargeReporter::confirm_report(const EarlierReport& report,
 struct DischargeReporter::Open {
   Prepared prepared;
   DischargeOutcome outcome;
-  StayFacts outline;        ///< of the bill; empty for a reversal
-  bool is_settled = false;  ///< the outcome is known; nothing must be sent
-  bool is_new = false;      ///< the chain had none of its invoices
-  std::vector<std::string> void_invoices;
+  std::optional<std::string> original;  ///< of BillGate::Findings
+  bool is_settled = false;              ///< the outcome is known; nothing must be sent
+  bool is_new = false;                  ///< the chain had none of its invoices
   std::future<Result<std::vector<OperationOutcome>>> answer;
 };
 
@@ -338,7 +304,35 @@ Result<DischargeReporter::Prepared> DischargeReporter::take_back(
   return out;
 }
 
-Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge discharge,
+bool DischargeReporter::is_other_persons(const EarlierReport& earlier,
+                                         const contracts::ClaimPayload& bill) const {
+  const auto first = stores_.claimants.find(earlier.encounter);
+  return first && *first != vault::normalize_person_id(bill.person.value);
+}
+
+/// Returns false, and rejects the bill, if it has faults that no person has accepted.
+Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Discharge& discharge,
+                                          const ReportedStays::Place& place, const Source& source,
+                                          const StaysOfFile& others, Open& out) const {
+  if (source.reversal != nullptr) return true;  // a clerk has named this very stay
+  TRY(const BillGate::Findings found, gate_.check(locked, discharge, place, others));
+  out.original = found.original;
+  const GateOptions& options = source.gate;
+  std::vector<BillFault>& faults = out.outcome.faults;
+  // The counter has asked the bureau already.
+  faults = source.counter.is_present || !compare_ ? options.found : compare_(discharge.payload);
+  faults.insert(faults.end(), found.faults.begin(), found.faults.end());
+  const bool is_named = !options.anyway_for.empty() &&
+                        same_normalized(options.anyway_for, discharge.payload.encounter_number);
+  if (faults.empty() || options.anyway || is_named) return true;
+  out.outcome.outcome = "rejected";
+  out.outcome.code = kBillHasFaults;
+  out.outcome.message = faults_message(faults);
+  return false;
+}
+
+Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked,
+                                                            fhir::Discharge discharge,
                                                             const fhir::NamedCodes& named,
                                                             const Source& source,
                                                             StaysOfFile& others) {
@@ -349,12 +343,11 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   Open out;
   out.outcome.encounter_number = bill.encounter_number;
   out.is_settled = true;
-  if (!bill.invoices.empty()) out.outline = outline_of(services_, bill, discharge.numbered_by_id);
-  out.void_invoices = discharge.void_invoices;
   // Calls that wait do not go on in their order of arrival. An arrival after the present time
   // only shows that the clock was set back.
   const TimeMs latest = source.was_kept ? ReportedStays::kForEver : services_.clock();
   if (!earlier && refuse_cancelled(stores_.reported, bill, source.arrived, latest, out.outcome)) {
+    if (bill.invoices.empty()) gate_.keep_cancelled(locked, discharge);
     stores_.reported.forget_refused(hashes.stripped,
                                     contracts::encounter_id(services_.self, place.tag));
     return out;
@@ -371,7 +364,11 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
   if (is_same || is_newer) {
     // Yet older files may share more with this version than with the newest one.
     if (!is_same) stores_.reported.keep_version(place, bill, source.arrived + 1);
-    stores_.reported.keep_repeated(*earlier, source.arrived);
+    if (!is_same) gate_.keep_overtaken(locked, bill);
+    // A file that is only sent again must not overtake its correction, which may still be kept.
+    if (source.gate.anyway || !services_.rules().has_settlement) {
+      stores_.reported.keep_repeated(*earlier, source.arrived);
+    }
     if (!is_newer) TRY(confirm_report(*earlier, bill));
     TRY(check_repeated(*earlier, source));
     TRY(restate_receipt(services_, *earlier, source.counter, source.was_kept || is_newer));
@@ -381,6 +378,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(fhir::Discharge disc
     out.outcome.problems.clear();
     return out;
   }
+  TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
+  if (!has_passed) return out;
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
@@ -404,8 +403,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   const std::optional<EarlierReport>& earlier = place.earlier;
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
   const bool amends = can_correct && services_.rules().has_settlement;
-  const std::vector<InvoiceTag> invoices = invoice_tags(discharge, place.tag, others);
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  const std::vector<InvoiceTag> invoices = stores_.reported.tags_of(discharge, stay, others);
   // The chain refuses a known invoice by itself, and auditors find that there.
   const bool is_known = stores_.reported.has_invoice_of_another(invoices, stay, others);
   if (can_correct) others.corrected.insert(stay);
@@ -423,14 +422,13 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
     out.is_settled = false;
     return out;
   }
-  if (may_be_copy && refuse_likely_copy(services_, stores_.reported, stores_.stays, bill,
-                                        out.outline, place, others, out.outcome)) {
+  if (may_be_copy &&
+      refuse_likely_copy(services_, stores_.stays, bill, place, out.original, out.outcome)) {
     others.corrected.erase(stay);
     return out;
   }
   out.is_settled = false;
-  if (const auto first = stores_.claimants.find(stay);
-      amends && first && *first != vault::normalize_person_id(bill.person.value)) {
+  if (amends && is_other_persons(*earlier, bill)) {
     Source of_other = source;
     of_other.counter.is_of_other_person = true;
     TRY(out.prepared, reverse(bill, place, of_other));
@@ -442,7 +440,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   others.stays.insert(place.tag);
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
-  others.persons.emplace(out.outline.person, std::pair(number, out.outline));
+  if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge));
   if (!services_.rules().has_second_formats) {
     TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
   }
@@ -455,7 +453,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   return out;
 }
 
-void DischargeReporter::send(Open& open) {
+void DischargeReporter::send(const Locked&, Open& open) {
   auto promise = std::make_shared<std::promise<Result<std::vector<OperationOutcome>>>>();
   open.answer = promise->get_future();
   services_.submitter.submit(
@@ -495,74 +493,41 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
   return reportable;
 }
 
-Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
-    std::vector<fhir::Discharge> discharges, const fhir::NamedCodes& named, const Source& source) {
-  // A bill may be the copy of a version that stands later in the file. So versions of final reports
-  // come first, then other corrections, then new stays.
-  std::set<std::pair<int, std::size_t>> order;
+/// A bill may be the copy of a version that stands later in the file. So versions of final reports
+/// come first, then other corrections, then new stays.
+std::vector<std::size_t> DischargeReporter::order_of(const std::vector<fhir::Discharge>& discharges,
+                                                     TimeMs arrived) const {
+  if (discharges.size() == 1) return {0};
+  std::set<std::pair<int, std::size_t>> ranked;
   for (std::size_t i = 0; i < discharges.size(); ++i) {
-    const auto place = discharges.size() > 1
-                           ? stores_.reported.place_of(discharges[i].payload, {}, source.arrived)
-                           : ReportedStays::Place();
-    order.emplace(is_final(services_, place) ? 0 : place.earlier ? 1 : 2, i);
+    const auto place = stores_.reported.place_of(discharges[i].payload, {}, arrived);
+    ranked.emplace(is_final(services_, place) ? 0 : place.earlier ? 1 : 2, i);
   }
+  std::vector<std::size_t> out;
+  for (const auto& [rank, i] : ranked) out.push_back(i);
+  return out;
+}
+
+Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
+    const Locked& locked, std::vector<fhir::Discharge> discharges, const fhir::NamedCodes& named,
+    const Source& source) {
   std::vector<Open> open(discharges.size());
   StaysOfFile others;
-  for (const auto& [rank, i] : order) {
-    TRY(open[i], open_one(std::move(discharges[i]), named, source, others));
+  for (const std::size_t i : order_of(discharges, source.arrived)) {
+    TRY(open[i], open_one(locked, std::move(discharges[i]), named, source, others));
   }
   return open;
 }
 
-DischargeReporter::Turn::~Turn() {
-  of_thread = nullptr;
-  {
-    const std::lock_guard lock(reporter_.mutex_);
-    for (const Tag& tag : held_) reporter_.under_way_.erase(tag);
-  }
-  reporter_.ended_.notify_all();
-}
-
-bool DischargeReporter::Turn::take(const std::vector<fhir::Discharge>& discharges) {
-  std::set<Tag> tags;
-  for (const fhir::Discharge& discharge : discharges) {
-    tags.insert(crypto::sha256(as_bytes(normalized(discharge.payload.encounter_number))));
-    // check_number() sees finished reports only.
-    for (const std::string& key : identifier_keys(discharge)) {
-      tags.insert(crypto::sha256(as_bytes(key)));
-    }
-    // So does find_second_stay().
-    for (const std::string& number : bare_numbers(discharge.payload)) {
-      tags.insert(crypto::sha256(as_bytes(identifier_key(discharge.payload, number))));
-    }
-    // The chain would take a copy under another number, and two spellings of one invoice.
-    const Hash stripped = hashes_of(discharge.payload).stripped;
-    tags.insert(stripped);
-    // A correction of the original must not free its invoices for the copy.
-    if (const auto original =
-            reporter_.stores_.reported.find_copy(discharge.payload, stripped, {}, {})) {
-      tags.insert(crypto::sha256(as_bytes(normalized(*original))));
-    }
-    const auto invoices = coded_invoices(reporter_.services_, discharge.payload);
-    tags.insert(invoices.begin(), invoices.end());
-  }
-  for (const Tag& tag : held_) tags.erase(tag);
-  std::unique_lock lock(reporter_.mutex_);
-  const auto is_taken = [this](const Tag& tag) { return reporter_.under_way_.contains(tag); };
-  const auto are_free = [&] { return std::ranges::none_of(tags, is_taken); };
-  if (!reporter_.ended_.wait_for(lock, kTurnMax, are_free)) return false;
-  reporter_.under_way_.insert(tags.begin(), tags.end());
-  held_.merge(tags);
-  return true;
-}
-
 DischargeReporter::DischargeReporter(const Services& services, const Stores& stores,
-                                     ClaimFiler& filings, Confirm confirm)
+                                     ClaimFiler& filings, Confirm confirm, Compare compare)
     : services_(services),
       stores_(stores),
       filings_(filings),
       confirm_(std::move(confirm)),
+      compare_(std::move(compare)),
       version1_(services, stores.contents),
+      gate_(services, stores.reported),
       sender_("discharges", 1) {
   if (!stores_.unsent.files().empty()) send_unsent_later();
 }
@@ -583,16 +548,34 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
 }
 
-std::optional<std::string> DischargeReporter::reported_as(const fhir::Discharge& discharge,
-                                                          const ReportedStays::Place& place) const {
-  const contracts::ClaimPayload& bill = discharge.payload;
+Result<std::vector<ExaminedBill>> DischargeReporter::examine(
+    const std::vector<fhir::Discharge>& discharges) {
+  TRY(const Locked locked, gate_.lock(discharges));
   const ReportedStays& reported = stores_.reported;
-  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
-  if (auto holder = reported.holder_of(invoice_tags(discharge, place.tag, {}), stay)) return holder;
-  if (auto copy = reported.find_copy(bill, hashes_of(bill).stripped, stay, {})) return copy;
-  const auto second =
-      reported.find_second_stay(outline_of(services_, bill, discharge.numbered_by_id), stay, {});
-  return second && second->is_certain() ? std::optional(second->number) : std::nullopt;
+  const TimeMs now = services_.clock();
+  std::vector<ExaminedBill> out(discharges.size());
+  StaysOfFile others;
+  for (const std::size_t i : order_of(discharges, now)) {
+    const contracts::ClaimPayload& bill = discharges[i].payload;
+    ExaminedBill& one = out[i];
+    one.place = reported.place_of(bill, {}, now);
+    const std::optional<EarlierReport>& earlier = one.place.earlier;
+    if (one.place.is_ambiguous || (earlier && is_repetition(*earlier, bill))) continue;
+    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], one.place, others));
+    one.faults = std::move(found.faults);
+    const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
+    if (earlier && one.faults.empty()) others.corrected.insert(stay);
+    if (bill.invoices.empty() || !services_.rules().has_settlement) continue;
+    const Hash stripped = hashes_of(bill).stripped;
+    one.reported_as = reported.holder_of(reported.tags_of(discharges[i], stay, others), stay);
+    if (!one.reported_as) one.reported_as = reported.find_copy(bill, stripped, stay, others);
+    if (!one.reported_as) one.reported_as = found.original;
+    one.reverses_other_person = earlier && !one.reported_as && is_other_persons(*earlier, bill);
+    if (one.reported_as || !one.faults.empty()) continue;
+    others.bills.emplace(stripped, bill.encounter_number);
+    others.compared.push_back(compared_stay(services_, discharges[i]));
+  }
+  return out;
 }
 
 Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
@@ -603,9 +586,10 @@ Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source)
   return out;
 }
 
-Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
-  const Stopwatch watch;
-  const TimeMs started = services_.clock();
+Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const Source& source,
+                                                                         TagScope& tags) {
+  Reportable out;
+  out.started = services_.clock();
   if (!can_report()) {
     return fail(
         Errc::not_authorized,
@@ -613,21 +597,22 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
         "node status` says how a hospital gets them");
   }
   TRY(fhir::DischargeFile read, read_source(source));
-  TagScope tags(services_);
   TRY(ask_for_stays(services_, read.discharges, tags));
-  DischargeReport out;
-  const auto named =
-      services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
-  std::vector<fhir::Discharge> discharges = take_reportable(std::move(read), named, out);
-  if (!Turn::of_thread->take(discharges)) {
-    return fail(Errc::busy, "another request reports the same stay and waits for the network");
-  }
+  if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
+  out.discharges = take_reportable(std::move(read), out.named, out.report);
+  return out;
+}
+
+Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Reportable file,
+                                                       const Source& source) {
+  const Stopwatch& watch = file.watch;
+  DischargeReport out = std::move(file.report);
   TRY(wait_for_earlier_reports(services_.submitter, source.network));
-  discharges = skip_refused(std::move(discharges), out, [&](const fhir::Discharge& one) {
+  auto discharges = skip_refused(std::move(file.discharges), out, [&](const fhir::Discharge& one) {
     return stores_.reported.check_number(one);
   });
   if (discharges.empty()) return out.skipped.front().error;
-  TRY(std::vector<Open> open, prepare_all(std::move(discharges), named, source));
+  TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
   std::optional<Error> first_error;
   Result<void> network = source.network;
@@ -637,7 +622,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
         std::max<std::size_t>(i + kReportsInFlight, open.size() * (watch.ms() - sealed_ms) /
                                                         (source.wait_ms - kLastReportMs));
     for (; network && sent < std::min(open.size(), due); ++sent) {
-      if (!open[sent].is_settled) send(open[sent]);
+      if (!open[sent].is_settled) send(locked, open[sent]);
     }
     Open& next = open[i];
     next.outcome.sealed_ms = sealed_ms;
@@ -657,8 +642,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Source& source) {
         if (!first_error) first_error = outcomes.error();
       }
     }
-    note_second_stay(stores_.reported, next.outline, next.void_invoices, next.outcome);
-    next.outcome.started = started;
+    next.outcome.started = file.started;
     next.outcome.certified_ms = watch.ms();
     out.outcomes.push_back(std::move(next.outcome));
   }

@@ -2,21 +2,19 @@
 /// operations (docs/architecture.md, "From a discharge to a paid claim").
 #pragma once
 
-#include <condition_variable>
 #include <functional>
 #include <map>
-#include <mutex>
 #include <optional>
-#include <set>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "contracts/operations.h"
+#include "core/clock.h"
 #include "fhir/fhir.h"
 #include "node/base/services.h"
 #include "node/claims/public_contents.h"
 #include "node/correspondence/claimant_index.h"
+#include "node/discharges/bill_gate.h"
 #include "node/discharges/bill_versions.h"
 #include "node/discharges/claim_filer.h"
 #include "node/discharges/reported_stays.h"
@@ -41,10 +39,10 @@ struct DischargeOutcome {
   std::string outcome;  ///< filed, invited (insured, no consent), unfiled (not insured), rejected
   std::string code;     ///< of a rejection
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
-  bool is_repeated = false;      ///< the result is that of an equal report, or of a newer file
-  bool is_corrected = false;     ///< replaces an earlier report
-  bool was_overtaken = false;    ///< it was new when it was sent, and refused as known
-  bool has_second_stay = false;  ///< the message names it
+  bool is_repeated = false;       ///< the result is that of an equal report, or of a newer file
+  bool is_corrected = false;      ///< replaces an earlier report
+  bool was_overtaken = false;     ///< it was new when it was sent, and refused as known
+  std::vector<BillFault> faults;  ///< for which it was rejected, or in spite of which it was sent
   /// The stay was reversed because the bill names another person. These were its invoices.
   std::optional<std::vector<InvoiceTag>> reversed;
   std::vector<InvoiceTag> taken_invoices;  ///< of the bill, if the chain knew one of them
@@ -66,6 +64,23 @@ struct DischargeReport {
   std::vector<std::string> passed_over;    ///< as in fhir::DischargeFile
 };
 
+/// What a request says about the faults of its bills.
+struct GateOptions {
+  bool anyway = false;             ///< a person has decided to report the bills with their faults
+  std::string anyway_for{};        ///< the same for the stay with this number only
+  std::vector<BillFault> found{};  ///< by the counter, in its one bill
+};
+
+/// What a report of a bill would meet now.
+struct ExaminedBill {
+  ReportedStays::Place place;
+  std::vector<BillFault> faults;
+  /// The number of the stay because of which it would be rejected, also with `anyway`: that stay
+  /// has the same bill, or one of its invoices.
+  std::optional<std::string> reported_as;
+  bool reverses_other_person = false;  ///< place.earlier names another person
+};
+
 class DischargeReporter {
  public:
   /// All members outlive the reporter.
@@ -79,16 +94,19 @@ class DischargeReporter {
   /// Gets a bureau's signature over an operation that has the commitment to this settlement.
   using Confirm = std::function<Result<ledger::Cosignature>(
       const ledger::Operation&, const contracts::PublicSettlement&, const Salt&)>;
+  /// What a bureau contradicts in a bill.
+  using Compare = std::function<std::vector<BillFault>(const contracts::ClaimPayload&)>;
 
   DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings,
-                    Confirm confirm = nullptr);
+                    Confirm confirm = nullptr, Compare compare = nullptr);
   ~DischargeReporter() { stop(); }
   void stop() { sender_.close(); }
   /// Reports the files that were kept, if that is due. It does not wait for them.
   void work(TimeMs now);
 
   /// Reports every valid discharge of a file and waits for the receipts, which takes some block
-  /// times. Several threads may call it; a stay that another call is reporting waits for it.
+  /// times. Several threads may call it; a bill waits for other calls with the same person. A bill
+  /// with faults (BillGate) is rejected, unless `gate` lets it pass.
   ///
   /// A stay that was reported before is corrected if its content differs and no claim of it has a
   /// final payout. The same content returns the first result. If the network does not answer in
@@ -101,12 +119,13 @@ class DischargeReporter {
   Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
                                  const Result<void>& network = ok(),
                                  std::uint64_t wait_ms = kWaitMs,
-                                 const CounterOptions& counter = {});
+                                 const CounterOptions& counter = {}, const GateOptions& gate = {});
   static constexpr std::uint64_t kWaitMs = 65'000;
   /// As report(), for a patient at the counter. A file that the network does not take is kept only
   /// without a refund, and reported later as if the patient had left.
   Result<DischargeReport> settle(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                 const Result<void>& network, std::optional<std::uint64_t> refund);
+                                 const Result<void>& network, std::optional<std::uint64_t> refund,
+                                 const GateOptions& gate);
 
   /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as
   /// report(), but nothing is kept for later.
@@ -118,10 +137,9 @@ class DischargeReporter {
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
                                     TagScope& tags, std::uint32_t days_ahead = 0);
 
-  /// The number of the stay because of which report() would reject this one of check(): it has the
-  /// same bill, or one of its invoices. Requires: the TagScope of check().
-  std::optional<std::string> reported_as(const fhir::Discharge& discharge,
-                                         const ReportedStays::Place& place) const;
+  /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
+  /// the TagScope of check(). Returns: the errors of BillGate::lock().
+  Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -133,9 +151,7 @@ class DischargeReporter {
   struct Prepared;
   Result<void> check_reportable(fhir::Discharge& discharge, const fhir::NamedCodes& named) const;
   struct Open;
-  /// The stays that one call reports. No other call reports them at the same time.
-  class Turn;
-  using Tag = std::variant<InvoiceTag, Hash>;
+  using Locked = BillGate::Locked;
   /// A file. While it waited, later files may have replaced what it says about a stay.
   struct Source {
     std::string_view content;
@@ -146,26 +162,43 @@ class DischargeReporter {
     std::uint64_t wait_ms = kWaitMs;
     CounterOptions counter{};
     const fhir::Discharge* reversal = nullptr;  ///< in place of the content
+    GateOptions gate{};
+  };
+  /// The valid stays of a file. `report` has the others.
+  struct Reportable {
+    std::vector<fhir::Discharge> discharges;
+    fhir::NamedCodes named;
+    DischargeReport report;
+    TimeMs started;
+    Stopwatch watch;
   };
 
-  Result<DischargeReport> report_or_keep(const Source& source);
+  Result<DischargeReport> report_or_keep(Source source);
   Result<DischargeReport> report_file(const Source& source);
   Result<fhir::DischargeFile> read_source(const Source& source) const;
-  Result<DischargeReport> report_once(const Source& source);
+  Result<Reportable> read_reportable(const Source& source, TagScope& tags);
+  Result<DischargeReport> report_once(const Locked& locked, Reportable file, const Source& source);
   void wait_for_invoices(const DischargeReport& report) const;
   void send_unsent();
   void send_unsent_later();
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                const fhir::NamedCodes& named,
                                                DischargeReport& out) const;
-  Result<std::vector<Open>> prepare_all(std::vector<fhir::Discharge> discharges,
+  std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges,
+                                    TimeMs arrived) const;
+  Result<std::vector<Open>> prepare_all(const Locked& locked,
+                                        std::vector<fhir::Discharge> discharges,
                                         const fhir::NamedCodes& named, const Source& source);
   std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
                            const EncounterId& stay, const StaysOfFile& others) const;
   Result<Prepared> take_back(const EarlierReport& earlier, const contracts::ClaimPayload& bill,
                              const Hash& hash) const;
-  Result<Open> open_one(fhir::Discharge discharge, const fhir::NamedCodes& named,
-                        const Source& source, StaysOfFile& others);
+  bool is_other_persons(const EarlierReport& earlier, const contracts::ClaimPayload& bill) const;
+  Result<bool> pass_gate(const Locked& locked, const fhir::Discharge& discharge,
+                         const ReportedStays::Place& place, const Source& source,
+                         const StaysOfFile& others, Open& out) const;
+  Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,
+                        const fhir::NamedCodes& named, const Source& source, StaysOfFile& others);
   Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
                              const BillHashes& hashes, const fhir::NamedCodes& named,
                              const Source& source, StaysOfFile& others);
@@ -180,9 +213,7 @@ class DischargeReporter {
                            const Source& source);
   Result<void> check_repeated(const EarlierReport& earlier, const Source& source) const;
   void close_counter(const Prepared& prepared) const;
-  std::vector<InvoiceTag> invoice_tags(const fhir::Discharge& discharge, const EncounterTag& stay,
-                                       const StaysOfFile& others) const;
-  void send(Open& open);
+  void send(const Locked& locked, Open& open);
   Result<void> confirm_report(const EarlierReport& report,
                               const contracts::ClaimPayload& bill) const;
   Result<void> keep_earlier(const EarlierReport& earlier, const std::string& person) const;
@@ -198,10 +229,9 @@ class DischargeReporter {
   const Stores stores_;
   ClaimFiler& filings_;
   const Confirm confirm_;
+  const Compare compare_;
   Version1Bills version1_;
-  std::mutex mutex_;  // guards under_way_
-  std::condition_variable ended_;
-  std::set<Tag> under_way_;
+  BillGate gate_;
   Schedule<int> sending_;  ///< of kept files; one key
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
   TimeMs next_attempt_;  ///< sender_ only

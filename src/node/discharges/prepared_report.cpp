@@ -10,6 +10,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/other_stays.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
@@ -177,6 +178,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
   Changes changes;
+  if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {

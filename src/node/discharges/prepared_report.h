@@ -29,26 +29,6 @@ inline UnfiledEncounter stay_without_records(const EncounterId& id,
   return out;
 }
 
-/// A client that got no answer in time sends its file again while the first call still runs.
-/// Without turns the chain would refuse the second report, and the client would believe it. A turn
-/// lasts for all attempts of report_file(): between them, a stay can be half corrected.
-class DischargeReporter::Turn {
- public:
-  explicit Turn(DischargeReporter& reporter) : reporter_(reporter) { of_thread = this; }
-  ~Turn();
-  Turn(const Turn&) = delete;
-  Turn& operator=(const Turn&) = delete;
-
-  /// Waits for those of the stays that it does not hold yet. False if that takes too long.
-  bool take(const std::vector<fhir::Discharge>& discharges);
-
-  static inline thread_local Turn* of_thread = nullptr;
-
- private:
-  DischargeReporter& reporter_;
-  std::set<Tag> held_;
-};
-
 /// A discharge that is sealed and ready to be sent.
 struct DischargeReporter::Prepared {
   UnfiledEncounter stay;

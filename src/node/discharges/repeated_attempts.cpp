@@ -4,12 +4,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "fhir/dates.h"
 #include "node/discharges/prepared_report.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/discharges/stay_persons.h"
+#include "node/discharges/tag_scope.h"
 
 namespace baolian::node {
 namespace {
@@ -29,13 +29,6 @@ void log_kept(const DischargeReport& report, TimeMs arrived) {
   }
   if (reported > 0)
     spdlog::info("{} discharges that waited for the network were reported", reported);
-  if (const auto count =
-          std::ranges::count(report.outcomes, true, &DischargeOutcome::has_second_stay)) {
-    spdlog::warn(
-        "{} discharges that waited for the network may double another stay of their person; send "
-        "the newest version of the stays in the file of {} again, and the answer names them",
-        count, fhir::format_time(arrived, 0));
-  }
   if (!report.skipped.empty()) refused["a defect of the file"] = report.skipped.size();
   for (const auto& [code, count] : refused) {
     spdlog::warn(
@@ -70,10 +63,8 @@ void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
   const auto end = std::chrono::steady_clock::now() + kInvoicesFreeAfter;
   for (const DischargeOutcome& one : report.outcomes) {
     for (const InvoiceTag& tag : one.reversed.value_or(std::vector<InvoiceTag>())) {
-      while (contracts::find_invoice(services_.state(), tag, services_.self) &&
-             std::chrono::steady_clock::now() < end) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-      }
+      services_.submitter.wait_until(
+          [&] { return !contracts::find_invoice(services_.state(), tag, services_.self); }, end);
     }
   }
 }
@@ -85,17 +76,25 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   const auto is_unfinished = [](const DischargeOutcome& one) {
     return one.was_overtaken || one.reversed;
   };
-  Turn turn(*this);
-  auto out = report_once(source);
+  TagScope tags(services_);
+  TRY(Reportable file, read_reportable(source, tags));
+  // For both attempts: between them, a stay can be half corrected.
+  TRY(const Locked locked, gate_.lock(file.discharges));
+  auto out = report_once(locked, std::move(file), source);
   if (!out || std::ranges::none_of(out->outcomes, is_unfinished)) return out;
   wait_for_invoices(*out);
   Source second = source;
   second.counter.refund.reset();
-  TRY(DischargeReport again, report_once(second));
+  TagScope second_tags(services_);
+  TRY(Reportable same_file, read_reportable(second, second_tags));
+  TRY(DischargeReport again, report_once(locked, std::move(same_file), second));
   if (again.outcomes.size() != out->outcomes.size()) return out;
   for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
     DischargeOutcome& outcome = out->outcomes[i];
-    if (!is_unfinished(outcome)) continue;
+    // The first attempt may have reversed the stay for which it rejected another bill.
+    const bool is_taken_now =
+        outcome.outcome == "rejected" && again.outcomes[i].outcome != "rejected";
+    if (!is_unfinished(outcome) && !is_taken_now) continue;
     const bool was_reversed = outcome.reversed.has_value();
     outcome = std::move(again.outcomes[i]);
     if (!was_reversed) continue;
@@ -110,12 +109,22 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   return out;
 }
 
-Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) {
+Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
+  const GateOptions& gate = source.gate;
+  if (services_.rules().has_settlement && !gate.anyway && gate.anyway_for.empty()) {
+    // A kept file that is only sent again must not overtake the corrections that came after it.
+    TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
+    source.arrived = first.value_or(source.arrived);
+  }
   auto out = report_file(source);
   if (out || !is_unanswered(out.error())) return out;
   if (source.counter.is_present && source.counter.refund) return out;
+  // Only the counter finds these faults, so they would not stop the kept file.
+  if (!gate.found.empty()) return out;
   keep_statement(services_, source.content, source.counter);
-  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived)) return out;
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
+    return out;
+  }
   send_unsent_later();
   return fail(Errc::not_certified,
               "the network has not answered in time. This node keeps the file and reports it as "
@@ -123,21 +132,21 @@ Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) 
                   cause_of(out.error()) + ")");
 }
 
-Result<DischargeReport> DischargeReporter::report(std::string_view file,
-                                                  fhir::BaseCostItem base_cost_item,
-                                                  const Result<void>& network,
-                                                  std::uint64_t wait_ms,
-                                                  const CounterOptions& counter) {
+Result<DischargeReport> DischargeReporter::report(
+    std::string_view file, fhir::BaseCostItem base_cost_item, const Result<void>& network,
+    std::uint64_t wait_ms, const CounterOptions& counter, const GateOptions& gate) {
   return report_or_keep({file, base_cost_item, services_.clock(), false, network,
-                         std::max(wait_ms, kWaitMs), counter});
+                         std::max(wait_ms, kWaitMs), counter, nullptr, gate});
 }
 
 Result<DischargeReport> DischargeReporter::settle(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
                                                   const Result<void>& network,
-                                                  std::optional<std::uint64_t> refund) {
-  return report_or_keep(
-      {file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}});
+                                                  std::optional<std::uint64_t> refund,
+                                                  const GateOptions& gate) {
+  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}};
+  source.gate = gate;
+  return report_or_keep(std::move(source));
 }
 
 Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
@@ -191,8 +200,15 @@ void DischargeReporter::send_unsent() {
                     errc_name(stated.error().code));
       continue;
     }
-    const auto report = report_file({as_text(content->view()), file.base_cost_item, file.arrived,
-                                     true, ok(), kWaitMs, *stated});
+    const auto report = report_file({as_text(content->view()),
+                                     file.base_cost_item,
+                                     file.arrived,
+                                     true,
+                                     ok(),
+                                     kWaitMs,
+                                     *stated,
+                                     nullptr,
+                                     {.anyway = file.anyway}});
     if (!report && report.error().code == Errc::busy) {
       send_unsent_later();  // only a stay of this file waits
       continue;
@@ -210,10 +226,11 @@ void DischargeReporter::send_unsent() {
       send_unsent_later();
       continue;
     }
-    // An older file may correct the stay that has an invoice of this one by mistake. So this file
-    // has a second turn after all older ones.
+    // An older file may correct the stay that has an invoice of this one by mistake, or remove
+    // the cause of a fault. So this file has a second turn after all older ones.
     const auto may_pass = [&](const DischargeOutcome& one) {
-      return is_duplicate(one.code) && (i + 1 < count || is_freed(services_, one));
+      return (is_duplicate(one.code) || one.code == kBillHasFaults) &&
+             (i + 1 < count || is_freed(services_, one));
     };
     if (report && i < count && std::ranges::any_of(report->outcomes, may_pass)) {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);

@@ -24,13 +24,6 @@ namespace keys = contracts::keys;
 constexpr std::size_t kReportsOfBlockMax = 100'000;
 constexpr std::size_t kDayTagsMax = 64;
 
-/// The name does not show the number or the sign: it depends on a key of this node.
-Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
-  const Hash hash = crypto::sha256(as_bytes(normalized(number) + "\n" + sign));
-  return services.keys.salt_of("further-stay",
-                               RequestId::from(hash.view().first(RequestId::kSize)));
-}
-
 Salt invoice_name(const Services& services, const Hash& bill, const std::string& bare) {
   return name_of(services, "", "invoice\n" + bill.hex() + bare);
 }
@@ -66,10 +59,9 @@ bool has_moved(const Services& services, const EncounterTag& tag, const StayFact
          });
 }
 
-Salt local_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
-                        const contracts::Invoice& invoice) {
-  return name_of(services, invoice.number,
-                 "local invoice\n" + vault::normalize_person_id(bill.person.value));
+Salt local_invoice_name(const Services& services, const std::string& person,
+                        const std::string& number) {
+  return name_of(services, number, "local invoice\n" + vault::normalize_person_id(person));
 }
 
 Salt identifier_name(const Services& services, const std::string& key) {
@@ -256,6 +248,12 @@ std::optional<Likeness> likeness_to_lost(const Services& services, const Earlier
 
 }  // namespace
 
+Salt name_of(const Services& services, std::string_view number, const std::string& sign) {
+  const Hash hash = crypto::sha256(as_bytes(normalized(number) + "\n" + sign));
+  return services.keys.salt_of("further-stay",
+                               RequestId::from(hash.view().first(RequestId::kSize)));
+}
+
 std::string stay_number(const Services& services, const EncounterId& id,
                         const Commitment& record_list) {
   if (const auto totals = or_throw(services.store.get(kBillTotals, record_list)))
@@ -311,7 +309,8 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
     const auto spellings = invoice_spellings(services_, invoice.code, invoice.number);
     if (!spellings.empty()) changes.put(kSentInvoices, spellings.back(), invoices[i]);
     if (spellings.empty())
-      changes.put(kStaysOfSigns, {local_invoice_name(services_, bill, invoice), stay}, Mark());
+      changes.put(kStaysOfSigns,
+                  {local_invoice_name(services_, bill.person.value, invoice.number), stay}, Mark());
   }
   put_copy_name(bill, hashes.stripped, stay, changes);
   index_stay_number(services_, bill.encounter_number,
@@ -609,43 +608,22 @@ std::optional<EncounterId> ReportedStays::find_other_person(
   return std::nullopt;
 }
 
-std::optional<SecondStay> ReportedStays::find_second_stay(const StayFacts& outline,
-                                                          const EncounterId& own,
-                                                          const StaysOfFile& file) const {
-  if (!services_.rules().has_settlement) return std::nullopt;
-  for (auto [at, end] = file.persons.equal_range(outline.person); at != end; ++at) {
-    const StayFacts& other = at->second.second;
-    const auto is_shared = [&](const std::string& one) { return other.numbers.contains(one); };
-    if (has_same_time(outline, other) && std::ranges::any_of(outline.numbers, is_shared)) {
-      return SecondStay{{}, at->second.first, true, true};
-    }
-  }
-  std::optional<SecondStay> out;
-  const std::vector<Salt> names = names_by_person(services_, outline);
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    for (const EncounterTag& tag : stays_named(services_, names[i])) {
-      // All certain ones are among those of the invoice numbers.
-      if (out && i >= outline.numbers.size()) return out;
-      const EncounterId id = contracts::encounter_id(services_.self, tag);
-      const auto stay = contracts::find_encounter(services_.state(), id);
-      if (id == own || file.corrected.contains(id) || !stay || stay->invoices.empty()) continue;
-      StayFacts other = facts_of_report(id, *stay);
-      if (other.person != outline.person || !other.bill) continue;
-      if (other.times) {  // of a lapsed report, the days are those of its whole months
-        const auto offset = services_.genesis.utc_offset_minutes;
-        other.admitted_day = contracts::civil_day(other.times->admitted, offset);
-        other.discharged_day = contracts::civil_day(other.times->discharged, offset);
-      }
-      const auto is_shared = [&](const std::string& one) {
-        return services_.store.has(kStaysOfSigns, {invoice_name(services_, *other.bill, one), tag});
-      };
-      const SecondStay found{id, number_or_id(services_, id, *stay), has_same_time(outline, other),
-                             std::ranges::any_of(outline.numbers, is_shared)};
-      if (found.is_certain()) return found;
-      if (!out && (found.has_time || found.has_invoice)) out = found;
+std::set<EncounterId> ReportedStays::stays_of_person(const StayFacts& outline) const {
+  std::set<EncounterId> out;
+  for (const Salt& name : names_by_person(services_, outline)) {
+    for (const EncounterTag& tag : stays_named(services_, name)) {
+      out.insert(contracts::encounter_id(services_.self, tag));
     }
   }
   return out;
+}
+
+bool ReportedStays::has_invoice(const Hash& bill, const std::string& bare) const {
+  return !stays_named(services_, invoice_name(services_, bill, bare)).empty();
+}
+
+bool ReportedStays::lacked_code(const std::string& person, const std::string& number) const {
+  return !stays_named(services_, local_invoice_name(services_, person, number)).empty();
 }
 
 std::optional<std::string> ReportedStays::holder_of(const std::vector<InvoiceTag>& invoices,
@@ -740,7 +718,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   }
   // The first report of this invoice may itself have got the tag of a further one.
   for (const EncounterTag& named :
-       stays_named(services_, local_invoice_name(services_, bill, invoice))) {
+       stays_named(services_, local_invoice_name(services_, bill.person.value, invoice.number))) {
     const auto first = report_of(named);
     if (!first || first->encounter == stay ||
         !has_same_time(facts_of(services_, bill), facts_of_report(first->encounter, first->state)))
@@ -762,6 +740,18 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
   const StayFacts earlier = facts_of_report(owner->encounter, *other);
   const bool is_same = earlier.person.empty() || has_same_time(facts_of(services_, bill), earlier);
   return is_same ? tag : further;
+}
+
+std::vector<InvoiceTag> ReportedStays::tags_of(const fhir::Discharge& discharge,
+                                               const EncounterId& stay,
+                                               const StaysOfFile& file) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  std::vector<InvoiceTag> out;
+  for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
+    const bool is_id = std::ranges::count(discharge.numbered_by_id, i) > 0;
+    out.push_back(tag_of(bill, bill.invoices[i], is_id, stay, file));
+  }
+  return out;
 }
 
 std::vector<RecordId> ReportedStays::records_of(const EarlierReport& report) const {

@@ -19,6 +19,10 @@
 
 namespace baolian::node {
 
+/// A key for the local store. It does not show the number or the sign: it depends on a key of this
+/// node.
+Salt name_of(const Services& services, std::string_view number, const std::string& sign);
+
 /// The tag of the person's newest stay with this number, reported or still to be reported.
 EncounterTag newest_stay(const Services& services, std::string_view number,
                          std::string_view person);
@@ -54,20 +58,8 @@ struct StaysOfFile {
   std::set<EncounterTag> stays;
   std::set<EncounterId> corrected;
   std::set<InvoiceTag> invoices;
-  std::map<Hash, std::string> bills;  ///< number of the stay, by BillHashes::stripped
-  /// Number and outline of each stay, by its person.
-  std::multimap<std::string, std::pair<std::string, StayFacts>> persons;
-};
-
-/// Another valid stay of the same person at this hospital, which a bill may report once more.
-struct SecondStay {
-  EncounterId stay;          ///< zeros: it is in the same file
-  std::string number;        ///< as written
-  bool has_time = false;     ///< the two overlap
-  bool has_invoice = false;  ///< they share an invoice number, whatever its code and zeros
-
-  /// Either sign alone also fits two real stays, so a person decides. Both together do not.
-  bool is_certain() const { return has_time && has_invoice; }
+  std::map<Hash, std::string> bills;   ///< number of the stay, by BillHashes::stripped
+  std::vector<ComparedStay> compared;  ///< without reversals
 };
 
 class ReportedStays {
@@ -92,10 +84,9 @@ class ReportedStays {
   Result<void> check_number(const fhir::Discharge& discharge) const;
   /// Keeps the further identifiers of a stay for check_number().
   void keep_identifiers(const fhir::Discharge& discharge, const EncounterTag& stay) const;
-  /// The tag of an invoice of this bill. Numbers without a code are local: another stay or another
-  /// hospital may have the same one. `is_id`: the number is the id of the Claim.
-  InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
-                    bool is_id, const EncounterId& stay, const StaysOfFile& file) const;
+  /// The tags of the bill's invoices, in their order.
+  std::vector<InvoiceTag> tags_of(const fhir::Discharge& discharge, const EncounterId& stay,
+                                  const StaysOfFile& file) const;
   /// The number under which the same bill was reported as another stay than `own`, if it was.
   /// `stripped`: of its BillHashes.
   std::optional<std::string> find_copy(const contracts::ClaimPayload& bill, const Hash& stripped,
@@ -103,9 +94,12 @@ class ReportedStays {
   /// Another person's stay with the number of this bill and one of its days, on which an insurer
   /// may have paid. Those known to name the wrong person do not count.
   std::optional<EncounterId> find_other_person(const contracts::ClaimPayload& bill) const;
-  /// A certain one if there is any. Since protocol version 3. `outline`: of outline_of().
-  std::optional<SecondStay> find_second_stay(const StayFacts& outline, const EncounterId& own,
-                                             const StaysOfFile& file) const;
+  /// The person's stays that have or had a month or an invoice number of this outline_of().
+  std::set<EncounterId> stays_of_person(const StayFacts& outline) const;
+  /// Whether the bill with this BillHashes::bill has an invoice with this bare_number().
+  bool has_invoice(const Hash& bill, const std::string& bare) const;
+  /// Whether a bill of the person had an invoice with this number and no code.
+  bool lacked_code(const std::string& person, const std::string& number) const;
   /// The number of another stay of this hospital than `own` that has one of these invoices.
   std::optional<std::string> holder_of(const std::vector<InvoiceTag>& invoices,
                                        const EncounterId& own) const;
@@ -143,8 +137,14 @@ class ReportedStays {
   };
   std::optional<Position> position_of(const EarlierReport& report) const;
   std::optional<EarlierReport> report_of(const EncounterId& encounter) const;
+  StayFacts facts_of_report(const EncounterId& encounter,
+                            const contracts::EncounterState& reported) const;
 
  private:
+  /// Numbers without a code are local: another stay or another hospital may have the same one.
+  /// `is_id`: the number is the id of the Claim.
+  InvoiceTag tag_of(const contracts::ClaimPayload& bill, const contracts::Invoice& invoice,
+                    bool is_id, const EncounterId& stay, const StaysOfFile& file) const;
   std::optional<EarlierReport> find_by_identifier(const fhir::Discharge& discharge) const;
   std::optional<EarlierReport> report_of(const EncounterTag& tag) const;
   void put_copy_name(const contracts::ClaimPayload& bill, const Hash& stripped,
@@ -153,8 +153,6 @@ class ReportedStays {
   Likeness likeness_to(const EncounterTag& tag, const EarlierReport& report,
                        const contracts::ClaimPayload& bill, const StayFacts& facts,
                        TimeMs arrived) const;
-  StayFacts facts_of_report(const EncounterId& encounter,
-                            const contracts::EncounterState& reported) const;
 
   const Services& services_;
   const UnfiledEncounters& stays_;

@@ -51,6 +51,17 @@ StayFacts outline_of(const Services& services, const contracts::ClaimPayload& bi
 /// A time of midnight stands for a date: it may have been at any time of that day.
 void set_times(const Services& services, const StayTimes& times, StayFacts& facts);
 
+/// What a bill is compared by with the other stays of the hospital (other_stays.h).
+struct ComparedStay {
+  EncounterId id;      ///< zeros: it is not reported yet
+  std::string number;  ///< as written
+  std::string normalized_number;
+  StayFacts facts;                     ///< as of outline_of()
+  std::set<std::string> coded;         ///< the bare numbers of its invoices that have a code
+  std::set<std::string> replaced;      ///< those that it names as cancelled or replaced
+  std::optional<std::uint64_t> total;  ///< nullopt: not known
+};
+
 /// Whether both are of one person, and overlap in time.
 bool has_same_time(const StayFacts& a, const StayFacts& b);
 

@@ -7,6 +7,7 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
+#include "node/api/api_answer.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
@@ -270,7 +271,7 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call) {
+Result<std::string> check_discharges(const ApiCall& call) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
@@ -279,9 +280,12 @@ Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call
           tags));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
-  for (const fhir::Discharge& one : file.discharges) {
-    const auto earlier = parts.reported.place_of(one.payload, {}, call.services.clock()).earlier;
+  TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
+  for (std::size_t i = 0; i < examined.size(); ++i) {
+    const fhir::Discharge& one = file.discharges[i];
+    const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
     json bill = bill_summary(one.payload);
+    bill["faults"] = api::answer_json(examined[i].faults);
     bill["report"] = !earlier                               ? "new"
                      : is_repetition(*earlier, one.payload) ? "repeated"
                      : earlier->has_decision || !takes_corrections(call.services, *earlier)
@@ -310,9 +314,11 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .parameters = {{"base_cost_item", Field::flag}},
        .takes_file = true,
        .allows_token = true,
-       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late'}] "
+       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +
+                 api::shape_of<BillFault>() +
+                 "]}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
-       .handler = std::bind_front(check_discharges, parts)},
+       .handler = check_discharges},
       {.method = "GET",
        .path = "/v1/stays",
        .summary = "The stays that this hospital reported.",

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "node/store/bill_checks.h"
 #include "node/store/compared_bills.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/history_answers.h"
@@ -109,6 +110,8 @@ inline constexpr std::array kTables = {
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
     info_of(kBillNotes, "", true),
+    info_of(kStaysOfInvoices, "", true),
+    info_of(kSuperseded, "", true),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),
     info_of(kStatedReceipts, "", false),

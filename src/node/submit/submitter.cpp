@@ -637,6 +637,10 @@ void Submitter::on_certified(Height height) {
   compare_clocks(*header);
   for (const auto& id : executed_up_to(height)) resolve(id);
   expire(header->timestamp);
+  {
+    const MutexLock lock(mutex_);
+    ++blocks_seen_;
+  }
   wake_.notify_one();
   resolved_.notify_all();
 }

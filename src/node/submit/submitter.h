@@ -103,6 +103,11 @@ class Submitter {
   /// Waits until there is none. Not on the thread that reports certified heights. Returns:
   /// Errc::busy.
   Result<void> wait_for_unanswered();
+  /// Waits for a condition on the chain's state, and tests it after each certified block. Returns
+  /// false if it does not hold at `end`, or when the node stops. Not on the thread that reports
+  /// certified heights.
+  bool wait_until(const std::function<bool()>& holds, std::chrono::steady_clock::time_point end)
+      EXCLUDES(mutex_);
 
   /// Declares the content of a request until end_request(). The outbox stores it with an operation
   /// that is sent under this id in the meantime. If the id was used for other content, submit() and
@@ -207,7 +212,8 @@ class Submitter {
   std::unique_ptr<Outbox> outbox_ PT_GUARDED_BY(outbox_mutex_);
   mutable Mutex mutex_;
   ConditionVariable wake_;
-  ConditionVariable resolved_;  // for wait_for_unanswered()
+  ConditionVariable resolved_;  // for wait_for_unanswered() and wait_until()
+  std::uint64_t blocks_seen_ GUARDED_BY(mutex_) = 0;
   std::map<PublicKey, std::deque<Job>> waiting_ GUARDED_BY(mutex_);
   std::set<RequestId> unsent_ GUARDED_BY(mutex_);  // of jobs that are not in the outbox yet
   std::map<RequestId, Asked> asked_ GUARDED_BY(mutex_);

@@ -9,6 +9,7 @@ import {
   config,
   hasRole,
   hasSettlement,
+  inLanguage,
   isKind,
   type Load,
   type PostAnswer,
@@ -16,6 +17,7 @@ import {
   readBytes,
   useLoad,
   useWrite,
+  withQuery,
   wordFor,
 } from '../../core';
 import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
@@ -33,6 +35,7 @@ import { refusalWords, reportWords, words } from './words';
 
 type Checked = PostAnswer<'/v1/discharges/check'> & { name: string; content?: Uint8Array };
 type Report = PostAnswer<'/v1/discharges'>;
+type Row = Report['discharges'][number];
 type OnFiles = { onFiles: (files: File[]) => void };
 
 /** The files of a Bulk Data export refer to each other, so they are one text. */
@@ -92,6 +95,27 @@ function Refusal({ of, code, message }: { of: string; code: string; message: str
   );
 }
 
+type ReportAnyway = (client: Client, row: Row) => Promise<void>;
+
+/** A bill that may be outdated, or may repeat another stay. */
+function Stopped({ row, reportAnyway }: { row: Row; reportAnyway: ReportAnyway }) {
+  const write = useWrite();
+  return (
+    <Notice tone="bad">
+      <p>
+        <b>{words.notReported(row.encounter)}</b>
+      </p>
+      {row.faults.map((one) => (
+        <p>{inLanguage([one.text_zh, one.text])}</p>
+      ))}
+      <WriteState write={write} />
+      <WriteButton write={write} class="small" onClick={() => write.run((client) => reportAnyway(client, row))}>
+        {words.checkedReportAnyway}
+      </WriteButton>
+    </Notice>
+  );
+}
+
 const Skipped = ({ files }: { files: Pick<Checked, 'name' | 'skipped'>[] }) => (
   <>
     {files.flatMap(({ name, skipped }) =>
@@ -116,7 +140,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
               <>
                 {reportText(row.report)}
                 {bills.some((one) => one !== row && one.number === row.number) && <p class="warn small">{words.numberTwice}</p>}
-                {faultsOf(row).map((one) => (
+                {faultsOf(row, false, row.faults).map((one) => (
                   <p class="warn small">
                     {one.where} · {one.what}
                   </p>
@@ -131,10 +155,20 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
   );
 }
 
-function Reported({ discharges }: Pick<Report, 'discharges'>) {
+function Reported({ reports }: { reports: Map<Checked, Report> }) {
+  const [replaced, setReplaced] = useState(new Map<Row, Row>());
+  const discharges = [...reports.values()].flatMap((one) => one.discharges).map((one) => replaced.get(one) ?? one);
+  const reportAnyway: ReportAnyway = async (client, row) => {
+    for (const [file, first] of reports) {
+      if (!first.discharges.includes(row)) continue;
+      const again: Report = await sendFile(client, withQuery('/v1/discharges', { anyway_for: row.encounter }), file.content);
+      const result = again.discharges[first.discharges.indexOf(row)];
+      if (result) setReplaced((before) => new Map(before).set(row, result));
+    }
+  };
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
-  const remark = (row: Report['discharges'][number]) =>
+  const remark = (row: Row) =>
     [
       row.corrected && (hasSettlement() ? settleWords.corrected : row.outcome === 'filed' ? words.claimedAnew : words.corrected),
       row.repeated && reportWords.repeated,
@@ -160,8 +194,12 @@ function Reported({ discharges }: Pick<Report, 'discharges'>) {
       <Head title={words.reportedCount(taken.length)}>
         <NextPerson />
       </Head>
-      {discharges.map(
-        (one) => one.outcome === 'rejected' && <Refusal of={one.encounter} code={one.code} message={one.message} />,
+      {discharges.map((one) =>
+        one.code === 'bill_has_faults' ? (
+          <Stopped row={one} reportAnyway={reportAnyway} />
+        ) : (
+          one.outcome === 'rejected' && <Refusal of={one.encounter} code={one.code} message={one.message} />
+        ),
       )}
       {taken.length > 0 && (
         <Panel>
@@ -210,7 +248,10 @@ function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['
       <div class="stack">
         <Skipped files={files} />
         {only && only.report !== 'new' && <Notice tone="warn">{reportText(only.report)}</Notice>}
-        {only ? <Faults bill={only} found={preview.data?.faults} /> : bills.length > 0 && <Bills bills={bills} />}
+        {preview.data?.notes.map((one) => (
+          <Notice tone="warn">{inLanguage([one.text_zh, one.text])}</Notice>
+        ))}
+        {only ? <Faults bill={only} found={preview.data?.faults ?? only.faults} /> : bills.length > 0 && <Bills bills={bills} />}
         {only && shares && <PayerTable bill={only} {...shares} />}
         {only && <PreviewNote bill={only} preview={preview} />}
         {files.flatMap(({ name, passed_over }) =>
@@ -226,7 +267,7 @@ function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['
 }
 
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
-  // Kept across attempts: a file that is sent again would undo the correction in a later one.
+  // Kept across attempts: a file that is sent again would contradict the correction in a later one.
   const [reports] = useState(new Map<Checked, Report>());
   const [settled, setSettled] = useState<Settled>();
   const write = useWrite();
@@ -238,7 +279,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const asks = content && (only?.report === 'new' || isCorrection) && hasRole('data_officer') && config.protocol_version >= 2;
   const preview = useLoad<Preview>(asks ? () => sendFile(api, '/v1/counter/preview', content) : null, []);
   const settles = Boolean(content) && maySettle() && only?.report !== 'too_late';
-  const found = bills.flatMap((bill) => faultsOf(bill, false, preview.data?.faults));
+  const found = bills.flatMap((bill) => faultsOf(bill, false, preview.data?.faults ?? bill.faults));
   const faults = found.length + skipped;
   const waits = preview.data ? preview.data.faults.length > 0 : found.some((one) => one.waits);
   useFocusOnMain(settles && !preview.loading && !waits);
@@ -260,7 +301,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
     return (
       <>
         <Skipped files={files.map((file) => ({ ...file, ...reports.get(file) }))} />
-        <Reported discharges={[...reports.values()].flatMap((one) => one.discharges)} />
+        <Reported reports={reports} />
       </>
     );
   const checked = faults ? words.hasFaults(faults) : settles ? settleWords.ready : words.readyToReport;
@@ -287,7 +328,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
               {settles ? settleWords.reportOnly : words.report(bills.length)}
             </WriteButton>
           )}
-          {bills.length > 0 && faults > 0 && !settles && <p class="small soft">{words.reportAnyway}</p>}
+          {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && <p class="small soft">{words.reportAnyway}</p>}
           {!write.busy && <SelectFiles label={words.otherFile} class={settles && waits ? 'main' : ''} onFiles={onFiles} />}
         </Panel>
       </div>

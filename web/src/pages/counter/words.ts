@@ -158,6 +158,7 @@ export const words = defineWords({
     '不更正也可以上报，但保险公司可能要求补材料，赔付会推迟。',
     'You can report it as it is. Insurers may then ask for papers and pay later.',
   ],
+  checkedReportAnyway: ['已核实无误，仍然上报', 'I have checked it: report anyway'],
   notReported: (what: string) => [`${what} 未上报。`, `${what} is not reported.`],
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
