@@ -20,6 +20,8 @@ Result<Log> read_syslog_stream(std::string_view bytes, const ReadOptions& option
 Result<std::string> text_of_file(std::string_view bytes);
 /// Sets the time and checks the limits.
 void finish_line(Line& line, std::string_view time, std::int16_t utc_offset_minutes);
+/// The hash of a line without its patient. Requires: line.time.
+Hash event_of(const Line& line);
 /// By the codes of DICOM, which FHIR uses too. nullopt: no access, such as a login.
 std::optional<Kind> kind_of_event(std::string_view event, std::string_view action);
 

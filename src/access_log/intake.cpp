@@ -14,15 +14,6 @@
 namespace baolian::access_log {
 namespace {
 
-/// A number alone is not enough, because a sender of syslog counts from 1 after each start,
-/// and some tables number visits. Spreadsheets drop seconds and leading zeros.
-Hash event_of(const Line& line) {
-  if (line.number.empty()) return crypto::sha256({encode(*line.time), line.content.view()});
-  return crypto::sha256({encode(line.time->value / kMinuteMs), encode(line.kind),
-                         as_bytes(without_leading(line.login, "0")), as_bytes("\n"),
-                         as_bytes(without_leading(line.number, "0"))});
-}
-
 struct InFile {
   std::set<Hash> accesses;
   std::map<Hash, bool> came_before;
@@ -57,6 +48,15 @@ void add_access(const Line& line, const Patient& patient, const Surroundings& ar
 }
 
 }  // namespace
+
+/// A number alone is not enough, because a sender of syslog counts from 1 after each start,
+/// and some tables number visits. Spreadsheets drop seconds and leading zeros.
+Hash event_of(const Line& line) {
+  if (line.number.empty()) return crypto::sha256({encode(*line.time), line.content.view()});
+  return crypto::sha256({encode(line.time->value / kMinuteMs), encode(line.kind),
+                         as_bytes(without_leading(line.login, "0")), as_bytes("\n"),
+                         as_bytes(without_leading(line.number, "0"))});
+}
 
 Hash identity_of(const Hash& event, std::string_view person) {
   return crypto::sha256({event.view(), as_bytes(person)});

@@ -76,8 +76,20 @@ Result<Log> read_log(std::string_view bytes, const ReadOptions& options) {
 std::vector<std::string> split_log(const Log& log, std::size_t bytes) {
   const std::string head = log.heading.empty() ? "" : log.heading + "\n";
   std::vector<std::string> out = {head};
+  const bool has_unreadable =
+      std::ranges::any_of(log.lines, [](const Line& line) { return !line.defect.empty(); });
+  // read_log() refuses a part that has unreadable lines and no access.
+  bool has_access = false;
+  bool has_defect = false;
   for (const Line& line : log.lines) {
-    if (out.back().size() >= bytes + head.size()) out.push_back(head);
+    const bool is_access = line.defect.empty() && !line.patients.empty();
+    const bool may_end = (has_access || !has_defect) && (is_access || !has_unreadable);
+    if (may_end && out.back().size() >= bytes + head.size()) {
+      out.push_back(head);
+      has_access = has_defect = false;
+    }
+    has_access = has_access || is_access;
+    has_defect = has_defect || !line.defect.empty();
     const bool needs_length = log.format == Format::atna && is_syslog(line.text);
     if (needs_length) out.back() += std::to_string(line.text.size()) + " ";
     out.back().append(line.text).push_back('\n');

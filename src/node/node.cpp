@@ -15,6 +15,7 @@
 #include "net/text_server.h"
 #include "node/administration/backup_list.h"
 #include "node/api/api.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
 #include "node/base/services.h"
@@ -285,8 +286,12 @@ void Node::State::open_transactions() {
     replica->submit(std::move(bytes), std::move(done));
   };
   ports.serves = [this](const ledger::TransactionBody& body) {
-    const auto member = member_of_key(replica->chain().state(), body.sender);
-    return member.has_value() && (member->institution == config.institution || is_governance(body));
+    const ledger::StateReader& now = replica->chain().state();
+    const auto member = member_of_key(now, body.sender);
+    return member && (member->institution == config.institution || is_governance(body)) &&
+           std::ranges::all_of(body.operations, [&](const ledger::Operation& operation) {
+             return may_send(now, *member, operation);
+           });
   };
   ports.now_ms = steady_ms;
   transactions = std::make_unique<SubmissionQueue>(SubmissionQueue::Config{}, std::move(ports),

@@ -62,7 +62,7 @@ def check_requests(net):
     check((answer["accesses"], answer["repeated"], answer["reported"]["missing"]) == (1, 4, 0), answer)
     check(post(net, token, "emr/AuditEvent", example("audit_event.json"), "application/fhir+json")[0] == 200, "a FHIR client")
     report(net, "emr")
-    for path, text, wanted in (("his", "a,b\n1,2", 400), ("a%20b", "", 400), ("patients", "", 401), ("his/lines", "{}", 401)):
+    for path, text, wanted in (("his", "a,b\n1,2", 400), ("a%20b", "", 400), ("patients", "", 403), ("his/lines", "{}", 403)):
         check(post(net, token, path, text)[0] == wanted, f"{path} is refused")
     answer = ask(net)
     check(brief(answer) == [("his", "opened", 2), ("emr", "changed", 1)] and answer["reported_listed"] == 1, answer)
@@ -208,7 +208,7 @@ def check_old_lines(net):
     send(net, f"{HEADING}62,{yesterday(9)},D1,{person(9020)},R\n", "--now", system="pacs")
     said = for_people(net, OFFICER, "audit", "person", "--number", person(9020))
     day = yesterday(0)[:10]
-    check(f"pacs: complete from {day} until {day} 09:00, 2 lines missing" in said, said)
+    check(f"pacs: log from {day} until {day} 09:00, at least 2 lines missing" in said, said)
 
 
 def check_passed_login(net):

@@ -69,7 +69,7 @@ def check_stays(net, clock):
         insured_stays.report(net, number, person, [("surgery", 4200.0, "A")])
     log_senders.send(net, f"{log_senders.HEADING}1,{AT},D1,{persons[0]},R", system="ward")
     clock.move(3 * 86400)
-    log_senders.send(net, "", "--now", system="ward")
+    log_senders.send(net, log_senders.HEADING, "--now", system="ward")
     stays = net.cli(OFFICER, "audit", "reports")["stays"]
     check((stays["claimed"], stays["without_access"]) == (2, 1), stays)
 

@@ -111,7 +111,7 @@ def insurer_tries(desk):
         network.check("consent" not in given, f"{purpose}: {given}")
     for audience in ("care", desk.insurer):
         key = new_key(net, f"insurer-{audience[:4]}")
-        net.cli("insurer-a-adjuster", "consent", "register-key", "--person", stranger, "--audience", audience,
+        net.cli("insurer-a-registrar", "consent", "register-key", "--person", stranger, "--audience", audience,
                 "--form", "made-up", *key, fine=(1, 2, 3))
     confirmed = net.cli("insurer-a-adjuster", "policy", "confirm")
     network.check(confirmed["confirmed"] == 0, f"asked again: {confirmed}")
@@ -132,10 +132,10 @@ def hospital_tries(desk):
     key = new_key(net, "hospital")
     register = ["consent", "register-key", "--person", stranger, "--form", "made-up", *key]
     if net.protocol_version == 1:  # hospitals have no attestor there: the bureau's is asked
-        refused = net.cli("hospital-b-doctor", *register, fine=(3,))
+        refused = net.cli("hospital-b-registrar", *register, fine=(3,))
         network.check("no evidence" in refused["message"], f"a key of its own making: {refused}")
     else:
-        net.cli("hospital-b-doctor", *register)
+        net.cli("hospital-b-registrar", *register)
         given = net.cli("hospital-b-doctor", "consent", "give", "--person", stranger, "--grantee", desk.hospital,
                         "--purpose", "TREAT", "--class", "document", *key, fine=(3,))
         network.check("attestor_is_grantee" in given["code"] + given["message"], f"a key of its own making: {given}")
@@ -246,10 +246,10 @@ def keys_work(desk):
     desk.enrol([number])
     key, public = new_keys(net, "own")
     _, other = new_keys(net, "other")
-    refused = net.cli("insurer-a-adjuster", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
+    refused = net.cli("insurer-a-registrar", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
                       "--code-file", desk.file(desk.code(number, "--register-key", "--key", other), "code.txt"), fine=(1, 2, 3))
     network.check("used before" in refused["message"], f"a key that the person did not name: {refused}")
-    net.cli("insurer-a-adjuster", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
+    net.cli("insurer-a-registrar", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
             "--code-file", desk.file(desk.code(number, "--register-key", "--key", public), "code.txt"))
     given = net.cli("insurer-a-adjuster", "consent", "give", "--person", number, "--grantee", desk.insurer, *key)
     network.check(given["attestation"] == "person_key", f"signed by the person: {given}")

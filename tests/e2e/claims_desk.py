@@ -65,12 +65,15 @@ def paper_and_part(net):
 
 
 def facts_of_others(net):
-    """The class of an item decides what is paid, so another hospital's file about it is a paper for a person."""
+    """The class of an item decides what is paid, so another hospital cannot bring it. As a paper it is for a person."""
     claim = report(net, 7, PERSONS[0], [("device", 9000.0, None)])
     wait(net, claim, "waiting_paper")
     facts = net.root / "facts-of-others.json"
     facts.write_text('{"items": [{"item": 0, "class": "A"}]}', encoding="utf-8")
-    net.cli("hospital-b-registrar", "claim", "supplement", claim, "--facts", facts)
+    status, _ = net.post("hospital-b-registrar", f"/v1/claims/{claim}/supplement", {"content_base64": "eA=="})
+    network.check(status == 404, f"another hospital's paper: {status}")
+    facts.write_text("the device is of class A", encoding="utf-8")
+    net.cli(HOSPITAL, "claim", "supplement", claim, "--paper", facts)
     wait(net, claim, "in_review")
     paper = net.cli(ADJUSTER, "claim", "review", claim, "--reason", "to see", "--preview")["papers"][0]
     readers = [one["read_by"] for one in net.cli("insurer-a-compliance", "audit", "record", paper)["accesses"]]

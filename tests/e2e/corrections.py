@@ -193,7 +193,7 @@ def papers_around_a_late_correction(net):
                      lambda: net.cli("insurer-b-adjuster", "claim", "show", other)["state"] in ("paid", "closed"))
     net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"),
             "--purpose", "TREAT", "--class", "bill", "--class", "document", "--form", "2026-0122")
-    elsewhere = bring("hospital-b-registrar")
+    elsewhere = bring("bureau-officer")
     network.check(net.cli("hospital-a-doctor", "record", "request", elsewhere)["content_base64"], "the reporter has a copy")
     report(net, file_of(net, "same-person", 42001.0, number=63), fine=(3,))
     net.equal_roots()

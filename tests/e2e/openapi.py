@@ -28,6 +28,19 @@ def check_manual(operations):
     check(not lacks, "docs/api.md does not name:\n" + "\n".join(lacks))
 
 
+def check_for_generators(text, operations):
+    """What tools for OpenAPI need, and what makes a generated client work."""
+    document = json.loads(text)
+    check(document["servers"], "no servers")
+    used = set(re.findall(r'"#/components/schemas/(\w+)"', text))
+    check(used == set(document["components"]["schemas"]), f"unused or unknown: {used ^ set(document['components']['schemas'])}")
+    for name, one in operations.items():
+        check({"token": []} not in one["security"][1:], f"{name}: a client takes the first scheme")
+        check(all("maximum" in part["schema"] for part in one.get("parameters", []) if part.get("name") == "wait_ms"), f"{name}: wait_ms")
+    for name in ("patients", "staff"):
+        check(list(operations[f"POST /v1/accesses/{name}"]["requestBody"]["content"]) == ["text/csv"], f"{name} is a table")
+
+
 def test(_make, options):
     done = subprocess.run([options.node, "--openapi"], capture_output=True, timeout=120)
     check(done.returncode == 0 and not done.stderr, f"baoliand --openapi: {done.stderr.decode()}")
@@ -42,6 +55,7 @@ def test(_make, options):
     by_hand = r"/v1/(audit|tokens|members|governance|operations|consents|proposals|my)\b|/(decision|proposal)$|GET .*AuditEvent"
     opened = [name for name, one in operations.items() if {"token": []} in one["security"] and re.search(by_hand, name)]
     check(not opened, f"these need a key, and allow a token: {opened}")
+    check_for_generators(done.stdout.decode(), operations)
     check_manual(operations)
     print(f"{len(operations)} operations")
 

@@ -25,12 +25,12 @@ def check_wrong_key_stays_off_the_chain(net):
     """Beside the pseudonym at another insurer, the key would link the two."""
     first, second = new_key(net, "first"), new_key(net, "second")
     register = ["consent", "register-key", "--person", PERSON, "--form", "counter-2", "--audience"]
-    net.cli("hospital-a-doctor", *register, net.institution("insurer-a"), *first)
-    net.cli("hospital-a-doctor", *register, net.institution("insurer-b"), *second)
+    net.cli("hospital-a-registrar", *register, net.institution("insurer-a"), *first)
+    net.cli("hospital-a-registrar", *register, net.institution("insurer-b"), *second)
     give = ["consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--purpose", "HPAYMT"]
     given = net.cli("hospital-a-doctor", *give, *second)
     for command in (give, ["consent", "revoke", given["consent"]], [*register, net.institution("insurer-b")]):
-        refused = net.cli("hospital-a-doctor", *command, *first, fine=(3,))
+        refused = net.cli("hospital-a-registrar", *command, *first, fine=(3,))
         network.check("person_key" in refused["message"] + refused["code"], refused)
     last = net.cli("hospital-a-doctor", "consent", "revoke", given["consent"], *second)["height"]
     for height in range(given["height"], last):
@@ -56,7 +56,7 @@ def test(make, options):
     network.check(read(net, record)["outcome"] == "denied", "read without consent")
 
     # The person signs at hospital A's counter, which is not the one that will read.
-    net.cli("hospital-a-doctor", "consent", "register-key", "--person", PERSON, "--form", "counter-1", *own)
+    net.cli("hospital-a-registrar", "consent", "register-key", "--person", PERSON, "--form", "counter-1", *own)
     signer = "person_key" if net.protocol_version < 3 else "attestor"  # on the evidence of the key
     given = net.cli("hospital-b-doctor", *give, *own)
     network.check(given["attestation"] == signer, f"attestation: {given}")

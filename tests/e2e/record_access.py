@@ -212,6 +212,7 @@ def person_routes(world):
         **{f"POST /v1/my/{path}": None
            for path in ("keys", "operations", "consents/*/revoke", "claims/*/letter", "claims/*/review", "claims/*/withdraw")},
         "GET /v1/person-keys": Line("/v1/person-keys", profiles=(OFFICER,)),
+        "POST /v1/person-keys/take-over": Line("/v1/person-keys/take-over", {"member": "0" * 64}, (OFFICER,), may_fail=True),
         "POST /v1/person-keys/*/remove": Line(f"/v1/person-keys/{'0' * 64}/remove", {}, (OFFICER,), may_fail=True),
         "POST /v1/authorizations": Line("/v1/authorizations", {**person, **scope}, (OFFICER,)),
         "POST /v1/agreed-lists": Line("/v1/agreed-lists", {"persons": [PERSON], **scope}, (OFFICER,)),
@@ -470,10 +471,10 @@ def one_entry_for_a_decision(world):
     world.wait(claim, "waiting_paper")
     reads = f"/v1/audit/log?kind=reads_of_record&id={report['record']}"
     world.net.kill("hospital-a")
-    paper = world.net.root / "class.json"
-    paper.write_text(json.dumps({"items": [{"item": 0, "class": "A"}]}))
+    paper = world.net.root / "class.txt"
+    paper.write_text("the item is of class A")
     before = world.ask(COMPLIANCE, "GET", reads)["count"]
-    world.net.cli("hospital-b-registrar", "claim", "supplement", claim, "--facts", paper)
+    world.net.cli(OFFICER, "claim", "supplement", claim, "--paper", paper)
 
     def decisions():
         entries = world.net.cli(ADJUSTER, "claim", "timeline", claim)["entries"]

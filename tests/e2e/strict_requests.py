@@ -139,8 +139,8 @@ def bind_signed_requests(net):
     key = ["--person-key", str(net.root / "own.key"), "--key-passphrase-file", str(passphrase)]
     net.cli(DOCTOR, "consent", "new-key", key[1], *key[2:])
     register = ("--request-id", secrets.token_hex(16), "consent", "register-key", "--person", PERSON, "--form", "1", *key)
-    done = net.cli("hospital-a-doctor", *register)
-    again = net.cli("hospital-a-doctor", *register)
+    done = net.cli("hospital-a-registrar", *register)
+    again = net.cli("hospital-a-registrar", *register)
     network.check(again["repeated"] and again["height"] == done["height"], f"a key registered again: {again}")
     request = ("--request-id", secrets.token_hex(16))
     give = ["consent", "give", "--person", PERSON, "--purpose", "TREAT", "--class", "document", *key]

@@ -37,6 +37,9 @@ def call(net, token, request, body=None, plain=False):
     content = json.loads(answer.read())
     connection.close()
     check(answer.headers["Cache-Control"] == "no-store", f"{request} may be cached")
+    if answer.status == 401 or "does not allow" in str(content):
+        wanted = "invalid_token" if answer.status == 401 else "insufficient_scope"
+        check(answer.headers["WWW-Authenticate"] == f'Bearer error="{wanted}"', f"{request}: {answer.headers}")
     return answer.status, content
 
 
@@ -92,8 +95,8 @@ def check_limits(net, new, member):
     check(read[1].get("content_base64") == "aGVsbG8=", read)
     accesses = net.cli("hospital-a-compliance", "audit", "record", record)["accesses"]
     check([(one["member"], one["read_by"]) for one in accesses] == [(member, "program")], accesses)
-    refused(call(net, token, "GET /v1/claims"), "does not allow")
-    refused(call(net, token, "POST /v1/tokens", {}), "does not allow")
+    refused(call(net, token, "GET /v1/claims"), "does not allow", 403)
+    refused(call(net, token, "POST /v1/tokens", {}), "does not allow", 403)
     refused(call(net, token, "GET /v1/me", plain=True), "TLS")
     for wrong in (token[:-1], token[:-64] + "0" * 64, "x"):
         refused(call(net, wrong, "GET /v1/me"), "unknown")

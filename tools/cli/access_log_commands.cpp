@@ -75,12 +75,16 @@ Result<json> send_log(Context& context, const LogOptions& options) {
   TRY(const std::string bytes, read_text_file(options.file, kLogFileBytesMax));
   TRY(auto log, fhir::with_place(options.file, access_log::read_log(bytes, {0, options.columns})));
   // Only here the lines have the numbers of the whole file.
-  const std::size_t unreadable = std::erase_if(log.lines, [&](const access_log::Line& line) {
-    if (!line.defect.empty()) access_log::add_note(log.notes, line.place, line.defect);
-    return !line.defect.empty();
-  });
-  TRY(json out,
-      post_parts(context, options.target("") + options.query(), split_log(log, kLogPartBytes)));
+  std::size_t unreadable = 0;
+  for (const access_log::Line& line : log.lines) {
+    if (line.defect.empty()) continue;
+    ++unreadable;
+    access_log::add_note(log.notes, line.place, line.defect);
+  }
+  // The node gets the unreadable lines too, and counts them as missing.
+  TRY(json out, post_parts(context, options.target("") + options.query(),
+                           bytes.size() <= kLogPartBytes ? std::vector{bytes}
+                                                         : split_log(log, kLogPartBytes)));
   out["unreadable"] = unreadable;
   out["notes"] = log.notes;
   if (unreadable > 0) context.exit = Exit::failed;
@@ -156,8 +160,9 @@ void print_log_notes(const json& answer) {
 }
 
 void print_system(const json& system) {
-  fmt::print("{}: {}; on the chain up to report {}, complete until {}\n", text_at(system, "system"),
-             text_at(system, "state"), number_at(system, "reports"), complete_until_text(system));
+  fmt::print("{}: {}; on the chain up to report {}, the log goes until {}\n",
+             text_at(system, "system"), text_at(system, "state"), number_at(system, "reports"),
+             complete_until_text(system));
 }
 
 void print_sent_log(const json& answer) {
@@ -228,10 +233,10 @@ void print_systems(const json& answer) {
   input::Table table({{"institution"},
                       {"system"},
                       {"state"},
-                      {"complete from"},
+                      {"log from"},
                       {"until (" + zone_text() + ")"},
                       {"reports", kRight},
-                      {"missing", kRight},
+                      {"known missing", kRight},
                       {"unassigned", kRight},
                       {"queued", kRight},
                       {"waiting", kRight}});
@@ -243,7 +248,8 @@ void print_systems(const json& answer) {
     };
     table.add_row({text_at(system, "institution_name"), text_at(system, "system"),
                    text_at(system, "state"), complete_from_text(system),
-                   complete_until_text(system), system["reports"].dump(), figure("missing"),
+                   complete_until_text(system), system["reports"].dump(),
+                   newest["missing"].is_null() ? "not known" : figure("missing"),
                    figure("unassigned"), figure("queued"), figure("waiting")});
     for (const json& text : newest.value("warnings", json::array())) {
       warnings += fmt::format("warning: {}: {}\n", text_at(system, "system"),
@@ -251,6 +257,7 @@ void print_systems(const json& answer) {
     }
   }
   fmt::print("{}{}", table.text(), warnings);
+  fmt::print("lines that a log without numbers has lost are not known, so they are not counted\n");
   if (!answer.contains("stays")) return;
   print_filled(answer["stays"],
                "claimed stays that began from {from} to {to}: {claimed:d}; without an access on "

@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/output.h"
 #include "cli/person_file.h"
+#include "cli/reported_rows.h"
 #include "input/table.h"
 #include "progress_bar.h"
 
@@ -229,21 +230,51 @@ void add_agreed(CLI::App& group, Context& context) {
 }
 
 void print_keys(const json& answer) {
-  input::Table table({{"key"}, {"signs for"}, {"registered"}, {"attested by"}});
+  input::Table table({{"key"}, {"signs for"}, {"registered"}, {"attested by"}, {"doubt"}});
   for (const json& key : answer["keys"]) {
+    const std::string doubt =
+        key.contains("stopped") ? "stopped: registered by " + named_member(key["stopped"], "member")
+                                : "no evidence here";
     table.add_row({text_at(key, "key"), text_at(key, "audience_name"),
-                   iso_time(number_at(key, "registered_ms")), text_at(key, "attested_by_name")});
+                   iso_time(number_at(key, "registered_ms")), text_at(key, "attested_by_name"),
+                   doubt});
   }
   fmt::print("{}", table.text());
 }
 
+/// A data officer may not list members, so the first digits are compared with the stopped keys.
+Result<json> take_over_keys(Context& context, std::string member) {
+  TRY(ApiClient client, context.connect());
+  TRY(const json listed_keys, client.request_list("/v1/person-keys", "keys"));
+  for (const json& key : listed_keys["keys"]) {
+    const std::string id = exact_text_at(key.value("stopped", json::object()), "member");
+    if (member.size() >= kShortIdDigits && id.starts_with(member)) member = id;
+  }
+  return context.post("/v1/person-keys/take-over", {{"member", member}});
+}
+
+void add_take_over(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand(
+      "take-over-keys", "Answer for the persons' keys that another member registered");
+  command->footer(
+      "For data officers. Keys stop when the member who registered them leaves or is suspended,\n"
+      "because that member may hold one. Take them over only if you trust that member's work.\n"
+      "With the whole id you can do so before the member leaves.\n\n"
+      "Example:\n  baolian consent take-over-keys 3f2a91c4");
+  const auto member = add_required(*command, "member", "its id, as baolian consent keys shows it");
+  command->callback([member, &context] {
+    show(context, take_over_keys(context, *member), "the keys work while you are a data officer\n");
+  });
+}
+
 void add_keys(CLI::App& group, Context& context) {
-  auto* keys = group.add_subcommand("keys", "Persons' keys that were registered without evidence");
+  auto* keys = group.add_subcommand("keys", "Persons' keys that lack evidence or are stopped");
   keys->footer(
       "Keys for which this attestor signed without evidence that it still has: a consent that "
       "such\n"
       "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
-      "for.\n\nExample:\n  baolian consent keys");
+      "for. A key is stopped if the member who registered it is no data officer any more.\n\n"
+      "Example:\n  baolian consent keys");
   const auto all = add_switch(*keys, "--all", "also keys that other attestors vouched for");
   keys->callback([all, &context] {
     auto client = context.connect();
@@ -270,6 +301,7 @@ void add_attestor_commands(CLI::App& consent_group, Context& context) {
   add_authorize(consent_group, context);
   add_agreed(consent_group, context);
   add_keys(consent_group, context);
+  add_take_over(consent_group, context);
 }
 
 }  // namespace baolian::cli

@@ -44,7 +44,8 @@ std::string basis_words(const json& access) {
 
 std::string outcome_words(const json& access) {
   const std::string outcome = text_at(access, "outcome");
-  if (outcome == "denied") return "REFUSED: " + text_at(access, "code");
+  if (outcome == "denied")
+    return "REFUSED: " + text_at(access, access.contains("cause") ? "cause" : "code");
   if (outcome == "granted") return "allowed, not delivered";
   if (outcome == "released") return "sent, not received";
   if (outcome == "mismatched") return "another record arrived";
@@ -68,7 +69,7 @@ void add_access_row(input::Table& table, const json& access) {
   const bool is_for_person = access.contains("asked_by");
   table.add_row(
       {table_time(number_at(access, "time_ms")), text_at(access, "reader_name"),
-       short_id(access.value(is_for_person ? "asked_by" : "member", json())),
+       named_member(access, is_for_person ? "asked_by" : "member"),
        listed(access.value(is_for_person ? "asked_by_roles" : "roles", json::array()), "-"),
        is_for_person ? "person"
        : access.contains("letter_for_name")
@@ -164,11 +165,13 @@ void print_accesses(const json& answer, const char* none) {
   input::Table table = access_table();
   std::size_t denied = 0;
   const json reported = answer.value("reported", json::array());
-  auto next = reported.begin();
+  const json keys = answer.value("keys", json::array());
+  std::multimap<std::uint64_t, std::vector<std::string>> others;
+  for (const json& row : reported) others.emplace(number_at(row, "time_ms"), reported_cells(row));
+  for (const json& row : keys) others.emplace(number_at(row, "time_ms"), key_cells(row));
+  auto next = others.begin();
   const auto add_reported_before = [&](std::uint64_t ms) {
-    for (; next != reported.end() && number_at(*next, "time_ms") < ms; ++next) {
-      table.add_row(reported_cells(*next));
-    }
+    for (; next != others.end() && next->first < ms; ++next) table.add_row(next->second);
   };
   for (const json& access : accesses) {
     add_reported_before(number_at(access, "time_ms"));
@@ -181,7 +184,7 @@ void print_accesses(const json& answer, const char* none) {
     fmt::print("{}{} enforced and {} refused {}\n", table.text(),
                counted(opened, "access", "accesses"), denied, period_text(answer));
   } else if (accesses.empty()) {
-    fmt::print("{} {}\n", none, period_text(answer));
+    fmt::print("{}{} {}\n", keys.empty() ? "" : table.text(), none, period_text(answer));
   } else if (answer.contains("record") && denied == 0) {
     fmt::print("{}{} {}\n", table.text(), counted(opened, "access", "accesses"),
                period_text(answer));
@@ -192,6 +195,9 @@ void print_accesses(const json& answer, const char* none) {
     fmt::print("{}{} and {} refused {}\n", table.text(), counted(opened, "access", "accesses"),
                denied, period_text(answer));
   }
+  if (!keys.empty()) {
+    fmt::print("KEY: whoever holds a registered key sees the person's lists and letters\n");
+  }
   print_unnamed(answer);
   print_gaps(answer);
 }
@@ -199,7 +205,9 @@ void print_accesses(const json& answer, const char* none) {
 void print_reasons(const json& answer) {
   std::map<std::string, std::string> reasons;
   for (const json& access : answer["accesses"]) {
-    if (is_denied(access)) reasons[text_at(access, "code")] = text_at(access, "why");
+    if (is_denied(access))
+      reasons[text_at(access, access.contains("cause") ? "cause" : "code")] =
+          text_at(access, "why");
   }
   for (const auto& [code, why] : reasons) fmt::print("{}: {}\n", code, why);
 }
@@ -247,7 +255,10 @@ Result<json> ask_about_person(Context& context, const PersonOptions& options, co
                {"to_ms", period.to_ms}};
   if (options.shows_listed) body["all"] = true;
   TRY(json answer, client.request_json("POST", target, body));
-  if (only != nullptr) answer.erase("reported");
+  if (only != nullptr) {
+    answer.erase("reported");
+    answer.erase("keys");
+  }
   add_reports_to_prove(answer);
   if (only != nullptr) {
     json& lists = answer["lists"];

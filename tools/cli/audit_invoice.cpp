@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <map>
 
 #include "cli/audit_query.h"
 #include "cli/institutions.h"
@@ -30,7 +31,10 @@ Result<json> search(ApiClient& client, const std::string& code, const std::strin
   while (!answer["next"].is_null()) {
     body["after"] = answer["next"];
     TRY(json more, client.request_json("POST", "/v1/audit/invoice", body));
-    for (json& one : more["refused"]) answer["refused"].push_back(std::move(one));
+    for (const char* list : {"refused", "refused_before", "taken_back"}) {
+      for (const json& one : more.value(list, json::array())) answer[list].push_back(one);
+    }
+    answer["unreadable"] = number_at(answer, "unreadable") + number_at(more, "unreadable");
     answer["searched_to"] = more["searched_to"];
     answer["next"] = std::move(more["next"]);
   }
@@ -39,11 +43,12 @@ Result<json> search(ApiClient& client, const std::string& code, const std::strin
   return answer;
 }
 
-/// A refused report proves that the invoice was there already, and so does one that doubles it.
+/// A refused report proves that the invoice was there already, and so does one that doubles it or
+/// was taken back.
 Result<void> prove_repetitions(ApiClient& client, json& answer, const std::string& file) {
   json reports = json::array();
   for (const json& one : answer["invoices"]) {
-    for (const char* kind : {"refused", "doubled"}) {
+    for (const char* kind : {"refused", "doubled", "taken_back"}) {
       for (const json& attempt : one.value(kind, json::array())) {
         reports.push_back(
             {{"kind", kind}, {"height", attempt["height"]}, {"leaf", attempt["leaf"]}});
@@ -82,33 +87,49 @@ Result<json> ask_invoices(Context& context, const InvoiceOptions& options) {
   return answer;
 }
 
+const char* invoice_verdict(const json& one) {
+  if (one.contains("doubled")) return "REPORTED BY SEVERAL INSTITUTIONS";
+  if (!one["refused"].empty()) return "SUBMITTED AGAIN, and refused";
+  if (!one.value("others", json::array()).empty()) return "accepted for several stays";
+  if (!one.value("stands", true)) return "taken back; no report of it stands";
+  return one.value("taken_back", json::array()).empty()
+             ? "submitted once"
+             : "one report stands; another was taken back";
+}
+
+std::string invoice_table(const json& one) {
+  std::multimap<std::uint64_t, std::pair<std::string, std::string>> rows;
+  const auto add = [&](const json& row, const char* time, const std::string& outcome) {
+    rows.emplace(number_at(row, time), std::pair(text_at(row, "reporter_name"), outcome));
+  };
+  const auto add_accepted = [&](const json& report) {
+    add(report, "reported_ms", fmt::format("accepted, {} claims", number_at(report, "claims")));
+  };
+  if (one.value("stands", true)) add_accepted(one);
+  for (const json& other : one.value("others", json::array())) add_accepted(other);
+  for (const json& report : one.value("taken_back", json::array())) {
+    add(report, "time_ms", "accepted, later taken back");
+  }
+  for (const char* list : {"refused_before", "refused"}) {
+    for (const json& attempt : one.value(list, json::array())) {
+      add(attempt, "time_ms", "refused: " + text_at(attempt, "code"));
+    }
+  }
+  input::Table table({{"  time (" + zone_text() + ")"}, {"hospital"}, {"outcome"}});
+  for (const auto& [ms, row] : rows) table.add_row({"  " + table_time(ms), row.first, row.second});
+  return table.text();
+}
+
 void print_invoices(const json& answer) {
   for (const json& one : answer["invoices"]) {
-    const json& refused = one["refused"];
     const json others = one.value("others", json::array());
-    fmt::print("invoice {}: {}\n", text_at(one, "number"),
-               one.contains("doubled") ? "REPORTED BY SEVERAL INSTITUTIONS"
-               : !refused.empty()      ? "SUBMITTED AGAIN, and refused"
-               : others.empty()        ? "submitted once"
-                                       : "accepted for several stays");
-    input::Table table({{"  time (" + zone_text() + ")"}, {"hospital"}, {"outcome"}});
-    const auto add_accepted = [&table](const json& report) {
-      table.add_row({"  " + table_time(number_at(report, "reported_ms")),
-                     text_at(report, "reporter_name"),
-                     fmt::format("accepted, {} claims", number_at(report, "claims"))});
-    };
-    add_accepted(one);
-    for (const json& other : others) add_accepted(other);
-    for (const json& attempt : refused) {
-      table.add_row({"  " + table_time(number_at(attempt, "time_ms")),
-                     text_at(attempt, "reporter_name"), "refused: " + text_at(attempt, "code")});
-    }
-    fmt::print("{}  blocks {} to {} were searched\n", table.text(), number_at(one, "searched_from"),
+    fmt::print("invoice {}: {}\n{}  blocks {} to {} were searched\n", text_at(one, "number"),
+               invoice_verdict(one), invoice_table(one), number_at(one, "searched_from"),
                number_at(one, "searched_to"));
-    if (one.value("older_than_snapshot", false)) {
+    if (one.value("older_than_snapshot", false) || number_at(one, "unreadable") > 0) {
       fmt::print(
-          "  INCOMPLETE: the report is older than the snapshot with which this node began, so "
-          "attempts may be missing; ask another node\n");
+          "  INCOMPLETE: this node lacks older blocks, so attempts and reports that were taken "
+          "back may be missing; ask a node that has all blocks\n");
     }
     if (one.contains("doubled")) {
       fmt::print(
@@ -120,9 +141,9 @@ void print_invoices(const json& answer) {
     }
   }
   fmt::print(
-      "\nThe accepted reports are all that the chain has; this is certain. Refused attempts are in "
-      "no\n"
-      "complete list: they are what this node found, not proved to be all.\n");
+      "\nThe reports that stand are all that the chain has; this is certain. The other rows are "
+      "in\n"
+      "no complete list: they are what this node found, not proved to be all.\n");
   print_recorded(answer["invoices"].back());
 }
 
@@ -178,7 +199,7 @@ void add_invoice_command(CLI::App& audit_group, Context& context) {
   command->add_option("--reason", options->reason, "why you ask: kept by your institution, sealed");
   command->add_option(
       "--prove", options->prove,
-      "write evidence of each refused or doubled report, which `baolian verify` takes");
+      "write evidence of each refused, doubled or withdrawn report, which `baolian verify` takes");
   command->callback([options, &context] {
     show(context, ask_invoices(context, *options), [&](const json& answer) {
       print_invoices(answer);

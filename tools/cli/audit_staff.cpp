@@ -6,6 +6,7 @@
 #include "cli/audit_query.h"
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/reported_rows.h"
 #include "input/table.h"
 
 namespace baolian::cli {
@@ -23,8 +24,11 @@ void print_staff(const json& answer) {
   input::Table table(
       {{"time (" + zone_text() + ")"}, {"member"}, {"action"}, {"about"}, {"evidence"}});
   for (const json& entry : answer["entries"]) {
-    table.add_row({table_time(number_at(entry, "time_ms")), short_id(entry["member"]),
-                   text_at(entry, "action"), text_at(entry, "about"), text_at(entry, "evidence")});
+    const bool is_member =
+        exact_text_at(entry, "member").find_first_not_of('0') != std::string::npos;
+    table.add_row({table_time(number_at(entry, "time_ms")),
+                   is_member ? named_member(entry, "member") : "-", text_at(entry, "action"),
+                   text_at(entry, "about"), text_at(entry, "evidence")});
   }
   fmt::print("{}{} {}\n", table.text(), counted(answer["entries"].size(), "entry", "entries"),
              period_text(answer));

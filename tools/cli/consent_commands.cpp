@@ -70,13 +70,20 @@ void print_revoked(const json& answer) {
 }
 
 void print_consents(const json& answer) {
-  input::Table table(
-      {{"consent"}, {"grantee"}, {"purposes"}, {"state"}, {"attestation"}, {"until"}, {"product"}});
+  input::Table table({{"consent"},
+                      {"grantee"},
+                      {"purposes"},
+                      {"state"},
+                      {"attestation"},
+                      {"until"},
+                      {"product"},
+                      {"only for stay"}});
   for (const auto& consent : answer["consents"]) {
     table.add_row({text_at(consent, "consent"), text_at(consent, "grantee_name"),
                    listed(consent["purposes"]), text_at(consent, "state"),
                    text_at(consent, "attestation"), iso_time(number_at(consent, "to_ms")),
-                   text_at(consent, "product_name_en")});
+                   text_at(consent, "product_name_en"),
+                   short_id(consent.value("encounter", json()))});
   }
   fmt::print("{}", table.text());
   if (const auto left_out = number_at(answer, "not_confirmed_left_out")) {
@@ -199,6 +206,7 @@ Result<json> register_key(Context& context, const RegisterKeyOptions& options) {
 void add_register_key(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("register-key", "Register a person's own key, attested");
   command->footer(
+      "For data officers. The person gets a notice.\n"
       "An attestor vouches that the key is in the person's hand: at its own counter by the form\n"
       "that the person signed (--form), elsewhere by a one-time code (--code-file). From then on\n"
       "the person's signature alone attests consents for this audience.\n\nExample:\n"

@@ -55,7 +55,8 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       std::vector<std::string> cells;
       for (const std::string& name : columns) {
         const bool is_time = name.ends_with("_ms") && row.contains(name);
-        const bool is_id = (name == "claim" || name == "consent") && row.contains(name);
+        const bool is_id =
+            (name == "claim" || name == "consent" || name == "encounter") && row.contains(name);
         cells.push_back(is_time ? iso_time(number_at(row, name.c_str()))
                         : is_id ? short_id(row[name])
                                 : text_at(row, name.c_str()));
@@ -82,6 +83,11 @@ void print_my_accesses(json answer) {
   for (json row : answer.value("reported", json::array())) {
     row["class"] = row["system"];
     row["outcome"] = reported_outcome(row);
+    rows.push_back(std::move(row));
+  }
+  for (json row : answer.value("keys", json::array())) {
+    row["reader_name"] = row["institution_name"];
+    row["outcome"] = "KEY " + text_at(row, "change");
     rows.push_back(std::move(row));
   }
   std::ranges::stable_sort(rows, {}, [](const json& row) { return number_at(row, "time_ms"); });
@@ -148,7 +154,9 @@ void add_phone_commands(CLI::App& group, Context& context) {
   auto* add =
       group.add_subcommand("register", "Let the phone of the person at the counter register");
   add->footer(
-      "Check the identity card first. An earlier phone stops working.\n\nExample:\n  baolian phone "
+      "For data officers. Check the identity card first. An earlier phone stops working, and the\n"
+      "person gets a notice. A hospital replaces only phones that it registered itself.\n\n"
+      "Example:\n  baolian phone "
       "register 01c4… --person-file - --form 2026-0117");
   auto* options = add_action<CounterOptions>(
       *add, context,
@@ -221,14 +229,17 @@ void add_counter_commands(CLI::App& app, Context& context) {
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");
   add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
-  add_my_command(
-      my, context, "consents", "Who may see my data",
-      counter_table("consents", {"consent", "grantee_name", "to_ms", "state", "product_name"}));
+  add_my_command(my, context, "consents", "Who may see my data",
+                 counter_table("consents", {"consent", "grantee_name", "to_ms", "state",
+                                            "product_name", "encounter"}));
   add_my_command(my, context, "claims", "My claims", [](json answer) {
     for (json& claim : answer["claims"]) {
       if (claim["state"] == "paid") claim["state"] = "settled";  // also a declined one
     }
     counter_table("claims", {"claim", "insurer_name", "filed_ms", "state", "letter"})(answer);
+    if (!answer.value("all_hospitals", true)) {
+      fmt::print("NOT INCLUDED: claims of other hospitals; ask at the counter of the bureau\n");
+    }
   });
   add_my_command(my, context, "reminders", "What ends or waits",
                  counter_table("reminders", {"what", "institution_name", "due_ms"}));

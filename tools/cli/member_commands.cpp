@@ -183,6 +183,9 @@ void add_suspend(CLI::App& group, Context& context) {
       "suspend",
       "End a membership at once, as security administrator: of a person who leaves, or "
       "whose keys were lost or stolen");
+  command->footer(
+      "Phones and keys of persons that this member registered stop too, until a data officer runs\n"
+      "'baolian consent take-over-keys'.\n\nExample:\n  baolian member suspend 3f2a91c4");
   const auto id = add_required(*command, "member", "its name or the first digits of its id");
   const auto is_confirmed =
       add_switch(*command, "--confirm", "also if no administrator remains after a year");

@@ -14,6 +14,25 @@ namespace baolian::cli {
 
 using nlohmann::json;
 
+std::string named_member(const json& row, const char* name) {
+  const std::string id = short_id(row.value(name, json()));
+  return row.contains("member_name") ? id + " " + text_at(row, "member_name") : id;
+}
+
+std::vector<std::string> key_cells(const json& row) {
+  const bool is_for_care = row["audience_name"] == "care";
+  return {table_time(number_at(row, "time_ms")),
+          text_at(row, "institution_name"),
+          named_member(row, "member"),
+          "-",
+          "-",
+          "-",
+          "-",
+          "KEY " + text_at(row, "change") +
+              (is_for_care ? "" : ", for " + text_at(row, "audience_name")),
+          short_id(row["key"])};
+}
+
 std::string reported_outcome(const json& row) {
   const std::uint64_t count = number_at(row, "count");
   return "REPORTED: " + text_at(row, "kind") + (count > 1 ? fmt::format(", {} times", count) : "");
@@ -23,7 +42,7 @@ std::vector<std::string> reported_cells(const json& row) {
   return {table_time(number_at(row, "time_ms")).substr(0, 16),
           text_at(row, "reader_name"),
           row["member"].is_null() ? text_at(row, "code").substr(0, kShortIdDigits)
-                                  : short_id(row["member"]),
+                                  : named_member(row, "member"),
           listed(row["roles"], row["read_by"] == "person" ? "staff" : "-"),
           text_at(row, "read_by"),
           "-",
@@ -50,10 +69,13 @@ std::size_t print_reporters(const json& answer) {
   std::map<std::string, std::vector<std::string>> systems;
   for (const json& system : answer.value("systems", json::array())) {
     const std::uint64_t unassigned = number_at(system, "unassigned");
+    // A report has no way to say that its log has no numbers.
+    const std::uint64_t missing = number_at(system, "missing");
     systems[text_at(system, "institution_name")].push_back(
-        fmt::format("{}: complete from {} until {}, {} missing{}{}", text_at(system, "system"),
+        fmt::format("{}: log from {} until {}, {}{}{}", text_at(system, "system"),
                     complete_from_text(system), complete_until_text(system),
-                    counted(number_at(system, "missing"), "line", "lines"),
+                    missing > 0 ? "at least " + counted(missing, "line", "lines") + " missing"
+                                : "not known whether lines are missing",
                     unassigned > 0 ? fmt::format(", {} without a person", unassigned) : "",
                     system["state"] == "overdue" ? ", OVERDUE" : ""));
   }

@@ -1,4 +1,4 @@
-/// The reported accesses in the answer about a person.
+/// The reported accesses and the keys in the answer about a person.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,6 +7,10 @@
 
 namespace baolian::cli {
 
+/// The short id in the member `name` of a row, with the name that the node has for it.
+std::string named_member(const nlohmann::json& row, const char* name);
+/// For the columns of `audit person`.
+std::vector<std::string> key_cells(const nlohmann::json& row);
 std::string reported_outcome(const nlohmann::json& row);
 /// For the columns of `audit person`.
 std::vector<std::string> reported_cells(const nlohmann::json& row);

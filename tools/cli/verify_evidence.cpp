@@ -344,6 +344,13 @@ void print_report(const ledger::EvidenceReport& report, const VerifyOptions& opt
   fmt::print("\n{}\n", is_english ? "VERIFIED" : "验证通过");
 }
 
+/// The table has one row for a whole report, so only the facts show a reported access.
+bool has_reported_rows(const ledger::Evidence& evidence) {
+  return std::ranges::any_of(evidence.facts, [](const ledger::FactGroup& group) {
+    return std::ranges::count(group.facts, std::string("reported_person"), &ledger::Fact::name) > 0;
+  });
+}
+
 Result<void> write_page(const ledger::EvidenceReport& report, const VerifyOptions& options,
                         ledger::Language language, std::string_view evidence,
                         const std::string& currency, const Opened& opened) {
@@ -394,7 +401,9 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   if (!verification.ok) context.exit = Exit::invalid;
   if (verification.ok && !options.output.empty()) {
     const ledger::EvidenceReport report(verification.shown, genesis, language);
-    TRY(write_page(report, options, language, file, genesis.currency, opened));
+    VerifyOptions of_page = options;
+    of_page.facts = options.facts || has_reported_rows(verification.shown);
+    TRY(write_page(report, of_page, language, file, genesis.currency, opened));
   }
   if (context.json) {
     json out = to_json(checked, genesis, language);

@@ -90,11 +90,16 @@ std::optional<std::string_view> bearer_token(const net::HttpRequest& request) {
   return header.substr(kBearer.size());
 }
 
+/// RFC 6750, 3.1.
 net::HttpResponse refused_token_response(const Error& error) {
+  const bool lacks_route = error.code == Errc::rejected;
+  if (!lacks_route && error.code != Errc::not_authorized) return error_response(error);
   net::HttpResponse out =
-      error_response(error, {}, "ask the security administrator for a token that allows this");
-  out.status = 401;
-  out.headers.emplace_back("WWW-Authenticate", "Bearer");
+      error_response(fail(Errc::not_authorized, error.context), {},
+                     "ask the security administrator for a token that allows this");
+  out.status = lacks_route ? 403 : 401;
+  out.headers.emplace_back("WWW-Authenticate", lacks_route ? R"(Bearer error="insufficient_scope")"
+                                                           : R"(Bearer error="invalid_token")");
   return out;
 }
 

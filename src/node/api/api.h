@@ -33,8 +33,9 @@ struct ApiDescription {
   std::function<void(const ApiRoute&, const std::string& answer)> check_answer;
 };
 
-/// Returns the present key of the member for which a token stands, or Errc::not_authorized. The
-/// route is null for an unknown path.
+/// Returns the present key of the member for which a token stands. Returns: Errc::not_authorized;
+/// Errc::rejected for a valid token that does not list the route. The route is null for an unknown
+/// path.
 using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
                                                    const ApiRoute*)>;
 

@@ -6,7 +6,10 @@
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/consent_request.h"
+#include "node/attestation/key_history.h"
 #include "node/pseudonyms/pseudonyms.h"
+#include "node/store/key_officers.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 
@@ -77,6 +80,31 @@ Result<std::string> listed_name(const Services& services, const json& item) {
   return name;
 }
 
+/// Who registered a key that is stopped; null for any other key.
+Result<json> stopped_json(const Services& services, const Attestor& attestor,
+                          const PublicKey& key) {
+  TRY(const auto registrar, attestor.registrar_of(key));
+  if (!registrar) return json();
+  TRY(const bool has_officer, has_key_officer(services, *registrar));
+  if (has_officer) return json();
+  json out = {{"member", registrar->hex()}};
+  TRY(const auto name, services.store.get(kMemberNames, *registrar));
+  if (name) out["member_name"] = *name;
+  return out;
+}
+
+Result<std::string> take_over_keys(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const MemberId member, api::id_member<MemberId>(call.body, "member"));
+  if (!member_by_id(services.state(), services.self, member)) {
+    return fail(Errc::not_found, "this institution has no such member; see `baolian consent keys`");
+  }
+  if (member == call.member.member.id) return api::bad_body("'member' is yourself");
+  TRY(api::log_action(services, call.member, "consent take-over-keys", member.hex(), ""));
+  services.store.put(kKeySuccessors, member, call.member.member.id);
+  return json{{"member", member.hex()}}.dump();
+}
+
 }  // namespace
 
 std::vector<ApiRoute> AttestationApi::routes() {
@@ -106,12 +134,19 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .handler = std::bind_front(&AttestationApi::take_list, this)},
       {.method = "GET",
        .path = "/v1/person-keys",
-       .summary = "Keys of persons that were registered without evidence.",
+       .summary = "Keys of persons that lack evidence or are stopped.",
        .roles = {Role::data_officer, Role::attestor},
        .parameters = {{"all", Field::flag}, {"after"}},
        .answer = "keys:[{key audience audience_name registered_ms:int attested_by "
-                 "attested_by_name}] next:text|null",
+                 "attested_by_name stopped?:{member member_name?}}] next:text|null",
        .handler = std::bind_front(&AttestationApi::list_keys, this)},
+      {.method = "POST",
+       .path = "/v1/person-keys/take-over",
+       .summary = "Lets the caller answer for the keys that another member registered.",
+       .roles = {Role::data_officer},
+       .members = {required({"member"})},
+       .answer = "member",
+       .handler = take_over_keys},
       {.method = "POST",
        .path = "/v1/person-keys/*/remove",
        .summary = "Removes the key of a person.",
@@ -145,6 +180,7 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
     return api::bad_body("the person is under 18: name the guardian who agrees (--guardian)");
   }
   if (authorization.act == AttestedAct::register_key) {
+    TRY(Roles({Role::data_officer}).require(call.member));
     TRY(const PublicKey named, api::id_member<PublicKey>(call.body, "key"));
     authorization.used_for = crypto::sha256(named.view());
   }
@@ -220,7 +256,9 @@ Result<std::string> AttestationApi::list_keys(const ApiCall& call) {
     if (!found) continue;
     const contracts::PersonKeyState& key = found->state;
     const bool is_own = key.attested_by == services_.self;
-    if ((!is_own && all == 0) || client_.attestor().has_evidence_of(key.key)) continue;
+    if (!is_own && all == 0) continue;
+    TRY(const json stopped, stopped_json(services_, client_.attestor(), key.key));
+    if (stopped.is_null() && client_.attestor().has_evidence_of(key.key)) continue;
     const InstitutionId& audience = found->subject.audience;
     keys.push_back(
         {{"key", key.key.hex()},
@@ -230,6 +268,7 @@ Result<std::string> AttestationApi::list_keys(const ApiCall& call) {
          {"registered_ms", key.registered_at.value},
          {"attested_by", key.attested_by.hex()},
          {"attested_by_name", institution_name(services_.state(), key.attested_by)}});
+    if (!stopped.is_null()) keys.back()["stopped"] = stopped;
   }
   json out = {{"keys", keys}, {"next", nullptr}};
   if (rows.size() == kKeysOfPage) out["next"] = to_hex(rows.back().key);

@@ -100,8 +100,12 @@ struct Field {
   std::string_view name;
   Kind kind = text;
   std::vector<Field> members = {};
-  bool is_required = false;  ///< only for members of the body itself
+  bool is_required = false;   ///< only for members of the body itself
+  std::uint64_t maximum = 0;  ///< of a number, for the OpenAPI document; 0: none
 };
+inline Field number_up_to(std::string_view name, std::uint64_t maximum) {
+  return {.name = name, .kind = Field::number, .maximum = maximum};
+}
 inline Field required(Field field) {
   field.is_required = true;
   return field;

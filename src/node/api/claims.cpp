@@ -13,6 +13,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/base/audit_log_page.h"
 #include "node/base/decision_id.h"
 #include "node/base/refusal.h"
@@ -359,7 +360,11 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   const auto claim = contracts::find_claim(call.services.state(), id);
   const auto encounter =
       claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;
-  if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
+  if (!encounter || !encounter->care_subject ||
+      !serves_claim(call.services.state(), call.services.self, *claim)) {
+    return fail(Errc::not_found,
+                "no such claim here; its insurer, its hospital and the bureau take papers");
+  }
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
   if (plain.empty()) return api::bad_body("the paper is empty; scan it again");

@@ -201,12 +201,10 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& abo
   TRY(std::string reference, form_reference(call.body));
   TRY(out.person_signs, flag_or(call.body, "person_signs", false));
   TRY(const bool employee_signs, flag_or(call.body, "employee_signs", false));
-  if (out.person_signs) {
-    out.employee = program_for_person(call.services);
-  } else if (call.services.rules().employees_sign) {
+  if (call.services.rules().employees_sign) {
     using contracts::SignedBy;
     out.employee = {call.services.self, call.member.member.id,
-                    employee_signs ? SignedBy::member : SignedBy::institution};
+                    employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
   }
   TRY(std::string code, read_one_time_code(call.body));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),

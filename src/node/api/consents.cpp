@@ -238,6 +238,7 @@ Result<json> consents_json(const ApiCall& call, const std::string& person,
                           {"attestation", std::string(enum_name(consent.attestation))},
                           {"state", consent_state(consent, now)}});
       if (consent.revoked_at.value != 0) consents.back()["revoked_ms"] = consent.revoked_at.value;
+      if (terms.encounter) consents.back()["encounter"] = terms.encounter->hex();
       add_served_policy(call, terms.id, consents.back());
     }
   }
@@ -275,7 +276,7 @@ std::vector<ApiRoute> consent_routes() {
        .answer =
            "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
-           "policy? product_name? product_name_en? "
+           "encounter? policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
            "not_confirmed_left_out?:int consents_left_out?:int access_height?:int",
        .handler = query_consents},

@@ -43,9 +43,10 @@ template <typename Content>
 Result<bool> is_by_employee(const ApiCall& call, const ledger::Operation& operation) {
   const auto content = contracts::content_of<Content>(operation);
   if (!content || !content->employee) return false;
-  if (content->employee == program_for_person(call.services)) return false;
-  const contracts::Originator caller{call.services.self, call.member.member.id,
-                                     contracts::SignedBy::member};
+  contracts::Originator caller{call.services.self, call.member.member.id,
+                               contracts::SignedBy::institution};
+  if (content->employee == caller) return false;  // the person signs at the caller's counter
+  caller.signed_by = contracts::SignedBy::member;
   const auto form = call.services.forms.find(content->evidence);
   const auto request = request_in(operation, call.services.state());
   const bool is_attested = std::ranges::count(operation.cosignatures, ledger::Capacity::attestor,
@@ -53,7 +54,7 @@ Result<bool> is_by_employee(const ApiCall& call, const ledger::Operation& operat
   if (content->employee != caller || !form || !request ||
       form->form.consent.bytes != request->about.bytes ||
       !(is_attested || has_paper_number(form->form))) {
-    return api::bad_body("'content' was not prepared for you with 'employee_signs'");
+    return api::bad_body("'content' was not prepared for you; prepare it again");
   }
   return true;
 }
@@ -65,7 +66,8 @@ Result<ledger::Operation> read_operation(const ApiCall& call, const RequestId& i
   if (kind != static_cast<std::uint16_t>(contracts::AccountsSettle::kKind)) {
     TRY(Roles({Role::clinician, Role::claims_adjuster, Role::data_officer}).require(call.member));
   }
-  if (kind == static_cast<std::uint16_t>(contracts::PoliciesEnd::kKind)) {
+  if (kind == static_cast<std::uint16_t>(contracts::PoliciesEnd::kKind) ||
+      kind == static_cast<std::uint16_t>(ConsentRegisterKey::kKind)) {
     TRY(Roles({Role::data_officer}).require(call.member));
   }
   ledger::Operation out;
@@ -202,7 +204,7 @@ std::vector<ApiRoute> person_key_routes() {
       {.method = "POST",
        .path = "/v1/person-keys",
        .summary = "Prepares the registration of the key of a person.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .roles = {Role::data_officer},
        .members = {required(api::person_field()),
                    {"audience"},
                    {"key"},

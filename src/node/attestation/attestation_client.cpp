@@ -10,6 +10,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
@@ -111,7 +112,10 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
 Result<void> AttestationClient::attest_signature(ledger::Operation& operation, std::string number) {
   const auto signature = std::ranges::find(operation.cosignatures, ledger::Capacity::person,
                                            &ledger::Cosignature::capacity);
-  if (!services_.rules().has_evaluators || signature == operation.cosignatures.end()) return ok();
+  if (signature == operation.cosignatures.end()) return ok();
+  TRY(attestor_.check_not_stopped(signature->key));
+  TRY(check_person_signature(services_.state(), operation));
+  if (!services_.rules().has_evaluators) return ok();
   // Blocks also have rejected operations. In one of these, a key of another pseudonym would link
   // the two.
   if (contracts::content_of<contracts::ConsentRegisterKey>(operation)) {

@@ -41,8 +41,9 @@ class AttestationClient {
   /// or if there is no code; otherwise like ask().
   Result<ledger::Cosignature> attest(const ledger::Operation& operation, const ShownForms& forms);
 
-  /// Replaces a person's signature by an attestor's if the chain cannot connect the key with the
-  /// operation's pseudonym. `number`: the person's; empty if the caller does not know it.
+  /// Checks that a person's key may sign this. Replaces its signature by an attestor's if the chain
+  /// cannot connect the key with the operation's pseudonym. `number`: the person's; empty if the
+  /// caller does not know it.
   Result<void> attest_signature(ledger::Operation& operation, std::string number);
   /// Asks for the confirmation of consents that are on the chain at `height`. The bureau's attestor
   /// gets all forms and also notifies the persons; other attestors get the forms with codes that

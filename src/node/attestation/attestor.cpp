@@ -14,8 +14,10 @@
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/chosen_pseudonyms.h"
+#include "node/attestation/key_history.h"
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/service_counters.h"
@@ -231,8 +233,9 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
     if (found.state != AttestationState::confirmed) return line_error(i, found.state);
     if (found.code) codes.emplace_back(*std::move(found.code), lines[i].used_for);
   }
-  for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
+  if (own && own->key) TRY(check_may_replace_key(services_, own->subject));
+  for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   if (!own || !own->key) return ok();
   const bool is_new = !services_.state().read(contracts::keys::person_key_used(*own->key));
   if (from == services_.self && is_new)
@@ -250,6 +253,22 @@ std::optional<std::string> Attestor::person_of(const PublicKey& key) const {
   const auto kept = services_.forms.find(*evidence);
   if (!kept) return std::nullopt;
   return kept->form.person;
+}
+
+Result<std::optional<MemberId>> Attestor::registrar_of(const PublicKey& key) const {
+  const auto evidence = key_evidence_ ? key_evidence_->find(key) : std::nullopt;
+  if (!evidence) return std::optional<MemberId>();
+  return taker_of_form(services_, *evidence);
+}
+
+Result<void> Attestor::check_not_stopped(const PublicKey& key) const {
+  TRY(const auto registrar, registrar_of(key));
+  if (!registrar) return ok();
+  TRY(const bool has_officer, has_key_officer(services_, *registrar));
+  if (has_officer) return ok();
+  return fail(Errc::not_authorized,
+              "this key is stopped: the employee who registered it is not, or no longer, a data "
+              "officer. Register a new key at the counter");
 }
 
 Result<ledger::Cosignature> Attestor::sign_own(const ledger::Operation& operation,
@@ -395,7 +414,10 @@ std::vector<PersonEvidence> Attestor::evidence_without_code(const InstitutionId&
   for (PersonEvidence& one : out) one.giver = line.giver;
   const FormReference reference = read_reference(shown.kept.form);
   const bool names_giver = (line.giver == Giver::guardian) == reference.guardian.has_value();
-  if (has_counter(from) && names_giver && !reference.paper.empty()) {
+  // The chain names the attestor of a key, and what the key may do depends on that counter.
+  const bool takes_form =
+      line.act == AttestedAct::register_key ? from == services_.self : has_counter(from);
+  if (takes_form && names_giver && !reference.paper.empty()) {
     out.push_back(
         {EvidenceKind::form, line.act, line.subject, line.giver, from, line.scope, newest_block()});
   }

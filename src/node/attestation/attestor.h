@@ -63,6 +63,10 @@ class Attestor {
   bool has_evidence_of(const PublicKey& key) const;
   /// The number on the form of that evidence, if it was signed at this institution's counter.
   std::optional<std::string> person_of(const PublicKey& key) const;
+  /// The member of this institution who registered the key, if it is known here.
+  Result<std::optional<MemberId>> registrar_of(const PublicKey& key) const;
+  /// Returns: Errc::not_authorized if no data officer answers for the key any more (key_history.h).
+  Result<void> check_not_stopped(const PublicKey& key) const;
   TimeMs newest_block() const;
 
   /// An enrolment whose cover starts in the past, to be checked before an officer signs it. The

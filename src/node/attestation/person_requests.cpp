@@ -2,6 +2,7 @@
 /// the withdrawal of a claim, a review. And whose consent it is.
 #include "attestation/attestation_decision.h"
 #include "crypto/hash.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/attestor.h"
 #include "node/attestation/shown_persons.h"
@@ -77,6 +78,8 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
                 "attestor_is_grantee: the institution that this concerns has registered this key; "
                 "sign at another counter");
   }
+  TRY(check_key_serves(services_.state(), act, key->attested_by));
+  TRY(check_not_stopped(key->key));
   TRY(count_signature(from));
   if (is_consent) remember_consent(act.subject, *number);
   services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
@@ -107,6 +110,11 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
     if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);
+    if (!request.reporter.is_zero() && !is_served_at(request, services_.self, services_.state())) {
+      return fail(Errc::not_authorized,
+                  "a code for a claim comes from the bureau or from the hospital that reported "
+                  "the claim");
+    }
     return codes_->use(code, use);
   }
   if (!has_paper_number(shown.kept.form)) return refused(AttestationState::no_evidence);

@@ -51,7 +51,8 @@ std::optional<contracts::PersonKeyState> key_of_subject(const Services& services
 /// one of an earlier year.
 Result<contracts::SubjectId> subject_of_key(const Services& services, const Person& person,
                                             const InstitutionId& audience);
-/// Whom the chain names for a request that the person signed, if an attestor signs in that place.
+/// The chain wants a member's name for a request on which an attestor signs in the person's place.
+/// No employee passes on a request from a phone, so that is the node's program.
 /// nullopt before protocol version 3.
 std::optional<contracts::Originator> program_for_person(const Services& services);
 /// The consent or request in an operation. Returns: as request_in().

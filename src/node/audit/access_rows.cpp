@@ -317,6 +317,7 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
     if (contracts::Code{row.code} == contracts::Code::consent_of_other_subject &&
         row.basis.id.is_zero()) {
       out["why"] = "No claim was filed for the bill, so no consent opens it.";
+      out["cause"] = "bill_without_claim";
     }
   }
   return out;

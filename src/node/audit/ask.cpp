@@ -127,6 +127,12 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
         "kind_reserved: this chain has version 1 of the rules, which cannot record who asks "
         "about a person without showing about whom; the question was not answered");
   }
+  if (call.member.member.kind == ledger::MemberKind::system &&
+      !(services.rules().records_staff_questions && call.member.has(Role::gateway))) {
+    return fail(Errc::not_authorized,
+                "this question is recorded in the name of a person, so a program cannot ask it; "
+                "use the profile of a person");
+  }
   TRY(const RequestId id, api::request_id(call, body));
   question.reason = api::text_or(body, "reason", "");
   if (question.reason.size() > AuditQuestion::kReasonBytesMax || question.about.size() > 512) {

@@ -4,14 +4,25 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
+#include "core/clock.h"
 #include "node/audit/operation_search.h"
+#include "node/discharges/reported_numbers.h"
 
 namespace baolian::node {
 namespace {
 
 using nlohmann::json;
+
+constexpr std::uint64_t kInvoiceSearchMs = 10'000;
+constexpr std::uint64_t kInvoiceHeightsAtOnce = 256;
+
+bool is_report_of_bill(const ledger::OperationRow& row) {
+  return row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) ||
+         row.kind == static_cast<std::uint16_t>(contracts::ClaimsAmend::kKind);
+}
 
 /// The first height whose block time is not before `time`.
 Height height_at(const ledger::Chain& chain, TimeMs time) {
@@ -29,134 +40,220 @@ Height height_at(const ledger::Chain& chain, TimeMs time) {
   return Height{low};
 }
 
-bool is_refused_report(const ledger::OperationRow& row) {
-  return (row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) ||
-          row.kind == static_cast<std::uint16_t>(contracts::ClaimsAmend::kKind)) &&
-         row.status != ledger::ReceiptStatus::applied;
-}
+/// A report or correction that names the invoice.
+struct InvoiceSubmission {
+  InstitutionId reporter;
+  EncounterId stay;
+  InvoiceTag tag;
+  bool is_correction = false;
+  bool has_other_invoices = false;
+  TimeMs time{};
+  std::uint16_t code = 0;
+  json row{};
+};
 
-bool is_applied_report(const ledger::OperationRow& row) {
-  return row.kind == static_cast<std::uint16_t>(contracts::ClaimsReport::kKind) &&
-         row.status == ledger::ReceiptStatus::applied;
-}
-
-/// Whether a report names one of the invoices, or a correction names one that is not of its stay.
-bool submits_invoice(const Services& services, const ledger::Operation& operation,
-                     const std::vector<InvoiceTag>& tags) {
-  const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
-  if (const auto report = contracts::content_of<contracts::ClaimsReport>(operation)) {
-    return std::ranges::any_of(report->invoices, is_asked);
+class InvoiceSearch {
+ public:
+  InvoiceSearch(const Services& services, const AskedInvoice& invoice)
+      : services_(services), invoice_(invoice) {
+    const bool has_code = invoice.hospitals.empty();
+    const auto reported =
+        has_code ? reported_invoices(services, invoice.code, invoice.number)
+                 : reported_local_invoices(services, invoice.hospitals, invoice.number);
+    tags_.insert(reported.begin(), reported.end());
+    tags_.insert(invoice_tag(services, invoice.code, invoice.number));
+    if (has_code) {
+      const auto spellings = invoice_spellings(services, invoice.code, invoice.number);
+      tags_.insert(spellings.begin(), spellings.end());
+    }
+    for (const InvoiceTag& tag : tags_) {
+      for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
+        const auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
+        if (stay) stays_.push_back(*stay);
+      }
+    }
+    std::ranges::sort(stays_, {}, &contracts::EncounterState::reported_at);
   }
-  const auto amend = contracts::content_of<contracts::ClaimsAmend>(operation);
-  const auto stay =
-      amend ? contracts::find_encounter(services.state(), amend->encounter) : std::nullopt;
-  return stay && std::ranges::any_of(amend->invoices, [&](const contracts::InvoiceLine& line) {
-           const auto own = contracts::find_invoice(services.state(), line.tag, stay->reporter);
-           return is_asked(line) && (!own || own->encounter != amend->encounter);
-         });
-}
 
-/// The report at this position, if it submits one of the invoices.
-std::optional<json> attempt_at(const Services& services, const ledger::LogEntry& place,
-                               const std::vector<InvoiceTag>& tags) {
-  const auto leaves = services.chain.read_leaves(place.height);
-  if (!leaves || place.operation >= leaves->size()) return std::nullopt;
-  const ledger::OperationLeaf& leaf = (*leaves)[place.operation];
-  const auto operation = decode<ledger::Operation>(leaf.operation);
-  const auto receipt = decode<ledger::Receipt>(leaf.receipt);
-  if (!operation || !receipt || !submits_invoice(services, *operation, tags)) return std::nullopt;
-  const auto sender = member_of_key(services.state(), leaf.sender);
-  const auto header = services.chain.header(place.height);
-  return json{{"time_ms", header ? header->timestamp.value : 0},
-              {"height", place.height.value},
-              {"leaf", place.operation},
-              {"reporter", sender ? sender->institution.hex() : std::string()},
-              {"reporter_name",
-               sender ? institution_name(services.state(), sender->institution) : std::string()},
-              {"code", std::string(contracts::code_name(receipt->code))}};
-}
-
-/// The first correction of the stay that has one of the invoices.
-void add_amended_report(const Services& services, const contracts::EncounterState& stay,
-                        const std::vector<InvoiceTag>& tags, json& out) {
-  const auto take = [&](const ledger::LogEntry& place, const ledger::Operation& operation) {
-    const auto amend = contracts::content_of<contracts::ClaimsAmend>(operation);
-    const auto is_asked = [&](const auto& line) { return std::ranges::count(tags, line.tag) > 0; };
-    if (!amend || amend->payload.record != stay.payload.record ||
-        std::ranges::none_of(amend->invoices, is_asked))
-      return false;
-    out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
-    return true;
-  };
-  find_entry(services.chain,
-             {ledger::LogKind::reports_of_institution, contracts::id_cast<Hash>(stay.reporter)},
-             contracts::ClaimsAmend::kKind, take, stay.reported_at);
-}
-
-/// The operations that reported these stays with one of the invoices.
-json reports_of(const Services& services, const std::vector<contracts::EncounterState>& stays,
-                const std::vector<InvoiceTag>& tags) {
-  std::set<TimeMs> times;
-  for (const auto& stay : stays) times.insert(stay.reported_at);
-  json out = json::array();
-  std::set<std::string> reporters;
-  for (const TimeMs time : times) {
-    const Height last{height_at(services.chain, time + 1).value - 1};
-    for (const auto& place : find_operations(services.chain, height_at(services.chain, time), last,
-                                             is_applied_report)) {
-      const auto report = attempt_at(services, place, tags);
-      if (!report) continue;
-      reporters.insert(report->at("reporter").get<std::string>());
-      out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+  void search(Height first, Height last) {
+    for (const auto& place : find_operations(services_.chain, first, last, is_report_of_bill)) {
+      if (auto one = submission_at(place)) found_.push_back(*std::move(one));
     }
   }
-  for (const auto& stay : stays) {
-    if (stay.payload.version > 1 && !reporters.contains(stay.reporter.hex()))
-      add_amended_report(services, stay, tags, out);
+
+  /// Sorts what was found into the members of the answer.
+  json answer() {
+    json out = {{"refused", json::array()},    {"refused_before", json::array()},
+                {"taken_back", json::array()}, {"others", json::array()},
+                {"stands", !stays_.empty()},   {"unreadable", unreadable_}};
+    std::ranges::stable_sort(found_, {}, &InvoiceSubmission::time);
+    std::set<EncounterId> accepted;
+    for (const InvoiceSubmission& one : found_) {
+      const bool is_known = one.is_correction && accepted.contains(one.stay);
+      if (one.code == 0) {
+        accepted.insert(one.stay);
+        if (!is_known && !stands(one)) out["taken_back"].push_back(one.row);
+      } else if (is_repetition(one)) {
+        out["refused"].push_back(one.row);
+      } else if (!is_known && !(one.is_correction && stands(one))) {
+        const bool follows =
+            !accepted.empty() || (!stays_.empty() && stays_.front().reported_at <= one.time);
+        out[follows ? "refused" : "refused_before"].push_back(one.row);
+      }
+    }
+    for (std::size_t i = 1; i < stays_.size(); ++i) out["others"].push_back(facts_of(stays_[i]));
+    out.update(facts_of(stays_.empty() ? first_taken_back() : stays_.front()));
+    if (invoice_.hospitals.empty() && stays_.size() > 1) out["doubled"] = reports_that_stand();
+    return out;
   }
-  return out;
-}
+
+  bool has_report() const {
+    return !stays_.empty() || std::ranges::count(found_, 0, &InvoiceSubmission::code) > 0;
+  }
+  bool lacks_blocks() const { return unreadable_ > 0 || services_.chain.base() > Height{}; }
+
+ private:
+  json facts_of(const contracts::EncounterState& stay) const {
+    return {{"reported_ms", stay.reported_at.value},
+            {"reporter", stay.reporter.hex()},
+            {"reporter_name", institution_name(services_.state(), stay.reporter)},
+            {"claims", stay.claims}};
+  }
+
+  contracts::EncounterState first_taken_back() const {
+    contracts::EncounterState out;
+    const auto first = std::ranges::find(found_, 0, &InvoiceSubmission::code);
+    if (first == found_.end()) return out;
+    out.reporter = first->reporter;
+    out.reported_at = first->time;
+    return out;
+  }
+
+  bool stands(const InvoiceSubmission& one) const {
+    const auto invoice = contracts::find_invoice(services_.state(), one.tag, one.reporter);
+    const auto stay = contracts::find_encounter(services_.state(), one.stay);
+    return invoice && invoice->encounter == one.stay && stay && stay->reported_at <= one.time;
+  }
+
+  /// A bill with several invoices may have been refused for another one of them.
+  static bool is_repetition(const InvoiceSubmission& one) {
+    return contracts::Code{one.code} == contracts::Code::invoice_already_reported &&
+           !one.has_other_invoices;
+  }
+
+  std::optional<InvoiceSubmission> naming_invoice(
+      InvoiceSubmission one, const std::vector<contracts::InvoiceLine>& lines) const {
+    const auto local = std::ranges::count(invoice_.hospitals, one.reporter) > 0
+                           ? local_invoice_tags(services_, one.reporter, invoice_.number, one.stay)
+                           : std::vector<InvoiceTag>();
+    const auto line = std::ranges::find_if(lines, [&](const contracts::InvoiceLine& named) {
+      return tags_.contains(named.tag) || std::ranges::count(local, named.tag) > 0;
+    });
+    if (line == lines.end()) return std::nullopt;
+    one.tag = line->tag;
+    one.has_other_invoices = lines.size() > 1;
+    return one;
+  }
+
+  std::optional<InvoiceSubmission> submission_at(const ledger::LogEntry& place) {
+    if (place.height != height_) leaves_ = services_.chain.shared_leaves(place.height);
+    height_ = place.height;
+    const auto header = services_.chain.header(place.height);
+    if (!header || !leaves_ || place.operation >= leaves_->size()) {
+      ++unreadable_;
+      return std::nullopt;
+    }
+    const ledger::OperationLeaf& leaf = (*leaves_)[place.operation];
+    const auto operation = decode<ledger::Operation>(leaf.operation);
+    const auto receipt = decode<ledger::Receipt>(leaf.receipt);
+    const auto sender = member_of_key(services_.state(), leaf.sender);
+    if (!operation || !receipt || !sender) return std::nullopt;
+    const InstitutionId& reporter = sender->institution;
+    std::optional<InvoiceSubmission> out;
+    if (const auto report = contracts::content_of<contracts::ClaimsReport>(*operation)) {
+      out = naming_invoice({reporter, contracts::encounter_id(reporter, report->encounter), {}},
+                           report->invoices);
+    } else if (const auto amend = contracts::content_of<contracts::ClaimsAmend>(*operation)) {
+      out = naming_invoice({reporter, amend->encounter, {}, true}, amend->invoices);
+    }
+    if (!out) return out;
+    out->time = header->timestamp;
+    out->code = receipt->code;
+    out->row = {{"time_ms", out->time.value},
+                {"height", place.height.value},
+                {"leaf", place.operation},
+                {"reporter", reporter.hex()},
+                {"reporter_name", institution_name(services_.state(), reporter)},
+                {"code", std::string(contracts::code_name(receipt->code))}};
+    return out;
+  }
+
+  /// For each stay, the operation that brought the invoice. They may be beyond the searched blocks.
+  json reports_that_stand() {
+    json out = json::array();
+    for (const contracts::EncounterState& stay : stays_) {
+      bool is_found = false;
+      const auto take = [&](const ledger::LogEntry& place) {
+        const auto one = is_found ? std::nullopt : submission_at(place);
+        if (!one || one->code != 0 || one->reporter != stay.reporter || !stands(*one)) return;
+        out.push_back({{"height", place.height.value}, {"leaf", place.operation}});
+        is_found = true;
+      };
+      const ledger::Chain& chain = services_.chain;
+      std::ranges::for_each(
+          find_operations(chain, height_at(chain, stay.reported_at),
+                          Height{height_at(chain, stay.reported_at + 1).value - 1},
+                          is_report_of_bill),
+          take);
+      if (is_found) continue;
+      find_entry(
+          chain, {ledger::LogKind::reports_of_institution, contracts::id_cast<Hash>(stay.reporter)},
+          contracts::ClaimsAmend::kKind,
+          [&](const ledger::LogEntry& place, const ledger::Operation&) {
+            take(place);
+            return is_found;
+          },
+          stay.reported_at);
+    }
+    return out;
+  }
+
+  const Services& services_;
+  const AskedInvoice& invoice_;
+  std::set<InvoiceTag> tags_;
+  std::vector<contracts::EncounterState> stays_;  ///< whose reports stand
+  std::vector<InvoiceSubmission> found_;
+  std::size_t unreadable_ = 0;
+  Height height_;  ///< of leaves_
+  ledger::SharedLeaves leaves_;
+};
 
 }  // namespace
 
-Result<json> search_invoice(const Services& services, const std::vector<InvoiceTag>& tags,
-                            bool has_code, Height after, Height last) {
-  std::vector<contracts::EncounterState> stays;
-  for (const InvoiceTag& tag : tags) {
-    for (const auto& one : contracts::invoices_of_tag(services.state(), tag)) {
-      auto stay = contracts::find_encounter(services.state(), one.invoice.encounter);
-      if (stay) stays.push_back(*std::move(stay));
-    }
-  }
-  if (stays.empty()) {
-    return fail(Errc::not_found,
-                "no institution reported an invoice of this code and number, or the hospital took "
-                "the report back to correct it; check both");
-  }
-  std::ranges::sort(stays, {}, &contracts::EncounterState::reported_at);
-  const auto facts = [&](const contracts::EncounterState& stay) {
-    return json{{"reported_ms", stay.reported_at.value},
-                {"reporter", stay.reporter.hex()},
-                {"reporter_name", institution_name(services.state(), stay.reporter)},
-                {"claims", stay.claims}};
-  };
-  json others = json::array();
-  for (std::size_t i = 1; i < stays.size(); ++i) others.push_back(facts(stays[i]));
+Result<json> search_invoice(const Services& services, const AskedInvoice& invoice, Height after,
+                            Height last) {
+  const Stopwatch watch;
   const ledger::Chain& chain = services.chain;
-  const Height begin = std::max(height_at(chain, stays.front().reported_at), after.next());
-  const Height end{std::min(last.value, begin.value + kInvoiceHeightsMax - 1)};
-  json attempts = json::array();
-  for (const auto& place : find_operations(chain, begin, end, is_refused_report)) {
-    if (auto attempt = attempt_at(services, place, tags)) attempts.push_back(*std::move(attempt));
+  InvoiceSearch search(services, invoice);
+  const Height before = std::min(std::max(chain.base(), after), last);
+  Height end = before;
+  while (end < last && (end == before || watch.ms() < kInvoiceSearchMs)) {
+    const Height first = end.next();
+    end = Height{std::min(last.value, end.value + kInvoiceHeightsAtOnce)};
+    search.search(first, end);
   }
-  json out = facts(stays.front());
-  out["others"] = std::move(others);
-  if (has_code && stays.size() > 1) out["doubled"] = reports_of(services, stays, tags);
-  out["refused"] = std::move(attempts);
-  out["searched_from"] = begin.value;
+  if (after == Height{} && !search.has_report()) {
+    return fail(Errc::not_found,
+                end == last && !search.lacks_blocks()
+                    ? "no institution reported an invoice of this code and number; check both"
+                    : "no report of an invoice of this code and number stands; check both. This "
+                      "node could not search all blocks for reports that were taken back");
+  }
+  json out = search.answer();
+  out["searched_from"] = before.next().value;
   out["searched_to"] = end.value;
   out["first_block"] = chain.first_block().value;
-  out["older_than_snapshot"] = chain.base().value > 0 && begin == chain.base().next();
+  out["older_than_snapshot"] = chain.base() > after;
   out["next"] = end < last ? json(end.value) : json(nullptr);
   return out;
 }

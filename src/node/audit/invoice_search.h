@@ -1,5 +1,5 @@
-/// Finds duplicate reports of an invoice. The chain accepts the first report and rejects all
-/// others. Rejected operations are in blocks but in no log, so this search reads the blocks.
+/// Finds all reports of an invoice. The state has only those that stand: a correction takes a
+/// report back, and rejected operations are in no log. So this search reads the blocks.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -8,13 +8,16 @@
 
 namespace baolian::node {
 
-/// Maximum number of heights that one call searches.
-inline constexpr std::uint64_t kInvoiceHeightsMax = 200'000;
+struct AskedInvoice {
+  std::string code;
+  std::string number;
+  std::vector<InstitutionId> hospitals;  ///< whose own number it is; empty: the code is a real one
+};
 
-/// Returns the first report, and rejected ones above `after` and up to `last`. "next" is the height
-/// after which to continue, or null. "others" has the reports of other stays: `tags` are several if
-/// the number has no code. Returns: Errc::not_found if no institution reported the invoice.
-Result<nlohmann::json> search_invoice(const Services& services, const std::vector<InvoiceTag>& tags,
-                                      bool has_code, Height after, Height last);
+/// Returns the reports that stand, and what else the blocks above `after` and up to `last` have.
+/// One call searches for some seconds; "next" is the height after which to continue, or null.
+/// Requires: a TagScope with the invoice. Returns: Errc::not_found if no report is found.
+Result<nlohmann::json> search_invoice(const Services& services, const AskedInvoice& invoice,
+                                      Height after, Height last);
 
 }  // namespace baolian::node

@@ -73,6 +73,11 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
     fills_gaps = taken.counts.too_old == 0;
   }
   if (fills_gaps) logs.fill_gaps(system.name, intake.numbers);
+  if (fills_gaps && intake.counts.unreadable == 0 && !intake.accesses.empty()) {
+    const auto [first, last] = std::ranges::minmax(
+        intake.accesses, {}, [](const access_log::Access& one) { return *one.line->time; });
+    logs.forget_unreadable(system.name, *first.line->time, *last.line->time);
+  }
   return out.dump();
 }
 

@@ -77,6 +77,8 @@ Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& f
   for (const ledger::FactGroup& group : facts) {
     for (const ledger::Fact& fact : group.facts) {
       is_about_person |= fact.name == "subject" || fact.name == "care_subject";
+      // The facts of a rejected operation do not say what it was about, but its bytes do.
+      is_about_person |= fact.name == "outcome" && fact.value != "applied";
       // A step of a claim or the reading of a record may name none of those who take part.
       if (fact.name == "claim" || fact.name == "claim_filed" || fact.name == "claim_withdrawn") {
         is_about_person = true;
@@ -95,9 +97,10 @@ Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& f
     }
   }
   if (is_own || !is_about_person) return ok();
-  return fail(Errc::not_authorized,
-              "this operation is about a person, and your institution takes no part in it; ask the "
-              "bureau or an institution that does");
+  return fail(
+      Errc::not_authorized,
+      "this operation may be about a person, and your institution takes no part in it; ask the "
+      "bureau or an institution that does");
 }
 
 void ListRights::note_question(const MemberId& member, const Hash& list) {

@@ -15,10 +15,10 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/invoice_search.h"
+#include "node/audit/key_rows.h"
 #include "node/audit/legal_bases.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/claim_index.h"
-#include "node/discharges/reported_numbers.h"
 #include "node/discharges/tag_scope.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
@@ -134,6 +134,20 @@ Result<void> add_statements(const Services& services, const std::string& number,
   return ok();
 }
 
+/// A person may be known only by reported accesses of another period.
+Result<void> check_reported(const ApiCall& call, const std::string& number,
+                            const OperationOutcome& question) {
+  if (call.body.value("from_ms", std::uint64_t{0}) > 0 ||
+      call.body.value("to_ms", UINT64_MAX) < question.block_time.value) {
+    TRY(const auto ever, call.node.reported->find(number, {}, question.block_time, &question));
+    if (ever.may_have_rows()) return ok();
+  }
+  return fail(Errc::not_found,
+              "the chain connects no policy, consent, record or access with this number; check it. "
+              "Bills that led to no claim are known only to the hospital that reported them: ask "
+              "there");
+}
+
 /// Records the question, then checks that the person is known. The response covers the time until
 /// the question was recorded, even if the question is repeated under the same request id.
 Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
@@ -166,13 +180,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   });
   TRY(const bool knows, find_person(services, number, out));
   TRY(out.reported, reported.get());
-  if (!knows && !out.reported.may_have_rows()) {
-    return fail(
-        Errc::not_found,
-        "the chain connects no policy, consent or record with this number, and no access in "
-        "this period; check both. Bills that led to no claim are known only to the hospital that "
-        "reported them: ask there");
-  }
+  if (!knows && !out.reported.may_have_rows()) TRY(check_reported(call, number, recorded.outcome));
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {
       rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
@@ -215,6 +223,7 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   add_coverage(call.services, rights, found, asked);
   call.node.reported->add_to(asked.answer, asked.reported, call.body.value("all", false));
+  TRY(asked.answer["keys"], key_rows(call.services, asked.subjects, asked.window));
   add_bases(asked.answer, call.services, found.accesses, asked.subjects);
   return asked.answer.dump();
 }
@@ -288,12 +297,8 @@ Result<std::string> find_invoice_reports(const ApiCall& call) {
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, "invoice", code + "/" + number, {}},
                              purpose));
-  std::vector<InvoiceTag> tags = hospitals.empty()
-                                     ? reported_invoices(services, code, number)
-                                     : reported_local_invoices(services, hospitals, number);
-  if (tags.empty()) tags = {invoice_tag(services, code, number)};
-  TRY(json answer, search_invoice(services, tags, /*has_code=*/hospitals.empty(), Height{after},
-                                  recorded.outcome.height));
+  TRY(json answer,
+      search_invoice(services, {code, number, hospitals}, Height{after}, recorded.outcome.height));
   answer["recorded"] = audit::recorded_json(recorded);
   return answer.dump();
 }
@@ -341,7 +346,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
        .members = about_person + Fields{{"all", Field::flag}},
-       .answer = "...PersonQuestion accesses:[Access] consents_left_out?:int "
+       .answer = "...PersonQuestion accesses:[Access] keys:[KeyChange] consents_left_out?:int "
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
                  "from_ms:int to_ms:int|null ended_ms?:int attested_by_name?}]" +
                  std::string(kReportedMembers),
@@ -364,8 +369,10 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .roles = kAuditRoles,
        .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
        .answer = "...InvoiceReport others:[InvoiceReport={reported_ms:int reporter reporter_name "
-                 "claims:int}] refused:[{time_ms:int height:int leaf:int reporter reporter_name "
-                 "code}] doubled?:[{height:int leaf:int}] searched_from:int searched_to:int "
+                 "claims:int}] refused:[InvoiceAttempt={time_ms:int height:int leaf:int reporter "
+                 "reporter_name code}] refused_before:[InvoiceAttempt] taken_back:[InvoiceAttempt] "
+                 "stands:bool unreadable:int doubled?:[{height:int leaf:int}] searched_from:int "
+                 "searched_to:int "
                  "first_block:int "
                  "older_than_snapshot:bool next:int|null recorded:Recorded",
        .handler = find_invoice_reports},

@@ -5,6 +5,7 @@
 #include "contracts/consent/consent.h"
 #include "fhir/money.h"
 #include "node/attestation/attestation_client.h"
+#include "node/attestation/key_history.h"
 #include "node/base/decision_id.h"
 #include "node/correspondence/service_counters.h"
 #include "node/store/commitment_openings.h"
@@ -63,6 +64,8 @@ void ClaimNotices::on_event(const ledger::Event& event, Height height) {
     on_withdrawn(*withdrawn, height);
   } else if (const auto revoked = event_as<contracts::ConsentRevoked>(event)) {
     on_revoked(*revoked);
+  } else if (const auto key = event_as<contracts::PersonKeyRegistered>(event)) {
+    on_key(*key, height);
   } else if (const auto raised = event_as<contracts::AlarmsRaised>(event)) {
     for (const contracts::Alarm& alarm : raised->alarms) on_alarm(alarm);
   }
@@ -111,6 +114,26 @@ void ClaimNotices::on_revoked(const contracts::ConsentRevoked& event) {
   if (person) return post(NoticeKind::revoked, id_cast<Hash>(event.consent), 1, *person);
   spdlog::warn("the person of a revoked consent is not informed: {}",
                errc_name(person.error().code));
+}
+
+/// The institution that took the form down tells the person. So does the one whose key ends,
+/// because the first may be the one that deceives.
+void ClaimNotices::on_key(const contracts::PersonKeyRegistered& event, Height height) {
+  const NoticeKind kind = event.key ? NoticeKind::key_registered : NoticeKind::key_removed;
+  const auto tell = [&](const KeyChange& change, const KeyChange& with_form) {
+    const auto form = services_.forms.find(with_form.content.evidence);
+    if (form && !form->form.person.empty()) {
+      post(kind, id_cast<Hash>(change.content.evidence), 1, form->form.person);
+    } else if (!form && form.error().code != Errc::not_found) {
+      spdlog::error("the person of a key is not informed: {}", errc_name(form.error().code));
+    }
+  };
+  const std::vector<KeyChange> changes = key_changes(services_.chain, event.subject);
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    if (changes[i].entry.height != height || changes[i].content.key != event.key) continue;
+    tell(changes[i], changes[i]);
+    if (i > 0 && changes[i - 1].content.key) tell(changes[i], changes[i - 1]);
+  }
 }
 
 void ClaimNotices::on_alarm(const contracts::Alarm& alarm) {

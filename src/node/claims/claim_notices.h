@@ -1,4 +1,4 @@
-/// Tells insured persons what happened to their claims and consents. A notice has an id that
+/// Tells insured persons what happened to their claims, consents and keys. A notice has an id that
 /// follows from its event, so reading a block twice posts it once.
 #pragma once
 
@@ -25,6 +25,7 @@ class ClaimNotices {
   void on_decided(const contracts::ClaimDecided& event);
   void on_withdrawn(const contracts::ClaimWithdrawn& event, Height height);
   void on_revoked(const contracts::ConsentRevoked& event);
+  void on_key(const contracts::PersonKeyRegistered& event, Height height);
   void on_alarm(const contracts::Alarm& alarm);
   void as_hospital(NoticeKind kind, const EncounterId& stay, std::uint32_t number);
   void as_insurer(NoticeKind kind, const ClaimId& id, std::uint32_t number,

@@ -139,7 +139,8 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .path = "/v1/feed",
        .summary = "Events that concern this institution, in order.",
        .roles = kAnyMember,
-       .parameters = {{"after"}, {"kinds"}, {"limit", Field::count}, {"wait_ms", Field::number}},
+       .parameters =
+           {{"after"}, {"kinds"}, {"limit", Field::count}, number_up_to("wait_ms", kFeedWaitMaxMs)},
        .allows_token = true,
        .answer =
            "events:[FeedEvent={id type time_ms:int claim? stay? record? consent? proposal? "

@@ -77,6 +77,13 @@ std::string_view words_of(NoticeKind kind) {
     case NoticeKind::policy_ended:
       return "您好：您在{}的一份保单已提前终止，终止前保障期间内的费用仍可申请理赔。"
              "[如果您不知情或不同意，请携带有效证件到{requests}核实。]\n";
+    case NoticeKind::key_registered:
+      return "您好：已以您的名义登记一部手机（或个人密钥），可用于查询您的资料、办理授权和理赔事项"
+             "。"
+             "[如非您本人办理，请尽快携带有效证件到{requests}核实并注销。]\n";
+    case NoticeKind::key_removed:
+      return "您好：以您的名义登记的手机（或个人密钥）已注销，不能继续使用。"
+             "[如非您本人办理，请携带有效证件到{requests}核实，也可以在那里重新登记。]\n";
   }
   ASSERT(false);
   return {};

@@ -33,12 +33,14 @@ enum class NoticeKind : std::uint8_t {
   settled = 12,  ///< a payout to the hospital
   premium_refused = 13,
   policy_ended = 14,
+  key_registered = 15,
+  key_removed = 16,
 };
 constexpr auto enum_names(NoticeKind) {
-  return std::array<std::string_view, 15>{
-      "",        "filed",     "released",  "needs_paper",     "decided",
-      "paid",    "invited",   "in_review", "enrolled",        "decided_in_letter",
-      "revoked", "withdrawn", "settled",   "premium_refused", "policy_ended"};
+  return std::array<std::string_view, 17>{
+      "",        "filed",           "released",     "needs_paper",       "decided",    "paid",
+      "invited", "in_review",       "enrolled",     "decided_in_letter", "revoked",    "withdrawn",
+      "settled", "premium_refused", "policy_ended", "key_registered",    "key_removed"};
 }
 
 /// Places to which a notice refers, in words (service_counters.h). If one is empty, the notice

@@ -512,7 +512,7 @@ std::vector<ApiRoute> Counter::routes() {
        .summary =
            "Reports or corrects the bill of a patient at the counter, and answers who pays what.",
        .roles = {Role::data_officer},
-       .parameters = {{"wait_ms", Field::number},
+       .parameters = {number_up_to("wait_ms", kSplitWaitMaxMs),
                       {"refund", Field::number},
                       {"anyway", Field::flag},
                       {"base_cost_item", Field::flag}},
@@ -525,7 +525,7 @@ std::vector<ApiRoute> Counter::routes() {
        .path = "/v1/stays/*/reverse",
        .summary = "Reverses the bill of a stay, and answers who gets what back.",
        .roles = {Role::data_officer},
-       .parameters = {{"wait_ms", Field::number}},
+       .parameters = {number_up_to("wait_ms", kSplitWaitMaxMs)},
        .members = {{"refund_fen", Field::number}, {"wrong_person", Field::flag}},
        .is_known_by_content = true,
        .allows_token = true,

@@ -168,6 +168,15 @@ std::vector<InvoiceTag> further_invoice_tags(const Services& services,
   return out;
 }
 
+std::vector<InvoiceTag> local_invoice_tags(const Services& services, const InstitutionId& hospital,
+                                           std::string_view number, const EncounterId& stay) {
+  std::vector<InvoiceTag> out = further_invoice_tags(services, hospital, number, stay);
+  for (const std::string& code : {std::string(), hospital.hex()}) {
+    std::ranges::copy(tags_of_invoice(services, hospital, code, number), std::back_inserter(out));
+  }
+  return out;
+}
+
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,
                                                 const std::vector<InstitutionId>& hospitals,
                                                 std::string_view number) {
@@ -177,13 +186,9 @@ std::vector<InvoiceTag> reported_local_invoices(const Services& services,
     const auto stay = decode<contracts::EncounterState>(row.value);
     if (!stay || std::ranges::count(hospitals, stay->reporter) == 0) return;
     const auto id = keys::last_id<EncounterId>(row.key);
-    for (const auto& tags :
-         {tags_of_invoice(services, stay->reporter, "", number),
-          tags_of_invoice(services, stay->reporter, stay->reporter.hex(), number),
-          further_invoice_tags(services, stay->reporter, number, id)}) {
-      for (const InvoiceTag& tag : stay->invoices) {
-        if (tag == first || std::ranges::count(tags, tag) > 0) out.insert(tag);
-      }
+    const auto tags = local_invoice_tags(services, stay->reporter, number, id);
+    for (const InvoiceTag& tag : stay->invoices) {
+      if (tag == first || std::ranges::count(tags, tag) > 0) out.insert(tag);
     }
   });
   return {out.begin(), out.end()};

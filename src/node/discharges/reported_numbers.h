@@ -54,6 +54,9 @@ std::vector<InvoiceTag> reported_invoices(const Services& services, std::string_
 /// else a paid one.
 std::optional<InvoiceTag> reported_invoice(const Services& services, std::string_view code,
                                            std::string_view number);
+/// The tags that an invoice with this number and no code can have in a report of this stay.
+std::vector<InvoiceTag> local_invoice_tags(const Services& services, const InstitutionId& hospital,
+                                           std::string_view number, const EncounterId& stay);
 /// The tags of all reported invoices with this number and no code, of these hospitals.
 /// Without a code, several stays can have different invoices of one number.
 std::vector<InvoiceTag> reported_local_invoices(const Services& services,

@@ -200,7 +200,8 @@ void warn_of_gaps(const Services& services, const json& answer, SearchSet& out) 
     out.warn(
         "incomplete",
         fmt::format(
-            "the log of {} of {} is reported {}until {}; lines missing: {}; without a person: {}",
+            "the log of {} of {} is reported {}until {}; lines known to be missing: {}; without a "
+            "person: {}",
             one.value("system", ""), one.value("institution_name", ""),
             from == 0 ? "" : "from " + instant(services, TimeMs{from.get<std::uint64_t>()}) + " ",
             instant(services, TimeMs{until.get<std::uint64_t>()}), one.at("missing").dump(),

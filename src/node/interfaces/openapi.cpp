@@ -17,6 +17,7 @@ constexpr std::string_view kOpenApiFrame = R"({
   "openapi": "3.1.0",
   "info": {"title": "baolian", "version": "1",
     "description": "The HTTPS API of a node; see api.md. Later nodes can add members to answers."},
+  "servers": [{"url": "/", "description": "The node that serves this document."}],
   "components": {
     "securitySchemes": {
       "member": {"type": "apiKey", "in": "header", "name": "Authorization",
@@ -62,10 +63,13 @@ json request_field_schema(const Field& field) {
     case Field::text:
       return {{"type", "string"}};
     case Field::number:
-    case Field::count:
-      return {{"type", "integer"},
-              {"format", "int64"},
-              {"minimum", field.kind == Field::count ? 1 : 0}};
+    case Field::count: {
+      json out = {{"type", "integer"},
+                  {"format", "int64"},
+                  {"minimum", field.kind == Field::count ? 1 : 0}};
+      if (field.maximum > 0) out["maximum"] = field.maximum;
+      return out;
+    }
     case Field::flag:
       return {{"type", "boolean"}};
     case Field::texts:
@@ -90,13 +94,17 @@ json request_object_schema(const Fields& members) {
 }
 
 json openapi_request_body(const ApiRoute& route) {
+  const json table = {{"schema", {{"type", "string"}}}};
+  if (route.path == "/v1/accesses/patients" || route.path == "/v1/accesses/staff") {
+    return {{"required", true}, {"content", {{"text/csv", table}}}};
+  }
   json out;
   const json schema =
       request_object_schema(route.takes_file ? Fields() : route.members + Fields{{"request_id"}});
   out["content"]["application/json"]["schema"] = schema;
   if (route.takes_file) out["content"]["application/xml"] = json::object();
   if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
-    out["content"]["text/csv"] = json::object();
+    out["content"]["text/csv"] = table;
   }
   out["required"] = route.takes_file || schema.contains("required");
   return out;
@@ -141,8 +149,9 @@ std::string openapi_path(std::string_view rest, json& operation) {
 }
 
 void add_openapi_callers(const ApiRoute& route, json& operation) {
-  operation["security"].push_back({{route.roles.is_person() ? "person" : "member", json::array()}});
+  // Generated clients put their credential into the first scheme, and they cannot sign.
   if (route.allows_token) operation["security"].push_back({{"token", json::array()}});
+  operation["security"].push_back({{route.roles.is_person() ? "person" : "member", json::array()}});
   const auto roles = route.roles.names();
   if (!roles.empty() && roles != kAnyMember.names()) operation["x-roles"] = roles;
   if (route.records_access) operation["description"] = "The access is recorded.";
@@ -171,6 +180,19 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   out["responses"]["200"] = std::move(answer);
   out["responses"]["default"]["$ref"] = "#/components/responses/Error";
   paths[path][method] = std::move(out);
+}
+
+/// Adds the schemas to which `value` refers. Shapes that others only copy are left out.
+void add_used_schemas(const json& value, const json& by_name, json& used) {
+  constexpr std::string_view kPrefix = "#/components/schemas/";
+  if (value.is_structured()) {
+    for (const json& part : value) add_used_schemas(part, by_name, used);
+  } else if (value.is_string() && value.get_ref<const std::string&>().starts_with(kPrefix)) {
+    const std::string name = value.get<std::string>().substr(kPrefix.size());
+    if (used.emplace(name, by_name.at(name)).second) {
+      add_used_schemas(by_name.at(name), by_name, used);
+    }
+  }
 }
 
 /// Sorted, with one line for each part of an operation, so that changes of different routes merge.
@@ -209,8 +231,10 @@ Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes) {
   }
   TRY(Schemas schemas, Schemas::read(shapes));
   json document = json::parse(kOpenApiFrame);
-  document["components"]["schemas"] = schemas.by_name;
   for (const ApiRoute& route : all) add_openapi_operation(route, schemas, document["paths"]);
+  json used = json::object();
+  add_used_schemas(document, schemas.by_name, used);
+  document["components"]["schemas"] = std::move(used);
   ApiDescription out;
   write_openapi(document, 0, out.openapi);
   out.openapi += '\n';

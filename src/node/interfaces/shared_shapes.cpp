@@ -50,7 +50,7 @@ constexpr const char* kSharedObjects[] = {
     "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "
     "signed_by record version:int custodian? custodian_name? asked_by? asked_by_roles?:[Role] "
     "asked_by_not_in_evidence?:bool registration?:'none'|'not_checked' "
-    "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why?}",
+    "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why? cause?}",
     // add_window()
     "Period={from_ms:int to_ms:int|null}",
     // recorded_json()
@@ -62,6 +62,9 @@ constexpr const char* kSharedObjects[] = {
     "member_name? "
     "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
     "height:int leaf:int}",
+    // key_rows(); the height is null if this node lacks the block
+    "KeyChange={time_ms:int height:int|null leaf:int change:'registered'|'removed' key:text|null "
+    "institution institution_name audience_name member? member_name?}",
     // left_out_row()
     "LeftOut={what institution:text|null institution_name:text|null standing? from_ms?:int "
     "to_ms?:int records?:[text]}",

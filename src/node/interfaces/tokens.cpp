@@ -71,7 +71,7 @@ Result<void> Tokens::check_limits(const KeptToken& token, const net::HttpRequest
   if (token.last_day < api::civil_today(services_)) return token_refusal("has expired");
   if (route == nullptr) return ok();
   if (route->allows_token && std::ranges::count(token.routes, route_name(*route)) > 0) return ok();
-  return token_refusal("does not allow " + route_name(*route));
+  return fail(Errc::rejected, "the token does not allow " + route_name(*route));
 }
 
 Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& request,

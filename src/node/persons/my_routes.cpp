@@ -5,6 +5,7 @@
 #include "node/api/api_attestation.h"
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
+#include "node/audit/key_rows.h"
 #include "node/audit/person_accesses.h"
 #include "node/base/audit_log_page.h"
 #include "node/correspondence/corrected_cases.h"
@@ -93,9 +94,10 @@ bool is_repetition(const json& earlier, const json& later) {
          !earlier.contains("for_unnamed_person") && !later.contains("for_unnamed_person");
 }
 
-Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
+Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
+  TRY(const auto reported, phones.reported(*call.node.reported, owner, window.from, window.to));
   TRY(PersonAccesses found, find_accesses(services, owner.records, window));
   std::set<InstitutionId> corrected;
   std::erase_if(found.accesses.rows, [&](const AccessRow& row) {
@@ -137,7 +139,11 @@ Result<std::string> my_accesses(const ApiCall& call, const PhoneOwner& owner) {
     }
   }
   out["accesses"] = std::move(folded);
-  TRY(const auto reported, call.node.reported->find(owner.number, window.from, window.to, nullptr));
+  TRY(out["keys"], key_rows(services, owner.person.lasting(), window));
+  for (json& row : out["keys"]) {
+    row.erase("member");
+    row.erase("member_name");
+  }
   call.node.reported->add_to(out, reported, /*with_listed=*/false);
   if (!out.contains("reported")) return out.dump();
   for (json& row : out["reported"]) {
@@ -166,12 +172,11 @@ json steps_of_claim(const Services& services, const ClaimId& id) {
 Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const auto claims, claims_of_owner(services, owner));
-  const bool is_bureau = api::is_own_kind(services, ledger::InstitutionKind::medical_insurance);
   json rows = json::array();
   for (const auto& [id, claim, is_in_doubt] : claims) {
     json row = letter_state(services, id, claim);
     row["in_doubt"] = is_in_doubt;
-    row["letter_here"] = is_bureau || claim.reporter == services.self;
+    row["letter_here"] = true;
     row["decisions"] = json::array();
     for (const std::uint16_t number : decisions_before(services.state(), id, claim.next_decision)) {
       if (!is_outdated(services.state(), id, number)) row["decisions"].push_back(number);
@@ -183,10 +188,10 @@ Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
     }
     rows.push_back(std::move(row));
   }
-  return json{{"claims", rows}}.dump();
+  return json{{"claims", rows}, {"all_hospitals", serves_all_claims(services)}}.dump();
 }
 
-Result<std::string> my_letter(LetterCounter& letters, const ApiCall& call,
+Result<std::string> my_letter(const Phones& phones, LetterCounter& letters, const ApiCall& call,
                               const PhoneOwner& owner) {
   LetterVisit visit;
   TRY(visit.claim, api::id_from<ClaimId>(call.path[3], "the claim"));
@@ -198,7 +203,7 @@ Result<std::string> my_letter(LetterCounter& letters, const ApiCall& call,
   TRY(call.node.monitor.expect_blocks());
   visit.form = "key " + owner.key.hex();
   // No member reads it here. The insurer's node records that its program opens the letter.
-  visit.log = [] { return ok(); };
+  visit.log = [&] { return phones.log_use(owner, "my letter", claim.id.hex()); };
   visit.record = [] { return Result<Height>(Height{}); };
   TRY(const LetterAnswer letter, letters.hand_over(visit));
   json out = {{"claim", claim.id.hex()}, {"decision", letter.number},     {"letter", letter.text},
@@ -271,6 +276,15 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
   return json{{"reminders", rows}}.dump();
 }
 
+/// A list whose reading is recorded first.
+ApiHandler for_recorded_look(Phones& phones, const OwnerHandler& list) {
+  return for_owner(
+      phones, [&phones, list](const ApiCall& call, const PhoneOwner& owner) -> Result<std::string> {
+        TRY(phones.record_look(owner));
+        return list(call, owner);
+      });
+}
+
 }  // namespace
 
 std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
@@ -286,28 +300,31 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .summary = "Who accessed the own data.",
        .roles = kPerson,
        .parameters = api::window_fields(),
+       .records_access = true,
        .answer =
            "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
            "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
-           "left_out:[{what "
+           "keys:[KeyChange] left_out:[{what "
            "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null" +
            std::string(kReportedMembers),
-       .handler = for_owner(phones, my_accesses)},
+       .handler = for_owner(phones, std::bind_front(my_accesses, std::ref(phones)))},
       {.method = "GET",
        .path = "/v1/my/consents",
        .summary = "The own consents.",
        .roles = kPerson,
+       .records_access = true,
        .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int",
-       .handler = for_owner(phones, my_consents)},
+       .handler = for_recorded_look(phones, my_consents)},
       {.method = "GET",
        .path = "/v1/my/claims",
        .summary = "The own claims.",
        .roles = kPerson,
+       .records_access = true,
        .answer =
            "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
            "filed_ms?:int in_doubt:bool letter_here:bool decisions:[int] "
-           "steps:[{time_ms:int operation}]}]",
-       .handler = for_owner(phones, my_claims)},
+           "steps:[{time_ms:int operation}]}] all_hospitals:bool",
+       .handler = for_recorded_look(phones, my_claims)},
       {.method = "POST",
        .path = "/v1/my/claims/*/letter",
        .summary = "The letter about an own claim, with its amounts.",
@@ -317,14 +334,16 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .answer =
            "claim decision:int letter more:int height:int billed_fen?:int payable_fen?:int "
            "lines:[{what:'paid_by_others'|'not_covered'|'own_share'|'not_paid' amount_fen:int}]",
-       .handler = for_owner(phones, std::bind_front(my_letter, std::ref(letters)))},
+       .handler =
+           for_owner(phones, std::bind_front(my_letter, std::cref(phones), std::ref(letters)))},
       {.method = "GET",
        .path = "/v1/my/reminders",
        .summary = "What ends soon, or waits for the person.",
        .roles = kPerson,
+       .records_access = true,
        .answer = "reminders:[{what:'paper_due'|'letter_waits'|'paid'|'consent_ends'|'cover_ends' "
                  "institution_name due_ms:int claim? consent?}]",
-       .handler = for_owner(phones, my_reminders)},
+       .handler = for_recorded_look(phones, my_reminders)},
   };
 }
 

@@ -31,7 +31,8 @@ Whose whose_record(const Services& services, const PhoneOwner& owner, const Reco
 Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owner,
                                 const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
-  const Whose whose = claim && owner.person.has(claim->subject)
+  const bool is_served = claim && (claim->reporter == services.self || serves_all_claims(services));
+  const Whose whose = is_served && owner.person.has(claim->subject)
                           ? whose_record(services, owner, claim->payload.record)
                           : Whose::other;
   if (whose == Whose::other || (whose == Whose::in_doubt && contracts::is_over(claim->phase))) {

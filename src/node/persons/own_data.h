@@ -22,6 +22,7 @@ struct OwnClaim {
   contracts::ClaimState state;
   bool is_in_doubt = false;  ///< it is on the person's policy, but the stay may be another's
 };
+/// A hospital serves only the claims that it reported.
 /// Returns: Errc::not_found, with the same words for a claim of another person as for none.
 Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owner,
                                 const ClaimId& id);

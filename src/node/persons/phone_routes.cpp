@@ -6,6 +6,8 @@
 #include "crypto/random.h"
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
+#include "node/attestation/allowed_writes.h"
+#include "node/attestation/key_history.h"
 #include "node/claims/claim_index.h"
 #include "node/monitoring/monitor.h"
 #include "node/persons/own_data.h"
@@ -37,7 +39,10 @@ Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
   const TimeMs until = services.clock() + Phones::kAdmissionMs;
   const auto present = key_of_subject(services, owner.care);
   const bool is_registered = present && present->key == owner.key;
-  if (!is_registered) {
+  if (is_registered) {
+    TRY(call.node.attestation.attestor().check_not_stopped(owner.key));
+  } else {
+    TRY(check_may_replace_key(services, owner.care));
     if (is_key_taken(services, owner.key)) {
       return fail(Errc::already_exists, "this code was used before; let the phone start again");
     }
@@ -205,7 +210,26 @@ Result<void> check_owner_may_send(const Services& services, const PhoneOwner& ow
   return fail(Errc::not_authorized, "this phone must register its keys first");
 }
 
-Result<std::string> send_for_owner(const ApiCall& call, const PhoneOwner& owner) {
+/// The staff log has the registration of the keys already.
+Result<void> log_request(const Phones& phones, const PhoneOwner& owner, const ApiCall& call,
+                         const ledger::Operation& operation) {
+  if (owner.admission) return ok();
+  TRY(const PersonRequest request, request_in(operation, call.services.state()));
+  return phones.log_use(owner, "my " + std::string(enum_name(request.act)), request.about.hex());
+}
+
+/// An officer may be suspended between the scan of the phone and its registration.
+Result<void> check_key_works(const ApiCall& call, const PhoneOwner& owner) {
+  if (!owner.admission) return call.node.attestation.attestor().check_not_stopped(owner.key);
+  const auto clerk = member_of_key(call.services.state(), owner.admission->clerk);
+  TRY(const bool has_officer,
+      has_key_officer(call.services, clerk ? clerk->member.id : MemberId{}));
+  if (has_officer) return ok();
+  return fail(Errc::not_authorized, "let a data officer scan the code of this phone again");
+}
+
+Result<std::string> send_for_owner(const Phones& phones, const ApiCall& call,
+                                   const PhoneOwner& owner) {
   const Stopwatch watch;
   call.is_signed_by_person = true;
   ledger::Operation operation;
@@ -228,6 +252,7 @@ Result<std::string> send_for_owner(const ApiCall& call, const PhoneOwner& owner)
   if (!earlier) {
     TRY(check_owner_may_send(call.services, owner, operation));
     TRY(call.node.attestation.attest_signature(operation, owner.number));
+    TRY(log_request(phones, owner, call, operation));
   }
   TRY(OperationOutcome outcome, earlier ? Result<OperationOutcome>(earlier->outcome)
                                         : api::send(call.services, std::move(operation)));
@@ -272,7 +297,8 @@ std::vector<ApiRoute> signing_routes(Phones& phones) {
        .roles = kPerson,
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
        .answer = "...Written",
-       .handler = for_owner(phones, send_for_owner, PhoneStage::admitted)},
+       .handler = for_owner(phones, std::bind_front(send_for_owner, std::cref(phones)),
+                            PhoneStage::admitted)},
   };
 }
 
@@ -283,7 +309,7 @@ std::vector<ApiRoute> phone_routes(Phones& phones) {
       {.method = "POST",
        .path = "/v1/phones",
        .summary = "Lets the phone of the person at the counter register its keys.",
-       .roles = {Role::clinician, Role::data_officer},
+       .roles = {Role::data_officer},
        .members = {required(api::person_field()), required({"key"}), required({"form"})},
        .answer = "registered:bool expires_ms:int",
        .handler = std::bind_front(admit_phone, std::ref(phones))},
@@ -322,6 +348,7 @@ ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) 
                   "key for an insurer only signs consents and requests to that insurer");
     }
     TRY(phones.count_request(owner->key));
+    TRY(check_key_works(call, *owner));
     if (!contracts::may_act(contracts::standing_of(call.services.state(), call.services.self))) {
       return fail(Errc::not_authorized, "this institution is suspended; ask at another counter");
     }

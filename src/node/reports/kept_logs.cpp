@@ -64,6 +64,8 @@ Result<void> KeptLogs::load() {
   for (const auto& row : rows) {
     System& system = systems_[row.value.name];
     system.kept = row.value;
+    TRY(auto unreadable, store_.get(kUnreadableLines, row.key));
+    if (unreadable) system.unreadable_lines = *std::move(unreadable);
     TRY(const auto queued, store_.scan_of(kQueuedLogParts, row.key));
     for (const auto& [key, accesses] : queued) system.queue[key] = accesses;
     // They are due at once: the node may have stopped after it stored new patients.
@@ -175,6 +177,28 @@ void KeptLogs::place(System& system, const LogPart& part, TimeMs now, Changes& c
   }
 }
 
+/// Notes where a program goes on, and what could not be read.
+void KeptLogs::note_lines(System& system, const access_log::Log& log, const std::string& sender,
+                          TimeMs now, Changes& changes) {
+  KeptSystem& kept = system.kept;
+  for (const access_log::Line& line : log.lines) {
+    const bool has_number =
+        line.time && !line.number.empty() && is_text_within(line.number, access_log::kNameBytesMax);
+    if (sender == kProgram && has_number) {
+      kept.last_number = line.number;
+      kept.last_time = *line.time;
+    }
+    if (line.defect.empty()) continue;
+    system.unreadable = line.defect;
+    system.unreadable_at = now;
+  }
+  const auto before = system.unreadable_lines.lines;
+  system.unreadable_lines.follow(log, now);
+  if (system.unreadable_lines.lines != before) {
+    changes.put(kUnreadableLines, system_id(kept.name), system.unreadable_lines);
+  }
+}
+
 Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& log,
                                 const std::string& sender) {
   TRY(check_reporter());
@@ -197,18 +221,8 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
   kept.never_reported += intake.lost;
   kept.complete_until = std::max(kept.complete_until, intake.complete_until);
   kept.is_ended = kept.is_ended && intake.accesses.empty();
-  for (const access_log::Line& line : log.lines) {
-    const bool has_number =
-        line.time && !line.number.empty() && is_text_within(line.number, access_log::kNameBytesMax);
-    if (sender == kProgram && has_number) {
-      kept.last_number = line.number;
-      kept.last_time = *line.time;
-    }
-    if (line.defect.empty()) continue;
-    system.unreadable = line.defect;
-    system.unreadable_at = now;
-  }
   Changes changes;
+  note_lines(system, log, sender, now, changes);
   const LogPart empty{{}, now, sender, log.heading, {}, {}};
   std::map<TimeMs, LogPart> hours;
   std::map<std::string, KeptReader> readers;
@@ -307,6 +321,18 @@ void KeptLogs::fill_gaps(const std::string& name,
   store_.put(kLogSystems, system_id(name), kept);
 }
 
+void KeptLogs::forget_unreadable(const std::string& name, TimeMs first, TimeMs last) {
+  const MutexLock lock(mutex_);
+  access_log::UnreadableLines& unreadable = systems_.at(name).unreadable_lines;
+  // A line at the edge of the export may stand outside of it.
+  const auto is_within = [&](const access_log::UnreadableLine& line) {
+    return line.is_before ? first < line.time && line.time <= last
+                          : first <= line.time && line.time < last;
+  };
+  if (std::erase_if(unreadable.lines, is_within) == 0) return;
+  store_.put(kUnreadableLines, system_id(name), unreadable);
+}
+
 Result<void> KeptLogs::end(const std::string& name) {
   const MutexLock lock(mutex_);
   // The chain may know a system whose rows this node has lost.
@@ -334,6 +360,9 @@ Result<void> KeptLogs::sweep() const {
     TRY(erase_old_rows(store_, kLogParts, part_key(id, {}), [&](const LogPartKey& key) {
       return key.first == id && is_old(hour_of(key)) && !store_.has(kQueuedLogParts, key);
     }));
+    TRY(erase_old_rows(store_, kForgottenRows, {id, {}}, [&](const auto& key) {
+      return key.first == id && key.second + kTakenForMs + access_log::kDayMs < now;
+    }));
     TRY(erase_old_rows(store_, kLogOpenings, {id, {}}, [&](const auto& key) {
       const auto opening = store_.get(kLogOpenings, key);
       return key.first == id && opening && *opening && is_old((*opening)->parts.back().hour);
@@ -350,7 +379,10 @@ SystemView KeptLogs::view_of(const System& system) const {
   out.name = kept.name;
   out.last_number = kept.last_number;
   out.last_time = kept.last_time;
-  out.standing = {kept.complete_until, gaps.value_or(0) + kept.never_reported, kept.never_assigned,
+  // An unreadable line may also be a gap in the numbers.
+  const std::uint64_t lacking =
+      std::max<std::uint64_t>(gaps.value_or(0), system.unreadable_lines.lines.size());
+  out.standing = {kept.complete_until, lacking + kept.never_reported, kept.never_assigned,
                   kept.is_ended};
   out.reported = kept.reported;
   out.reports = kept.reports;
@@ -372,7 +404,7 @@ SystemView KeptLogs::view_of(const System& system) const {
   }
   if (kept.complete_until + access_log::kDayMs * 3 / 2 < now) {
     out.warnings.emplace_back(
-        "its newest line is older than 36 hours; send its log, or an empty file if it was not "
+        "its newest line is older than 36 hours; send its log, or only its heading if it was not "
         "used");
   }
   if (now < system.unreadable_at + access_log::kDayMs) {
@@ -403,13 +435,13 @@ Result<void> KeptLogs::check_queued(const LogPartKey& part) const {
 }
 
 Result<void> KeptLogs::replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
-                                          const std::vector<contracts::RecordsReport>& reports) {
+                                          const std::vector<contracts::RecordsReport>& reports,
+                                          Changes changes) {
   const MutexLock lock(mutex_);
   for (const LogPartKey& key : parts) TRY(check_queued(key));
   const contracts::RecordsReport& last = reports.back();
   const SystemId id = system_id(last.system);
   System& system = systems_.at(last.system);
-  Changes changes;
   LogOpening opening{{}, reports.front().number, salt, {}};
   for (const LogPartKey& key : parts) {
     changes.erase(kQueuedLogParts, key);

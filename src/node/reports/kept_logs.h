@@ -89,13 +89,17 @@ class KeptLogs {
   std::pair<SystemView, std::vector<LogPartKey>> queue_of(const std::string& system);
   /// Returns: Errc::busy if a correction has replaced this part of the queue.
   Result<void> check_queued(const LogPartKey& part) const;
-  /// `reports` follow each other and have the rows of `parts`. Returns: as check_queued().
+  /// `reports` follow each other and have the rows of `parts`. `changes` go into the same commit.
+  /// Returns: as check_queued().
   Result<void> replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
-                                  const std::vector<contracts::RecordsReport>& reports);
+                                  const std::vector<contracts::RecordsReport>& reports,
+                                  Changes changes);
   /// For a report that the chain no longer takes. Its accesses count as missing from now on.
   void give_up_rows(contracts::RecordsReport& report);
   /// Takes the numbers of an export, unless they open new gaps: it may count in its own way.
   void fill_gaps(const std::string& system, const std::vector<access_log::NumberRun>& numbers);
+  /// The node has all lines of an export of this period, so none of it is unreadable any more.
+  void forget_unreadable(const std::string& system, TimeMs first, TimeMs last);
 
   /// Reads a log as take() does, but as if all its lines were new.
   Result<access_log::Intake> read_anew(const access_log::Log& log) const;
@@ -119,7 +123,8 @@ class KeptLogs {
     std::map<LogPartKey, std::uint64_t> queue;
     std::map<LogPartKey, Held> held;
     std::set<Hash> rows;  ///< of the queue, as far as they fill a report
-    std::string unreadable;
+    access_log::UnreadableLines unreadable_lines;
+    std::string unreadable;  ///< the last reason
     TimeMs unreadable_at;
   };
 
@@ -144,6 +149,8 @@ class KeptLogs {
   Result<void> check_reporter() const;
   Result<access_log::Intake> read(const access_log::Log& log, const std::string* system, TimeMs now,
                                   TimeMs complete_until) const;
+  static void note_lines(System& system, const access_log::Log& log, const std::string& sender,
+                         TimeMs now, Changes& changes);
   SystemView view_of(const System& system) const;
   void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
   Held held_of(const LogPart& part, TimeMs now) const;

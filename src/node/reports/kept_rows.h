@@ -2,6 +2,8 @@
 #pragma once
 
 #include "access_log/intake.h"
+#include "access_log/unreadable_lines.h"
+#include "node/store/log_losses.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -17,7 +19,7 @@ struct LogStanding {
 
   FIELDS(LogStanding){
       FIELD(complete_until, "newest line, ms"),
-      FIELD(missing, "log numbers, and accesses that became too old for the chain"),
+      FIELD(missing, "log numbers or unreadable lines, and accesses that became too old"),
       FIELD(unassigned, "accesses without a person"),
       FIELD(is_ended, "no further report is owed"),
   };
@@ -128,6 +130,18 @@ struct LogPart {
       FIELD(heading, at_most(access_log::kLineBytesMax), "of a table"),
       FIELD(lines, list_of_bytes(kAccessesOfPart, access_log::kLineBytesMax), "the originals"),
       FIELD(accesses, at_most(kAccessesOfPart), "one for each patient of a line"),
+  };
+};
+
+/// Rows of one day that are on the chain, but whose lines this node lost in a restore.
+struct ForgottenRows {
+  Version<1> version;
+  std::uint64_t last_report = 0;
+  std::vector<contracts::ReportedAccess> rows;
+
+  FIELDS(ForgottenRows){
+      FIELD(last_report, "the newest report whose rows were added"),
+      FIELD(rows, at_most(UINT32_MAX), "whose lines have not come again yet"),
   };
 };
 

@@ -19,6 +19,12 @@ constexpr Roles kLogSenders = {Role::gateway, Role::agent, Role::data_officer};
 
 Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
   TRY(const access_log::Log log, log_of_request(call));
+  // A failed export leaves such a file too.
+  if (log.format == access_log::Format::empty) {
+    return api::bad_body(
+        "the file is empty, so nothing is known about the log. If the system was not used, send "
+        "the heading of its table alone, such as: time,reader,patient");
+  }
   TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
   json out = api::answer_json(taken.counts);
   out["missing"] = api::answer_json(taken.missing);

@@ -9,6 +9,7 @@
 #include "crypto/commitment.h"
 #include "crypto/random.h"
 #include "node/pseudonyms/access_pseudonyms.h"
+#include "node/reports/forgotten_rows.h"
 #include "node/submit/backoff.h"
 #include "node/submit/submitter.h"
 
@@ -142,15 +143,14 @@ Result<void> ReportSender::send_all(const std::string& system) {
   const auto [view, keys] = logs_.queue_of(system);
   if (keys.empty() && view.standing == view.reported) return ok();
   if (on_chain(system).last_number > view.reports) {
-    spdlog::warn(
-        "access log of {}: the chain has reports that this node does not know, as after a "
-        "restore; their lines are reported twice if they are sent again",
-        system);
+    TRY(keep_forgotten_rows(services_, system, view.reports));
   }
   std::span<const LogPartKey> queue = keys;
   do {
     TRY(const Round round, read_round(queue));
-    TRY(const auto rows, rows_of(round));
+    TRY(auto rows, rows_of(round));
+    Changes deducted;
+    TRY(deduct_forgotten_rows(services_, system, round.day, rows, deducted));
     queue = queue.subspan(round.parts.size());
     const Salt salt = crypto::new_salt();
     const contracts::AccessSourceState source = on_chain(system);
@@ -176,7 +176,7 @@ Result<void> ReportSender::send_all(const std::string& system) {
     reports.back().complete_until =
         queue.empty() ? standing.complete_until : hour_of(queue.front());
     reports.back().is_ended = queue.empty() && standing.is_ended;
-    TRY(logs_.replace_by_reports(round.parts, salt, reports));
+    TRY(logs_.replace_by_reports(round.parts, salt, reports, std::move(deducted)));
     TRY(send_open(system));
   } while (!queue.empty());
   return ok();

@@ -7,6 +7,8 @@
 #include "node/store/compared_bills.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/history_answers.h"
+#include "node/store/key_officers.h"
+#include "node/store/log_losses.h"
 #include "node/store/paid_policies.h"
 #include "node/store/payout_cases.h"
 #include "node/store/policy_life.h"
@@ -87,6 +89,8 @@ inline constexpr std::array kTables = {
     info_of(kLogMarks, "", false),
     info_of(kLogParts, "", false),
     info_of(kLogOpenings, "", false),
+    info_of(kUnreadableLines, "", false),
+    info_of(kForgottenRows, "", false),
     info_of(kSecrets, "", false),
     info_of(kPersonsOfPseudonyms, "", true),
     info_of(kKeyParts, "", true),
@@ -95,6 +99,7 @@ inline constexpr std::array kTables = {
     info_of(kStoreGaps, "", true),
     info_of(kListsOfPseudonyms, "", true),
     info_of(kSubjectsOfKeys, "", true),
+    info_of(kKeySuccessors, "", false),
     info_of(kPersonSignatures, "", true),
     info_of(kStaysOfConsents, "", true),
     info_of(kMemberNames, "", false),

@@ -9,6 +9,7 @@ import { Chart } from './chart';
 import { TakeEvidence } from './evidence';
 import type { Provable } from './evidence_files';
 import { type Gapped, Gaps } from './gaps';
+import { type KeyChange, KeyChanges } from './key_changes';
 import { Beside, Card, Filtered, periodText, Recorded } from './parts';
 import { kindWords, reportWords } from './report_words';
 import { reportsOf, useReported, type WithReported } from './reported';
@@ -16,7 +17,9 @@ import { words } from './words';
 
 const ROWS_AT_A_GLANCE = 10;
 
-type Answer = Provable & Gapped & WithReported & { accesses: Access[]; bases?: Basis[]; recorded?: { height: number } };
+type Answer = Provable &
+  Gapped &
+  WithReported & { accesses: Access[]; bases?: Basis[]; keys?: KeyChange[]; recorded?: { height: number } };
 
 const searchedTexts = (row: Access) => [
   row.reader_name,
@@ -83,6 +86,7 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
           )}
         </Panel>
         {note}
+        <KeyChanges rows={answer.keys} />
       </Beside>
     </>
   );

@@ -16,6 +16,7 @@ export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', 
   inScreenTerms(nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? '') || otherwise;
 
 export const accessWords = defineWords({
+  billWithoutClaim: ['该账单未报案，不能凭同意调阅', 'The bill has no claim, so no consent opens it'],
   time: (zone: string) => [`时间（${zone}）`, `Time (${zone})`],
   who: ['访问者', 'Who'],
   purpose: ['用途', 'Purpose'],
@@ -117,7 +118,8 @@ export const gapWords = defineWords({
 
 export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
 export const outcomeText = (access: Access) => wordFor(outcomeWords, access.outcome);
-export const refusalText = ({ code, why }: Access) => (code ? chainWord('reason', code, why || code) : '');
+export const refusalText = ({ code, why, cause }: Access) =>
+  cause ? accessWords.billWithoutClaim : code ? chainWord('reason', code, why || code) : '';
 
 /** A program that reads for an auditor or clerk is not the reader: that person is. */
 export function readerRole(access: Access): string {

@@ -18,31 +18,34 @@ async function askNode(client: Client, body: PostBody<'/v1/audit/invoice'>): Pro
     const more = await client.post('/v1/audit/invoice', {
       body: { ...body, after: answer.next, request_id: answer.recorded.request_id },
     });
-    answer = { ...answer, refused: [...answer.refused, ...more.refused], searched_to: more.searched_to, next: more.next };
+    for (const list of ['refused', 'refused_before', 'taken_back'] as const) answer[list].push(...more[list]);
+    answer = { ...answer, unreadable: answer.unreadable + more.unreadable, searched_to: more.searched_to, next: more.next };
   }
   return answer;
 }
 
 function Reports({ number, answer }: { number: string; answer: Answer }) {
-  const { refused, others, doubled } = answer;
+  const { refused, others, doubled, stands, taken_back } = answer;
   const rows = [
-    ...[answer, ...others].map((one) => ({
+    ...(stands ? [answer, ...others] : []).map((one) => ({
       time_ms: one.reported_ms,
       name: one.reporter_name,
       outcome: <b class="ok">{invoiceWords.accepted(one.claims)}</b>,
     })),
-    ...refused.map((one) => ({
+    ...taken_back.map((one) => ({ time_ms: one.time_ms, name: one.reporter_name, outcome: <b>{invoiceWords.takenBack}</b> })),
+    ...[...answer.refused_before, ...refused].map((one) => ({
       time_ms: one.time_ms,
       name: one.reporter_name,
       outcome: (
         <b class="bad">{one.code === 'invoice_already_reported' ? invoiceWords.duplicate : `${words.refused}: ${one.code}`}</b>
       ),
     })),
-  ];
-  const lists = (['refused', 'doubled'] as const).flatMap((kind) =>
+  ].sort((a, b) => a.time_ms - b.time_ms);
+  const lists = (['refused', 'doubled', 'taken_back'] as const).flatMap((kind) =>
     (answer[kind] ?? []).map(({ height, leaf }) => ({ kind, height, leaf })),
   );
-  const title = refused.length ? invoiceWords.again(refused.length) : others.length ? invoiceWords.several : invoiceWords.once;
+  const alone = !stands ? invoiceWords.noneStands : taken_back.length ? invoiceWords.oneStands : invoiceWords.once;
+  const title = refused.length ? invoiceWords.again(refused.length) : others.length ? invoiceWords.several : alone;
   return (
     <>
       <Head title={doubled ? invoiceWords.doubled : title} note={number} />
@@ -54,7 +57,7 @@ function Reports({ number, answer }: { number: string; answer: Answer }) {
           </>
         }
       >
-        <Gaps answer={{}} also={[answer.older_than_snapshot && invoiceWords.older]} />
+        <Gaps answer={{}} also={[(answer.older_than_snapshot || answer.unreadable > 0) && invoiceWords.older]} />
         {others.length > 0 && !doubled && <p class="notice">{invoiceWords.withoutCode}</p>}
         <Panel>
           <Table<(typeof rows)[number]>

@@ -39,8 +39,8 @@ export const reportWords = defineWords({
   ],
   showListed: (n: number) => [`同时显示出现在检索结果中的 ${n} 次`, `Also show ${plural(n, 'result')} of searches`],
   standing: (name: string, from: string, until: string, missing: number) => [
-    `${name}：已上报 ${from} 至 ${until} 的日志，缺失 ${missing} 条。`,
-    `${name}: complete from ${from} until ${until}, ${plural(missing, 'line')} missing.`,
+    `${name}：已上报 ${from} 至 ${until} 的日志，${missing ? `至少缺失 ${missing} 条` : '是否有缺失不详'}。`,
+    `${name}: log from ${from} until ${until}, ${missing ? `at least ${plural(missing, 'line')} missing` : 'not known whether lines are missing'}.`,
   ],
   reported_elsewhere: [
     '其他机构上报的访问。医保局节点未响应，请稍后再查，或向医保局查询。',
@@ -54,9 +54,9 @@ export const reportWords = defineWords({
   system: ['系统', 'System'],
   systemHint: ['用字母或数字命名，如 his', 'Letters or digits, such as his'],
   state: ['状态', 'State'],
-  completeFrom: ['起始日期', 'Complete from'],
-  completeUntil: ['已上报至', 'Complete until'],
-  missing: ['缺失', 'Missing'],
+  completeFrom: ['起始日期', 'Log from'],
+  completeUntil: ['已上报至', 'Reported until'],
+  missing: ['已知缺失', 'Known missing'],
   unassigned: ['未匹配患者', 'Unassigned'],
   queued: ['待上报', 'Queued'],
   stays: (from: string, claimed: number, without: number) => [

@@ -74,7 +74,7 @@ function Entries({ answer }: { answer: Answer }) {
             empty={typed ? words.noMatch : words.noEntry}
             columns={[
               timeColumn(),
-              { title: words.member, cell: (row) => row.member_name ?? <Id of={row.member} /> },
+              { title: words.member, cell: (row) => row.member_name ?? (/^0+$/.test(row.member) ? '–' : <Id of={row.member} />) },
               { title: staffWords.action, cell: (row) => wordFor(actionWords, row.action) },
               { title: words.about, class: 'audit-long', cell: subjectOf },
               { title: staffWords.evidence, class: 'audit-long', cell: proofOf },

@@ -151,11 +151,11 @@ export const invoiceWords = defineWords({
   own: (name: string) => [`${name}自编号`, `Own number of ${name}`],
   code: ['票据代码', 'Invoice code'],
   number: ['票据号码', 'Invoice number'],
-  unknown: [
-    '没有机构上报过该票据，或医院已撤回更正。请核对代码和号码。',
-    'No institution reported this invoice, or the hospital took the report back to correct it. Check code and number.',
-  ],
+  unknown: ['未查到该票据的上报记录。请核对代码和号码。', 'No report of this invoice was found. Check code and number.'],
   once: ['该票据已受理一次，未发现重复提交。', 'Submitted once. No other attempt was found.'],
+  noneStands: ['该票据的上报均已撤回。', 'Each report of this invoice was taken back.'],
+  oneStands: ['该票据现有一次有效上报，另有上报已撤回。', 'One report stands. Another was taken back.'],
+  takenBack: ['曾受理，后撤回', 'accepted, later taken back'],
   several: ['该票据号码用于多次住院。', 'Accepted for several stays.'],
   again: (n: number) => [`该票据又被提交 ${n} 次，均被拒绝。`, `Submitted again and refused: ${plural(n, 'attempt')}.`],
   accepted: (n: number) => [`已受理，${n} 笔理赔`, `accepted, ${plural(n, 'claim')}`],
@@ -165,15 +165,15 @@ export const invoiceWords = defineWords({
     'It proves each refused or doubled report that was found, but not that there were no others.',
   ],
   older: [
-    '首次上报早于本节点的起始快照，可能缺少部分提交记录。请向其他节点查询。',
-    'Attempts before the snapshot with which this node began. Ask another node.',
+    '本节点缺少早期区块，可能缺少部分提交记录。请向其他节点查询。',
+    'Attempts and reports in older blocks, which this node lacks. Ask another node.',
   ],
   withoutCode: [
     '该号码没有票据代码，链上无法判断是否为同一张票据，请比对账单。',
     'The number has no code, so the chain cannot tell whether this is one invoice. Compare the bills.',
   ],
   searched: (from: number, to: number) => [
-    `已检索区块 ${from} 至 ${to}。已受理的上报均已列出，这一点是确定的。被拒绝的提交没有完整清单，以上仅为本节点查到的。`,
-    `Blocks ${from} to ${to} were searched. The accepted reports are all that the chain has; this is certain. Refused attempts are in no complete list: they are what this node found.`,
+    `已检索区块 ${from} 至 ${to}。现行有效的上报均已列出，这一点是确定的。被拒绝或已撤回的提交没有完整清单，以上仅为本节点查到的。`,
+    `Blocks ${from} to ${to} were searched. The reports that stand are all that the chain has; this is certain. The other rows are in no complete list: they are what this node found.`,
   ],
 });

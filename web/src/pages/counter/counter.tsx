@@ -4,6 +4,7 @@ import { route as address, api, config, go, hasRole, isKind, normalized, type Pa
 import { causeOf, Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
+import { KeyChanges } from '../audit/key_changes';
 import { useReported } from '../audit/reported';
 import { Consents } from './consents';
 import { askCover, Cover } from './cover';
@@ -39,6 +40,7 @@ function AccessList({ answer }: { answer: PersonAnswer }) {
         <AccessTable accesses={answer.accesses} reported={rows} />
       </Panel>
       {note}
+      <KeyChanges rows={answer.keys} />
       <Gaps answer={answer} />
     </>
   );

@@ -1,7 +1,7 @@
 // Keys of persons for which this node has no evidence that the person wanted them.
 
 import { useState } from 'preact/hooks';
-import { api, config, dayTime, usePages } from '../../core';
+import { api, config, dayTime, hasRole, usePages } from '../../core';
 import { Checkbox, Head, Id, Panel, Table } from '../../ui';
 import { FormAction } from './visit';
 import { words } from './words';
@@ -30,6 +30,27 @@ export function UnprovenKeys() {
             { title: words.registeredAt, cell: (row) => dayTime(row.registered_ms) },
             { title: words.vouchedBy, cell: (row) => row.attested_by_name },
             { title: words.keyFor, cell: (row) => (row.audience === 'care' ? words.forCare : row.audience_name) },
+            {
+              title: words.takeOver,
+              cell: ({ stopped }) =>
+                stopped && (
+                  <>
+                    {words.stoppedBy(stopped.member_name ?? stopped.member.slice(0, 8))}{' '}
+                    {hasRole('data_officer') && (
+                      <FormAction
+                        label={words.takeOver}
+                        confirm={words.confirmTakeOver}
+                        needsNoForm
+                        act={(client) =>
+                          client.post('/v1/person-keys/take-over', { body: { member: stopped.member } }).then(keys.reload)
+                        }
+                      >
+                        <p>{words.takeOverEffect}</p>
+                      </FormAction>
+                    )}
+                  </>
+                ),
+            },
             {
               title: '',
               class: 'num',

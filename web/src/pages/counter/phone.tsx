@@ -70,7 +70,11 @@ export function PhoneTask({ person }: ForPerson) {
                   </FormAction>
                 )}
               </div>
-              <Register key={first?.key} person={person} onRegistered={load.reload} />
+              {hasRole('data_officer') ? (
+                <Register key={first?.key} person={person} onRegistered={load.reload} />
+              ) : (
+                <p class="soft">{words.officerRegisters}</p>
+              )}
             </>
           )}
         </Loaded>

@@ -96,7 +96,11 @@ export const words = defineWords({
   ],
   cardChecked: ['已核对身份证件，确为本人', 'I have checked the identity card'],
   phoneCode: ['扫描手机上的登记码', 'Scan the code on the phone'],
-  replacesPhone: ['登记后，以前登记的手机随即失效。', 'A phone that was registered before stops working.'],
+  replacesPhone: [
+    '登记后，以前登记的手机随即失效，本人会收到通知。在医院办理时，其他机构登记的手机须先注销。',
+    'An earlier phone stops working, and the person gets a notice. At a hospital, first remove a phone that another institution registered.',
+  ],
+  officerRegisters: ['手机须由数据专员登记。', 'Only a data officer registers a phone.'],
   wrongCode: [
     '这不是登记码。请清空后重新扫描，并关闭中文输入法。',
     'This is not the code of a phone. Empty the field and scan again.',
@@ -106,7 +110,17 @@ export const words = defineWords({
   hasPhone: (place: string, time: string) => [`已登记手机：${place}，${time}`, `A phone was registered at ${place}, ${time}`],
   noPhone: ['尚未登记手机。', 'No phone is registered.'],
   unprovenKeys: ['无凭据的密钥', 'Unproven keys'],
-  aboutUnproven: ['被保险人的这些密钥，本节点未留存登记凭据', 'This node has no evidence that persons asked for these keys'],
+  aboutUnproven: [
+    '被保险人的这些密钥，本节点未留存登记凭据，或因经办人已不是数据专员而停用',
+    'This node has no evidence for these keys, or they are stopped because no data officer answers for them',
+  ],
+  stoppedBy: (member: string) => [`已停用，经办人 ${member}`, `Stopped; registered by ${member}`],
+  takeOver: ['接管', 'Take over'],
+  confirmTakeOver: ['确认接管全部密钥', 'Take over all these keys'],
+  takeOverEffect: [
+    '此经办人登记的全部密钥将恢复使用，并由您负责。经办人可能私自留有密钥，请核实后再接管。',
+    'All keys that this member registered work again, and you answer for them. The member may hold one, so check first.',
+  ],
   keysOfAll: ['包括其他机构见证的密钥', 'Also those that others vouched for'],
   noUnproven: ['没有缺少凭据的密钥。', 'No key lacks evidence.'],
   key: ['密钥', 'Key'],

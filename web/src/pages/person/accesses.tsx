@@ -171,6 +171,17 @@ function List({ answer, person }: { answer: Answer; person: string }) {
           {common.more}
         </button>
       )}
+      {answer.keys.length > 0 && (
+        <section class="soft small">
+          <h2 class="my-day">{words.phonesAndKeys}</h2>
+          {answer.keys.map((one) => (
+            <p key={`${one.time_ms} ${one.audience_name}`}>
+              {dayTime(one.time_ms)} {(one.key ? words.keyRegistered : words.keyRemoved)(one.institution_name)}
+            </p>
+          ))}
+          <p>{words.notYourKey}</p>
+        </section>
+      )}
       {answer.reported_listed ? <p class="soft small">{words.inSearches(answer.reported_listed)}</p> : null}
       {elsewhere.length > 0 && <p class="soft small">{words.askElsewhere(listed(elsewhere))}</p>}
       {shown.length > 0 && (

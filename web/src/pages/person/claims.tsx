@@ -177,6 +177,7 @@ export function Claims({ revision, id }: { revision: number; id?: string }) {
   return (
     <>
       <h1>{words.aboutClaims}</h1>
+      {load.data?.all_hospitals === false && <p class="soft small">{words.onlyThisHospital}</p>}
       <Loaded of={load}>
         {({ claims }) =>
           claims.length === 0 ? (

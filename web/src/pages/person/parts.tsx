@@ -37,7 +37,7 @@ export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: 
 export const consentText = (one: Consent) =>
   one.product_name
     ? `${inLanguage([one.product_name, one.product_name_en || one.product_name])} · ${scopeText(one)}`
-    : scopeText(one);
+    : scopeText(one) + (one.encounter ? ` · ${words.oneStay}` : '');
 export const periodText = ({ revoked_ms, to_ms }: Consent, pastDay = day) =>
   revoked_ms ? words.revokedOn(pastDay(revoked_ms)) : words.until(day(to_ms - 1));
 export const canRevoke = ({ state }: Consent) => state !== 'revoked' && state !== 'expired';

@@ -65,6 +65,18 @@ export const words = defineWords({
     `${names}可能另有记录，可向其查询。`,
     `Further entries may be at ${names}. You can ask there.`,
   ],
+  phonesAndKeys: ['手机与密钥', 'Phones and keys'],
+  keyRegistered: (place: string) => [`${place}以您的名义登记了手机或密钥`, `${place} registered a phone or key for you`],
+  keyRemoved: (place: string) => [`${place}注销了您的手机或密钥`, `${place} removed a phone or key of yours`],
+  notYourKey: [
+    '如非本人办理，请带身份证到医保局窗口核实。',
+    "If you did not ask for one of these, take your identity card to the bureau's counter.",
+  ],
+  onlyThisHospital: [
+    '这里只显示本院报案的理赔。其他理赔请到医保局窗口查询。',
+    "Only this hospital's claims are shown. Ask at the bureau's counter for others.",
+  ],
+  oneStay: ['仅限一次住院', 'for one stay only'],
   today: ['今天', 'Today'],
   read: ['已读取', 'read'],
   allowed: ['已获准', 'allowed'],

@@ -1,0 +1,95 @@
+#include "access_log/unreadable_lines.h"
+
+#include <map>
+#include <set>
+
+#include "access_log/formats.h"
+#include "crypto/hash.h"
+
+namespace baolian::access_log {
+namespace {
+
+std::uint64_t short_hash(std::string_view text) {
+  return text.empty() ? 0 : read_big_endian(crypto::sha256(as_bytes(text)).view().first(8));
+}
+
+std::uint64_t number_hash(const Line& line) {
+  return short_hash(without_leading(line.number, "0"));
+}
+
+bool is_readable(const Line& line) { return line.defect.empty() && line.time; }
+
+/// Equal in another export of the line, also if that has corrected the patient.
+std::uint64_t line_hash(const Line& line) { return short_hash(as_text(event_of(line).view())); }
+
+/// The lines of a file by what unreadable lines know of them.
+class FileLines {
+ public:
+  explicit FileLines(const Log& log) {
+    for (std::size_t i = 0; i < log.lines.size(); ++i) {
+      const Line& line = log.lines[i];
+      if (is_readable(line)) by_hash_[line_hash(line)] = i;
+      if (!line.defect.empty() && !line.text.empty()) by_hash_[short_hash(line.text)] = i;
+      if (const std::uint64_t number = number_hash(line); number != 0) by_number_[number] = i;
+    }
+  }
+
+  /// The line that stands where this one stood; may be beyond the file's end.
+  std::optional<std::size_t> place_of(const UnreadableLine& line) const {
+    if (by_number_.contains(line.number)) return by_number_.at(line.number);
+    if (!by_hash_.contains(line.neighbour)) return std::nullopt;
+    const std::size_t neighbour = by_hash_.at(line.neighbour);
+    if (line.is_before) {
+      return neighbour < line.distance ? std::nullopt : std::optional(neighbour - line.distance);
+    }
+    const std::size_t place = neighbour + line.distance;
+    // The line was deleted, not corrected.
+    const auto beyond = by_hash_.find(line.beyond);
+    if (beyond != by_hash_.end() && beyond->second <= place) return std::nullopt;
+    return place;
+  }
+
+ private:
+  std::map<std::uint64_t, std::size_t> by_hash_;
+  std::map<std::uint64_t, std::size_t> by_number_;
+};
+
+/// `readable`: the indexes of the file's readable lines.
+UnreadableLine describe_line(const Log& log, std::size_t index,
+                             const std::vector<std::size_t>& readable, TimeMs now) {
+  UnreadableLine out{now, number_hash(log.lines[index]), short_hash(log.lines[index].text)};
+  if (readable.empty()) return out;
+  const auto next = std::ranges::upper_bound(readable, index);
+  out.is_before = next == readable.begin();
+  const std::size_t neighbour = out.is_before ? *next : *std::prev(next);
+  out.time = *log.lines[neighbour].time;
+  out.neighbour = line_hash(log.lines[neighbour]);
+  out.distance = static_cast<std::uint32_t>(out.is_before ? neighbour - index : index - neighbour);
+  if (!out.is_before && next != readable.end()) out.beyond = line_hash(log.lines[*next]);
+  return out;
+}
+
+}  // namespace
+
+void UnreadableLines::follow(const Log& log, TimeMs now) {
+  std::set<std::size_t> counted;
+  if (!lines.empty()) {
+    const FileLines file(log);
+    std::erase_if(lines, [&](const UnreadableLine& line) {
+      const auto place = file.place_of(line);
+      if (!place || *place >= log.lines.size()) return false;
+      if (!log.lines[*place].defect.empty()) counted.insert(*place);
+      return is_readable(log.lines[*place]);
+    });
+  }
+  std::vector<std::size_t> readable;
+  for (std::size_t i = 0; i < log.lines.size(); ++i) {
+    if (is_readable(log.lines[i])) readable.push_back(i);
+  }
+  for (std::size_t i = 0; i < log.lines.size() && lines.size() < kMax; ++i) {
+    if (log.lines[i].defect.empty() || counted.contains(i)) continue;
+    lines.push_back(describe_line(log, i, readable, now));
+  }
+}
+
+}  // namespace baolian::access_log

@@ -1,0 +1,42 @@
+/// The lines of a system's log that could not be read. They count as missing until they come again.
+///
+/// A correction changes the line, so it is known by its log number, or by its place beside a line
+/// that could be read.
+#pragma once
+
+#include "access_log/log.h"
+#include "core/codec.h"
+
+namespace baolian::access_log {
+
+struct UnreadableLine {
+  TimeMs time;
+  std::uint64_t number = 0;
+  std::uint64_t neighbour = 0;
+  std::uint64_t beyond = 0;
+  std::uint32_t distance = 0;
+  bool is_before = false;
+
+  auto operator<=>(const UnreadableLine&) const = default;
+  FIELDS(UnreadableLine){
+      FIELD(time, "of the neighbour, or of its arrival, ms"),
+      FIELD(number, "hash of its log number; 0: none"),
+      FIELD(neighbour, "hash of the nearest readable line; without one, of its own text"),
+      FIELD(beyond, "hash of the nearest readable line on its other side; 0: none"),
+      FIELD(distance, "lines from the neighbour"),
+      FIELD(is_before, "it stands before the neighbour"),
+  };
+};
+
+struct UnreadableLines {
+  static constexpr std::uint32_t kMax = 10'000;
+  Version<1> version;
+  std::vector<UnreadableLine> lines;
+
+  /// Removes those that this file has corrected, and adds its own.
+  void follow(const Log& log, TimeMs now);
+
+  FIELDS(UnreadableLines){FIELD(lines, at_most(kMax), "further ones are not counted")};
+};
+
+}  // namespace baolian::access_log

@@ -1,0 +1,26 @@
+/// Who registered and removed the keys of a person, and who answers for them now.
+#pragma once
+
+#include "contracts/consent/operations.h"
+#include "node/base/services.h"
+
+namespace baolian::node {
+
+struct KeyChange {
+  ledger::LogEntry entry;
+  contracts::ConsentRegisterKey content;
+  InstitutionId attested_by;
+};
+/// In order. Lacks what is in blocks that this node does not have.
+std::vector<KeyChange> key_changes(const ledger::Chain& chain, const contracts::SubjectId& subject);
+
+/// The member of this institution who took the form down; nullopt if the form is not here or names
+/// nobody. Returns: errors of the local store.
+Result<std::optional<MemberId>> taker_of_form(const Services& services, const Commitment& form);
+
+/// Whether this member is a data officer now, or such an officer has taken over the member's keys.
+/// The node cannot tell a person's key from one that the member made and kept.
+/// Returns: errors of the local store.
+Result<bool> has_key_officer(const Services& services, MemberId registrar);
+
+}  // namespace baolian::node

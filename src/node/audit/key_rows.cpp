@@ -1,0 +1,58 @@
+#include "node/audit/key_rows.h"
+
+#include <algorithm>
+
+#include "node/attestation/key_history.h"
+#include "node/attestation/shown_persons.h"
+#include "node/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+Result<audit::json> key_row(const Services& services, const KeyChange& change) {
+  using audit::json;
+  const contracts::SubjectId& subject = change.content.subject;
+  const std::optional<PublicKey>& key = change.content.key;
+  json out = {
+      {"time_ms", change.entry.time.value},
+      {"height", change.entry.height == Height{} ? json() : json(change.entry.height.value)},
+      {"leaf", change.entry.operation},
+      {"change", key ? "registered" : "removed"},
+      {"key", key ? json(key->hex()) : json()},
+      {"institution", change.attested_by.hex()},
+      {"institution_name", institution_name(services.state(), change.attested_by)},
+      {"audience_name",
+       subject.is_care() ? "care" : institution_name(services.state(), subject.audience)}};
+  if (change.attested_by != services.self) return out;
+  TRY(const auto member, taker_of_form(services, change.content.evidence));
+  if (!member) return out;
+  out["member"] = member->hex();
+  TRY(const auto name, services.store.get(kMemberNames, *member));
+  if (name) out["member_name"] = *name;
+  return out;
+}
+
+}  // namespace
+
+Result<audit::json> key_rows(const Services& services, const Subjects& subjects,
+                             const audit::Window& window) {
+  std::vector<KeyChange> all;
+  for (const contracts::SubjectId& subject : subjects) {
+    const std::vector<KeyChange> changes = key_changes(services.chain, subject);
+    all.insert(all.end(), changes.begin(), changes.end());
+    const auto present = key_of_subject(services, subject);
+    if (!present || (!changes.empty() && changes.back().content.key == present->key)) continue;
+    // The block is not here, but the state has the key.
+    all.push_back({{}, {{}, subject, present->key, {}}, present->attested_by});
+    all.back().entry.time = present->registered_at;
+  }
+  std::ranges::stable_sort(all, {}, [](const KeyChange& one) { return one.entry.time; });
+  audit::json out = audit::json::array();
+  for (const KeyChange& change : all) {
+    if (change.entry.time < window.from || change.entry.time >= window.to) continue;
+    TRY(out.emplace_back(), key_row(services, change));
+  }
+  return out;
+}
+
+}  // namespace baolian::node

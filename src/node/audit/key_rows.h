@@ -1,0 +1,14 @@
+/// The keys of a person in the list of accesses: whoever holds one sees the person's data.
+#pragma once
+
+#include "node/audit/ask.h"
+#include "node/pseudonyms/pseudonyms.h"
+
+namespace baolian::node {
+
+/// Each registration and removal of the period, by time. Only the institution that took the form
+/// down can name its member. Returns: errors of the local store.
+Result<audit::json> key_rows(const Services& services, const Subjects& subjects,
+                             const audit::Window& window);
+
+}  // namespace baolian::node

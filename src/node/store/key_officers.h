@@ -1,0 +1,11 @@
+/// Who answers for the keys of persons that a member of this institution registered.
+#pragma once
+
+#include "node/store/local_store.h"
+
+namespace baolian::node {
+
+/// By the member who registered keys: the data officer who has taken them over.
+inline constexpr Table<MemberId, MemberId> kKeySuccessors{214, "key_successors"};
+
+}  // namespace baolian::node
