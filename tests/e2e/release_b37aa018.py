@@ -59,9 +59,9 @@ class Client:
         self(f"{hospital}-registrar", "counter", "leave", split["stay"])
         return split
 
-    def prove(self, profile, claim, verifiers):
+    def prove(self, profile, claim, verifiers, *options):
         file = self.net.root / f"evidence-{time.monotonic_ns()}.json"
-        self(profile, "audit", "claim", claim, "--prove", file)
+        self(profile, "audit", "claim", claim, "--prove", file, *options)
         for program in verifiers:
             self.net.run(program, "verify", file, "--genesis", self.net.genesis)
 
@@ -76,7 +76,8 @@ def run_together(net, data):
     for amount in (15_000, 14_000):
         splits = [old.settle("hospital-a", amount), new.settle("hospital-b", amount)]
     old.prove("hospital-a-compliance", splits[0]["payers"][0]["claim"], (old.program, new.program))
-    new.prove("hospital-b-compliance", splits[1]["payers"][0]["claim"], (new.program,))
+    new.prove("hospital-a-compliance", splits[0]["payers"][0]["claim"], (old.program,), "--evidence-version", 3)
+    new.prove("hospital-b-compliance", splits[1]["payers"][0]["claim"], (old.program, new.program))  # an old node answers
 
     net.kill(*OLD_NODES)
     net.own_programs.clear()
