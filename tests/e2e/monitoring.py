@@ -25,6 +25,7 @@ def ready(net, node):
 def check_healthy(net):
     for node in network.NODES:
         network.wait_for(f"{node} is ready", 30, lambda: ready(net, node)[0] == 200)  # noqa: B023
+        net.cli(f"{node}-system", "backup", "--config", net.data(node).parent / "node.toml", "--to", net.root / "backups")  # of key parts
         network.wait_for(f"{node}: all is well", 20, lambda: view.doctor(net, node)[0] == 0, every=1)  # noqa: B023
     text, samples = view.metrics(net, "hospital-a")
     if promtool := shutil.which("promtool"):

@@ -71,7 +71,10 @@ export const readinessWords = defineWords({
   replaced_keys: ['本节点的程序密钥已被更换。', "The keys of this node's programs were replaced."],
   clock: ['本节点的时钟与其他节点不一致。', "This node's clock differs from the others."],
   no_keys: ['本节点缺少假名密钥。', 'This node lacks the pseudonym keys.'],
-  no_evaluators: ['可用的假名计算方不足，暂不能上报出院。', 'Too few evaluators give pseudonyms, so no discharge can be reported.'],
+  no_evaluators: [
+    '可用的假名计算方不足，暂不能上报出院。',
+    'Too few evaluators give pseudonyms, so no discharge can be reported.',
+  ],
   suspended: ['本机构已被暂停。', 'This institution is suspended.'],
   disk_full: ['本节点磁盘空间不足。', "This node's disk is full."],
   stopped: ['本节点已停止工作。', 'This node has stopped.'],

@@ -76,7 +76,9 @@ const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
       {
         title: words.state,
         cell: (peer) => (
-          <span class={`chip ${peer.answers ? 'ok' : isMissed(peer) ? 'bad' : ''}`}>{peer.answers ? words.answers : words.silent}</span>
+          <span class={`chip ${peer.answers ? 'ok' : isMissed(peer) ? 'bad' : ''}`}>
+            {peer.answers ? words.answers : words.silent}
+          </span>
         ),
       },
       { title: words.block, class: 'num', cell: ({ height }) => (height == null ? '–' : count(height)) },
