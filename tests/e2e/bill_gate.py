@@ -213,8 +213,9 @@ def kept_files(net):
     first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
     files = first, second, first, stay(doubled, "N", {"1301": 500}), stay(doubled, "N2", {"1302": 490})
     away = "hospital-b", "insurer-b"
-    evaluators.stop(net, *away)
-    network.wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
+    evaluators.stop(net, "hospital-a", *away)
+    net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
+    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
     for one in files:
         status, answer = net.post(CLERK, REPORT, one)
         check(status == 503 and "keeps the file" in answer["message"], f"{status} {answer}")
