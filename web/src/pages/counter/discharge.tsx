@@ -328,7 +328,9 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
               {settles ? settleWords.reportOnly : words.report(bills.length)}
             </WriteButton>
           )}
-          {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && <p class="small soft">{words.reportAnyway}</p>}
+          {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && (
+            <p class="small soft">{words.reportAnyway}</p>
+          )}
           {!write.busy && <SelectFiles label={words.otherFile} class={settles && waits ? 'main' : ''} onFiles={onFiles} />}
         </Panel>
       </div>
