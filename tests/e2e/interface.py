@@ -225,6 +225,38 @@ def collect_newer(net, cli):
     return ask.found
 
 
+def counter_and_accounts(ask, net):
+    clerk, file = "hospital-a-registrar", net.root / "bill.json"
+    policy = net.enrol(PERSONS[:1], product=net.publish(bundles.product("full-indemnity")))[0]
+    ask(clerk, "counter", "cover", "--person", PERSONS[0])
+    for amount in (12000.0, 9000.0):
+        file.write_text(json.dumps(bundles.stay(1, PERSONS[0], [("surgery", amount, "A")])), encoding="utf-8")
+        ask(clerk, "counter", "preview", file)
+        split = ask(clerk, "counter", "settle", file, "--wait-ms", 30000)
+        ask(clerk, "counter", "show")
+        ask(clerk, "counter", "leave", split["stay"])
+    claim, month = split["payers"][0]["claim"], f"{bundles.today():%Y-%m}"
+    net.equal_roots()
+    ask(clerk, "counter", "show", split["stay"])
+    ask(clerk, "account", "list")
+    ask(clerk, "account", "show", "insurer-a", "--month", month)
+    for command in (("claim", "show", claim), ("claim", "explain", claim), ("claim", "list", "--amounts"), ("policy", "show", policy),
+                    ("audit", "payout", claim, "--open")):
+        ask(ADJUSTER, *command)
+    ask(clerk, "counter", "reverse", split["stay"], "--wait-ms", 30000)
+    return claim
+
+
+def collect_version3(net, cli):
+    """The fields of the commands that came with b37aa018, or answer more in protocol version 3."""
+    ask = Answers(net, cli)
+    net.start()
+    newer_audits(ask, net, counter_and_accounts(ask, net))
+    ask("bureau-auditor", "audit", "pseudonyms")
+    ask("bureau-auditor", "audit", "counter")
+    return ask.found
+
+
 def collect(net, cli):
     """The fields of every command of 90ad32a that answers in JSON."""
     ask = Answers(net, cli)
@@ -274,7 +306,7 @@ def routes(net):
 
 
 # By commit: the protocol version whose networks it makes, and what collects the fields of its answers.
-RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer)}
+RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer), "b37aa018": (3, collect_version3)}
 
 
 def record(make, commit, programs):
@@ -288,6 +320,8 @@ def record(make, commit, programs):
     file = RECORDS / f"{commit}.json"
     known = json.loads(file.read_text(encoding="utf-8")) if file.exists() else {"commands": {}}
     known["commands"] |= command_options.commands(programs / "baolian") | command_options.commands(programs / "baoliand")
+    if (programs / "baolian-bench").exists():
+        known["commands"] |= command_options.commands(programs / "baolian-bench")
     known["fields"] = collected(net, programs / "baolian")
     known["routes"] = routes(net)
     file.write_text(json.dumps(known, indent=1, sort_keys=True) + "\n", encoding="utf-8")
