@@ -10,7 +10,6 @@ import re
 import shutil
 import sys
 
-import insured_stays
 import network
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]

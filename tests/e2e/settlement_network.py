@@ -8,7 +8,6 @@ import argparse
 import contextlib
 import copy
 import json
-import os
 import shutil
 import signal
 import tempfile
