@@ -229,9 +229,9 @@ def second_policy(scene):
     lines = scene.net.cli(REGISTRAR, "policy", "import", listed, *days, "--again", fine=(1,))["lines"]
     check([one["code"] for one in lines] == ["year_has_expenses"], f"a list too: {lines}")
     scene.net.cli(REGISTRAR, "policy", "enrol", "--person", scene.person["unused"], *days)
-    check(scene.net.cli(REGISTRAR, "policy", "import", listed, *days, "--new-policy-year")["counts"]["enrolled"] == 1, "the option allows it")
+    scene.net.cli(REGISTRAR, "policy", "import", listed, *days, "--new-policy-year")
     scene.days.go_to(date(2027, 3, 12))
-    scene.settle("again", 2, 50000, "2027-03-11")
+    check(scene.settle("again", 2, 50000, "2027-03-11"), "the option has made a policy")
     scene.settle("unused", 2, 50000, "2027-03-11")
     scene.settle("unused", 1, 50000)
     scene.city.wait("the case of a bill that came after the enrolment", lambda: ("second_policy", 26800) in scene.cases(TOWN))

@@ -85,7 +85,7 @@ export function ToDo({ route }: PageProps) {
   }, []);
   const links = { href: (row: Row) => link(`todo/${idOf(row)}`), isCurrent: (row: Row) => idOf(row) === id };
   const next = cases.data?.find((row) => idOf(row) !== id && !row.work.startsWith('waits_for'));
-  const ownStay = useRef<Case>(undefined);
+  const ownStay = useRef<Case | undefined>(undefined);
   // It stays on the page after its case was closed.
   if (ownStay.current?.stay !== id) ownStay.current = cases.data?.find((row) => !row.claim && row.stay === id);
   const Heading = id ? 'h2' : 'h1';
