@@ -11,7 +11,8 @@ import release_version3
 from network import bundles, check
 
 OLD_NODES = ("hospital-b", "insurer-b")
-PERSONS = {"hospital-a": "999999198504040046", "hospital-b": "999999198806150011"}
+# The stored network has insured the persons of the examples.
+PERSONS = {"hospital-a": "999999199005050058", "hospital-b": "999999197003030038"}
 
 
 def stored(data, name):
