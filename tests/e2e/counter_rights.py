@@ -113,9 +113,10 @@ def key_of_another_hospital(net, claim):
     check(net.cli(B, "my", "accesses", *key)["accesses"], "the list that the counter has too")
     wait_for("one entry for both looks", 30, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-b"))["count"] == asked + 1)
     check("my lists" in said(net, "hospital-b-compliance", "audit", "staff"), "the staff log has the look")
-    for counter in (B, A, BUREAU):
+    # The bureau knows neither the key nor the claim's person.
+    for counter, reason in ((B, "only for the claims of that hospital"), (A, "only for the claims of that hospital"), (BUREAU, "does not sign")):
         refused = net.cli(counter, "claim", "withdraw", claim, *key, fine=(3,))
-        check("only for the claims of that hospital" in refused["message"], f"at {counter}: {refused}")
+        check(reason in refused["message"], f"at {counter}: {refused}")
     net.cli(B, "phone", "remove", "--person", PERSON, "--form", "3")
     net.cli(B, "consent", "register-key", "--person", PERSON, "--form", "4", "--audience", net.institution("insurer-a"), *key_file(net, "b2")[0])
     refused = net.cli(B, "claim", "withdraw", claim, "--person-key", net.root / "b2.key", *key[2:], fine=(3,))
@@ -159,11 +160,11 @@ def consent_for_one_stay(net):
 
 
 def invoice_after_a_correction(net):
-    def discharge(who, stay, invoice, fine=(0,)):
+    def discharge(who, stay, invoice, *more, fine=(0,)):
         bundle = bundles.stay(stay, who, [("surgery", 900.0, "A")])
         identifiers = {one["system"].rsplit("-", 1)[-1]: one for one in bundles.resources(bundle, "Claim")[0]["identifier"]}
         identifiers["number"]["value"] = invoice
-        net.cli(A, "discharge", write(net, "stay.json", json.dumps(bundle)), fine=fine)
+        net.cli(A, "discharge", write(net, "stay.json", json.dumps(bundle)), *more, fine=fine)
         return identifiers["code"]["value"]
 
     def ask(invoice):
@@ -175,7 +176,7 @@ def invoice_after_a_correction(net):
     check(ask("77000001") == (True, 0, ["invoice_already_reported"], True), ask("77000001"))
     discharge("999999197001010033", 20, "77000001")
     check(ask("77000001") == (True, 1, ["invoice_already_reported"], True), f"for another person: {ask('77000001')}")
-    discharge("999999197001010033", 20, "77000002")
+    discharge("999999197001010033", 20, "77000002", "--anyway")
     check(ask("77000001") == (False, 2, ["invoice_already_reported"], True), f"with another invoice: {ask('77000001')}")
     check(ask("77000002") == (True, 0, [], False), ask("77000002"))
     text = said(net, AUDITOR, "audit", "invoice", "--code", code, "--number", "77000001")
