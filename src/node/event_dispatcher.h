@@ -5,7 +5,7 @@
 ///              of their own (mesh/institution_requests.h).
 /// Persistence: a cursor, saved every 64 blocks and behind the last processed one. Processing a
 ///              block twice is harmless, because every step checks the state before it acts.
-///              Blocks that a snapshot skipped are processed when other nodes have sent them.
+///              Blocks that a snapshot skipped are processed after `baoliand --reindex`.
 #pragma once
 
 #include <atomic>

@@ -105,6 +105,7 @@ def snapshot(scene):
     scene.policy("end", policy, "--reason", "request", "--form", "F-2", "--output", ending)
     scene.policy("approve", ending, profile=OFFICER)
     stop(net, "bureau")
+    scene.days.clock.move(120, pause=0)  # the node's last transactions expire; a snapshot does not show their outcomes
     scene.policy("send", ending)
     net.cli(CLERK, "consent", "revoke", consent, "--form", "F-3")
     scene.expect(policy, state="refund_due")
@@ -122,6 +123,10 @@ def snapshot(scene):
     scene.city.wait("the bureau has begun with the snapshot", lambda: (net.status("bureau", quiet=True) or {}).get("base_height", 0) > last)
     check(scene.balance(payer) == 15000 and scene.notices("bureau", "revoked") == 0, "the premium is back without the skipped blocks")
     scene.restart("bureau", meanwhile=archive.unlink)
+    scene.city.wait("the skipped blocks arrive", lambda: "are in archive/" in net.tail("bureau"))
+    stop(net, "bureau")
+    net.run(net.programs.node, "--config", config(net, "bureau"), "--reindex")
+    start(scene, "bureau")
     scene.city.wait("the person learns of the revocation", lambda: scene.notices("bureau", "revoked") == 1)
 
 
@@ -143,6 +148,9 @@ def old_files(scene):
     blobs = list((scene.net.data(INSURER) / "local").glob("*.blob"))
     check(blobs, "the node has blob files")
     os.utime(blobs[0], (blobs[0].stat().st_mtime + scene.days.clock.shift_s - 31 * DAY_S,) * 2)
+    start(scene, INSURER)
+    # In a small database, a compaction of RocksDB can take the files first. The node looks again after a day, or a start.
+    stop(scene.net, INSURER)
     start(scene, INSURER)
     scene.city.wait("the files are written again", lambda: not any(one.exists() for one in blobs))
 

@@ -67,11 +67,8 @@ PoliciesByVersion policies_paid_by(const ledger::StateReader& state,
   return out;
 }
 
-/// The archive has the blocks below a snapshot, whose headers the store lacks.
 std::optional<std::uint32_t> day_of_block(const Services& services, Height height) {
-  auto header = services.chain.header(height);
-  if (const auto block = header ? std::nullopt : services.chain.block(height))
-    header = block->header;
+  const auto header = services.chain.header(height);
   if (!header) return std::nullopt;
   return contracts::civil_day(header->timestamp, services.genesis.utc_offset_minutes);
 }
@@ -177,7 +174,8 @@ bool FiguresAgent::report_days(const ProductId& product, const Days& days, Pendi
     if (!has_all && one.day >= days.of_noted) continue;
     if (may_be_skipped(services_, one.day)) {
       pending.problem = "the persons of product " + product.hex().substr(0, 8) +
-                        " are published when the blocks below this node's snapshot are in archive/";
+                        " wait for blocks that a snapshot skipped: when the log says that they are "
+                        "in archive/, stop the node and run `baoliand --reindex`";
     } else if (auto report = day_report(product, one))
       send({{}, product, std::move(report), {}});
   }

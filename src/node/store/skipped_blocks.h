@@ -1,4 +1,4 @@
-/// Blocks that a snapshot skipped. The dispatcher acts on their events when they are in archive/.
+/// Blocks that a snapshot skipped. The dispatcher acts on their events once the chain has them.
 #pragma once
 
 #include "node/store/tables.h"
