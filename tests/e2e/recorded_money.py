@@ -212,6 +212,9 @@ def kept_files(net):
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
     for file, *options in ((new.file(50000), "--paid", "30000.00"), (corrected.file(10000), "--refund", "5000.00")):
         check("keeps the file" in net.cli(CLERK, "discharge", file, *options, fine=None)["message"], "the file is kept")
+    confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
+    status, answer = net.post(CLERK, f"/v1/discharges?anyway_for=ZY-DEMO-{new.number:05}", confirmed)
+    check(status == 503 and "keeps the file" not in answer["message"], f"a kept file would lose the confirmation: {answer}")
     net.kill("hospital-a")
     net.start("hospital-a", "insurer-a", "insurer-b")
     corrected.expect(bill_version=2, to_hospital_fen=-500_000, receipt_missing=False)

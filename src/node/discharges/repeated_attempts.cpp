@@ -121,6 +121,8 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   if (source.counter.is_present && source.counter.refund) return out;
   // Only the counter finds these faults, so they would not stop the kept file.
   if (!gate.found.empty()) return out;
+  // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
+  if (!gate.anyway && !gate.anyway_for.empty()) return out;
   keep_statement(services_, source.content, source.counter);
   if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
     return out;
