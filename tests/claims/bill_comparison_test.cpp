@@ -115,8 +115,10 @@ class HonestStays {
     if (choice < 35) {  // the second hospital may book up to two hours before the first one
       ++transfers;
       const std::uint64_t booked = std::clamp<std::uint64_t>(hour + prng_.below(6), 3, 23) - 2;
-      return new_bill(std::max(at(day, booked), last.from + 1),
-                      static_cast<std::uint8_t>(last.hospital % 5 + 1));
+      Bill out = new_bill(std::max(at(day, booked), last.from + 1),
+                          static_cast<std::uint8_t>(last.hospital % 5 + 1));
+      out.to = std::max(out.to, last.to + 1);  // the patient leaves the second hospital last
+      return out;
     }
     if (choice < 45) return new_bill(at(day, std::min<std::uint64_t>(hour + 1, 23)), last.hospital);
     const bool is_cycle = choice < 60 && last.hospital != 1;
