@@ -188,20 +188,22 @@ def named_program(net, claim):
 
 
 def repeated_letter(net):
-    """A client that lost the answer gets the same letter again, although another one waits."""
+    """A client that lost the answer gets the same letter again."""
     claim = report(net, 18, PERSONS[1], [("drug", 9000.0, "C", "XL01EB")], "in_review")
     decline = ("claim", "review", claim, "--verdict", "decline", "--reason", "不属于保障范围")
     net.cli(ADJUSTER, *decline)
     wait(net, claim, "paid")
-    net.cli("hospital-a-registrar", "claim", "request-review", claim, "--reference", "R-1")
-    wait(net, claim, "in_review")
-    net.cli(REVIEWER, "claim", "review", claim, "--proposal", net.cli(ADJUSTER, *decline)["content_hash"])
-    network.wait_for("two letters", 30, lambda: [one["claim"] for one in get(net, "/v1/letters")["letters"]].count(claim) == 2)
     letters = []
     for profile, request in (("hospital-a-registrar", "1a"), (ADJUSTER, "2b")):
+        if letters:
+            net.cli("hospital-a-registrar", "claim", "request-review", claim, "--reference", "R-1")
+            wait(net, claim, "in_review")
+            net.cli(REVIEWER, "claim", "review", claim, "--proposal", net.cli(ADJUSTER, *decline)["content_hash"])
+        network.wait_for("the letter", 30, lambda: claim in [one["claim"] for one in get(net, "/v1/letters")["letters"]])
         first, again = (post(net, f"/v1/claims/{claim}/letter", {"request_id": request * 16}, profile) for _ in range(2))
         check(again["letter"] == first["letter"] and (first["repeated"], again["repeated"]) == (False, True), again)
         letters.append(first["letter"])
+        network.wait_for("the delivery", 30, lambda: claim not in [one["claim"] for one in get(net, "/v1/letters")["letters"]])
     enrol_program(net, "printer", "claims_adjuster")
     check(post(net, f"/v1/claims/{claim}/letter", {}, "printer")["letter"] == letters[1], "a program gets a letter")
     mailed = post(net, "/v1/mailings", {"letters": [{"claim": claim, "decision": first["decision"]}]}, "printer")

@@ -223,7 +223,7 @@ def honest_stays(scene: Scene) -> None:
 
     with ThreadPoolExecutor() as pool:
         count = sum(pool.map(year_of, [scene.persons.pop() for _ in range(6)]))
-    print(f"0 of {count} honest stays went to an adjuster")
+    print(f"{count} honest stays were paid without an adjuster")
 
 
 def self_pay_part(scene: Scene) -> None:

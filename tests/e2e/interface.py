@@ -243,15 +243,16 @@ def counter_and_accounts(ask, net):
     for command in (("claim", "show", claim), ("claim", "explain", claim), ("claim", "list", "--amounts"), ("policy", "show", policy),
                     ("audit", "payout", claim, "--open")):
         ask(ADJUSTER, *command)
-    ask(clerk, "counter", "reverse", split["stay"], "--wait-ms", 30000)
-    return claim
+    return split["stay"], claim
 
 
 def collect_version3(net, cli):
     """The fields of the commands that came with b37aa018, or answer more in protocol version 3."""
     ask = Answers(net, cli)
     net.start()
-    newer_audits(ask, net, counter_and_accounts(ask, net))
+    stay, claim = counter_and_accounts(ask, net)
+    newer_audits(ask, net, claim)
+    ask("hospital-a-registrar", "counter", "reverse", stay, "--wait-ms", 30000)
     ask("bureau-auditor", "audit", "pseudonyms")
     ask("bureau-auditor", "audit", "counter")
     return ask.found

@@ -62,7 +62,7 @@ class Client:
 
     def prove(self, profile, claim, verifiers, *options):
         file = self.net.root / f"evidence-{time.monotonic_ns()}.json"
-        self(profile, "audit", "claim", claim, "--prove", file, *options)
+        self(profile, "audit", "log", "--kind", "claim", "--id", claim, "--prove", file, *options)
         for program in verifiers:
             self.net.run(program, "verify", file, "--genesis", self.net.genesis)
 

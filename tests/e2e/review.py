@@ -147,10 +147,7 @@ def test(make, _):
     network.check((first["payable_fen"], first["difference_fen"]) == (420000, 0), f"the bill counts once: {first}")
     proposal.write_text(json.dumps(first))
     net.cli(REVIEWER, "claim", "review", paid, "--proposal", proposal)
-    wait(net, paid, "paid")
-    while net.cli(ADJUSTER, "letter", "deliver", paid)["more"]:
-        pass
-    wait(net, paid, "closed")
+    wait(net, paid, "closed")  # the whole bill is paid, so the claim waits for no letter
     network.check(payable(net, paid) == [420000, 420000], "a confirming decision replaces the first one")
     for one in (claim, paid):
         network.check(net.cli("insurer-a-compliance", "audit", "payout", one, "--open")["holds"],
