@@ -14,8 +14,8 @@ struct KeyChange {
 /// In order. Lacks what is in blocks that this node does not have.
 std::vector<KeyChange> key_changes(const ledger::Chain& chain, const contracts::SubjectId& subject);
 
-/// The member of this institution who took the form down; nullopt if the form is not here or names
-/// nobody. Returns: errors of the local store.
+/// The member of this institution who recorded the form; nullopt if this node lacks the form, or if
+/// the form names no member. Returns: errors of the local store.
 Result<std::optional<MemberId>> taker_of_form(const Services& services, const Commitment& form);
 
 /// Whether this member is a data officer now, or such an officer has taken over the member's keys.

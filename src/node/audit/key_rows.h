@@ -1,4 +1,4 @@
-/// The keys of a person in the list of accesses: whoever holds one sees the person's data.
+/// The list of accesses shows a person's keys, because a key's holder can read the person's data.
 #pragma once
 
 #include "node/audit/ask.h"

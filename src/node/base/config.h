@@ -67,7 +67,7 @@ struct Config {
   std::vector<std::string> payment_inquiry_program;
   std::uint64_t notice_program_limit_ms = 60'000;
   std::uint64_t payment_program_limit_ms = 60'000;
-  /// 1: a correction refunds the fall of a bill also if nobody has recorded the patient's payment.
+  /// 1: the counter refunds a lowered bill even if the patient's payment has no recorded receipt.
   std::uint32_t refund_assumed_receipts = 0;
   /// Address for access logs over syslog, and a PEM file of the senders. Empty: none.
   std::string access_syslog_listen;

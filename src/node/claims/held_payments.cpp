@@ -27,7 +27,7 @@ bool is_open_order(const PaymentOrder& order) {
 Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
                    const PaymentOrder& order) {
   if (!is_open_order(order) || !rows.payout) return Hold::none;
-  // Until the corrected bill is decided, nobody knows what is due.
+  // The amount due is unknown until the insurer has decided the corrected bill.
   if (rows.payout->payload_version != rows.claim.payload.version &&
       !contracts::is_over(rows.claim.phase)) {
     return Hold::bill_corrected;
