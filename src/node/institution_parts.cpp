@@ -24,6 +24,7 @@
 #include "node/desk/letter_routes.h"
 #include "node/desk/search.h"
 #include "node/discharges/discharge_reporter.h"
+#include "node/discharges/rejected_files.h"
 #include "node/event_dispatcher.h"
 #include "node/governance/governance_routes.h"
 #include "node/interfaces/fhir_routes.h"
@@ -388,6 +389,7 @@ bool InstitutionParts::watch() {
   }
   state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
+  state_->monitor.set_problem("rejected stays", rejected_stays_warning(*state_->local));
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.
   spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");

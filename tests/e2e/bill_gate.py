@@ -211,7 +211,7 @@ def large_file(net):
 def kept_files(net):
     corrected, doubled = new_person(), new_person()
     first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
-    files = first, second, first, stay(doubled, "N", {"1301": 500}), stay(doubled, "N2", {"1302": 490})
+    files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
     away = "hospital-b", "insurer-b"
     evaluators.stop(net, "hospital-a", *away)
     net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
@@ -224,6 +224,18 @@ def kept_files(net):
     check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
     is_stopped(net, first, "earlier_version")
     check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
+
+    def rejected(*options):
+        return [(one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected", *options)["stays"]]
+
+    def is_warned():
+        return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
+
+    check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
+    network.wait_for("the node warns", 10, is_warned)
+    is_stopped(net, files[3], "second_stay")
+    check(rejected() == [("N3", "second_stay")] and rejected("--close", "N3") == [], "an answer or a clerk ends an entry")
+    network.wait_for("the warning ends", 10, lambda: not is_warned())
 
 
 STORIES = [old_file, interim_bills, cancellation_comes_first, copies, wrong_person, honest_stays, one_file, two_windows, two_resident_numbers,

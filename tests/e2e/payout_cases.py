@@ -17,7 +17,8 @@ OFFICER, REGISTRAR, ADJUSTER = "bureau-officer", f"{TOWN}-registrar", f"{TOWN}-a
 TERMS = {"purposes": ["HPAYMT"], "classes": ["bill", "clinical_summary", "document"], "level_max": 3}
 FIRST, LAST, TODAY = "2027-01-01", "2027-12-31", "2027-03-10"
 NUMBERS = itertools.count(1)
-PERSONS = ["honest", "late", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own"]
+PERSONS = ["honest", "late", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own",
+           "twice"]
 
 
 def new_number():
@@ -214,6 +215,12 @@ def unbroken_cover(scene):
     scene.expect(TOWN, "lapsed", ("paid_without_cover", 3000, 0))
     audit = scene.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open")
     check(audit["holds"], f"the decision was right before the earlier policy was ended: {audit}")
+
+    scene.end("twice", "request", "2027-06-30")
+    claim, = scene.settle("twice", 1, 30000, "2027-02-05")
+    scene.end("twice", "death", "2027-01-20")
+    audit = scene.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open")
+    check(audit["holds"], f"the blocks have the days that the policy had between two ends: {audit}")
 
 
 def second_policy(scene):

@@ -105,7 +105,6 @@ def snapshot(scene):
     scene.policy("end", policy, "--reason", "request", "--form", "F-2", "--output", ending)
     scene.policy("approve", ending, profile=OFFICER)
     stop(net, "bureau")
-    scene.days.clock.move(120, pause=0)  # the node's last transactions expire; a snapshot does not show their outcomes
     scene.policy("send", ending)
     net.cli(CLERK, "consent", "revoke", consent, "--form", "F-3")
     scene.expect(policy, state="refund_due")

@@ -81,7 +81,8 @@ struct Insurer {
 
   void restart() {
     outbox.reset();
-    const PaymentOutbox::Config config{.on_answer = [this] { ++wakes; }};
+    const PaymentOutbox::Config config{.on_answer = [this] { ++wakes; },
+                                       .check = [this](const PaymentOrder&) { return check; }};
     outbox = PaymentOutbox::open(
                  *store, *service, [this] { return now; }, config)
                  .value();
@@ -103,6 +104,7 @@ struct Insurer {
   TimeMs now = kStart;
   std::vector<PaymentOrder> announced;
   std::size_t wakes = 0;
+  OrderCheck check;
   std::unique_ptr<PaymentOutbox> outbox;
 };
 
@@ -245,6 +247,19 @@ TEST_CASE("payment: only a refused order gets another payee", "[payment]") {
   insurer.work_at(2);
   REQUIRE(bank.payments.size() == 1);
   CHECK(bank.payments.front().payee == heir);
+}
+
+TEST_CASE("payment: a held order that was made again after a loss may have been paid",
+          "[payment]") {
+  ScriptedBank bank;
+  Insurer insurer(bank);
+  insurer.check.hold = Hold::payee_dead;
+  REQUIRE(insurer.outbox->order(order_of(1)).has_value());
+  REQUIRE(insurer.outbox->order(order_of(2), /*may_repeat=*/true).has_value());
+  insurer.work_at(0);
+  CHECK(insurer.found(1).is_known_unpaid());
+  CHECK_FALSE(insurer.found(2).is_known_unpaid());
+  CHECK(bank.instructions == 0);
 }
 
 TEST_CASE("payment: a late refusal does not undo a payment, a payment ends a refusal",

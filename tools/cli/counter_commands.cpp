@@ -129,6 +129,38 @@ void print_stay_payers(const json& answer) {
   fmt::print("{}of a bill of {}\n", table.text(), amount(bill, "total_fen"));
 }
 
+/// After closing the stay with the number or id in `options`, if there is one.
+Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
+  const std::string target = "/v1/rejected-stays";
+  TRY(json listed, context.get(target));
+  if (options.id.empty()) return listed;
+  bool is_found = false;
+  for (const json& one : listed["stays"]) {
+    const std::string id = exact_text_at(one, "id");
+    if (one["number"] != options.id && (options.id.size() < 8 || !id.starts_with(options.id))) {
+      continue;
+    }
+    TRY(context.post(fmt::format("{}/{}/close", target, id), json::object()));
+    is_found = true;
+  }
+  if (is_found) return context.get(target);
+  return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+}
+
+void add_rejected_command(CLI::App& group, Context& context) {
+  auto* rejected =
+      group.add_subcommand("rejected", "Stays that were rejected after waiting for the network");
+  rejected->footer(
+      "The node keeps a file while the network does not answer. If it has to reject a stay later,\n"
+      "it lists the stay here. Send the same file again to see why, or send a corrected bill;\n"
+      "either ends the entry.\n\n"
+      "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
+  auto* options =
+      add_action<CounterOptions>(*rejected, context, ask_for_rejected,
+                                 counter_table("stays", {"id", "number", "arrived_ms", "code"}));
+  rejected->add_option("--close", options->id, "number or id of a stay that needs no report");
+}
+
 void add_stay_commands(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("list", "Reported stays, the newest first");
   list->footer(
@@ -148,6 +180,7 @@ void add_stay_commands(CLI::App& group, Context& context) {
       "The access to the bill is recorded.\n\nExample:\n  baolian stay payers ZY-2026-0311");
   options = add_action<CounterOptions>(*payers, context, ask_for_payers, print_stay_payers);
   payers->add_option("stay", options->id, "its number or id")->required();
+  add_rejected_command(group, context);
 }
 
 void add_phone_commands(CLI::App& group, Context& context) {

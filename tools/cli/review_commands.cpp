@@ -40,6 +40,7 @@ struct ReviewOptions {
   std::string language = "zh";
   bool is_preview = false;
   bool may_pay_nothing = false;
+  bool anyway = false;
 };
 
 /// "3=C" as a number and a text.
@@ -224,10 +225,16 @@ void print_objections(const json& answer, const BillMoney& money) {
   }
 }
 
-/// Only a person at a terminal is asked; a program has `other_payouts` and `doubts`.
-Result<void> confirm_payout(const Context& context, const json& proposal) {
+/// Only a person at a terminal is asked. A program has `other_payouts`, and a doubt stops it.
+Result<void> confirm_payout(const Context& context, const ReviewOptions& options,
+                            const json& proposal) {
   const bool can_ask = !context.json && ::isatty(STDIN_FILENO) != 0;
-  const bool has_doubts = !proposal.value("doubts", json::array()).empty();
+  const bool has_doubts = !options.anyway && !proposal.value("doubts", json::array()).empty();
+  if (has_doubts && !can_ask) {
+    return fail(Errc::bad_argument,
+                "nothing was signed: " + text_at(proposal["doubts"][0], "text_en") +
+                    ". 'claim options' shows the facts; --anyway signs in spite of the doubt");
+  }
   if (!can_ask || (proposal["other_payouts"].empty() && !has_doubts)) return ok();
   const BillMoney money = bill_money(context);
   print_objections(proposal, money);
@@ -253,7 +260,7 @@ Result<json> review(Context& context, const ReviewOptions& options) {
     return proposal;
   }
   TRY(check_pays(options, proposal));
-  TRY(confirm_payout(context, proposal));
+  TRY(confirm_payout(context, options, proposal));
   json body = {{"content_hash", proposal.value("content_hash", "")}};
   TRY(body["cosignature"], sign_proposal(context, proposal, options, "content"));
   if (proposal.contains("content_alone")) {
@@ -358,6 +365,8 @@ void add_review(CLI::App& group, Context& context) {
   command->add_flag("--preview", options->is_preview, "show the decision and sign nothing");
   command->add_flag("--pay-nothing", options->may_pay_nothing,
                     "sign also a decision that accepts the claim and pays 0.00");
+  command->add_flag("--anyway", options->anyway,
+                    "sign in spite of a doubt about the bill, such as a probable duplicate");
   command->callback([options, &context] {
     show(context, review(context, *options),
          [&](const json& answer) { print_review(context, *options, answer); });

@@ -1,13 +1,16 @@
 
+#include <algorithm>
 #include <charconv>
 
 #include "contracts/adjudication/payout.h"
 #include "node/api/api_answer.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/discharges/discharge_reporter.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/monitoring/monitor.h"
+#include "node/store/rejected_stays.h"
 
 namespace baolian::node {
 
@@ -95,6 +98,28 @@ Result<std::string> report_discharges(const ApiCall& call) {
       .dump();
 }
 
+Result<std::string> list_rejected_stays(const ApiCall& call) {
+  TRY(auto rows, call.services.store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
+  std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.value.arrived; });
+  json stays = json::array();
+  for (const auto& [key, stay] : rows) {
+    stays.push_back({{"id", key.hex()},
+                     {"number", stay.number},
+                     {"code", stay.code},
+                     {"arrived_ms", stay.arrived.value}});
+  }
+  return json{{"stays", stays}}.dump();
+}
+
+Result<std::string> close_rejected_stay(const ApiCall& call) {
+  TRY(const Salt id, api::id_from<Salt>(call.path[2], "the rejected stay"));
+  TRY(const auto stay, call.services.store.get(kRejectedStays, id));
+  if (!stay) return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  TRY(api::log_action(call.services, call.member, "stay rejected --close", stay->number, ""));
+  call.services.store.erase(kRejectedStays, id);
+  return json{{"number", stay->number}}.dump();
+}
+
 }  // namespace
 
 std::vector<ApiRoute> discharge_routes() {
@@ -119,6 +144,19 @@ std::vector<ApiRoute> discharge_routes() {
                  "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
        .handler = report_discharges},
+      {.method = "GET",
+       .path = "/v1/rejected-stays",
+       .summary = "Stays of kept files that were rejected after their sender had gone.",
+       .roles = {Role::clinician, Role::data_officer},
+       .allows_token = true,
+       .answer = "stays:[{id number code arrived_ms:int}]",
+       .handler = list_rejected_stays},
+      {.method = "POST",
+       .path = "/v1/rejected-stays/*/close",
+       .summary = "Takes a stay that needs no report off that list.",
+       .roles = {Role::data_officer},
+       .answer = "number",
+       .handler = close_rejected_stay},
   };
 }
 

@@ -149,6 +149,7 @@ bool PayoutChecker::work(std::chrono::steady_clock::time_point end) {
   if (!index_.is_complete()) return false;
   while (std::chrono::steady_clock::now() < end) {
     const TimeMs now = services_.clock();
+    if (!is_idle()) has_checked_all_ = false;
     if (const auto policy = policies_.take_due(now)) {
       check(*policy);
     } else if (const auto changed = changed_.take_due(now)) {

@@ -37,10 +37,12 @@ class PayoutChecker {
   /// Does what is due, but not longer than until `end`. Returns whether more is due.
   bool work(std::chrono::steady_clock::time_point end);
   void look_at(const PolicyId& policy);
-  /// False during a round, and while a policy cannot be checked: cases may then be missing.
-  bool has_checked_all() const { return has_checked_all_; }
+  /// False during a round, and while the check of a policy waits or fails: cases may then be
+  /// missing.
+  bool has_checked_all() const { return is_idle() && has_checked_all_; }
 
  private:
+  bool is_idle() const { return policies_.is_empty() && changed_.is_empty(); }
   void look_at_stay_of(const ClaimId& claim);
   void look_at_person_of(const PolicyId& policy);
   void take_page(TimeMs now);

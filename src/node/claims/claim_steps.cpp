@@ -9,6 +9,7 @@
 #include "node/payments/payee.h"
 #include "node/records/claim_records.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 #include "node/submit/idempotent_submission.h"
 
@@ -227,7 +228,9 @@ Result<void> ClaimAgent::order_payment(const Look& look, std::uint16_t number) {
   PaymentOrder order = order_of(look, number);
   TRY(std::string insured, parts_.claimants.get(look.rows.id));
   TRY(order.instruction.payee, payee_of_claim(services_, look.rows.claim, std::move(insured)));
-  TRY(parts_.payments.order(order));
+  TRY(const TimeMs whole_since, store_whole_since(services_.store.rows()));
+  TRY(parts_.payments.order(order,
+                            look.rows.decisions[number - 1U].payable->decided_at <= whole_since));
   work_on_payments();
   return ok();
 }

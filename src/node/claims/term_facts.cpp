@@ -7,6 +7,7 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
+#include "node/policies/policy_days.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"
@@ -81,8 +82,8 @@ Policies policies_of(const ledger::StateReader& state, const Person& person,
   return out;
 }
 
-/// As of the time `until`. The chain does not keep the days that a policy had before it was ended.
-/// So one that was ended since, and that a decision has `stated`, counts with the longest cover.
+/// With the policies that were enrolled by the time `until`. One that was ended since, and that a
+/// decision has `stated`, counts with the days that it had then.
 Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
                                  const contracts::PolicyState& policy, TimeMs until,
                                  const std::vector<PolicyId>& stated, TermFacts& terms) {
@@ -96,8 +97,8 @@ Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
   std::erase_if(others, [&](const auto& one) { return one.second.enrolled_at > until; });
   for (auto& [id, other] : others) {
     if (other.life.ended_at < until || std::ranges::count(stated, id) == 0) continue;
-    if (other.holds_its_days()) other.to_day = other.from_day + contracts::kCoverDaysMax - 1;
-    other.phase = contracts::PolicyPhase::active;
+    TRY(other.to_day, last_day_before(services.chain, id, other, until));
+    if (other.to_day >= other.from_day) other.phase = contracts::PolicyPhase::active;
   }
   add_unbroken_cover(file.product, policy, others, terms);
   return ok();
@@ -252,9 +253,15 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
   const TimeMs decided_at = posted ? posted->decided_at : services.clock();
   // If one block has both, either order is possible.
   const TimeMs ended_at = policy->life.ended_at;
-  const bool is_last_day_right =
-      (ended_at >= decided_at && days.to_day >= policy->to_day) ||
-      (ended_at <= decided_at && days.to_day == last_covered_day(*policy));
+  bool is_last_day_right = ended_at <= decided_at && days.to_day == last_covered_day(*policy);
+  if (!is_last_day_right && ended_at >= decided_at && days.to_day >= policy->to_day) {
+    // Blocks are read only if the days that the policy has lost concern this stay.
+    is_last_day_right = file.payload.discharged_day <= last_covered_day(*policy);
+    if (!is_last_day_right) {
+      TRY(const auto then, last_day_before(services.chain, file.claim.policy, *policy, decided_at));
+      is_last_day_right = days.to_day == then;
+    }
+  }
   const bool are_days_right =
       days.from_day == policy->from_day && is_last_day_right &&
       days.enrolled_day ==
@@ -264,7 +271,11 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
            does_list_count(services, contents, used, service_day(file.product, file.payload));
   };
   TermFacts found;
-  TRY(find_unbroken_cover(services, file, *policy, decided_at, stated.earlier_policies, found));
+  TRY(find_unbroken_cover(services, file, *policy, decided_at, {}, found));
+  if (found.earlier_policies != stated.earlier_policies) {
+    found = {};
+    TRY(find_unbroken_cover(services, file, *policy, decided_at, stated.earlier_policies, found));
+  }
   return are_days_right && stated.premium_class == policy->premium_class &&
          stated.reporter == file.claim.reporter &&
          stated.reporter_name == institution_name(services.state(), file.claim.reporter) &&

@@ -181,6 +181,7 @@ class DischargeReporter {
   void wait_for_invoices(const DischargeReport& report) const;
   void send_unsent();
   void send_unsent_later();
+  void end_kept(const Source& source, const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                const fhir::NamedCodes& named,
                                                DischargeReport& out) const;

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "fhir/dates.h"
 #include "node/discharges/prepared_report.h"
+#include "node/discharges/rejected_files.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/discharges/stay_persons.h"
 #include "node/discharges/tag_scope.h"
@@ -19,23 +19,17 @@ constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// For the insurers of a reversed stay to decide again.
 constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
 
-/// Logs the results of a kept file, because its client has already disconnected. Encounter numbers
-/// do not belong in the log.
-void log_kept(const DischargeReport& report, TimeMs arrived) {
-  std::map<std::string, std::size_t> refused;
-  std::size_t reported = 0;
-  for (const DischargeOutcome& one : report.outcomes) {
-    ++(one.outcome == "rejected" ? refused[one.code] : reported);
+/// The stays of a kept file that are not reported. An error of the file concerns all that it has.
+std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
+                                          const Result<fhir::DischargeFile>& file) {
+  if (report) return rejected_stays_of(*report);
+  const std::string code(errc_name(report.error().code));
+  if (!file) return {{{}, "", code, {}, {}}};
+  std::vector<RejectedStay> out = rejected_stays_of({{}, file->skipped, {}});
+  for (const fhir::Discharge& one : file->discharges) {
+    out.push_back({{}, one.payload.encounter_number, code, {}, {}});
   }
-  if (reported > 0)
-    spdlog::info("{} discharges that waited for the network were reported", reported);
-  if (!report.skipped.empty()) refused["a defect of the file"] = report.skipped.size();
-  for (const auto& [code, count] : refused) {
-    spdlog::warn(
-        "{} discharges that waited for the network were refused with {}; send the newest version "
-        "of the stays in the file of {} again",
-        count, code, fhir::format_time(arrived, 0));
-  }
+  return out;
 }
 
 /// The invoices of those bills that the chain takes once insurers have decided again.
@@ -117,7 +111,12 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
     source.arrived = first.value_or(source.arrived);
   }
   auto out = report_file(source);
-  if (out || !is_unanswered(out.error())) return out;
+  if (out || !is_unanswered(out.error())) {
+    const bool is_answered = out || out.error().code != Errc::busy;
+    // The report counts also if the list cannot be read; the node's warning stays then.
+    if (is_answered) (void)close_answered(services_, source.content, out);
+    return out;
+  }
   if (source.counter.is_present && source.counter.refund) return out;
   // Only the counter finds these faults, so they would not stop the kept file.
   if (!gate.found.empty()) return out;
@@ -202,15 +201,10 @@ void DischargeReporter::send_unsent() {
                     errc_name(stated.error().code));
       continue;
     }
-    const auto report = report_file({as_text(content->view()),
-                                     file.base_cost_item,
-                                     file.arrived,
-                                     true,
-                                     ok(),
-                                     kWaitMs,
-                                     *stated,
-                                     nullptr,
-                                     {.anyway = file.anyway}});
+    Source source{as_text(content->view()), file.base_cost_item, file.arrived, /*was_kept=*/true};
+    source.counter = *stated;
+    source.gate.anyway = file.anyway;
+    const auto report = report_file(source);
     if (!report && report.error().code == Errc::busy) {
       send_unsent_later();  // only a stay of this file waits
       continue;
@@ -222,7 +216,6 @@ void DischargeReporter::send_unsent() {
     }
     if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
         !awaited.empty()) {
-      log_kept(*report, file.arrived);
       spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
       awaited_[file.name] = std::move(awaited);
       send_unsent_later();
@@ -238,15 +231,30 @@ void DischargeReporter::send_unsent() {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
       continue;
     }
-    if (report) {
-      log_kept(*report, file.arrived);
-    } else {
-      spdlog::warn("discharges that waited for the network were refused: {}",
-                   report.error().context);
-    }
+    end_kept(source, report);
     stores_.unsent.forget(file);
-    forget_statement(services_, as_text(content->view()));
+    forget_statement(services_, source.content);
   }
+}
+
+/// The client of a kept file has gone. Numbers of stays do not belong in the log.
+void DischargeReporter::end_kept(const Source& source,
+                                 const Result<DischargeReport>& report) const {
+  std::vector<RejectedStay> rejected =
+      left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
+  if (report) {
+    const auto reported = std::ranges::count_if(
+        report->outcomes, [](const DischargeOutcome& one) { return one.outcome != "rejected"; });
+    if (reported > 0) {
+      spdlog::info("{} discharges that waited for the network were reported", reported);
+    }
+  }
+  std::map<std::string, std::size_t> counts;
+  for (const RejectedStay& one : rejected) ++counts[one.code];
+  for (const auto& [code, count] : counts) {
+    spdlog::warn("{} discharges that waited for the network were refused with {}", count, code);
+  }
+  list_rejected(services_, source.content, source.arrived, std::move(rejected));
 }
 
 }  // namespace baolian::node

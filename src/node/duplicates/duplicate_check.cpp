@@ -6,6 +6,7 @@
 #include <set>
 
 #include "contracts/claims/claims.h"
+#include "contracts/consent/consent.h"
 #include "contracts/state_keys.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"

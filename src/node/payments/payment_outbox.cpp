@@ -47,7 +47,7 @@ Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& sto
   return out;
 }
 
-Result<void> PaymentOutbox::order(const PaymentOrder& order) {
+Result<void> PaymentOutbox::order(const PaymentOrder& order, bool may_repeat) {
   TRY(check_instruction(order.instruction));
   const Hash& decision = order.instruction.decision;
   const std::lock_guard lock(mutex_);
@@ -69,7 +69,7 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order) {
   changes.put(kPaymentsByTime, {newest_first(fresh.ordered_at), decision}, Mark());
   store_.commit(std::move(changes));
   open_.emplace(decision, std::move(fresh));
-  never_sent_.insert(decision);
+  if (!may_repeat) never_sent_.insert(decision);
   sends_.add(decision, TimeMs{});
   return ok();
 }

@@ -83,7 +83,8 @@ class PaymentOutbox {
   /// Stores an order with the given instruction, claim and number; a later work() sends it. An
   /// existing order of this decision stays unchanged. Returns: Errc::bad_argument (see
   /// check_instruction); Errc::request_conflict if the existing order has another instruction.
-  Result<void> order(const PaymentOrder& order);
+  /// `may_repeat`: this node may have sent the order before, and lost it with its data.
+  Result<void> order(const PaymentOrder& order, bool may_repeat = false);
 
   /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
   void work(TimeMs now, const OnPaid& on_paid);

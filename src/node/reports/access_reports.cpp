@@ -16,6 +16,13 @@
 namespace baolian::node {
 namespace {
 
+/// Under Raft the leader's clock alone gives blocks their time, so only the peers can show that
+/// both are ahead.
+bool is_clock_confirmed(const NodeFacts& facts) {
+  const auto ahead_ms = own_clock_error_ms(facts);
+  return ahead_ms ? *ahead_ms <= kClockRefusesMs : facts.peers.empty();
+}
+
 constexpr std::uint64_t kLogProgramLimitMs = 5 * access_log::kMinuteMs;
 constexpr const char* kBadSyslogMessage = "access_syslog, a message of the last 24 hours";
 
@@ -101,7 +108,7 @@ void AccessReports::maintain() {
     note("access log of " + system.name, text.empty() ? ok() : fail(Errc::busy, text));
   }
   if (steady_ms() > bad_message_ms_ + access_log::kDayMs) note(kBadSyslogMessage, ok());
-  if (steady_ms() < next_sweep_ms_) return;
+  if (steady_ms() < next_sweep_ms_ || !is_clock_confirmed(monitor_.facts())) return;
   next_sweep_ms_ = steady_ms() + access_log::kHourMs;
   note("old access logs", logs_.sweep());
 }

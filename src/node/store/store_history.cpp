@@ -1,5 +1,6 @@
 #include "node/store/store_history.h"
 
+#include <algorithm>
 #include <charconv>
 
 #include "core/file.h"
@@ -29,6 +30,13 @@ Result<TimeMs> store_made_at(const ledger::RowStore& store) {
 
 Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store) {
   return plain_keys(store, kStoreGaps);
+}
+
+Result<TimeMs> store_whole_since(const ledger::RowStore& store) {
+  TRY(TimeMs out, store_made_at(store));
+  TRY(const std::vector<StoreGap> gaps, store_gaps(store));
+  for (const StoreGap& gap : gaps) out = std::max(out, gap.second);
+  return out;
 }
 
 Result<void> note_restored_store(const std::string& data_directory, TimeMs copied) {

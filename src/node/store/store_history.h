@@ -21,6 +21,9 @@ inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
 Result<TimeMs> store_made_at(const ledger::RowStore& store);
 /// Returns: as RowStore::scan().
 Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store);
+/// From when on the store has all rows; zero if it is not known to lack any. Returns: as
+/// RowStore::scan().
+Result<TimeMs> store_whole_since(const ledger::RowStore& store);
 
 /// For a restore: the store is the copy of this time.
 Result<void> note_restored_store(const std::string& data_directory, TimeMs copied);

@@ -13,6 +13,7 @@
 #include "node/store/payout_cases.h"
 #include "node/store/policy_life.h"
 #include "node/store/receipts.h"
+#include "node/store/rejected_stays.h"
 #include "node/store/reported_deaths.h"
 #include "node/store/signed_settlements.h"
 #include "node/store/store_history.h"
@@ -117,6 +118,7 @@ inline constexpr std::array kTables = {
     info_of(kBillNotes, "", true),
     info_of(kStaysOfInvoices, "", true),
     info_of(kSuperseded, "", true),
+    info_of(kRejectedStays, "", false),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),
     info_of(kStatedReceipts, "", false),

@@ -42,10 +42,15 @@ class Schedule {
     return out;
   }
 
+  bool is_empty() const {
+    const MutexLock lock(mutex_);
+    return times_.empty();
+  }
+
  private:
   static constexpr std::uint64_t kJumpMs = 1'000;
 
-  Mutex mutex_;
+  mutable Mutex mutex_;
   std::map<Key, TimeMs> times_ GUARDED_BY(mutex_);
   std::set<std::pair<TimeMs, Key>> order_ GUARDED_BY(mutex_);
   TimeMs last_ GUARDED_BY(mutex_);

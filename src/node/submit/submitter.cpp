@@ -96,14 +96,18 @@ std::vector<OperationOutcome> slice(const std::vector<OperationOutcome>& all,
   return out;
 }
 
+bool has_fresh_nonce(const ledger::Chain& chain, const OutboxRecord& record) {
+  using contracts::NonceWindow;
+  const auto window =
+      ledger::read_as<NonceWindow>(chain.state(), contracts::keys::nonce(record.sender));
+  return !window || window->ask(record.nonce) == NonceWindow::Answer::fresh;
+}
+
 /// False if the nonce is used, or if the chain refuses the transaction as it is. Then no block may
 /// ever answer it: a snapshot has replaced its block, or no pool takes it.
 bool can_take_effect(const ledger::Chain& chain, const OutboxRecord& record, TimeMs now) {
-  using contracts::NonceWindow;
   using contracts::ParameterId;
-  const auto window =
-      ledger::read_as<NonceWindow>(chain.state(), contracts::keys::nonce(record.sender));
-  if (window && window->ask(record.nonce) != NonceWindow::Answer::fresh) return false;
+  if (!has_fresh_nonce(chain, record)) return false;
   const auto& epoch = chain.epoch_at(chain.height().next());
   const std::uint64_t life_ms = contracts::parameter(epoch, ParameterId::transaction_expiry_max_ms);
   if (record.expires_at > expiry_base(chain, now) + life_ms) return false;
@@ -542,6 +546,16 @@ std::vector<Submitter::Answer> Submitter::take_late(TimeMs now) {
       answers.push_back({std::move(part.done), uncertified_error()});
     }
     flight.parts.clear();
+  }
+  // A snapshot may have replaced the block of a transaction. On an idle chain it never expires,
+  // and it would keep its key from signing.
+  for (auto at = in_flight_.begin(); at != in_flight_.end();) {
+    const auto one = at++;
+    const InFlight& flight = one->second;
+    if (flight.parts.empty() && !has_fresh_nonce(chain_, flight.record) &&
+        !chain_.find_transaction(one->first)) {
+      remove_flight(one);
+    }
   }
   return answers;
 }

@@ -16,6 +16,7 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
+import { RejectedStays } from './rejected_stays';
 import { payerWords, settleWords } from './settle_words';
 import { isAgreed } from './split';
 import { maySettle, StayOnce, waitText, withdrawnFrom } from './stay';
@@ -131,6 +132,7 @@ function List() {
       <Head title={staysTitle()} note={words.openingIsRecorded}>
         <SearchField label={words.searchStays} value={text} onSearch={setText} />
       </Head>
+      <RejectedStays />
       {!text && (
         <Tabs
           value={state}

@@ -149,6 +149,14 @@ export const words = defineWords({
   searchStays: ['住院号、证件号码、保单、理赔号或赔付金额', 'Stay, person, policy, claim or payout'],
   openingIsRecorded: ['点开查看金额，会记一次访问。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
+  rejectedStays: ['未能上报的住院', 'Stays that were not reported'],
+  rejectedAdvice: [
+    '这些文件因网络中断暂存，补报时被退回。请重新上报同一文件以查看原因，或上报更正后的账单。',
+    'These files waited for the network and were then rejected. Send the same file again to see why, or send a corrected bill.',
+  ],
+  fileArrived: ['文件接收时间', 'File arrived'],
+  rejectionCode: ['原因代码', 'Code'],
+  needsNoReport: ['无需上报', 'Needs no report'],
   noStayFound: [
     '本院没有上报过相符的住院。请核对完整号码；不能按姓名查找。',
     'This hospital has reported no such stay. Check the whole number; names find nothing.',

@@ -1,0 +1,29 @@
+/// A node that keeps a file has promised to report it. If a stay of the file is rejected later,
+/// nobody gets that answer, so the stay is listed until a person or a new bill has dealt with it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/discharges/discharge_reporter.h"
+#include "node/store/rejected_stays.h"
+
+namespace baolian::node {
+
+/// Each with its number and code; file and time are missing.
+std::vector<RejectedStay> rejected_stays_of(const DischargeReport& report);
+
+/// Durable when it returns.
+void list_rejected(const Services& services, std::string_view file, TimeMs arrived,
+                   std::vector<RejectedStay> stays);
+
+/// A client gets this answer to this file. Returns: the errors of LocalStore::scan().
+Result<void> close_answered(const Services& services, std::string_view file,
+                            const Result<DischargeReport>& answer);
+
+/// For the operator; nullopt if no stay is listed.
+std::optional<std::string> rejected_stays_warning(const LocalStore& store);
+
+}  // namespace baolian::node
