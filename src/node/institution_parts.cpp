@@ -45,6 +45,7 @@
 #include "node/store/old_files.h"
 #include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
+#include "node/store/store_history.h"
 #include "node/submit/readiness.h"
 #include "replica/replica.h"
 #include "replica/work_queue.h"
@@ -289,6 +290,9 @@ void InstitutionParts::State::report_needs() {
   needs.unable = pseudonyms.unable_evaluators();
   monitor.set_needs(std::move(needs));
   const auto own = contracts::find_institution(chain.state(), config.institution);
+  const bool is_paused =
+      own && own->is(ledger::InstitutionKind::insurer) && are_payouts_paused(*local);
+  monitor.set_problem("payouts", is_paused ? std::optional(kPayoutsPaused) : std::nullopt);
   monitor.set_lacks_keys(
       own &&
       (own->is(ledger::InstitutionKind::hospital) || own->is(ledger::InstitutionKind::pharmacy)) &&

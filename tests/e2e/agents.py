@@ -10,9 +10,8 @@ PERSON = "999999198806150011"
 
 
 def discharge(net, hospital, number):
-    """The published case as another stay with an invoice of its own."""
-    text = json.dumps(network.bundles.read("published_case"), ensure_ascii=False)
-    text = text.replace("ZY2026030500017", f"ZY{number}").replace("0000517301", f"{number:010d}")
+    """The published case as another stay with a time and an invoice of its own."""
+    text = json.dumps(network.bundles.copy_for(number, PERSON), ensure_ascii=False)
     file = pathlib.Path(net.root) / f"bundle-{number}.json"
     file.write_text(text, encoding="utf-8")
     answer = net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]

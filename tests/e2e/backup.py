@@ -122,8 +122,11 @@ def lose_store(net, policy, older):
     file = net.root / "stay-after-loss.json"
     file.write_text(json.dumps(bundles.stay(11, PERSONS[0], [("surgery", 800.0, "A")]), ensure_ascii=False), encoding="utf-8")
     claim = net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
-    network.wait_for("without the marks, an adjuster decides", 90,
-                     lambda: net.cli(f"{INSURER}-adjuster", "claim", "show", claim)["state"] == "in_review")
+
+    def shown():
+        return net.cli(f"{INSURER}-adjuster", "claim", "show", claim)
+
+    network.wait_for("without the marks, the program decides nothing", 90, lambda: "payouts are paused" in json.dumps(shown()), every=0.5)
     after = backup(net, INSURER, folder="backups-after-the-loss")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
@@ -143,6 +146,9 @@ def lose_store(net, policy, older):
         net.start(INSURER)
         network.check(len(warnings()) == count, f"{count} warnings after the restore of {made['backup']}: {warnings()}")
     network.check(net.cli(f"{INSURER}-adjuster", "policy", "manual-review")["policies"] == held, "the newest backup has the mark")
+    network.check(shown()["state"] == "opened" and "payment resume" in str(net.status(INSURER)["warnings"]), "a restore does not end the pause")
+    network.check(net.cli(f"{INSURER}-adjuster", "payment", "resume")["was_paused"], "an adjuster does")
+    network.wait_for("the claim of the marked policy goes to an adjuster", 60, lambda: shown()["state"] == "in_review")
 
 
 def lose_payee(net):

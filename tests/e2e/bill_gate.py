@@ -122,6 +122,25 @@ def cancellation_comes_first(net):
     passes(net, stay(person, "C", {"302": 500}))
 
 
+def cancelled_invoices(net):
+    def replacing(person, number, old, new):
+        bundle = stay(person, number, {old: 1000, new: 600})
+        bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
+        return bundle
+
+    person = new_person()
+    passes(net, stay(person, "P", {"1401": 1000}))
+    passes(net, replacing(person, "P", "1401", "1402"))
+    is_stopped(net, stay(person, "P", {"1401": 1000, "1402": 600}), "invoice_reversed")
+    passes(net, stay(person, "P", {"1402": 650}))
+    ask(net, f"/v1/stays/{stays_of(net, 'P')[0]['id']}/reverse", {})
+    is_stopped(net, stay(person, "P2", {"1402": 650}, last=(14, "10:00")), "invoice_reversed")
+
+    person = new_person()
+    passes(net, replacing(person, "Q", "1501", "1502"))
+    is_stopped(net, stay(person, "Q", {"1501": 1000, "1502": 600}), "invoice_reversed")
+
+
 def copies(net):
     person, later = new_person(), {"first": (10, "08:00"), "last": (5, "10:00")}
     passes(net, stay(person, "D", {"401": 5000}))
@@ -238,8 +257,8 @@ def kept_files(net):
     network.wait_for("the warning ends", 10, lambda: not is_warned())
 
 
-STORIES = [old_file, interim_bills, cancellation_comes_first, copies, wrong_person, honest_stays, one_file, two_windows, two_resident_numbers,
-           large_file, kept_files]
+STORIES = [old_file, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
+           two_resident_numbers, large_file, kept_files]
 
 
 def test(make_network, options):

@@ -194,11 +194,10 @@ def papers_around_a_late_correction(net):
     net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"),
             "--purpose", "TREAT", "--class", "bill", "--class", "document", "--form", "2026-0122")
     elsewhere = bring("bureau-officer")
-    network.check(net.cli("hospital-a-doctor", "record", "request", elsewhere)["content_base64"], "the reporter has a copy")
+    refused = net.cli("hospital-a-doctor", "record", "request", elsewhere, fine=(3,))
+    network.check("only under that claim" in refused["advice"], f"no consent opens a paper that the bureau took: {refused}")
     report(net, file_of(net, "same-person", 42001.0, number=63), fine=(3,))
     net.equal_roots()
-    copy = net.cli("hospital-a-doctor", "record", "read", elsewhere, fine=(3,))
-    network.check("corrected" in copy["advice"], f"no consent opens a copy, not even at the reporter: {copy}")
     later = bring(REGISTRAR)
     network.check(net.cli(DOCTOR, "record", "request", later)["content_base64"], "the hospital knows that the person is the same")
     report(net, file_of(net, "other-person", 42001.0, number=63, person=RIGHT), fine=(3,))

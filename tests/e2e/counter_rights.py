@@ -143,6 +143,11 @@ def keys_of_an_officer_who_left(net, claim):
     net.cli(admin, "member", "suspend", desk)
     for command in (("my", "claims"), ("claim", "withdraw", claim)):
         check("is stopped" in net.cli(A, *command, *key, fine=(3,))["message"], command)
+    elsewhere = (("bureau-officer", "claim", "withdraw", claim), ("insurer-a-registrar", "claim", "withdraw", claim),
+                 ("hospital-b-doctor", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-b"), "--purpose", "TREAT"))
+    for command in elsewhere:
+        refused = net.cli(*command, *key, fine=(3,))
+        check("is stopped" in refused["message"], f"other counters ask this node: {command} {refused}")
     check([(one["key"], one["stopped"]["member"]) for one in net.cli(A, "consent", "keys")["keys"]] == [(public, desk)], "listed")
     net.cli(A, "consent", "take-over-keys", desk[:8])
     done = net.cli("hospital-a-doctor", "claim", "withdraw", claim, *key)

@@ -92,7 +92,7 @@ class Scene:
     def __init__(self, city: City) -> None:
         self.city = city
         self.products = publish_examples(city, ["town", "indemnity"])
-        self.persons = [person_number(number) for number in range(1, 25)]
+        self.persons = [person_number(number) for number in range(1, 27)]
         self.renewing, self.twice_insured = person_number(100), person_number(101)
         self.enrol(TOWN, [*self.persons, self.twice_insured], 0, 300)
         self.enrol(TOWN, [self.renewing], 0, 49)
@@ -150,6 +150,28 @@ def copies_of_one_hospital(scene: Scene) -> None:
 
     small = scene.stay(1, 5, 3000).paid("a bill below the deductible")
     Stay(city, small.person, 1, 5, 3000, at=B).stopped("its copy, which would use up the deductible")
+
+
+def cases_of_copies(scene: Scene) -> None:
+    city = scene.city
+
+    def cases(stay: Stay) -> list[str]:
+        answer = city.ask(ADJUSTER, f"/v1/cases?claim={stay.claims[0]}")
+        return [one["case"] for one in answer["cases"]]
+
+    first = scene.stay(1, 5).paid("the first bill")
+    later = Stay(city, first.person, 31, 35, 50100, at=B).paid("a second stay")
+    later.change(1, 5, 50000).paid("a correction that lowers the payout")
+    city.wait("the case of the copy that it has made", lambda: "paid_duplicate" in cases(later))
+
+    first = scene.stay(1, 5).paid("the first bill")
+    copy = Stay(city, first.person, 1, 5, at=B)
+    copy.stopped("its copy")
+    copy.review("--verdict", "decline")
+    city.wait("the checks", lambda: city.ask(ADJUSTER, "/v1/cases")["payouts_checked"])
+    check(not cases(copy), "a declined copy is no case")
+    city.ask(f"{A}-registrar", f"/v1/stays/{first.id}/reverse", {})
+    city.wait("the case of a stay that nobody pays", lambda: "duplicate_gone" in cases(copy))
 
 
 def copies_at_one_moment(scene: Scene) -> None:
@@ -288,7 +310,7 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             probe = {"person": {"value": scene.renewing}}
             city.wait("blocks after the jump", lambda: city.try_to_ask(f"{A}-registrar", "/v1/counter/cover", probe)[0])
             for story in (copy_from_another_hospital, copies_of_one_hospital, copies_at_one_moment, stay_of_another_insurer,
-                          doubts_that_come_and_go, honest_stays, self_pay_part):
+                          doubts_that_come_and_go, cases_of_copies, honest_stays, self_pay_part):
                 story(scene)
                 print(f"{story.__name__}: ok", flush=True)
             if has_release:

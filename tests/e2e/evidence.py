@@ -61,7 +61,7 @@ def check_refusals(net, path):
     saved = net.root / "saved.json"
     saved.write_bytes(b"\xef\xbb\xbf" + text.replace("\n", "\r\n").encode() + b"\r\n")
     answer = verify(net, saved, "--language", "en")
-    network.check("Its content is unchanged" in answer and answer.endswith("VERIFIED\n"), f"an editor saved it: {answer}")
+    network.check("What it shows matches its proofs" in answer and answer.endswith("VERIFIED\n"), f"an editor saved it: {answer}")
     half = net.root / "half.json"
     half.write_text(text[:len(text) // 2], encoding="utf-8")
     answer = verify(net, half, "--language", "en", fine=(5,))

@@ -239,7 +239,8 @@ def flood_of_proposals(net):
     if net.protocol_version >= 3:
         for number in range(8 - len(of_bureau)):
             flood(number)
-        network.check("too_many_proposals" in flood(8, fine=(3,))["message"], "the chain takes eight of one institution")
+        further = [flood(8 + number, fine=(0, 3)) for number in range(len(of_bureau) + 1)]  # its earlier ones may have ended
+        network.check("too_many_proposals" in further[-1].get("message", ""), "the chain takes eight open ones of one institution")
         return
     for number in range(55):
         flood(number)

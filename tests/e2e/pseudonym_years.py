@@ -50,7 +50,8 @@ def report_without_code(net, stay, person, hospital="hospital-a"):
     claim["identifier"] = [claim["identifier"][1] | {"value": "77"}]
     file = net.root / "local.json"
     file.write_text(json.dumps(bundle))
-    return net.cli(f"{hospital}-registrar", "discharge", file, fine=None)["discharges"][0].get("code")
+    # With the option it is the chain that must know the number.
+    return net.cli(f"{hospital}-registrar", "discharge", file, "--anyway", fine=None)["discharges"][0].get("code")
 
 
 def check_consents(net, old_record):

@@ -102,7 +102,7 @@ class World:
         file = self.net.root / f"stay-{number}.json"
         file.write_text(json.dumps(self.stay(number, person, **{"diagnosis": (DIAGNOSIS, "gallstones"), **more})),
                         encoding="utf-8")
-        return self.net.cli(REGISTRAR, "discharge", file)["discharges"][0]
+        return self.net.cli(REGISTRAR, "discharge", file, "--anyway")["discharges"][0]  # all stays have the planted days
 
     def state(self, claim):
         return self.net.cli(ADJUSTER, "claim", "show", claim)["state"]
@@ -235,6 +235,9 @@ def person_routes(world):
         "GET /v1/proposals": Line("/v1/proposals"),
         "POST /v1/proposals/*": None,  # as POST /v1/claims/*/proposal; called by desk_requests.py
         "POST /v1/payments/send": Line("/v1/payments/send", {}),
+        "POST /v1/payments/resume": Line("/v1/payments/resume", {}),
+        "GET /v1/rejected-stays": Line("/v1/rejected-stays", profiles=(REGISTRAR,)),
+        "POST /v1/rejected-stays/*/close": None,
         "POST /v1/payments/outcome": None,  # needs a held order: recorded_money.py
         "GET /v1/cases": Line("/v1/cases"),
         "POST /v1/claims/*/close-case": Line(f"/v1/claims/{world.settled}/close-case", {"reason": REASON}, may_fail=True),

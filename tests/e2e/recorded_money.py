@@ -1,5 +1,6 @@
 """Only recorded money moves: a hospital refunds no assumed receipt, and an insurer checks bill and payee before each attempt at the bank."""
 
+import datetime
 import itertools
 import json
 import sys
@@ -204,14 +205,33 @@ def dead_payee(net):
     wait_for("the end of the warning", 30, lambda: "are held" not in str(net.status(stay.insurer)["warnings"]))
 
 
+def order_without_cover(net):
+    stay, file = Stay(net), net.root / "end.json"
+    stay.report_without_answer("down")
+    yesterday = bundles.today() - datetime.timedelta(days=1)
+    net.cli("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "death", "--last-day", yesterday, "--form", "S-2", "--output", file)
+    net.cli("bureau-officer", "policy", "approve", file)
+    net.cli("insurer-a-registrar", "policy", "send", file)
+    stay.order(held="overpayment")
+    close = ("claim", "close-case", stay.claim, "--reason", "身故在入院之前")
+    check("--cancel-payment" in stay.adjuster(*close, fine=(2,))["message"], "closing the case alone would release the money")
+    wait_for("the bank's answer is recorded", 60, lambda: "claim" in stay.adjuster(
+        "payment", "outcome", stay.claim, "--decision", 1, "--unpaid", fine=None), 0.5)
+    stay.adjuster(*close, "--cancel-payment")
+    stay.order(state="posted")
+    check(by_bank(net, stay.person) == 0, "nothing has left")
+
+
 def kept_files(net):
     """The amounts wait with their files, also over a restart."""
-    new, corrected = Stay(net), Stay(net)
+    new, corrected, overtaken = Stay(net), Stay(net), Stay(net)
     corrected.report_and_pay(50000)
     evaluators.stop(net, "insurer-a", "insurer-b")
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
     for file, *options in ((new.file(50000), "--paid", "30000.00"), (corrected.file(10000), "--refund", "5000.00")):
         check("keeps the file" in net.cli(CLERK, "discharge", file, *options, fine=None)["message"], "the file is kept")
+    for yuan, *options in ((10000, "--paid", "10000.00"), (6000,)):
+        net.cli(CLERK, "discharge", overtaken.file(yuan), *options, fine=(1,))
     confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
     status, answer = net.post(CLERK, f"/v1/discharges?anyway_for=ZY-DEMO-{new.number:05}", confirmed)
     check(status == 503 and "keeps the file" not in answer["message"], f"a kept file would lose the confirmation: {answer}")
@@ -220,6 +240,8 @@ def kept_files(net):
     corrected.expect(bill_version=2, to_hospital_fen=-500_000, receipt_missing=False)
     new.id = wait_for("the new stay", 60, lambda: net.cli(CLERK, "counter", "show", f"ZY-DEMO-{new.number:05}", fine=None).get("stay"), 0.5)
     new.expect(paid_fen=3_000_000, paid_is_assumed=False, due_now_fen=2_000_000)
+    lost = wait_for("the list of the clerk", 60, lambda: net.cli(CLERK, "stay", "rejected")["stays"], 0.5)
+    check([(one["number"], one["code"]) for one in lost] == [(f"ZY-DEMO-{overtaken.number:05}", "receipt_not_recorded")], lost)
 
 
 def test(make, _options):
@@ -234,10 +256,10 @@ def test(make, _options):
     net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
-    for insurer, serials in (("insurer-a", range(12)), ("insurer-b", range(20, 22))):
+    for insurer, serials in (("insurer-a", range(14)), ("insurer-b", range(20, 22))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
-    for story in (assumed_receipts, funds_stated_later, stated_receipts, wrong_person, inquiries, dead_payee, kept_files):
+    for story in (assumed_receipts, funds_stated_later, stated_receipts, wrong_person, inquiries, dead_payee, order_without_cover, kept_files):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -62,7 +62,9 @@ def serves_without_vote(net, how):
     net.equal_roots()
     text = net.root / "record.txt"
     text.write_text("a made-up record", encoding="utf-8")
-    net.cli(f"{LOST}-doctor", "record", "put", "--person", "999999198806150011", text)
+    # Its key parts may be lost too, so it needs both other evaluators.
+    network.wait_for(f"{how}: its staff can write", 60, lambda: "record" in net.cli(
+        f"{LOST}-doctor", "record", "put", "--person", "999999198806150011", text, fine=(0, 1)), every=0.5)
 
 
 def lose_log(net):

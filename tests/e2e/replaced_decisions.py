@@ -31,14 +31,14 @@ def saved(net, bundle):
     return file
 
 
-def send(net, bundle, clerk=CLERK):
+def send(net, bundle, clerk=CLERK, *options):
     """The claims by insurer."""
-    sent = net.cli(clerk, "discharge", saved(net, bundle))["discharges"][0]
+    sent = net.cli(clerk, "discharge", saved(net, bundle), *options)["discharges"][0]
     return {one["insurer"]: one["claim"] for one in sent["claims"]}
 
 
-def file_claim(net, bundle, clerk=CLERK):
-    return send(net, bundle, clerk)[net.institution("insurer-a")]
+def file_claim(net, bundle, clerk=CLERK, *options):
+    return send(net, bundle, clerk, *options)[net.institution("insurer-a")]
 
 
 def reversal(bundle):
@@ -315,7 +315,7 @@ def prescription_twice(net):
         bundles.resources(bundle, "Patient")[0]["identifier"][0]["value"] = BUYER
         for identifier in bundles.resources(bundle, "Claim")[0]["identifier"][1:]:
             identifier["value"] += str(number)
-        return file_claim(net, bundle, "hospital-b-registrar")
+        return file_claim(net, bundle, "hospital-b-registrar", "--anyway")
 
     wait(net, sale(1), 1)
     second = sale(2)
@@ -333,7 +333,7 @@ def invoice_of_a_correction(net):
     send(net, own)
     code, number = (one["value"] for one in bundles.resources(other, "Claim")[0]["identifier"][:2])
     bundles.resources(own, "Claim")[0]["identifier"][1]["value"] = number
-    send(net, own)
+    send(net, own, CLERK, "--anyway")  # it drops its first invoice
     net.equal_roots()
     found = net.cli("bureau-compliance", "audit", "invoice", "--code", code, "--number", number)["invoices"][0]
     check(len(found["doubled"]) == 2, f"the report and the correction: {found}")
@@ -361,6 +361,7 @@ def lost_store(net, corrected, overpaid, by_bank):
         one["amount_fen"] for one in net.cli(ADJUSTER, "payment", "list", fine=None).get("payments", [])), every=1)
     network.wait_for("the openings are back", 120, lambda: "local/ lacks" not in str(net.status("insurer-a")["warnings"]), every=0.5)
     check(payouts(net, overpaid) == before, "the decisions are as before")
+    net.cli(ADJUSTER, "payment", "resume")
     rest = net.cli(ADJUSTER, "claim", "money-back", overpaid, "--amount", "6000.00", "--reference", "B-2")
     check(figures(rest)[:3] == (80000, -600000, 0), f"the kept part is known: {rest}")
     send(net, reversal(bundles.stay(1, CORRECTED, [("靶向药", 27000.0, "C")])))

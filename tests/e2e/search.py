@@ -19,12 +19,12 @@ def printed(net, *arguments):
     return net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), *arguments).stdout
 
 
-def report(net, number, person, amount, stay):
+def report(net, number, person, amount, stay, *options):
     bundle = bundles.stay(number, person, [("surgery", amount, "A")])
     bundles.resources(bundle, "Encounter")[0]["identifier"][0]["value"] = stay
     file = net.root / "stay.json"
     file.write_text(json.dumps(bundle), encoding="utf-8")
-    claim = net.cli(HOSPITAL, "discharge", file)["discharges"][0]["claims"][0]["claim"]
+    claim = net.cli(HOSPITAL, "discharge", file, *options)["discharges"][0]["claims"][0]["claim"]
     network.wait_for("the payment", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed")
     return claim
 
@@ -97,7 +97,7 @@ def test(make, _):
     net.start()
     net.enrol([FIRST, SECOND], product=insured_stays.publish(net, "full-indemnity"))
     # The hospital uses the first number again.
-    claims = [report(net, 1, FIRST, 3112.9, "ZY-1"), report(net, 2, FIRST, 500.0, "ZY-2"), report(net, 3, SECOND, 70.0, "ZY-1")]
+    claims = [report(net, 1, FIRST, 3112.9, "ZY-1"), report(net, 2, FIRST, 500.0, "ZY-2"), report(net, 3, SECOND, 70.0, "ZY-1", "--anyway")]
     check_terms(net, *claims)
     check_short_ids(net, claims[0])
     check_recorded(net, claims[0])

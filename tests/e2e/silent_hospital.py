@@ -46,10 +46,8 @@ def confirm(net, claim):
     proposal.write_text(json.dumps(first))
     second = net.cli("insurer-b-reviewer", "claim", "review", claim, "--proposal", proposal)
     network.check(second["outcome"] in ("decided", "signed"), f"two persons signed: {second}")
-    wait(net, "insurer-b", claim, "paid", 180)  # the openings may still be on their way to the hospital
-    while net.cli(STATES["insurer-b"], "letter", "deliver", claim)["more"]:
-        pass
-    wait(net, "insurer-b", claim, "closed")
+    wait(net, "insurer-b", claim, "closed", 180)  # the openings may still be on their way to the hospital
+    network.check(payable(net, "insurer-b", claim) == [500_000, 500_000], "the review has a decision of its own")
 
 
 def test(make, _):

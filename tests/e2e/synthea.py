@@ -63,10 +63,10 @@ def enrol_all(net, bundles):
 
 
 def report_all(net, bundles, problem, *options):
-    """{claim: encounter number} of all discharges."""
+    """{claim: encounter number} of all discharges. Synthea lets some stays of a person overlap."""
     claims = {}
     for file in bundles.files:
-        for stay in net.cli("hospital-a-registrar", "discharge", file, *options)["discharges"]:
+        for stay in net.cli("hospital-a-registrar", "discharge", file, "--anyway", *options)["discharges"]:
             network.check(stay["outcome"] == "filed" and len(stay["claims"]) == 1, f"{file.name}: {stay}")
             network.check(stay["problems"] == [f"{problem} {SHORT}"], f"{file.name}: {stay['problems']}")
             claims[stay["claims"][0]["claim"]] = stay["encounter"]
@@ -89,9 +89,20 @@ def needs_paper(net, bundles):
     print(f"{len(bundles.files)} bundles, {len(claims)} claims wait for a paper: items_total_mismatch", flush=True)
 
 
+def accept_overlaps(net):
+    """Returns whether all claims are decided."""
+    claims = net.cli("insurer-a-adjuster", "claim", "list")["claims"]
+    for one in claims:
+        if one["state"] == "in_review":
+            doubts = net.cli("insurer-a-adjuster", "claim", "review", one["claim"], "--reason", "two stays", "--anyway", "--pay-nothing")["doubts"]
+            network.check({doubt["code"] for doubt in doubts} == {"probable_duplicate"}, f"only an overlap needs a person: {doubts}")
+    return len(claims) == CLAIMS and all(one["state"] in ("paid", "closed") for one in claims)
+
+
 def paid(net, bundles):
     terms = enrol_all(net, bundles)
     encounters = report_all(net, bundles, "base_cost_item_added", "--base-cost-item")
+    network.wait_for("an adjuster has accepted the overlapping stays", 90, lambda: accept_overlaps(net), every=0.5)
     listed = payouts.wait_all(net, "insurer-a-adjuster", CLAIMS, "closed", 90)
     policies = {claim["claim"]: claim["policy"] for claim in listed}
     bills = {bill["encounter"]: bill for bundle in bundles.read

@@ -24,7 +24,8 @@ def claim_at(net, insurer, discharge):
 
 
 def test(make, _):
-    net = make(parameters=["countersign_silence_ms=10000", "regulator_silence_ms=10000"])
+    net = make(parameters=["countersign_silence_ms=10000", "regulator_silence_ms=10000"],
+               options=["--evaluators", "bureau,hospital-b,insurer-b"])  # two of them stay
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     net.cli("bureau-officer", "catalog", "publish", insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")

@@ -168,9 +168,9 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   fmt::print(
       "- Only at a hospital: before you report new stays, send the newest bill of each stay\n"
       "  since that backup again, unchanged; also of older stays that were corrected or reversed\n"
-      "  since. An outdated version is taken as a correction.\n"
-      "- Only at an insurer: mark the policies again that adjusters decide\n"
-      "  (baolian policy manual-review), before the node starts to pay.\n"
+      "  since. The node stops a corrected stay: check the file, and send it with --anyway.\n"
+      "- Only at an insurer: payouts are paused. Enter payees, deaths and marks for manual review\n"
+      "  since that backup again; then an adjuster runs 'baolian payment resume'.\n"
       "- If the other nodes got new keys since that backup, set network_card: docs/operations.md,\n"
       "  A lost disk.\n"
       "- One-time codes are not restored: persons who lost theirs get new ones.\n");

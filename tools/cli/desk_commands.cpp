@@ -249,6 +249,17 @@ void add_desk_commands(CLI::App& app, Context& context) {
     show(context, context.post("/v1/payments/send", json::object()),
          "payments sent: {sent:d}; 'payment list' shows the answers\n");
   });
+  auto* resume = app.get_subcommand("payment")->add_subcommand(
+      "resume", "Let the node decide and pay again after a restore or a repair");
+  resume->footer(
+      "The node has lost what staff entered since its backup. First name the payees again\n"
+      "('policy payee'), record the deaths ('policy end') and mark the policies that adjusters\n"
+      "decide ('policy manual-review').\n\nExample:\n  baolian payment resume");
+  resume->callback([&context] {
+    show(context, context.post("/v1/payments/resume", json::object()), [](const json& answer) {
+      fmt::print("{}\n", answer["was_paused"] ? "payouts go on" : "payouts were not paused");
+    });
+  });
 }
 
 }  // namespace baolian::cli

@@ -413,6 +413,9 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"cover_ends_in_stay", "the cover ended during the stay"},
       {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
       {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
+      {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
+      {"duplicate_gone",
+       "declined as a duplicate, but the other bill is gone; a review corrects it"},
       {"own_stay", "own stay under own policy: settle it outside the network"}};
   const auto cause = causes.find(text_at(one, "case"));
   if (cause == causes.end()) return std::nullopt;
@@ -515,12 +518,15 @@ void add_close_case(CLI::App& group, Context& context) {
   const auto is_same =
       add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
   const auto in_full = add_switch(*close, "--pay-in-full", "send a held bank order unchanged");
+  const auto cancels =
+      add_switch(*close, "--cancel-payment", "cancel the bank order that this case holds");
   const auto name = std::make_shared<std::string>();
   close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
-  close->callback([id, reason, is_same, in_full, name, &context] {
+  close->callback([id, reason, is_same, in_full, cancels, name, &context] {
     json body = {{"reason", *reason}};
     if (!name->empty()) body["case"] = *name;
     if (*in_full) body["pay_in_full"] = true;
+    if (*cancels) body["cancel_payment"] = true;
     if (*is_same) body["same_person"] = true;  // older nodes refuse the field
     show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
       print_filled(answer, "case of {claim} closed\n");

@@ -338,8 +338,9 @@ void print_report(const ledger::EvidenceReport& report, const VerifyOptions& opt
   }
   if (is_resaved) {
     fmt::print("\n{}\n",
-               is_english ? "Another program has saved this file again. Its content is unchanged."
-                          : "该文件曾被其他程序另存，内容未变。");
+               is_english
+                   ? "Another program has saved this file again. What it shows matches its proofs."
+                   : "该文件曾被其他程序另存，所示内容与证明一致。");
   }
   fmt::print("\n{}\n", is_english ? "VERIFIED" : "验证通过");
 }

@@ -82,7 +82,8 @@ def renew_node_key(consortium: Consortium, host: Host, reason: str, *options: ob
 
 def votes(host: Host) -> bool:
     status = host.status()
-    return status.get("role") == "validator" and status["ready"] and not says_not_voting(status)
+    has_quorum = status.get("ready") or status.get("reason") == "no_evaluators"
+    return status.get("role") == "validator" and bool(has_quorum) and not says_not_voting(status)
 
 
 def says_not_voting(status: dict[str, Any]) -> bool:

@@ -261,7 +261,9 @@ std::string EvidenceReport::for_whom(const FactGroup& facts) const {
   }
   const bool is_asked =
       value_of(facts, "trigger") == "audit" && value_of(facts, "mode") == "automatic";
-  return is_asked ? pick({" for a person who asked", "，应本机构人员的查询"}) : "";
+  return is_asked ? pick({" for a person who asked (NOT NAMED in this file)",
+                          "，应本机构人员的查询（本文件未载明查询人）"})
+                  : "";
 }
 
 std::string EvidenceReport::what(const FactGroup& facts) const {

@@ -10,6 +10,7 @@
 #include "node/claims/held_payments.h"
 #include "node/records/record_access.h"
 #include "node/store/letter.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -144,6 +145,20 @@ Result<std::string> send_payments(const ApiCall& call) {
   return json{{"sent", call.node.payments.send_now()}}.dump();
 }
 
+Result<std::string> resume_payouts(const ApiCall& call) {
+  const LocalStore& store = call.services.store;
+  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
+  if (!pauses.empty()) {
+    const api::StaffAction action{call, "payment resume", ""};
+    TRY(action.log());
+    Changes changes;
+    for (const TimeMs at : pauses) changes.erase(kPayoutPauses, at);
+    store.commit(std::move(changes));
+    call.node.payments.send_now();
+  }
+  return json{{"was_paused", !pauses.empty()}}.dump();
+}
+
 /// Only for a held order: the payment service answers for all others.
 Result<std::string> record_payment_outcome(const ApiCall& call) {
   TRY(const ClaimId claim, api::id_member<ClaimId>(call.body, "claim"));
@@ -191,6 +206,12 @@ std::vector<ApiRoute> payment_routes() {
        .roles = {Role::claims_adjuster},
        .answer = "sent:int",
        .handler = send_payments},
+      {.method = "POST",
+       .path = "/v1/payments/resume",
+       .summary = "Ends the pause of payouts that follows a restore or a repair.",
+       .roles = {Role::claims_adjuster},
+       .answer = "was_paused:bool",
+       .handler = resume_payouts},
       {.method = "POST",
        .path = "/v1/payments/outcome",
        .summary = "Records whether the bank has paid an order that is held without an answer.",

@@ -109,6 +109,30 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
   return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
 }
 
+/// Only the node that has registered a key knows whether it is stopped. A revocation withdraws a
+/// right, so it waits for nobody.
+Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar, const PublicKey& key,
+                                              const PersonRequest& act) {
+  const auto institution = services_.members().institution(registrar);
+  const bool is_revocation = act.act == AttestedAct::revoke;
+  if (registrar == services_.self || is_revocation || !institution ||
+      !attestor_at(services_, *institution)) {
+    return ok();
+  }
+  const AttestRequest request{
+      {}, crypto::random_id<RequestId>(), kAsksAboutKey, to_bytes(key.view()), {}};
+  asking_.expect(request.request, registrar);
+  services_.send(registrar, encode(request));
+  const auto reply = asking_.wait(request.request, kAskTimeoutMs);
+  if (!reply) {
+    return fail(Errc::timed_out, institution_name(services_.state(), registrar) +
+                                     " must confirm this key, and its node did not answer; try "
+                                     "again later, or use a signed form");
+  }
+  if (reply->reason == kKeyIsStopped) return fail(Errc::not_authorized, kKeyIsStopped);
+  return ok();
+}
+
 Result<void> AttestationClient::attest_signature(ledger::Operation& operation, std::string number) {
   const auto signature = std::ranges::find(operation.cosignatures, ledger::Capacity::person,
                                            &ledger::Cosignature::capacity);
@@ -126,15 +150,20 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   TRY(const PersonRequest act, act_in(services_, operation));
   const bool is_to_hospital = act.act == AttestedAct::consent && act.subject.is_care();
   const auto registered = key_of_subject(services_, act.subject);
-  if (registered && registered->key == signature->key && !is_to_hospital) return ok();
+  const bool is_of_subject = registered && registered->key == signature->key;
+  if (is_of_subject) TRY(ask_registrar(registered->attested_by, signature->key, act));
+  if (is_of_subject && !is_to_hospital) return ok();
   if (number.empty())
     number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));
   const SignedByPerson shown{{}, number, *signature};
   if (!number.empty() && attestor_.may_attest_for(act.affected)) {
-    TRY(attestor_.check_signed(services_.self, operation, shown));
+    TRY(const InstitutionId registrar, attestor_.check_signed(services_.self, operation, shown));
+    if (!is_of_subject) TRY(ask_registrar(registrar, signature->key, act));
     *signature = own(services_, operation);
     return ok();
   }
+  // The bureau knows its own keys, and a hospital's key serves only the claims of that hospital.
+  if (!is_of_subject) TRY(ask_registrar(act.reporter, signature->key, act));
   auto attestor = find_bureau(services_);
   const auto consent =
       contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act.about));

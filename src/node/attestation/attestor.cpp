@@ -153,13 +153,18 @@ Result<ShownForms> Attestor::open_forms(BytesView sealed) const {
 // Whole operations, which the asking institution sends itself -------------------------------------
 
 AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequest& request) {
+  if (request.kind == kAsksAboutKey && request.content.size() == PublicKey::kSize) {
+    const bool works = check_not_stopped(PublicKey::from(request.content)).has_value();
+    return {{}, request.request, std::nullopt, works ? "this key works" : kKeyIsStopped};
+  }
   ledger::Operation operation;
   operation.kind = request.kind;
   operation.content = request.content;
   const auto checked = [&]() -> Result<void> {
     const auto opened = crypto::open_sealed(services_.keys.vault_encryption(), request.evidence);
     if (const auto shown = decode<SignedByPerson>(opened ? opened->view() : BytesView())) {
-      return check_signed(from, operation, *shown);
+      TRY(check_signed(from, operation, *shown));
+      return ok();
     }
     TRY(const ShownForms forms, open_forms(request.evidence));
     if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
@@ -266,9 +271,7 @@ Result<void> Attestor::check_not_stopped(const PublicKey& key) const {
   if (!registrar) return ok();
   TRY(const bool has_officer, has_key_officer(services_, *registrar));
   if (has_officer) return ok();
-  return fail(Errc::not_authorized,
-              "this key is stopped: the employee who registered it is not, or no longer, a data "
-              "officer. Register a new key at the counter");
+  return fail(Errc::not_authorized, kKeyIsStopped);
 }
 
 Result<ledger::Cosignature> Attestor::sign_own(const ledger::Operation& operation,

@@ -25,6 +25,13 @@ namespace baolian::node {
 
 struct SignedByPerson;
 
+/// An AttestRequest of this kind has a person's key as its content. The node that has registered
+/// the key refuses with kKeyIsStopped if it is stopped, and with another reason if it is not.
+inline constexpr std::uint16_t kAsksAboutKey = 0;
+inline constexpr const char* kKeyIsStopped =
+    "this key is stopped: the employee who registered it is not, or no longer, a data officer. "
+    "Register a new key at the counter";
+
 class Attestor {
  public:
   /// Services and notices must outlive the attestor. A node without an attestor key has an attestor
@@ -52,9 +59,9 @@ class Attestor {
   Result<ledger::Cosignature> sign_own(const ledger::Operation& operation, const ShownForms& forms);
 
   /// Checks that the person's own key signed a consent or request which `from` will send, and keeps
-  /// that signature. Returns: Errc::not_authorized; the errors of Pseudonyms::find().
-  Result<void> check_signed(const InstitutionId& from, const ledger::Operation& operation,
-                            const SignedByPerson& shown);
+  /// that signature. Returns: the institution that has registered the key; Errc::not_authorized; the errors of Pseudonyms::find().
+  Result<InstitutionId> check_signed(const InstitutionId& from, const ledger::Operation& operation,
+                                     const SignedByPerson& shown);
   /// Issues a one-time code and sets the times of `authorization`. Requires: can_attest(). Returns:
   /// Errc::not_authorized if this institution itself would benefit; Errc::io_failed.
   Result<std::string> give_code(Authorization authorization);

@@ -44,8 +44,9 @@ Result<void> Attestor::count_signature(const InstitutionId& from) {
   return fail(Errc::busy, "this institution has brought too many signatures of persons today");
 }
 
-Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Operation& operation,
-                                    const SignedByPerson& shown) {
+Result<InstitutionId> Attestor::check_signed(const InstitutionId& from,
+                                             const ledger::Operation& operation,
+                                             const SignedByPerson& shown) {
   TRY(require_key());
   TRY(const PersonRequest act, act_in(services_, operation));
   // One text for all causes: the sender must not learn whose a pseudonym is.
@@ -84,7 +85,7 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   if (is_consent) remember_consent(act.subject, *number);
   services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
                       {{}, *number, signature});
-  return ok();
+  return key->attested_by;
 }
 
 Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequest& request,

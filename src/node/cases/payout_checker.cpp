@@ -80,7 +80,9 @@ void PayoutChecker::look_at_stay_of(const ClaimId& claim) {
     look_at(named->policy);
     // Its expenses concern a policy that follows in the same year.
     const auto policy = contracts::find_policy(services_.state(), named->policy);
-    if (policy && policy->life.ended_at != TimeMs{}) changed_.add(named->policy, services_.clock());
+    // Its corrected bill may be the original of a copy under another policy.
+    const bool is_ended = policy && policy->life.ended_at != TimeMs{};
+    if (is_ended || named->payload.version > 1) changed_.add(named->policy, services_.clock());
   }
   for (const auto& one : claims::claims_of_stay(services_.state(), named->encounter)) {
     if (one.claim.insurer() == services_.self) look_at(one.claim.policy);

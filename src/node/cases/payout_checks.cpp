@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 #include "claims/claim_rows.h"
 #include "claims/year_replay.h"
@@ -9,8 +10,10 @@
 #include "crypto/hash.h"
 #include "node/claims/claim_adjudicator.h"
 #include "node/claims/term_facts.h"
+#include "node/duplicates/duplicate_check.h"
 #include "node/pseudonyms/person_policies.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/compared_bills.h"
 #include "node/store/policy_life.h"
 #include "node/store/posted_openings.h"
 #include "node/store/tables.h"
@@ -371,11 +374,42 @@ bool is_plain(const PolicyYear& year) {
          std::ranges::none_of(year.paid, is_special);
 }
 
+/// A payout may always fall, so the program pays a copy that a lowering correction has made. And
+/// no decision follows when the original of a declined copy is reversed.
+Result<void> check_duplicate(const PolicyYear& year, const PaidClaim& claim,
+                             std::vector<PayoutCase>& out) {
+  const Services& services = year.services;
+  TRY(const auto compared, services.store.get(kComparedBills, claim.own.id));
+  if (!compared || !compared->is_duplicate || !claim.is_current() ||
+      compared->bill_version != claim.payout.payload_version) {
+    return ok();
+  }
+  TRY(const KeptDecision kept,
+      find_posted(services.store, services.state(), claim.own.id, claim.payout.number));
+  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  const std::uint64_t paid = decision.payable - decision.kept();
+  const auto& ruling = kept.file.ruling;
+  const bool is_declined = ruling && ruling->verdict == contracts::ReviewDecision::decline;
+  if (paid > 0 ? ruling.has_value() : !is_declined) return ok();
+  TRY(const Policies same, policies_of_same_person(services, year.id));
+  std::set<PolicyId> policies = {year.id};
+  for (const auto& one : same) policies.insert(one.first);
+  TRY(const bool is_duplicate,
+      is_still_duplicate(services, claim.own, *compared, std::move(policies)));
+  if (is_duplicate != (paid > 0)) return ok();
+  const auto kind = is_duplicate ? PayoutCaseKind::paid_duplicate : PayoutCaseKind::duplicate_gone;
+  out.push_back({kind, cause_of(kind, claim.own.id, compared->bill_version), paid});
+  return ok();
+}
+
 Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
   const Services& services = year.services;
   TRY(year.of_product, policies_of_same_person(services, year.id));
   std::erase_if(year.of_product,
                 [&](const auto& one) { return one.second.product != year.policy.product; });
+  for (const PaidClaim& one : year.paid) {
+    TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
+  }
   if (is_plain(year)) return ok();
   const auto row =
       contracts::find_product(services.state(), year.policy.product, year.policy.product_version);

@@ -19,6 +19,7 @@
 #include "node/store/commitment_openings.h"
 #include "node/store/old_files.h"
 #include "node/store/staff_note.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 #include "node/submit/idempotent_submission.h"
 #include "node/submit/readiness.h"
@@ -62,16 +63,6 @@ bool was_reported_before_enrolment(const ledger::Chain& chain, const CaseFile& f
              contracts::ClaimsReport::kKind, is_of_stay, TimeMs{policy->enrolled_at.value - kDayMs},
              policy->enrolled_at);
   return is_before;
-}
-
-/// The marks of policies that staff decides may be lost with the local store. The limit lets an
-/// insurer without a backup go on.
-bool may_have_lost_mark(const Services& services, const PolicyId& id) {
-  constexpr std::uint64_t kTimeToRestoreMs = 7 * 24 * 3'600'000ULL;
-  const std::optional<TimeMs> lost = lost_at(services.store);
-  if (!lost || services.clock() >= *lost + kTimeToRestoreMs) return false;
-  const auto policy = contracts::find_policy(services.state(), id);
-  return policy && policy->enrolled_at < *lost;
 }
 
 /// Whether the state changed since the decision was computed. It is then computed again.
@@ -162,8 +153,7 @@ void keep_from_program(const Services& services, const CaseFile& file,
       std::ranges::any_of(file.encounter.invoices, is_doubled)) {
     return leave_to_person(decision, ReasonCode::invoice_doubled);
   }
-  if (services.store.has(kHeldPolicies, claim.policy) ||
-      may_have_lost_mark(services, claim.policy)) {
+  if (services.store.has(kHeldPolicies, claim.policy)) {
     return leave_to_person(decision, ReasonCode::policy_under_review);
   }
   if (is_corrected_too_late(services.state(), claim.encounter)) {
@@ -345,6 +335,10 @@ void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Pro
 
 /// While the hospital's node is away, nothing changes before another one may sign.
 void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& result) {
+  constexpr std::uint64_t kPausedMs = 2'000;
+  if (!result && result.error().context == kPayoutsPaused) {
+    return work_.end(step, result, services_.clock() + kPausedMs);
+  }
   const bool is_unsigned = !result && result.error().code == kNotSignedYet;
   std::optional<TimeMs> again = is_unsigned ? signatures_.next_step_at(step.claim) : std::nullopt;
   const auto claim = again ? contracts::find_claim(services_.state(), step.claim) : std::nullopt;
@@ -360,6 +354,7 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
   if (!rows || services_.clock() < rows->earlier_payer_until) return Progress::done;
   const bool is_again = may_pay_otherwise(services_, *rows);
   if (rows->claim.phase != ClaimPhase::opened && !is_again) return Progress::done;
+  if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
   std::shared_ptr<PolicyTurn> turn = PolicyTurn::if_free(*this, rows->claim.policy, id);
   if (!turn) return Progress::waits;
   const Hash grounds = is_again ? grounds_of_payout(services_, *rows) : Hash{};

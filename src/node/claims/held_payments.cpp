@@ -7,6 +7,8 @@
 #include "node/correspondence/claimant_index.h"
 #include "node/payments/payee.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/payout_cases.h"
+#include "node/store/store_history.h"
 
 namespace baolian::node {
 namespace {
@@ -39,6 +41,13 @@ Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
   return open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
 }
 
+Result<bool> has_overpayment_case(const Services& services, const ClaimId& claim) {
+  TRY(const auto stored, services.store.get(kPayoutCases, claim));
+  return stored && std::ranges::any_of(stored->cases, [&](const PayoutCase& one) {
+           return holds_orders(one.kind) && !services.store.has(kClosedPayoutCases, one.cause);
+         });
+}
+
 Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows& rows,
                                const PaymentOrder& order) {
   TRY(std::string insured, ClaimantIndex(services.store).find(rows.id));
@@ -53,10 +62,16 @@ Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows
 }  // namespace
 
 OrderCheck check_order(const Services& services, const PaymentOrder& order) {
-  if (!is_open_order(order) || !services.rules().has_settlement) return {};
+  if (!is_open_order(order)) return {};
+  if (are_payouts_paused(services.store)) return {Hold::paused};
+  if (!services.rules().has_settlement) return {};
   const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
   if (!rows) return {};
   if (const Hold hold = hold_for_bill(services, *rows, order); hold != Hold::none) return {hold};
+  const Result<bool> pays_too_much = has_overpayment_case(services, order.claim);
+  if (!pays_too_much || *pays_too_much) {
+    return {pays_too_much ? Hold::overpayment : Hold::unreadable};
+  }
   const Result<OrderCheck> out = check_payee(services, *rows, order);
   return out ? *out : OrderCheck{Hold::unreadable};
 }
@@ -69,6 +84,8 @@ std::string hold_text(Hold hold, const PaymentOrder& order) {
       "held, because the payee has died: name the heir with 'baolian policy payee'",
       "held, because another payee was named",
       "held, because this node cannot read payee or payout: see 'baolian node status'",
+      "held after a loss of data: see 'baolian payment resume'",
+      "held, because a case says that it pays too much: see 'baolian claim cases'",
   });
   static_assert(kTexts.size() == enum_names(Hold{}).size());
   return std::string(kTexts[static_cast<std::size_t>(hold)]) +
@@ -82,6 +99,27 @@ bool has_held_order(const Services& services, const PaymentOutbox& payments,
   return std::ranges::any_of(orders_of(payments, rows), [&](const PaymentOrder& one) {
     return hold_for_bill(services, rows, one) != Hold::none;
   });
+}
+
+Result<void> decide_on_open_orders(PaymentOutbox& payments, const claims::ClaimRows& rows,
+                                   bool pays, bool cancels) {
+  std::vector<PaymentOrder> open = orders_of(payments, rows);
+  std::erase_if(open, [](const PaymentOrder& one) { return !is_open_order(one); });
+  if (open.empty() && cancels) return fail(Errc::bad_argument, "this claim has no open bank order");
+  if (open.empty() || (pays && !cancels)) return ok();
+  if (pays == cancels) {
+    return fail(Errc::bad_argument,
+                "the money has not left yet: a bank order of this claim is held. Close the case "
+                "with either --cancel-payment or --pay-in-full");
+  }
+  if (!std::ranges::all_of(open, &PaymentOrder::is_known_unpaid)) {
+    return fail(Errc::bad_argument,
+                "the order may have been paid: ask the bank, then run 'baolian payment outcome'");
+  }
+  for (const PaymentOrder& one : open) {
+    TRY(payments.lower(one.instruction.decision, one.instruction.amount));
+  }
+  return ok();
 }
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,

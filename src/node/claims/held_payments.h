@@ -18,6 +18,11 @@ std::string hold_text(Hold hold, const PaymentOrder& order);
 bool has_held_order(const Services& services, const PaymentOutbox& payments,
                     const claims::ClaimRows& rows);
 
+/// Before a case that holds orders is closed. Returns: Errc::bad_argument unless the adjuster either
+/// `pays` or `cancels` the claim's open orders, or if one that is to be cancelled may be paid.
+Result<void> decide_on_open_orders(PaymentOutbox& payments, const claims::ClaimRows& rows,
+                                   bool pays, bool cancels);
+
 /// Lowers held orders that are known to be unpaid until the claim's orders are together `limit`
 /// below its decisions, as far as they reach. Returns by how much they are below.
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,

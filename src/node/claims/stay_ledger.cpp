@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/payout.h"
@@ -13,6 +12,7 @@
 #include "node/store/receipts.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
+#include "node/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
@@ -191,9 +191,7 @@ StayLedger::StayLedger(const Services& services)
     : services_(services), earlier_run_ends_(services.clock() + kCounterSignatureMs) {}
 
 Result<claims::PayoutTerms> StayLedger::terms(const EncounterId& stay, const ClaimId& claim) {
-  std::unique_lock lock(mutex_);
-  has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
-  lock.unlock();
+  const auto locked = stays_.lock({stay});
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
   return account.terms_of(claim);
@@ -201,8 +199,7 @@ Result<claims::PayoutTerms> StayLedger::terms(const EncounterId& stay, const Cla
 
 Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout& payout,
                                std::uint16_t number, TimeMs now) {
-  std::unique_lock lock(mutex_);
-  has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
+  const auto locked = stays_.lock({stay});
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
   if (const auto checked = account.check(payout); !checked) {
@@ -214,6 +211,7 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
     if (payout.payee == claims::PayeeKind::institution) watch_stay(services_, stay);
     return false;
   }
+  const std::lock_guard lock(mutex_);
   std::erase_if(signed_,
                 [&](const auto& one) { return one.second.not_after + kLastBlockMs < now; });
   signed_.emplace(stay, Signature{{payout.claim, number}, now + kCounterSignatureMs});
@@ -221,8 +219,7 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
 }
 
 void StayLedger::answered(const EncounterId& stay) {
-  std::unique_lock lock(mutex_);
-  has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
+  const auto locked = stays_.lock({stay});
   const auto receipt = or_throw(services_.store.get(kCounterReceipts, stay));
   if (receipt && receipt->unanswered_in == this_run())
     services_.store.erase(kCounterReceipts, stay);
@@ -230,9 +227,8 @@ void StayLedger::answered(const EncounterId& stay) {
 
 Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
                                bool is_above_bill) {
+  const auto locked = stays_.lock({stay});
   std::unique_lock lock(mutex_);
-  has_left_.wait(lock, [&] { return !leaving_.contains(stay); });
-  leaving_.insert(stay);
   std::vector<Signature> signatures;
   for (auto [at, end] = signed_.equal_range(stay); at != end; ++at)
     signatures.push_back(at->second);
@@ -242,23 +238,21 @@ Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64
     signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
   }
   wait_for(signatures);
-  const Result<void> out = write_receipt(stay, paid, is_above_bill);
-  lock.lock();
-  leaving_.erase(stay);
-  has_left_.notify_all();
-  return out;
+  return write_receipt(stay, paid, is_above_bill);
 }
 
 void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
-  using namespace std::chrono;
-  const auto end = steady_clock::now() + milliseconds(kCounterSignatureMs + kLastBlockMs);
-  const auto is_on_its_way = [&](const Signature& one) {
-    const auto claim = contracts::find_claim(services_.state(), one.decision.claim);
-    return claim && claim->next_decision <= one.decision.number &&
-           services_.clock() < one.not_after + kLastBlockMs;
-  };
-  while (steady_clock::now() < end && std::ranges::any_of(signatures, is_on_its_way)) {
-    std::this_thread::sleep_for(milliseconds(10));
+  const auto began = std::chrono::steady_clock::now();
+  const TimeMs now = services_.clock();
+  for (const Signature& one : signatures) {
+    const std::uint64_t left_ms = std::max(one.not_after + kLastBlockMs, now).value - now.value;
+    const auto has_arrived = [&] {
+      const auto claim = contracts::find_claim(services_.state(), one.decision.claim);
+      return !claim || claim->next_decision > one.decision.number;
+    };
+    services_.submitter.wait_until(
+        has_arrived,
+        began + std::chrono::milliseconds(std::min(left_ms, kCounterSignatureMs + kLastBlockMs)));
   }
 }
 

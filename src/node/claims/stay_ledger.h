@@ -7,7 +7,6 @@
 /// Threads: safe for concurrent use. While a patient leaves, questions about that stay wait.
 #pragma once
 
-#include <condition_variable>
 #include <map>
 #include <mutex>
 #include <set>
@@ -15,6 +14,7 @@
 #include "claims/patient_account.h"
 #include "node/base/services.h"
 #include "node/store/stored_bills.h"
+#include "node/submit/key_locks.h"
 
 namespace baolian::node {
 
@@ -91,9 +91,8 @@ class StayLedger {
   const Services& services_;
   /// Signatures of an earlier run are not known here, and have expired by this time.
   const TimeMs earlier_run_ends_;
-  std::mutex mutex_;  // guards the members below
-  std::condition_variable has_left_;
-  std::set<EncounterId> leaving_;
+  KeyLocks<EncounterId> stays_;
+  std::mutex mutex_;  // guards the member below
   std::multimap<EncounterId, Signature> signed_;
 };
 

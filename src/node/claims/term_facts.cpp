@@ -7,7 +7,7 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
-#include "node/policies/policy_days.h"
+#include "node/pseudonyms/policy_days.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/record_access.h"
 #include "node/store/commitment_openings.h"

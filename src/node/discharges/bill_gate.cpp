@@ -52,30 +52,54 @@ bool may_be_lost_version(const StayHistory& stay, const contracts::ClaimPayload&
   return open == stay.totals->versions.front().open && open != stay.totals->versions.back().open;
 }
 
-/// The first invoice of the bill that was reversed with its stay, or cancelled before its report.
-std::optional<std::string> reversed_invoice(const Services& services, const ReportedStays& reported,
-                                            const std::optional<StayHistory>& stay,
-                                            const fhir::Discharge& discharge) {
+/// Whether an earlier version of this stay of the person has the invoice, and the newest has not.
+Result<bool> has_given_up(const Services& services, const ReportedStays& reported,
+                          const EncounterId& id, const std::string& person,
+                          const std::string& bare) {
+  const auto stay = contracts::find_encounter(services.state(), id);
+  if (!stay || stay->reporter != services.self) return false;
+  TRY(const auto totals, services.store.get(kBillTotals, stay->record_list));
+  if (!totals || totals->bills.empty() || reported.facts_of_report(id, *stay).person != person) {
+    return false;
+  }
+  const auto has_it = [&](const Hash& version) { return reported.has_invoice(version, bare); };
+  return std::ranges::any_of(totals->bills, has_it) &&
+         (stay->invoices.empty() || !has_it(totals->bills.back()));
+}
+
+/// The first invoice of the bill that was cancelled, replaced or reversed, under whatever stay
+/// number. One that the reported bill has does not count: a person has accepted it.
+Result<std::optional<std::string>> reversed_invoice(const Services& services,
+                                                    const ReportedStays& reported,
+                                                    const std::optional<StayHistory>& stay,
+                                                    const fhir::Discharge& discharge) {
   const contracts::ClaimPayload& bill = discharge.payload;
-  if (stay && !stay->report.state.invoices.empty()) return std::nullopt;
   const StayFacts outline = outline_of(services, bill, discharge.numbered_by_id);
-  const bool has_versions = stay && stay->totals && stay->facts.person == outline.person;
+  const bool is_reported = stay && !stay->report.state.invoices.empty();
   for (const contracts::Invoice& invoice : bill.invoices) {
     const std::string bare = bare_number(invoice.number);
-    const auto had_it = [&](const Hash& version) { return reported.has_invoice(version, bare); };
-    if (services.store.has(kSuperseded, cancelled_invoice_name(services, bill, bare)) ||
-        (has_versions && outline.numbers.contains(bare) &&
-         std::ranges::any_of(stay->totals->bills, had_it))) {
-      return invoice.number;
+    if (is_reported && (!stay->facts.bill || reported.has_invoice(*stay->facts.bill, bare))) {
+      continue;
+    }
+    if (services.store.has(kSuperseded, cancelled_invoice_name(services, bill, bare))) {
+      return std::optional(invoice.number);
+    }
+    if (!outline.numbers.contains(bare)) continue;
+    TRY(std::set<EncounterId> stays, stays_of_invoice(services, bare));
+    if (stay) stays.insert(stay->report.encounter);
+    for (const EncounterId& id : stays) {
+      TRY(const bool is_given_up, has_given_up(services, reported, id, outline.person, bare));
+      if (is_given_up) return std::optional(invoice.number);
     }
   }
-  return std::nullopt;
+  return std::optional<std::string>();
 }
 
 /// The best reason to think that a newer file has replaced this one.
-std::optional<BillFault> outdated_fault(const Services& services, const ReportedStays& reported,
+std::optional<BillFault> outdated_fault(const Services& services,
                                         const std::optional<StayHistory>& stay,
-                                        const fhir::Discharge& discharge) {
+                                        const fhir::Discharge& discharge,
+                                        const std::optional<std::string>& reversed) {
   const contracts::ClaimPayload& bill = discharge.payload;
   const Hash hash = hashes_of(bill).bill;
   // All reversals of a stay have one hash.
@@ -93,9 +117,9 @@ std::optional<BillFault> outdated_fault(const Services& services, const Reported
                      "this is an interim bill, and the final bill is reported",
                      "这是中途结算账单，而出院结算账单已经上报"};
   }
-  if (const auto number = reversed_invoice(services, reported, stay, discharge)) {
-    return BillFault{"invoice_reversed", "invoice " + *number + " of this bill was reversed",
-                     "该账单的票据 " + *number + " 已冲红或作废"};
+  if (reversed) {
+    return BillFault{"invoice_reversed", "invoice " + *reversed + " of this bill was reversed",
+                     "该账单的票据 " + *reversed + " 已冲红或作废"};
   }
   if (!stay || !may_be_lost_version(*stay, bill)) return std::nullopt;
   return BillFault{
@@ -132,7 +156,8 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                      "该次就诊已更正为他人；请先将他人的账单冲红，否则会重复赔付"});
     }
   }
-  if (auto outdated = outdated_fault(services, reported, stay, discharge)) {
+  TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
+  if (auto outdated = outdated_fault(services, stay, discharge, reversed)) {
     out.push_back(*std::move(outdated));
   }
   if (!stay || !stay->totals) return out;
@@ -215,6 +240,10 @@ void BillGate::keep_overtaken(const Locked&, const contracts::ClaimPayload& bill
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
   Changes changes;
   for (const std::string& number : cancellation.void_invoices) {
+    const auto is_issued_again = [&](const contracts::Invoice& one) {
+      return bare_number(one.number) == bare_number(number);
+    };
+    if (std::ranges::any_of(cancellation.payload.invoices, is_issued_again)) continue;
     changes.put(kSuperseded,
                 cancelled_invoice_name(services_, cancellation.payload, bare_number(number)),
                 Mark());

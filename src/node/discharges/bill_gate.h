@@ -60,7 +60,7 @@ class BillGate {
 
   /// A newer file has replaced this bill before it was reported.
   void keep_overtaken(const Locked& locked, const contracts::ClaimPayload& bill) const;
-  /// This file cancels invoices of a stay that has no report.
+  /// This file may cancel invoices that were never reported, and whose file is still to come.
   void keep_cancelled(const Locked& locked, const fhir::Discharge& cancellation) const;
 
  private:

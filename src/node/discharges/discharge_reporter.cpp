@@ -380,6 +380,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
   if (!has_passed) return out;
+  if (!earlier) gate_.keep_cancelled(locked, discharge);
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);

@@ -149,10 +149,8 @@ Result<std::set<EncounterId>> candidates_of(const Services& services, const Repo
   asked.numbers.insert(bill.replaced.begin(), bill.replaced.end());
   std::set<EncounterId> out = reported.stays_of_person(asked);
   for (const std::string& number : asked.numbers) {
-    if (number.empty()) continue;
-    TRY(const auto rows,
-        services.store.scan_of(kStaysOfInvoices, invoice_number_name(services, number)));
-    for (const auto& row : rows) out.insert(row.key.second);
+    TRY(std::set<EncounterId> stays, stays_of_invoice(services, number));
+    out.merge(stays);
   }
   TRY(const std::vector<Hash> numbered, stays_with_number(services, bill.number));
   for (const Hash& one : numbered) out.insert(contracts::id_cast<EncounterId>(one));
@@ -160,6 +158,15 @@ Result<std::set<EncounterId>> candidates_of(const Services& services, const Repo
 }
 
 }  // namespace
+
+Result<std::set<EncounterId>> stays_of_invoice(const Services& services, const std::string& bare) {
+  std::set<EncounterId> out;
+  if (bare.empty()) return out;
+  TRY(const auto rows,
+      services.store.scan_of(kStaysOfInvoices, invoice_number_name(services, bare)));
+  for (const auto& row : rows) out.insert(row.key.second);
+  return out;
+}
 
 ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge) {
   const contracts::ClaimPayload& bill = discharge.payload;

@@ -25,7 +25,9 @@ bool is_invoice_taken(const Services& services, const ReportedStays& reported,
 /// Lets later bills of any person find this stay by its invoice numbers.
 void index_invoices(const Services& services, const fhir::Discharge& discharge,
                     const EncounterId& stay, Changes& changes);
-/// The same for the stays that earlier programs reported. It reads them only once.
+/// The stays that index_invoices() has entered for this number. Returns: as LocalStore::scan().
+Result<std::set<EncounterId>> stays_of_invoice(const Services& services, const std::string& bare);
+/// As index_invoices(), for the stays that earlier programs reported. It reads them only once.
 Result<void> index_earlier_invoices(const Services& services);
 
 }  // namespace baolian::node

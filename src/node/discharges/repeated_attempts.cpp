@@ -32,6 +32,13 @@ std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
   return out;
 }
 
+/// Whether the stay lacks the receipt or the refund that came with a kept file.
+bool lacks_statement(const Services& services, const CounterOptions& stated,
+                     const DischargeOutcome& outcome) {
+  if (stated.refund.value_or(0) > 0 && !outcome.is_corrected && !outcome.is_repeated) return true;
+  return stated.paid && !has_receipt(services, outcome.encounter, stated).value_or(false);
+}
+
 /// The invoices of those bills that the chain takes once insurers have decided again.
 std::vector<InvoiceTag> awaited_invoices(const Services& services, const DischargeReport& report) {
   std::vector<InvoiceTag> out;
@@ -242,6 +249,10 @@ void DischargeReporter::end_kept(const Source& source,
                                  const Result<DischargeReport>& report) const {
   std::vector<RejectedStay> rejected =
       left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
+  if (report && rejected.empty() && report->outcomes.size() == 1 &&
+      lacks_statement(services_, source.counter, report->outcomes[0])) {
+    rejected.push_back({{}, report->outcomes[0].encounter_number, kReceiptNotRecorded, {}, {}});
+  }
   if (report) {
     const auto reported = std::ranges::count_if(
         report->outcomes, [](const DischargeOutcome& one) { return one.outcome != "rejected"; });

@@ -102,6 +102,17 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
   return ok();
 }
 
+Result<bool> has_receipt(const Services& services, const EncounterId& stay,
+                         const CounterOptions& counter) {
+  const auto report = contracts::find_encounter(services.state(), stay);
+  if (!report) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, report->record_list));
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  return (recorded && recorded->at >= counter.paid_at) ||
+         (stated && (stated->at >= counter.paid_at ||
+                     stated->paid == static_cast<std::int64_t>(counter.paid.value_or(0))));
+}
+
 void keep_statement(const Services& services, std::string_view file,
                     const CounterOptions& counter) {
   const PaymentStatement statement{

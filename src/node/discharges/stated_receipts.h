@@ -27,6 +27,10 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,
                              const CounterOptions& counter, bool was_kept);
 
+/// Whether the stay has this receipt, or a newer one. Requires: counter.paid.
+Result<bool> has_receipt(const Services& services, const EncounterId& stay,
+                         const CounterOptions& counter);
+
 /// For a file that waits for the network. Durable when it returns.
 void keep_statement(const Services& services, std::string_view file, const CounterOptions& counter);
 Result<CounterOptions> kept_statement(const Services& services, std::string_view file);

@@ -228,6 +228,18 @@ Result<Comparison> compare_and_keep(const Services& services, const OwnBill& own
 
 }  // namespace
 
+Result<bool> is_still_duplicate(const Services& services, const ClaimOfStay& own,
+                                const ComparedBill& compared, std::set<PolicyId> policies) {
+  const auto stay = contracts::find_encounter(services.state(), own.claim.encounter);
+  if (!stay) return false;
+  const OwnBill facts{own, *stay, compared.outline, std::move(policies), {}};
+  TRY(const OtherStays others, read_other_stays(services, facts));
+  return std::ranges::any_of(others, [&](const auto& one) {
+    const auto similar = similar_bill(services, facts, one.second);
+    return similar && similar->counts;
+  });
+}
+
 Result<Comparison> DuplicateCheck::compare(const ClaimOfStay& own, const EncounterState& stay,
                                            const contracts::ClaimPayload& bill, bool for_program) {
   if (bill.invoices.empty()) return Comparison{};

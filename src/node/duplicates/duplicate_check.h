@@ -9,6 +9,7 @@
 
 #include <mutex>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "claims/bill_comparison.h"
@@ -46,6 +47,11 @@ struct Comparison {
 
   bool is_duplicate() const { return !similar.empty() && similar.front().counts; }
 };
+
+/// Whether a bill that was compared before still has a similar one that counts. Opens no bill.
+/// `policies`: of the person at this insurer. Returns: the errors of LocalStore::get().
+Result<bool> is_still_duplicate(const Services& services, const claims::ClaimOfStay& own,
+                                const ComparedBill& compared, std::set<PolicyId> policies);
 
 class DuplicateCheck {
  public:

@@ -60,6 +60,7 @@ Result<std::optional<std::string>> repair_local_store(const Config& config,
   marks.erase(kStoreMade, made);
   marks.put(kStoreMade, now, Mark());
   marks.put(kLosses, now, Mark());
+  marks.put(kPayoutPauses, now, Mark());
   marks.put(kStoreGaps, {TimeMs{}, now}, Mark());  // the log does not say when it was damaged
   store->commit(std::move(marks));
   return std::optional(copy);

@@ -36,10 +36,12 @@ enum class Hold : std::uint8_t {
   payee_dead,
   payee_changed,  ///< and the order may have been paid to the earlier one
   unreadable,     ///< this node lacks what it needs for the check
+  paused,         ///< the node has lost rows that may name another payee
+  overpayment,    ///< an open case says that the claim pays too much
 };
 constexpr auto enum_names(Hold) {
-  return std::to_array<std::string_view>(
-      {"none", "bill_corrected", "money_kept", "payee_dead", "payee_changed", "unreadable"});
+  return std::to_array<std::string_view>({"none", "bill_corrected", "money_kept", "payee_dead",
+                                          "payee_changed", "unreadable", "paused", "overpayment"});
 }
 
 /// What bill and payee say about an order now.

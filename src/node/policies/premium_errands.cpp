@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
 #include "contracts/calendar.h"
 #include "contracts/events.h"
@@ -19,6 +18,7 @@
 #include "node/store/enrolled_policies.h"
 #include "node/submit/backoff.h"
 #include "node/submit/readiness.h"
+#include "node/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
@@ -294,10 +294,9 @@ Result<std::vector<PremiumOutcome>> PremiumErrands::ask(const InstitutionId& bur
     if (is_request_lost_) break;
   }
   if (!reply) return fail(Errc::timed_out, "its node did not answer");
-  for (const Stopwatch watch;
-       services_.chain.height() < reply->height && watch.ms() < kErrandBlockMs && !is_stopping_;) {
-    std::this_thread::sleep_for(kErrandLook);
-  }
+  services_.submitter.wait_until(
+      [&] { return services_.chain.height() >= reply->height || is_stopping_; },
+      std::chrono::steady_clock::now() + std::chrono::milliseconds(kErrandBlockMs));
   TRY(const crypto::Secret plain,
       crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
   TRY(PremiumOutcomes outcomes, decode<PremiumOutcomes>(plain.view()));

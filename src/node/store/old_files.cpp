@@ -353,6 +353,7 @@ Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_dir
   if (is_new) store->put(kStoreMade, now, Mark());
   TRY(take_note_of_restore(data_directory, *store, now));
   if (is_lost) store->put(kLosses, now, Mark());
+  if (is_lost) store->put(kPayoutPauses, now, Mark());
   TRY(import_old_files(data_directory, *store, key));
   return store;
 }

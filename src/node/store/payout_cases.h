@@ -22,11 +22,19 @@ enum class PayoutCaseKind : std::uint8_t {
   gap_closed = 6,          ///< a later enrolment made the cover unbroken
   own_stay = 7,            ///< the hospital is the insurer, so nobody could countersign
   second_policy = 8,       ///< it began with new sums in the year of an ended one that has expenses
+  paid_duplicate = 9,      ///< a correction that lowered the payout made the bill a probable copy
+  duplicate_gone = 10,     ///< an adjuster paid nothing for a copy whose original is gone
 };
 constexpr auto enum_names(PayoutCaseKind) {
   return std::to_array<std::string_view>({"", "year_differs", "decided_late", "earlier_payer_late",
                                           "paid_without_cover", "cover_ends_in_stay", "gap_closed",
-                                          "own_stay", "second_policy"});
+                                          "own_stay", "second_policy", "paid_duplicate",
+                                          "duplicate_gone"});
+}
+
+/// Whether the claim's bank orders wait while the case is open.
+constexpr bool holds_orders(PayoutCaseKind kind) {
+  return kind == PayoutCaseKind::paid_without_cover || kind == PayoutCaseKind::paid_duplicate;
 }
 
 struct PayoutCase {

@@ -23,6 +23,11 @@ Result<std::vector<Key>> plain_keys(const ledger::RowStore& store, const Table<K
 
 }  // namespace
 
+bool are_payouts_paused(const LocalStore& store) {
+  const auto pauses = store.keys(kPayoutPauses, std::nullopt, 1);
+  return !pauses || !pauses->empty();
+}
+
 Result<TimeMs> store_made_at(const ledger::RowStore& store) {
   TRY(const std::vector<TimeMs> times, plain_keys(store, kStoreMade));
   return times.empty() ? TimeMs{} : times.front();
@@ -52,6 +57,7 @@ Result<void> take_note_of_restore(const std::string& data_directory, const Local
   TimeMs copied;
   std::from_chars(text.data(), text.data() + text.size(), copied.value);
   store.put(kStoreGaps, {copied, now}, Mark());
+  store.put(kPayoutPauses, now, Mark());
   return files::remove_file(data_directory + kRestoreNote);
 }
 

@@ -16,6 +16,16 @@ inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps"};
 /// At most one row; a store that an earlier program made has none. Not in kTables: a restore that
 /// brings the rows of an earlier store back replaces it.
 inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
+/// When rows were lost that staff may have entered to steer money: payees, deaths, marks for manual
+/// review. An insurer pays nothing while there is a row. Not in kTables: only staff remove them.
+inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses"};
+
+/// True also if the table cannot be read.
+bool are_payouts_paused(const LocalStore& store);
+inline constexpr const char* kPayoutsPaused =
+    "payouts are paused, because this node has lost what staff entered since its backup. Enter "
+    "payees, deaths and marks for manual review again; then an adjuster runs `baolian payment "
+    "resume`";
 
 /// Zero if it is not known. Returns: as RowStore::scan().
 Result<TimeMs> store_made_at(const ledger::RowStore& store);

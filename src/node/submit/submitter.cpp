@@ -12,6 +12,7 @@
 #include "core/thread_name.h"
 #include "ledger/members.h"
 #include "node/submit/outbox.h"
+#include "node/submit/used_nonces.h"
 
 namespace baolian::node {
 namespace {
@@ -96,18 +97,11 @@ std::vector<OperationOutcome> slice(const std::vector<OperationOutcome>& all,
   return out;
 }
 
-bool has_fresh_nonce(const ledger::Chain& chain, const OutboxRecord& record) {
-  using contracts::NonceWindow;
-  const auto window =
-      ledger::read_as<NonceWindow>(chain.state(), contracts::keys::nonce(record.sender));
-  return !window || window->ask(record.nonce) == NonceWindow::Answer::fresh;
-}
-
 /// False if the nonce is used, or if the chain refuses the transaction as it is. Then no block may
 /// ever answer it: a snapshot has replaced its block, or no pool takes it.
 bool can_take_effect(const ledger::Chain& chain, const OutboxRecord& record, TimeMs now) {
   using contracts::ParameterId;
-  if (!has_fresh_nonce(chain, record)) return false;
+  if (!is_fresh_nonce(chain.state(), record.sender, record.nonce)) return false;
   const auto& epoch = chain.epoch_at(chain.height().next());
   const std::uint64_t life_ms = contracts::parameter(epoch, ParameterId::transaction_expiry_max_ms);
   if (record.expires_at > expiry_base(chain, now) + life_ms) return false;
@@ -438,6 +432,7 @@ void Submitter::run() {
     const TimeMs now = ports_.clock();
     send_due(now.value);
     for (auto& answer : take_late(now)) answer.done(std::move(answer.result));
+    forget_hidden();
     compact_outbox_if_due();
   }
 }
@@ -546,16 +541,6 @@ std::vector<Submitter::Answer> Submitter::take_late(TimeMs now) {
       answers.push_back({std::move(part.done), uncertified_error()});
     }
     flight.parts.clear();
-  }
-  // A snapshot may have replaced the block of a transaction. On an idle chain it never expires,
-  // and it would keep its key from signing.
-  for (auto at = in_flight_.begin(); at != in_flight_.end();) {
-    const auto one = at++;
-    const InFlight& flight = one->second;
-    if (flight.parts.empty() && !has_fresh_nonce(chain_, flight.record) &&
-        !chain_.find_transaction(one->first)) {
-      remove_flight(one);
-    }
   }
   return answers;
 }
@@ -758,11 +743,8 @@ Error Submitter::never_executed(const OutboxPlace& place) const {
   const bool began_before =
       base.value > 0 && header && place.expires_at.value <= header->timestamp.value + life_max_ms;
   if (!began_before) return expired_error();
-  const auto window =
-      ledger::read_as<contracts::NonceWindow>(chain_.state(), contracts::keys::nonce(place.sender));
-  const bool is_fresh =
-      !window || window->ask(place.nonce) == contracts::NonceWindow::Answer::fresh;
-  return is_fresh ? expired_error() : hidden_error();
+  return is_fresh_nonce(chain_.state(), place.sender, place.nonce) ? expired_error()
+                                                                   : hidden_error();
 }
 
 /// Uses certified block time, which does not depend on this machine's clock.

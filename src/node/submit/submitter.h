@@ -203,6 +203,7 @@ class Submitter {
   std::optional<Error> refused_for_clock(const ledger::Receipt& receipt) const;
   Result<std::vector<OperationOutcome>> read_outcomes(const TxId& id) const;
   Error never_executed(const OutboxPlace& place) const;
+  void forget_hidden() EXCLUDES(mutex_);
   void compact_outbox_if_due() EXCLUDES(mutex_);
 
   Config config_;

@@ -163,6 +163,8 @@ export const workWords = defineWords({
   cover_ends_in_stay: ['住院期间保障终止', 'Cover ended during the stay'],
   gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],
   second_policy: ['同一年度内再次投保', 'A second policy in one year'],
+  paid_duplicate: ['更正后疑似重复账单', 'A probable duplicate after a correction'],
+  duplicate_gone: ['因重复被拒，另一账单已撤销', 'Declined as a duplicate; the other bill is gone'],
   own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
 });
 
@@ -171,6 +173,8 @@ export const holdWords = defineWords({
   money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
   payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
   payee_changed: ['收款人已变更', 'Another payee was named'],
+  paused: ['节点数据恢复后赔付已暂停', 'Payouts are paused after a loss of data'],
+  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
   unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 

@@ -29,6 +29,7 @@ import { holdWords, listWords, paymentWords } from './list_words';
 import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
 import { PaymentOutcome } from './payment_outcome';
+import { PausedPayouts } from './paused_payouts';
 
 const MONTHS_OFFERED = 60;
 const TONES: Record<string, string> = { refused: 'bad', posted: 'ok', returned: 'accent' };
@@ -259,6 +260,7 @@ export function Payments() {
         )
       }
     >
+      <PausedPayouts />
       <WriteState write={write} done={listWords.paymentsSent(sent)} />
       <div class="fields">
         <Select label={listWords.month} {...field('month')} options={months.map((one) => [one, one])} />

@@ -49,6 +49,14 @@ const adviceWords = defineWords({
     '原保单提前终止后，同一年度内再次投保，两张保单都有理赔，免赔额和限额各算了一次。请合并核算，差额线下结清。',
     'This policy began in the year of one that ended early, and both have claims. Deductibles and limits were counted for each. Compute them together, and settle the difference outside the network.',
   ],
+  paid_duplicate: [
+    '账单更正后与该被保险人的另一份账单重复或时间重叠。请与医院核对；如确属重复，请医院冲红。',
+    'Since its correction this bill repeats or overlaps another one of the person. Ask the hospital; if it is a copy, the hospital reverses it.',
+  ],
+  duplicate_gone: [
+    '本案曾因账单重复被拒赔，而另一份账单现已冲红或更正。请通知本人申请复核。',
+    'This claim was declined as a duplicate, and the other bill has since been reversed or corrected. Tell the person to ask for a review.',
+  ],
   own_stay: [
     '本机构既是就诊医院又是保险人，无人会签，无法在链上理赔。请线下办理。',
     'This institution is both the hospital and the insurer, so nobody can countersign a decision. Settle the stay outside the network.',
@@ -63,6 +71,8 @@ const words = defineWords({
   stay: ['住院记录', 'Stay'],
   policy: ['保单', 'Policy'],
   result: ['处理结果', 'What came of it'],
+  cancelPayment: ['撤销付款并办结', 'Cancel the payment and close'],
+  payInFull: ['照常付款并办结', 'Pay in full and close'],
   closed: ['已办结。', 'The case is closed.'],
 });
 
@@ -76,8 +86,8 @@ function difference({ paid_fen: paid, by_terms_fen: due }: Case) {
 export function PayoutCase({ of }: { of: Case }) {
   const [reason, setReason] = useState('');
   const write = useWrite();
-  const close = async (client: Client) => {
-    const body = { reason: checkedReason(reason), case: of.case };
+  const close = async (client: Client, order?: { pay_in_full: true } | { cancel_payment: true }) => {
+    const body = { reason: checkedReason(reason), case: of.case, ...order };
     await client.post('/v1/claims/{id}/close-case', { path: { id: of.claim || of.stay }, body });
     refreshCounts();
   };
@@ -100,9 +110,19 @@ export function PayoutCase({ of }: { of: Case }) {
         <>
           <TextArea label={words.result} rows={2} value={reason} onChange={setReason} />
           <div>
-            <WriteButton write={write} class="" onClick={() => write.run(close)}>
+            <WriteButton write={write} class="" onClick={() => write.run((client) => close(client))}>
               {correctionWords.closeCase}
             </WriteButton>
+            {write.error?.message.includes('--cancel-payment') && (
+              <>
+                <WriteButton write={write} class="" onClick={() => write.run((client) => close(client, { cancel_payment: true }))}>
+                  {words.cancelPayment}
+                </WriteButton>
+                <WriteButton write={write} class="" onClick={() => write.run((client) => close(client, { pay_in_full: true }))}>
+                  {words.payInFull}
+                </WriteButton>
+              </>
+            )}
           </div>
         </>
       )}

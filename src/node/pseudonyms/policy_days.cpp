@@ -1,4 +1,4 @@
-#include "node/policies/policy_days.h"
+#include "node/pseudonyms/policy_days.h"
 
 #include <algorithm>
 #include <optional>
