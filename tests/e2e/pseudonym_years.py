@@ -45,13 +45,12 @@ def check_invoice_is_taken(net, stay, other):
 
 
 def report_without_code(net, stay, person, hospital="hospital-a"):
-    bundle = bundles.stay(stay, person, [("bed", 300.0 + stay, "A")])
+    bundle = bundles.at_time_of(20, bundles.stay(stay, person, [("bed", 300.0 + stay, "A")]))
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"] = [claim["identifier"][1] | {"value": "77"}]
     file = net.root / "local.json"
     file.write_text(json.dumps(bundle))
-    # With the option it is the chain that must know the number.
-    return net.cli(f"{hospital}-registrar", "discharge", file, "--anyway", fine=None)["discharges"][0].get("code")
+    return net.cli(f"{hospital}-registrar", "discharge", file, fine=None)["discharges"][0].get("code")
 
 
 def check_consents(net, old_record):

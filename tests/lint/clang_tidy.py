@@ -18,8 +18,8 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "b37aa018"  # the last commit before this check
 SKIPPED = 77
-# Version 14 takes the 0 of each defaulted <=> for a pointer.
-CHECKS = "-modernize-use-nullptr"
+# Version 14 takes the 0 of each defaulted <=> for a pointer. A unit includes source files on purpose.
+CHECKS = "-modernize-use-nullptr,-bugprone-suspicious-include"
 
 
 def run(*command: object) -> subprocess.CompletedProcess[str]:

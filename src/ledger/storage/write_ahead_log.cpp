@@ -55,7 +55,8 @@ LogDamage find_log_damage(const std::string& directory) {
   std::ranges::sort(*names, {}, [](const std::string& one) { return std::pair(one.size(), one); });
   LogDamage out = LogDamage::none;
   for (const std::string& name : *names) {
-    const auto log = files::read_file(directory + "/" + name + ".log");
+    const auto log =
+        files::read_file(std::string(directory).append("/").append(name).append(".log"));
     if (!log) return LogDamage::none;
     std::size_t zeros_from = log->size();
     while (zeros_from > 0 && (*log)[zeros_from - 1] == 0) --zeros_from;

@@ -58,8 +58,8 @@ class Attestor {
   /// Returns: Errc::not_authorized or Errc::bad_argument with the reason; Errc::io_failed.
   Result<ledger::Cosignature> sign_own(const ledger::Operation& operation, const ShownForms& forms);
 
-  /// Checks that the person's own key signed a consent or request which `from` will send, and keeps
-  /// that signature. Returns: the institution that has registered the key; Errc::not_authorized; the errors of Pseudonyms::find().
+  /// Checks and keeps the person's signature on a consent or request which `from` will send.
+  /// Returns: who registered the key; Errc::not_authorized; the errors of Pseudonyms::find().
   Result<InstitutionId> check_signed(const InstitutionId& from, const ledger::Operation& operation,
                                      const SignedByPerson& shown);
   /// Issues a one-time code and sets the times of `authorization`. Requires: can_attest(). Returns:

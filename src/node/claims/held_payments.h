@@ -18,8 +18,8 @@ std::string hold_text(Hold hold, const PaymentOrder& order);
 bool has_held_order(const Services& services, const PaymentOutbox& payments,
                     const claims::ClaimRows& rows);
 
-/// Before a case that holds orders is closed. Returns: Errc::bad_argument unless the adjuster either
-/// `pays` or `cancels` the claim's open orders, or if one that is to be cancelled may be paid.
+/// Before a case that holds orders is closed. Returns: Errc::bad_argument unless the adjuster
+/// either `pays` or `cancels` the open orders, or if one that is to be cancelled may be paid.
 Result<void> decide_on_open_orders(PaymentOutbox& payments, const claims::ClaimRows& rows,
                                    bool pays, bool cancels);
 

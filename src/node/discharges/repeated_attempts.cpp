@@ -36,7 +36,9 @@ std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
 bool lacks_statement(const Services& services, const CounterOptions& stated,
                      const DischargeOutcome& outcome) {
   if (stated.refund.value_or(0) > 0 && !outcome.is_corrected && !outcome.is_repeated) return true;
-  return stated.paid && !has_receipt(services, outcome.encounter, stated).value_or(false);
+  if (!stated.paid) return false;
+  const Result<bool> is_recorded = has_receipt(services, outcome.encounter, stated);
+  return !is_recorded || !*is_recorded;
 }
 
 /// The invoices of those bills that the chain takes once insurers have decided again.

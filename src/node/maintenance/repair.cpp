@@ -20,8 +20,8 @@ Result<void> copy_database(const std::string& from, const std::string& to) {
   TRY(files::make_directory(to));
   TRY(const auto names, files::names_in(from, ""));
   for (const std::string& name : names) {
-    const std::string source = from + "/" + name;
-    const std::string target = to + "/" + name;
+    const std::string source = std::filesystem::path(from) / name;
+    const std::string target = std::filesystem::path(to) / name;
     std::error_code error;
     if (!std::filesystem::is_regular_file(source, error)) continue;
     if (name.ends_with(".sst") || name.ends_with(".blob")) {

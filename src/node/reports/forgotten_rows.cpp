@@ -15,7 +15,8 @@ Result<void> keep_forgotten_rows(const Services& services, const std::string& sy
   const auto add = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
     auto report = contracts::content_of<contracts::RecordsReport>(operation);
     if (report && report->system == system && report->number > known && !report->rows.empty()) {
-      days[report->day].push_back(*std::move(report));
+      auto& of_day = days[report->day];
+      of_day.push_back(*std::move(report));
     }
     return false;
   };
