@@ -126,7 +126,7 @@ def lose_store(net, policy, older):
     def shown():
         return net.cli(f"{INSURER}-adjuster", "claim", "show", claim)
 
-    network.wait_for("without the marks, the program decides nothing", 90, lambda: "payouts are paused" in json.dumps(shown()), every=0.5)
+    network.wait_for("without the marks, the program decides nothing", 90, lambda: "busy: payouts are paused" in net.tail(INSURER, 200))
     after = backup(net, INSURER, folder="backups-after-the-loss")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)

@@ -197,7 +197,7 @@ def person_routes(world):
         "POST /v1/discharges/check": Line("/v1/discharges/check", world.stay(78, PERSON), (REGISTRAR,), own_body=True),
         "GET /v1/stays": Line("/v1/stays", profiles=(REGISTRAR,)),
         "POST /v1/stays/query": Line("/v1/stays/query", person, (REGISTRAR,)),
-        "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}", profiles=(REGISTRAR,)),
+        "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}?amounts=0", profiles=(REGISTRAR,)),  # with amounts: counter.py
         "POST /v1/stays/*/payers": Line(f"/v1/stays/{world.settled}/payers", {}, (REGISTRAR,), facts("amount", "date")),
         "POST /v1/counter/cover": Line("/v1/counter/cover", person, (REGISTRAR,), own_body=True),  # the days of cover
         "POST /v1/counter/preview": Line("/v1/counter/preview", world.stay(79, PERSON), (REGISTRAR,), own_body=True),

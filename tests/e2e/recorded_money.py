@@ -206,7 +206,7 @@ def dead_payee(net):
 
 
 def order_without_cover(net):
-    stay, file = Stay(net), net.root / "end.json"
+    stay, file = Stay(net), net.root / "early-end.json"
     stay.report_without_answer("down")
     yesterday = bundles.today() - datetime.timedelta(days=1)
     net.cli("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "death", "--last-day", yesterday, "--form", "S-2", "--output", file)
@@ -214,11 +214,9 @@ def order_without_cover(net):
     net.cli("insurer-a-registrar", "policy", "send", file)
     stay.order(held="overpayment")
     close = ("claim", "close-case", stay.claim, "--reason", "身故在入院之前")
-    check("--cancel-payment" in stay.adjuster(*close, fine=(2,))["message"], "closing the case alone would release the money")
-    wait_for("the bank's answer is recorded", 60, lambda: "claim" in stay.adjuster(
-        "payment", "outcome", stay.claim, "--decision", 1, "--unpaid", fine=None), 0.5)
-    stay.adjuster(*close, "--cancel-payment")
-    stay.order(state="posted")
+    check("--pay-in-full" in stay.adjuster(*close, fine=(2,))["message"], "closing the case would release the money")
+    stay.adjuster(*close, "--pay-in-full")
+    stay.order(held="payee_dead")
     check(by_bank(net, stay.person) == 0, "nothing has left")
 
 

@@ -549,8 +549,13 @@ def restored_hospital(scene: Scene) -> None:
     regular, other = Patient(scene, TOWN), Patient(scene, TOWN)
     scene.pass_days(3)
     patient, corrected, undecided = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN), Patient(scene, TOWN)
+    refunded = Patient(scene, TOWN)
+    refunded.settle_and_leave()
+    refunded.settle(SMALLER)
+    check(refunded.wait()["due_now_fen"] < 0, "the backup has a refund that is still owed")
     config = net.directory / "nodes" / HOSPITAL / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
+    refunded.leave()
     paid = patient.settle_and_leave()["paid_fen"]
     corrected.settle_and_leave()
     corrected.settle(SMALLER)
@@ -575,13 +580,14 @@ def restored_hospital(scene: Scene) -> None:
     for folder in ("local", "vault"):
         (net.data(HOSPITAL) / folder).rename(net.root / f"lost-{folder}")
     hints = net.run(net.programs.cli, "restore", backup, "--missing", "--config", config).stdout
-    check(all(one in hints for one in ("Only at a hospital", "policy manual-review", "network_card")), f"the next steps are named: {hints}")
+    check(all(one in hints for one in ("Only at a hospital", "payment resume", "network_card")), f"the next steps are named: {hints}")
     city.pause(INDEMNITY)
     net.start(HOSPITAL)
     city.wait("the hospital is ready", lambda: net.status(HOSPITAL)["ready"])
     why = refusal(patient, patient.bundle(BILL))
     check("still fetches the amounts" in why, f"a bill waits for the amounts of its stay: {why}")
     city.resume(INDEMNITY)
+    expect(refunded.wait(), paid_is_assumed=True, receipt_missing=True)
     patient.wait()
     city.wait("the payment is assumed, a moment after the amounts are back", lambda: patient.split()["paid_fen"] == paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)

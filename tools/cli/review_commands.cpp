@@ -499,9 +499,10 @@ void add_cases(CLI::App& group, Context& context) {
 void add_close_case(CLI::App& group, Context& context) {
   auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
   close->footer(
-      "A payout that differs from the terms: settle the difference outside the network, then "
-      "close\n"
-      "the case. No money moves. For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
+      "A payout that differs from the terms: settle the difference outside the network, then\n"
+      "close the case. No money moves. Do not collect the excess of 'year_differs' before the\n"
+      "year's last bill: later bills set it off, and later payers have counted on it.\n"
+      "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
       "bills\n"
       "of the policy year pay less only under a yearly deductible or a benefit per year, not "
@@ -518,15 +519,12 @@ void add_close_case(CLI::App& group, Context& context) {
   const auto is_same =
       add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
   const auto in_full = add_switch(*close, "--pay-in-full", "send a held bank order unchanged");
-  const auto cancels =
-      add_switch(*close, "--cancel-payment", "cancel the bank order that this case holds");
   const auto name = std::make_shared<std::string>();
   close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
-  close->callback([id, reason, is_same, in_full, cancels, name, &context] {
+  close->callback([id, reason, is_same, in_full, name, &context] {
     json body = {{"reason", *reason}};
     if (!name->empty()) body["case"] = *name;
     if (*in_full) body["pay_in_full"] = true;
-    if (*cancels) body["cancel_payment"] = true;
     if (*is_same) body["same_person"] = true;  // older nodes refuse the field
     show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
       print_filled(answer, "case of {claim} closed\n");

@@ -299,11 +299,12 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
   for (const PayoutCase& one : open) {
     names += (names.empty() ? "" : ", ") + std::string(enum_name(one.kind));
     if (named.empty() ? open.size() > 1 : named != enum_name(one.kind)) continue;
-    if (holds_orders(one.kind)) {
-      TRY(note_of(call));
-      TRY(const bool pays, api::flag_or(call.body, "pay_in_full", false));
-      TRY(const bool cancels, api::flag_or(call.body, "cancel_payment", false));
-      TRY(decide_on_open_orders(call.node.payments, rows, pays, cancels));
+    TRY(const bool pays_in_full, api::flag_or(call.body, "pay_in_full", false));
+    // Cancelling the order is no way out: hospital and policy year would still count it as paid.
+    if (holds_orders(one.kind) && !pays_in_full && has_open_order(call.node.payments, rows)) {
+      return fail(Errc::bad_argument,
+                  "the money has not left yet: this case holds a bank order. Leave the case open "
+                  "until the hospital corrects the bill, or close it with --pay-in-full");
     }
     staff.payouts.look_at(rows.claim.policy);
     return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause);
@@ -449,8 +450,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .members = {required({"reason"}),
                    {"case"},
                    {"same_person", Field::flag},
-                   {"pay_in_full", Field::flag},
-                   {"cancel_payment", Field::flag}},
+                   {"pay_in_full", Field::flag}},
        .answer = "claim case same_person?:bool closed?",
        .handler = std::bind_front(close_case, staff)},
       {.method = "GET",

@@ -88,6 +88,16 @@ std::string number_in_rows(const Services& services, const PersonRequest& act) {
   return patient ? *patient : "";
 }
 
+/// Who has registered the key for the person's care; zeros if it is not that person's key.
+Result<InstitutionId> registrar_of_care_key(const Services& services, const std::string& number,
+                                            const PublicKey& key) {
+  if (number.empty()) return InstitutionId{};
+  TRY(const Person person, services.pseudonyms.find_for(services.self, number, {}));
+  const auto subject = subject_of_key(services, person, kCare);
+  const auto registered = subject ? key_of_subject(services, *subject) : std::nullopt;
+  return registered && registered->key == key ? registered->attested_by : InstitutionId{};
+}
+
 }  // namespace
 
 Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& operation,
@@ -156,6 +166,10 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   if (number.empty())
     number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));
   const SignedByPerson shown{{}, number, *signature};
+  if (is_to_hospital && !is_of_subject && !attestor_.may_attest_for(act.affected)) {
+    TRY(const auto registrar, registrar_of_care_key(services_, number, signature->key));
+    TRY(ask_registrar(registrar, signature->key, act));
+  }
   if (!number.empty() && attestor_.may_attest_for(act.affected)) {
     TRY(const InstitutionId registrar, attestor_.check_signed(services_.self, operation, shown));
     if (!is_of_subject) TRY(ask_registrar(registrar, signature->key, act));

@@ -101,25 +101,8 @@ bool has_held_order(const Services& services, const PaymentOutbox& payments,
   });
 }
 
-Result<void> decide_on_open_orders(PaymentOutbox& payments, const claims::ClaimRows& rows,
-                                   bool pays, bool cancels) {
-  std::vector<PaymentOrder> open = orders_of(payments, rows);
-  std::erase_if(open, [](const PaymentOrder& one) { return !is_open_order(one); });
-  if (open.empty() && cancels) return fail(Errc::bad_argument, "this claim has no open bank order");
-  if (open.empty() || (pays && !cancels)) return ok();
-  if (pays == cancels) {
-    return fail(Errc::bad_argument,
-                "the money has not left yet: a bank order of this claim is held. Close the case "
-                "with either --cancel-payment or --pay-in-full");
-  }
-  if (!std::ranges::all_of(open, &PaymentOrder::is_known_unpaid)) {
-    return fail(Errc::bad_argument,
-                "the order may have been paid: ask the bank, then run 'baolian payment outcome'");
-  }
-  for (const PaymentOrder& one : open) {
-    TRY(payments.lower(one.instruction.decision, one.instruction.amount));
-  }
-  return ok();
+bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows) {
+  return std::ranges::any_of(orders_of(payments, rows), is_open_order);
 }
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,

@@ -18,10 +18,7 @@ std::string hold_text(Hold hold, const PaymentOrder& order);
 bool has_held_order(const Services& services, const PaymentOutbox& payments,
                     const claims::ClaimRows& rows);
 
-/// Before a case that holds orders is closed. Returns: Errc::bad_argument unless the adjuster
-/// either `pays` or `cancels` the open orders, or if one that is to be cancelled may be paid.
-Result<void> decide_on_open_orders(PaymentOutbox& payments, const claims::ClaimRows& rows,
-                                   bool pays, bool cancels);
+bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows);
 
 /// Lowers held orders that are known to be unpaid until the claim's orders are together `limit`
 /// below its decisions, as far as they reach. Returns by how much they are below.

@@ -10,6 +10,7 @@
 #include "node/base/refusal.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/receipts.h"
+#include "node/store/store_history.h"
 #include "node/store/stored_bills.h"
 #include "node/store/tables.h"
 #include "node/submit/submitter.h"
@@ -64,6 +65,16 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
   return out;
 }
 
+/// When this node last lost rows; zero if it never has.
+Result<TimeMs> last_loss(const LocalStore& store) {
+  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
+  TRY(const std::vector<StoreGap> gaps, store_gaps(store.rows()));
+  TimeMs out = pauses.empty() ? TimeMs{} : pauses.back();
+  // A gap from zero may only say that the node has become an evaluator.
+  for (const auto& [from, until] : gaps) out = std::max(out, from == TimeMs{} ? from : until);
+  return out;
+}
+
 Result<std::int64_t> never_paid(const Services& services, const EncounterId& stay) {
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported) return std::int64_t{0};
@@ -95,10 +106,17 @@ Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported) return out;
   TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
-  if (!stated) return out;
+  if (!stated && !out) return out;
   TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
-  if (recorded && recorded->at >= stated->at) return out;
-  return std::optional(CounterReceipt{{}, out ? out->departure : std::nullopt, stated->paid});
+  TimeMs at = recorded ? recorded->at : TimeMs{};
+  if (stated && (!recorded || recorded->at < stated->at)) {
+    out = CounterReceipt{{}, out ? out->departure : std::nullopt, stated->paid};
+    at = stated->at;
+  }
+  // A clerk may have corrected the receipt, or paid its refund, in rows that were lost since.
+  TRY(const TimeMs lost_at, last_loss(services.store));
+  if (at < lost_at) out->is_assumed = true;
+  return out;
 }
 
 CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting) {

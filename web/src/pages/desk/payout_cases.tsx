@@ -22,8 +22,8 @@ type Case = GetAnswer<'/v1/cases'>['cases'][number];
 
 const adviceWords = defineWords({
   year_differs: [
-    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分可能由以后的账单抵扣；其余请线下结清。',
-    'The terms give another sum for the current bills of this policy year. Later bills may set off an excess. Settle the rest outside the network.',
+    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣，请待本年度最后一份账单核定后再线下结清，并告知顺序在后的保险公司。',
+    'The terms give another sum for the current bills of this policy year. Later bills set off an excess, so settle it outside the network only after the last bill of the year, and tell later payers.',
   ],
   decided_late: [
     '赔付顺序在后的保险公司已先行核定，未扣除本公司应赔的部分。请与该公司线下结算。',
@@ -71,7 +71,6 @@ const words = defineWords({
   stay: ['住院记录', 'Stay'],
   policy: ['保单', 'Policy'],
   result: ['处理结果', 'What came of it'],
-  cancelPayment: ['撤销付款并办结', 'Cancel the payment and close'],
   payInFull: ['照常付款并办结', 'Pay in full and close'],
   closed: ['已办结。', 'The case is closed.'],
 });
@@ -86,7 +85,7 @@ function difference({ paid_fen: paid, by_terms_fen: due }: Case) {
 export function PayoutCase({ of }: { of: Case }) {
   const [reason, setReason] = useState('');
   const write = useWrite();
-  const close = async (client: Client, order?: { pay_in_full: true } | { cancel_payment: true }) => {
+  const close = async (client: Client, order?: { pay_in_full: true }) => {
     const body = { reason: checkedReason(reason), case: of.case, ...order };
     await client.post('/v1/claims/{id}/close-case', { path: { id: of.claim || of.stay }, body });
     refreshCounts();
@@ -113,15 +112,10 @@ export function PayoutCase({ of }: { of: Case }) {
             <WriteButton write={write} class="" onClick={() => write.run((client) => close(client))}>
               {correctionWords.closeCase}
             </WriteButton>
-            {write.error?.message.includes('--cancel-payment') && (
-              <>
-                <WriteButton write={write} class="" onClick={() => write.run((client) => close(client, { cancel_payment: true }))}>
-                  {words.cancelPayment}
-                </WriteButton>
-                <WriteButton write={write} class="" onClick={() => write.run((client) => close(client, { pay_in_full: true }))}>
-                  {words.payInFull}
-                </WriteButton>
-              </>
+            {write.error?.message.includes('--pay-in-full') && (
+              <WriteButton write={write} class="" onClick={() => write.run((client) => close(client, { pay_in_full: true }))}>
+                {words.payInFull}
+              </WriteButton>
             )}
           </div>
         </>
