@@ -78,7 +78,10 @@ export const words = {
   notProved: both('不能证明', 'Not proved'),
   allLimits: both('全部限制说明、区块与文件指纹', "All limits, the block and the file's fingerprint"),
   facts: both('逐项事实及其可信程度', 'Every fact, and how certain it is'),
-  resaved: both('该文件曾被其他程序另存，所示内容与证明一致。', 'Another program has saved this file again. What it shows matches its proofs.'),
+  resaved: both(
+    '该文件曾被其他程序另存，所示内容与证明一致。',
+    'Another program has saved this file again. What it shows matches its proofs.',
+  ),
   telephone: both('最后一步：电话核对链号', 'Last step: compare the chain id by telephone'),
   telephoneWhy: both(
     '结果以创世文件属实为前提，请向第三家机构核对。',

@@ -28,8 +28,8 @@ import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list'
 import { holdWords, listWords, paymentWords } from './list_words';
 import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
-import { PaymentOutcome } from './payment_outcome';
 import { PausedPayouts } from './paused_payouts';
+import { PaymentOutcome } from './payment_outcome';
 
 const MONTHS_OFFERED = 60;
 const TONES: Record<string, string> = { refused: 'bad', posted: 'ok', returned: 'accent' };
