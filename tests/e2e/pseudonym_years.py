@@ -121,6 +121,8 @@ def replace_evaluator(net, clock):
     steps.pay(net, 5, LI, "hospital-b")
     check(len(steps.accessed_records(net, WANG)) == 2, "the new evaluator has the parts of earlier years")
     net.start("hospital-a")
+    net.equal_roots()
+    wait_for("all evaluators answer again", 60, lambda: all(net.status(one)["evaluators_answering"] == 3 for one in ("hospital-a", "hospital-b")))
 
 
 def lose_two_disks(net, clock):

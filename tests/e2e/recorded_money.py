@@ -214,7 +214,7 @@ def order_without_cover(net):
     net.cli("insurer-a-registrar", "policy", "send", file)
     stay.order(held="overpayment")
     close = ("claim", "close-case", stay.claim, "--reason", "身故在入院之前")
-    check("--pay-in-full" in stay.adjuster(*close, fine=(2,))["message"], "closing the case would release the money")
+    check("--pay-in-full" in stay.adjuster(*close, fine=(1,))["message"], "closing the case would release the money")
     stay.adjuster(*close, "--pay-in-full")
     stay.order(held="payee_dead")
     check(by_bank(net, stay.person) == 0, "nothing has left")
