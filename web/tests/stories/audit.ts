@@ -84,7 +84,7 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await recipient.getByText('All 2 files').waitFor({ state: 'detached' });
   await see(recipient, /^Verified$/);
   await see(recipient, 'own record, ');
-  await see(recipient, 'Bills with no claim');
+  await see(recipient, 'accesses to bills without a claim');
   await check(recipient, 'verify');
   await page.getByLabel('Name the person').uncheck();
   await press(page, 'Verify it as a recipient');

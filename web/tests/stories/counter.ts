@@ -278,8 +278,8 @@ story('a stay is not final while a second policy waits for a consent', async () 
   const page = await signIn(CLERK, '#/stays');
   await enter(page, 'Stay, person', person);
   await page.getByRole('row', { name: /a consent for a further policy/ }).click();
-  await see(page, 'The patient bears at most');
-  await press(page, 'Letters and consents');
+  await see(page, 'A further policy lacks a consent');
+  await press(page, 'Letters and consents of this patient');
   await press(page, 'Consents');
   await press(page, 'New consent');
   await page.getByLabel('Institution').selectOption(insurer);

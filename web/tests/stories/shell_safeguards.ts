@@ -122,6 +122,6 @@ story('without a quorum lists work and write buttons are off', async () => {
   await see(page, /waits for a quorum.*Lists still work/);
   assert.ok(await enrol.isDisabled());
   await page.getByRole('link', { name: 'Products', exact: true }).click();
-  await page.getByRole('heading', { name: 'Products' }).waitFor();
+  await page.getByRole('heading', { name: 'Products', exact: true }).waitFor();
   await page.locator('[data-row]').first().waitFor();
 });
