@@ -189,7 +189,7 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
   hospital.upgrade(3);
   const auto keep = [&](const std::string& file) {
     hospital.move_clock(10);
-    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock()));
+    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock(), false));
   };
   keep(Bill{.person = kWang}.text());  // only the next version links it to the cancellation
   keep(Bill().text());
@@ -253,7 +253,8 @@ TEST_CASE("a kept file does not take back a later correction of a decided stay",
 
   // The first bill once more, while the line is cut.
   hospital.move_clock(10);
-  REQUIRE(hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock()));
+  REQUIRE(
+      hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock(), false));
   hospital.move_clock(10);
   REQUIRE(hospital.result_of({.person = kWang}) == "rejected payable_already_decided");
   DischargeReporter restarted{
