@@ -214,7 +214,9 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.chain().height() == before);
   hospital.move_clock(10);
-  CHECK(hospital.result_of({}) == "unfiled");
+  const DischargeOutcome again = hospital.report({});
+  REQUIRE(again.faults.size() == 1);
+  CHECK(again.faults[0].code == "invoice_reversed");
 }
 
 TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
