@@ -49,7 +49,10 @@ find_program(BAOLIAN_MOLD mold)
 if(BAOLIAN_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
-find_program(BAOLIAN_CCACHE ccache)
+# Only a new build folder looks for it. tools/test.sh installs it later, and another command line would compile everything again.
+if(NOT DEFINED BAOLIAN_CCACHE)
+  find_program(BAOLIAN_CCACHE ccache)
+endif()
 if(BAOLIAN_CCACHE)
   # Paths below the project are hashed as relative ones: a clone in another directory finds what the first one compiled.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
@@ -115,6 +118,7 @@ function(baolian_program name)
   target_link_libraries(${name} PRIVATE ${ARG_LINK} baolian_options)
   baolian_unity(${name})
   baolian_precompile(${name})
+  baolian_link_precompiled(${name})
   add_dependencies(programs ${name})
 endfunction()
 
@@ -134,6 +138,7 @@ function(baolian_test name)
   add_dependencies(test_programs ${name})
   target_link_libraries(${name} PRIVATE ${ARG_LINK} baolian_test_support baolian_options)
   target_precompile_headers(${name} REUSE_FROM baolian_test_support)
+  baolian_link_precompiled(${name})
   baolian_unity(${name})
   set_source_files_properties(${ARG_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   # Tests run once: a faster compiler is worth more than faster tests.

@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/accounts/account_routes.h"
+#include "node/administration/needs.h"
 #include "node/administration/routes.h"
 #include "node/api/api_attestation.h"
 #include "node/audit/audit_routes.h"
@@ -23,6 +24,7 @@
 #include "node/desk/letter_routes.h"
 #include "node/desk/search.h"
 #include "node/discharges/discharge_reporter.h"
+#include "node/discharges/rejected_files.h"
 #include "node/event_dispatcher.h"
 #include "node/governance/governance_routes.h"
 #include "node/interfaces/fhir_routes.h"
@@ -39,9 +41,11 @@
 #include "node/records/record_access.h"
 #include "node/reports/access_reports.h"
 #include "node/store/commitment_openings.h"
+#include "node/store/deletion_time.h"
 #include "node/store/old_files.h"
 #include "node/store/reencryption.h"
 #include "node/store/store_copy.h"
+#include "node/store/store_history.h"
 #include "node/submit/readiness.h"
 #include "replica/replica.h"
 #include "replica/work_queue.h"
@@ -77,6 +81,7 @@ Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& 
   }
   InstitutionStores out{std::move(store), member->member.id};
   TRY(out.local, open_local_store(data, key, wall_clock()));
+  remove_expired_files(data, deletion_time(base.replica.chain(), wall_clock()));
   TRY(out.staff_log, StaffLog::open(data + "/staff-log", key));
   TRY(out.staff_log->begin(out.vault_member, wall_clock(),
                            std::filesystem::exists(data + "/agents.cursor")));
@@ -161,6 +166,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   const std::function<void()> wake = [this] { dispatcher->wake(); };
   ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }, wake};
   ClaimIndex index{services};
+  PayoutChecker payouts{services, *contents, index, work};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   std::optional<Counter> counter;
@@ -177,11 +183,13 @@ struct InstitutionParts::State : Base, InstitutionStores {
   AccountAgent accounts{services};
   FiguresAgent figures{services, std::bind_front(&Monitor::set_problem, &monitor, "figures")};
   std::unique_ptr<EventDispatcher> dispatcher;
+  std::atomic<bool> is_stopping{false};
+  std::uint64_t next_rewrite_ms = 0;
   WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
 
   Result<void> open_discharges();
   Result<void> open_claims();
-  void report_problems();
+  void report_needs();
 };
 
 Result<void> InstitutionParts::State::open_discharges() {
@@ -202,7 +210,10 @@ Result<void> InstitutionParts::State::open_discharges() {
   unsent.emplace(std::move(waiting));
   discharges = std::make_unique<DischargeReporter>(
       services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
-      *filings, std::bind_front(&BureauClient::confirm, &bureaus));
+      *filings, std::bind_front(&BureauClient::confirm, &bureaus),
+      [this](const contracts::ClaimPayload& bill) {
+        return bureaus.compare(bill).value_or(std::vector<BillFault>());
+      });
   errands.emplace(services, *contents, *notices);
   premiums.emplace(services, *contents, *notices,
                    std::bind_front(&Monitor::set_problem, &monitor, "premiums"));
@@ -215,23 +226,29 @@ Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
-           !is_held(services, one);
+    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
+  };
+  const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
+  const auto on_held = [this](std::size_t count) {
+    const std::string text = "payment orders are held: " + std::to_string(count) +
+                             ". An adjuster finds the reasons with `baolian payment list`";
+    monitor.set_problem("held payments", count > 0 ? std::optional(text) : std::nullopt);
   };
   PaymentService* service = payment_service.get();
   if (!config.payment_program.empty()) {
-    const auto is_still_owed = [this, is_owed](const Hash& decision) {
+    const auto is_still_owed = [this, is_owed, check](const Hash& decision) {
       const auto order = payments->find(decision);
-      return order && !order->answer && is_owed(*order);
+      return order && !order->answer && is_owed(*order) && check(*order).hold == Hold::none;
     };
     service = &payment_program.emplace(
         config, is_still_owed, std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
   }
-  TRY(payments,
-      PaymentOutbox::open(*local, *service, wall_clock, {.is_owed = is_owed, .on_answer = wake}));
+  TRY(payments, PaymentOutbox::open(
+                    *local, *service, wall_clock,
+                    {.is_owed = is_owed, .on_answer = wake, .check = check, .on_held = on_held}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services,
-      ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work,
+      ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work, index,
                                std::bind_front(&PreExistingExchange::ask, &history)},
       kAdjudicationThreads);
   TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));
@@ -263,14 +280,19 @@ Result<void> InstitutionParts::State::open_claims() {
                              index,           *claim_notices,    *countersign, *adjudication,
                              *deposits,       *content_exchange, *notices,     *letters,
                              *letter_counter, audit->escrows(),  accounts,     figures,
-                             governance,      *recovery,         *errands,     *premiums});
+                             governance,      *recovery,         *errands,     *premiums,
+                             payouts});
   return ok();
 }
 
-void InstitutionParts::State::report_problems() {
-  monitor.set_problem(
-      "records", missing_records_warning(config.data_directory, chain.state(), config.institution));
+void InstitutionParts::State::report_needs() {
+  Needs needs = find_needs(services);
+  needs.unable = pseudonyms.unable_evaluators();
+  monitor.set_needs(std::move(needs));
   const auto own = contracts::find_institution(chain.state(), config.institution);
+  const bool is_paused =
+      own && own->is(ledger::InstitutionKind::insurer) && are_payouts_paused(*local);
+  monitor.set_problem("payouts", is_paused ? std::optional(kPayoutsPaused) : std::nullopt);
   monitor.set_lacks_keys(
       own &&
       (own->is(ledger::InstitutionKind::hospital) || own->is(ledger::InstitutionKind::pharmacy)) &&
@@ -287,7 +309,10 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
   TRY(state->open_discharges());
   TRY(state->open_claims());
   TRY(state->reports.logs().load());
-  state->report_problems();
+  base.monitor.set_problem("records",
+                           missing_records_warning(base.config.data_directory, state->chain.state(),
+                                                   base.config.institution));
+  state->report_needs();
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
 }
 
@@ -312,6 +337,7 @@ void InstitutionParts::end_waiting() {
 void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
 
 void InstitutionParts::stop() {
+  state_->is_stopping = true;
   state_->pseudonyms.stop();
   state_->matcher.stop();
   state_->bureau_desk.stop();
@@ -356,8 +382,18 @@ void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
 
 bool InstitutionParts::watch() {
   state_->copier.watch();
+  state_->report_needs();
+  if (steady_ms() >= state_->next_rewrite_ms) {
+    state_->next_rewrite_ms = steady_ms() + kLapseDayMs;
+    state_->sweeper.post([&all = *state_] {
+      const auto done = all.local->rows().rewrite_old_files(all.is_stopping);
+      if (done || all.is_stopping) return;
+      spdlog::warn("erased rows stay on the disk for now: {}", done.error().context);
+    });
+  }
   state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
   state_->monitor.set_problem("local rows", state_->local->rows().problem());
+  state_->monitor.set_problem("rejected stays", rejected_stays_warning(*state_->local));
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.
   spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");
@@ -388,11 +424,13 @@ ApiParts InstitutionParts::api_parts() const {
 std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
   const auto governance = governance_routes(all.services, all.connected);
+  const auto cases =
+      case_routes(all.services, *all.contents, *all.pending_decisions, all.work, all.payouts);
   return joined({all.attestation_api->routes(),
                  all.attestation_api->enrolment_routes(),
                  all.letter_routes->routes(),
                  review_routes(*all.adjudication),
-                 case_routes(all.services, *all.contents, *all.pending_decisions, all.work),
+                 cases,
                  option_routes(*all.pending_decisions),
                  correction_routes(),
                  mailing_routes(all.letters->letters(), *all.letter_counter),

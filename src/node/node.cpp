@@ -15,6 +15,7 @@
 #include "net/text_server.h"
 #include "node/administration/backup_list.h"
 #include "node/api/api.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
 #include "node/base/services.h"
@@ -32,6 +33,7 @@
 #include "node/monitoring/administrator_term.h"
 #include "node/monitoring/metrics.h"
 #include "node/monitoring/monitor.h"
+#include "node/pseudonyms/key_warnings.h"
 #include "node/submit/outbox.h"
 #include "node/submit/submission_queue.h"
 #include "node/submit/submitter.h"
@@ -284,8 +286,12 @@ void Node::State::open_transactions() {
     replica->submit(std::move(bytes), std::move(done));
   };
   ports.serves = [this](const ledger::TransactionBody& body) {
-    const auto member = member_of_key(replica->chain().state(), body.sender);
-    return member.has_value() && (member->institution == config.institution || is_governance(body));
+    const ledger::StateReader& now = replica->chain().state();
+    const auto member = member_of_key(now, body.sender);
+    return member && (member->institution == config.institution || is_governance(body)) &&
+           std::ranges::all_of(body.operations, [&](const ledger::Operation& operation) {
+             return may_send(now, *member, operation);
+           });
   };
   ports.now_ms = steady_ms;
   transactions = std::make_unique<SubmissionQueue>(SubmissionQueue::Config{}, std::move(ports),
@@ -461,12 +467,14 @@ MetricFigures Node::State::figures() const {
   out.operations_rejected = operations.rejected;
   out.operations_expired = operations.expired;
   out.log_syncs = status.log_syncs;
-  out.warnings = warnings().size();
+  const Services& services = institution->services();
+  out.warnings = warnings().size() + old_key_warnings(services).size();
   const auto backups = read_backup_list(config.data_directory);
   if (backups && !backups->empty()) {
     out.newest_backup = backups->front().time_ms;
     out.is_backup_damaged = backups->front().damaged;
   }
+  out.backup_lacks_key_parts = backups && lacks_key_parts(*backups, services.store.rows());
   out.version = version_number();
   out.commit = commit_id();
   return out;

@@ -10,7 +10,6 @@ filed, no bill is read. Then the same with each kind of evidence, and it works.
 import datetime
 import json
 import pathlib
-import re
 import sys
 
 import network
@@ -71,9 +70,6 @@ class Desk:
         """The person's stay of today, reported by hospital A."""
         self.stays += 1
         text = json.dumps(bundles.stay(self.stays, number, [("surgery", 4200.0, "A")]), ensure_ascii=False)
-        text = re.sub(r'("start": ")\d{4}-\d\d-\d\dT[\d:]+', rf"\g<1>{TODAY}T00:01:00", text)
-        text = re.sub(r'("(?:end|created|date|authoredOn)": ")\d{4}-\d\d-\d\dT[\d:]+', rf"\g<1>{TODAY}T00:02:00", text)
-        text = re.sub(r"2026-03-\d\d", str(TODAY), text)
         return self.net.cli("hospital-a-registrar", "discharge", self.file(text, "stay.json"))["discharges"][0]
 
     def nothing_filed(self, number, why):
@@ -115,7 +111,7 @@ def insurer_tries(desk):
         network.check("consent" not in given, f"{purpose}: {given}")
     for audience in ("care", desk.insurer):
         key = new_key(net, f"insurer-{audience[:4]}")
-        net.cli("insurer-a-adjuster", "consent", "register-key", "--person", stranger, "--audience", audience,
+        net.cli("insurer-a-registrar", "consent", "register-key", "--person", stranger, "--audience", audience,
                 "--form", "made-up", *key, fine=(1, 2, 3))
     confirmed = net.cli("insurer-a-adjuster", "policy", "confirm")
     network.check(confirmed["confirmed"] == 0, f"asked again: {confirmed}")
@@ -136,10 +132,10 @@ def hospital_tries(desk):
     key = new_key(net, "hospital")
     register = ["consent", "register-key", "--person", stranger, "--form", "made-up", *key]
     if net.protocol_version == 1:  # hospitals have no attestor there: the bureau's is asked
-        refused = net.cli("hospital-b-doctor", *register, fine=(3,))
+        refused = net.cli("hospital-b-registrar", *register, fine=(3,))
         network.check("no evidence" in refused["message"], f"a key of its own making: {refused}")
     else:
-        net.cli("hospital-b-doctor", *register)
+        net.cli("hospital-b-registrar", *register)
         given = net.cli("hospital-b-doctor", "consent", "give", "--person", stranger, "--grantee", desk.hospital,
                         "--purpose", "TREAT", "--class", "document", *key, fine=(3,))
         network.check("attestor_is_grantee" in given["code"] + given["message"], f"a key of its own making: {given}")
@@ -250,10 +246,10 @@ def keys_work(desk):
     desk.enrol([number])
     key, public = new_keys(net, "own")
     _, other = new_keys(net, "other")
-    refused = net.cli("insurer-a-adjuster", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
+    refused = net.cli("insurer-a-registrar", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
                       "--code-file", desk.file(desk.code(number, "--register-key", "--key", other), "code.txt"), fine=(1, 2, 3))
     network.check("used before" in refused["message"], f"a key that the person did not name: {refused}")
-    net.cli("insurer-a-adjuster", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
+    net.cli("insurer-a-registrar", "consent", "register-key", "--person", number, "--audience", desk.insurer, *key,
             "--code-file", desk.file(desk.code(number, "--register-key", "--key", public), "code.txt"))
     given = net.cli("insurer-a-adjuster", "consent", "give", "--person", number, "--grantee", desk.insurer, *key)
     network.check(given["attestation"] == "person_key", f"signed by the person: {given}")

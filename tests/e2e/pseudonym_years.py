@@ -45,7 +45,7 @@ def check_invoice_is_taken(net, stay, other):
 
 
 def report_without_code(net, stay, person, hospital="hospital-a"):
-    bundle = bundles.stay(stay, person, [("bed", 300.0 + stay, "A")])
+    bundle = bundles.at_time_of(20, bundles.stay(stay, person, [("bed", 300.0 + stay, "A")]))
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"] = [claim["identifier"][1] | {"value": "77"}]
     file = net.root / "local.json"
@@ -121,6 +121,8 @@ def replace_evaluator(net, clock):
     steps.pay(net, 5, LI, "hospital-b")
     check(len(steps.accessed_records(net, WANG)) == 2, "the new evaluator has the parts of earlier years")
     net.start("hospital-a")
+    net.equal_roots()
+    wait_for("all evaluators answer again", 60, lambda: all(net.status(one)["evaluators_answering"] == 3 for one in ("hospital-a", "hospital-b")))
 
 
 def lose_two_disks(net, clock):
@@ -150,6 +152,11 @@ def end_keys(net, clock):
     steps.stop(net, "hospital-b")
     check("can still get claims" in forget_old(net, "hospital-b")["message"], "the old keys are needed for three years")
     steps.go_to(clock, bundles.today() + 1465 * DAY)
+    check("newest block" in forget_old(net, "hospital-b")["message"], "this machine's clock alone removes no key")
+    net.start("hospital-b")
+    wait_for("a block of that day", 60, lambda: "product" in net.cli("insurer-a-adjuster", "product", "register", *bundles.cover(), fine=None))
+    net.equal_roots()
+    steps.stop(net, "hospital-b")
     check(forget_old(net, "hospital-b") == {"removed": 5}, "then they go")
     check("keeps the old keys" in forget_old(net, "bureau")["message"], "but not at the bureau")
     net.start("hospital-b")

@@ -102,7 +102,7 @@ class World:
         file = self.net.root / f"stay-{number}.json"
         file.write_text(json.dumps(self.stay(number, person, **{"diagnosis": (DIAGNOSIS, "gallstones"), **more})),
                         encoding="utf-8")
-        return self.net.cli(REGISTRAR, "discharge", file)["discharges"][0]
+        return self.net.cli(REGISTRAR, "discharge", file, "--anyway")["discharges"][0]  # all stays have the planted days
 
     def state(self, claim):
         return self.net.cli(ADJUSTER, "claim", "show", claim)["state"]
@@ -197,7 +197,7 @@ def person_routes(world):
         "POST /v1/discharges/check": Line("/v1/discharges/check", world.stay(78, PERSON), (REGISTRAR,), own_body=True),
         "GET /v1/stays": Line("/v1/stays", profiles=(REGISTRAR,)),
         "POST /v1/stays/query": Line("/v1/stays/query", person, (REGISTRAR,)),
-        "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}", profiles=(REGISTRAR,)),
+        "GET /v1/stays/*": Line(f"/v1/stays/{world.settled}?amounts=0", profiles=(REGISTRAR,)),  # with amounts: counter.py
         "POST /v1/stays/*/payers": Line(f"/v1/stays/{world.settled}/payers", {}, (REGISTRAR,), facts("amount", "date")),
         "POST /v1/counter/cover": Line("/v1/counter/cover", person, (REGISTRAR,), own_body=True),  # the days of cover
         "POST /v1/counter/preview": Line("/v1/counter/preview", world.stay(79, PERSON), (REGISTRAR,), own_body=True),
@@ -212,6 +212,7 @@ def person_routes(world):
         **{f"POST /v1/my/{path}": None
            for path in ("keys", "operations", "consents/*/revoke", "claims/*/letter", "claims/*/review", "claims/*/withdraw")},
         "GET /v1/person-keys": Line("/v1/person-keys", profiles=(OFFICER,)),
+        "POST /v1/person-keys/take-over": Line("/v1/person-keys/take-over", {"member": "0" * 64}, (OFFICER,), may_fail=True),
         "POST /v1/person-keys/*/remove": Line(f"/v1/person-keys/{'0' * 64}/remove", {}, (OFFICER,), may_fail=True),
         "POST /v1/authorizations": Line("/v1/authorizations", {**person, **scope}, (OFFICER,)),
         "POST /v1/agreed-lists": Line("/v1/agreed-lists", {"persons": [PERSON], **scope}, (OFFICER,)),
@@ -234,6 +235,10 @@ def person_routes(world):
         "GET /v1/proposals": Line("/v1/proposals"),
         "POST /v1/proposals/*": None,  # as POST /v1/claims/*/proposal; called by desk_requests.py
         "POST /v1/payments/send": Line("/v1/payments/send", {}),
+        "POST /v1/payments/resume": Line("/v1/payments/resume", {}),
+        "GET /v1/rejected-stays": Line("/v1/rejected-stays", profiles=(REGISTRAR,)),
+        "POST /v1/rejected-stays/*/close": None,
+        "POST /v1/payments/outcome": None,  # needs a held order: recorded_money.py
         "GET /v1/cases": Line("/v1/cases"),
         "POST /v1/claims/*/close-case": Line(f"/v1/claims/{world.settled}/close-case", {"reason": REASON}, may_fail=True),
         # They need a corrected bill: replaced_decisions.py checks their entries.
@@ -469,10 +474,10 @@ def one_entry_for_a_decision(world):
     world.wait(claim, "waiting_paper")
     reads = f"/v1/audit/log?kind=reads_of_record&id={report['record']}"
     world.net.kill("hospital-a")
-    paper = world.net.root / "class.json"
-    paper.write_text(json.dumps({"items": [{"item": 0, "class": "A"}]}))
+    paper = world.net.root / "class.txt"
+    paper.write_text("the item is of class A")
     before = world.ask(COMPLIANCE, "GET", reads)["count"]
-    world.net.cli("hospital-b-registrar", "claim", "supplement", claim, "--facts", paper)
+    world.net.cli(OFFICER, "claim", "supplement", claim, "--paper", paper)
 
     def decisions():
         entries = world.net.cli(ADJUSTER, "claim", "timeline", claim)["entries"]

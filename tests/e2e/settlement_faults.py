@@ -75,7 +75,7 @@ class Patient:
 
         return self.city.wait(f"the payers of {self.number} are {states or 'agreed'}", probe)
 
-    def leave(self, **members: int) -> Json:
+    def leave(self, **members: Any) -> Json:
         return self.city.ask(CLERK, f"/v1/stays/{self.stay}/leave", members)
 
     def settle_and_leave(self, amount: int = BILL) -> Json:
@@ -205,7 +205,7 @@ def no_refund(scene: Scene) -> None:
     expect(patient.wait(), pays_fen=[BY_TOWN], kept_fen=[BY_TOWN - BY_TOWN_LATER], paid_fen=SMALLER, due_now_fen=0)
     scene.city.wait("a case for the adjusters", lambda: patient.claims[TOWN] in [one["claim"] for one in scene.city.ask(f"{TOWN}-adjuster", "/v1/cases")["cases"]])
     time.sleep(2)  # the insurer has found that no money is available
-    expect(patient.leave(paid_fen=SMALLER + BY_TOWN - BY_TOWN_LATER), due_now_fen=0)
+    expect(patient.leave(paid_fen=SMALLER + BY_TOWN - BY_TOWN_LATER, above_bill=True), due_now_fen=0)
     expect(patient.wait(), pays_fen=[BY_TOWN_LATER], kept_fen=[0], due_now_fen=0)
 
 
@@ -354,7 +354,7 @@ def wrong_person_and_invoice(scene: Scene) -> None:
     """Only the number and the days connect the two bills, so the clerk must say what happened."""
     for is_reversed_before in (False, True):
         wrong, right = Patient(scene, TOWN), Patient(scene, TOWN)
-        scene.city.ask(CLERK, "/v1/discharges", wrong.bundle(BILL))
+        scene.city.ask(CLERK, f"/v1/discharges?paid={BILL}", wrong.bundle(BILL))
         wrong.stay = scene.city.ask(CLERK, "/v1/stays/query", {"number": wrong.number})["stays"][0]["id"]
         expect(wrong.wait(), pays_fen=[BY_TOWN], to_hospital_fen=[0])
         if is_reversed_before:
@@ -420,7 +420,7 @@ def right_person_after_reversal(scene: Scene) -> None:
     file = net.root / "other_bill.json"
     file.write_text(json.dumps(other_bill))
     for _ in ("reported", "repeated"):
-        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file).stdout
+        screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "discharge", file, "--anyway").stdout
         check("--wrong-person" in screen, f"a second person under one number is noted: {screen}")
 
 
@@ -549,8 +549,13 @@ def restored_hospital(scene: Scene) -> None:
     regular, other = Patient(scene, TOWN), Patient(scene, TOWN)
     scene.pass_days(3)
     patient, corrected, undecided = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN), Patient(scene, TOWN)
+    refunded = Patient(scene, TOWN)
+    refunded.settle_and_leave()
+    refunded.settle(SMALLER)
+    check(refunded.wait()["due_now_fen"] < 0, "the backup has a refund that is still owed")
     config = net.directory / "nodes" / HOSPITAL / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
+    refunded.leave()
     paid = patient.settle_and_leave()["paid_fen"]
     corrected.settle_and_leave()
     corrected.settle(SMALLER)
@@ -560,6 +565,10 @@ def restored_hospital(scene: Scene) -> None:
     undecided.settle()
     undecided.wait("person_decides")
     undecided.leave()
+    mistaken = Patient(scene, TOWN)
+    mistaken.settle_and_leave()
+    city.ask(CLERK, f"/v1/stays/{mistaken.stay}/reverse", {"wrong_person": True})
+    mistaken.wait()
     uninsured = Patient(scene)
     uninsured.person = "999999198505040046"  # a person whom no insurer knows needs the right check digit
     uninsured.stay = city.settle(HOSPITAL, visit(uninsured, "W", uninsured.day, "1"))["stay"]
@@ -571,28 +580,38 @@ def restored_hospital(scene: Scene) -> None:
     for folder in ("local", "vault"):
         (net.data(HOSPITAL) / folder).rename(net.root / f"lost-{folder}")
     hints = net.run(net.programs.cli, "restore", backup, "--missing", "--config", config).stdout
-    check(all(one in hints for one in ("Only at a hospital", "policy manual-review", "network_card")), f"the next steps are named: {hints}")
+    check(all(one in hints for one in ("Only at a hospital", "payment resume", "network_card")), f"the next steps are named: {hints}")
     city.pause(INDEMNITY)
     net.start(HOSPITAL)
     city.wait("the hospital is ready", lambda: net.status(HOSPITAL)["ready"])
     why = refusal(patient, patient.bundle(BILL))
     check("still fetches the amounts" in why, f"a bill waits for the amounts of its stay: {why}")
     city.resume(INDEMNITY)
+    expect(refunded.wait(), paid_is_assumed=True, receipt_missing=True)
     patient.wait()
     city.wait("the payment is assumed, a moment after the amounts are back", lambda: patient.split()["paid_fen"] == paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", patient.stay).stdout
     check("public funds: not known" in screen, f"no figure is invented: {screen}")
+    expect(undecided.split(), share_is_unknown=True, due_now_fen=0)
+    check("what is due" in str(city.try_to_ask(CLERK, f"/v1/stays/{undecided.stay}/leave", {})[1]), "an unknown share is not recorded as 0.00")
     patient.settle()
     expect(patient.wait(), bill_version=2, total=BILL, to_hospital_fen=[BY_TOWN, BY_INDEMNITY], due_now_fen=0)
     patient.settle(SMALLER)
+    expect(patient.wait(), receipt_missing=True, due_now_fen=0)
+    patient.leave(paid_fen=paid)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN_LATER, SMALLER - BY_TOWN_LATER], kept_fen=[0, 0], due_now_fen=-paid)
     expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER - BY_TOWN_LATER, due_now_fen=0)
-    corrected.settle(SMALLER)
+    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "an outdated bill is no correction")
+    corrected.settle(SMALLER, anyway=True)
     corrected.wait()
+    check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "nor is it after the newest one")
+    corrected.leave()
     city.ask(CLERK, f"/v1/stays/{corrected.stay}/reverse", {})
     expect(corrected.wait(), reversed=True, to_hospital_fen=[0], kept_fen=[0], due_now_fen=BY_TOWN_LATER - SMALLER)
     expect(undecided.settle(), paid_fen=BILL, paid_is_assumed=True, due_now_fen=0)
+    why = json.dumps(net.cli(CLERK, "counter", "show", mistaken.number, fine=(1, 2)))
+    check("wrong person" in why and mistaken.stay[:12] in why, f"the number does not open a reversed stay that was lost: {why}")
     bills_like_lost_ones(scene, regular, other, lost)
     # Without a claim the chain does not show the person, so the copy is taken.
     copy = city.settle(HOSPITAL, visit(uninsured, "W9", uninsured.day, "1", has_code=False))["stay"]

@@ -55,7 +55,8 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       std::vector<std::string> cells;
       for (const std::string& name : columns) {
         const bool is_time = name.ends_with("_ms") && row.contains(name);
-        const bool is_id = (name == "claim" || name == "consent") && row.contains(name);
+        const bool is_id =
+            (name == "claim" || name == "consent" || name == "encounter") && row.contains(name);
         cells.push_back(is_time ? iso_time(number_at(row, name.c_str()))
                         : is_id ? short_id(row[name])
                                 : text_at(row, name.c_str()));
@@ -82,6 +83,11 @@ void print_my_accesses(json answer) {
   for (json row : answer.value("reported", json::array())) {
     row["class"] = row["system"];
     row["outcome"] = reported_outcome(row);
+    rows.push_back(std::move(row));
+  }
+  for (json row : answer.value("keys", json::array())) {
+    row["reader_name"] = row["institution_name"];
+    row["outcome"] = "KEY " + text_at(row, "change");
     rows.push_back(std::move(row));
   }
   std::ranges::stable_sort(rows, {}, [](const json& row) { return number_at(row, "time_ms"); });
@@ -123,6 +129,39 @@ void print_stay_payers(const json& answer) {
   fmt::print("{}of a bill of {}\n", table.text(), amount(bill, "total_fen"));
 }
 
+/// After closing the stay with the number or id in `options`, if there is one.
+Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
+  const std::string target = "/v1/rejected-stays";
+  TRY(json listed, context.get(target));
+  if (options.id.empty()) return listed;
+  bool is_found = false;
+  for (const json& one : listed["stays"]) {
+    const std::string id = exact_text_at(one, "id");
+    if (one["number"] != options.id && (options.id.size() < 8 || !id.starts_with(options.id))) {
+      continue;
+    }
+    TRY(context.post(fmt::format("{}/{}/close", target, id), json::object()));
+    is_found = true;
+  }
+  if (is_found) return context.get(target);
+  return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+}
+
+void add_rejected_command(CLI::App& group, Context& context) {
+  auto* rejected =
+      group.add_subcommand("rejected", "Stays that were rejected after waiting for the network");
+  rejected->footer(
+      "The node keeps a file while the network does not answer. If it has to reject a stay later,\n"
+      "it lists the stay here. Send the same file again to see why, or send a corrected bill;\n"
+      "either ends the entry. With the code receipt_not_recorded, only the receipt or refund was\n"
+      "left out: record it with 'counter leave --paid', then close the entry.\n\n"
+      "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
+  auto* options =
+      add_action<CounterOptions>(*rejected, context, ask_for_rejected,
+                                 counter_table("stays", {"id", "number", "arrived_ms", "code"}));
+  rejected->add_option("--close", options->id, "number or id of a stay that needs no report");
+}
+
 void add_stay_commands(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("list", "Reported stays, the newest first");
   list->footer(
@@ -142,13 +181,16 @@ void add_stay_commands(CLI::App& group, Context& context) {
       "The access to the bill is recorded.\n\nExample:\n  baolian stay payers ZY-2026-0311");
   options = add_action<CounterOptions>(*payers, context, ask_for_payers, print_stay_payers);
   payers->add_option("stay", options->id, "its number or id")->required();
+  add_rejected_command(group, context);
 }
 
 void add_phone_commands(CLI::App& group, Context& context) {
   auto* add =
       group.add_subcommand("register", "Let the phone of the person at the counter register");
   add->footer(
-      "Check the identity card first. An earlier phone stops working.\n\nExample:\n  baolian phone "
+      "For data officers. Check the identity card first. An earlier phone stops working, and the\n"
+      "person gets a notice. A hospital replaces only phones that it registered itself.\n\n"
+      "Example:\n  baolian phone "
       "register 01c4… --person-file - --form 2026-0117");
   auto* options = add_action<CounterOptions>(
       *add, context,
@@ -221,14 +263,17 @@ void add_counter_commands(CLI::App& app, Context& context) {
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");
   add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
-  add_my_command(
-      my, context, "consents", "Who may see my data",
-      counter_table("consents", {"consent", "grantee_name", "to_ms", "state", "product_name"}));
+  add_my_command(my, context, "consents", "Who may see my data",
+                 counter_table("consents", {"consent", "grantee_name", "to_ms", "state",
+                                            "product_name", "encounter"}));
   add_my_command(my, context, "claims", "My claims", [](json answer) {
     for (json& claim : answer["claims"]) {
       if (claim["state"] == "paid") claim["state"] = "settled";  // also a declined one
     }
     counter_table("claims", {"claim", "insurer_name", "filed_ms", "state", "letter"})(answer);
+    if (!answer.value("all_hospitals", true)) {
+      fmt::print("NOT INCLUDED: claims of other hospitals; ask at the counter of the bureau\n");
+    }
   });
   add_my_command(my, context, "reminders", "What ends or waits",
                  counter_table("reminders", {"what", "institution_name", "due_ms"}));

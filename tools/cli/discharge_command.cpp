@@ -5,12 +5,14 @@
 
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/settlement_commands.h"
 #include "fhir/dates.h"
 #include "fhir/fhir.h"
 #include "fhir/money.h"
 #include "fhir/text_encoding.h"
 #include "input/dry_run.h"
 #include "input/table.h"
+#include "net/http_target.h"
 
 namespace baolian::cli {
 namespace {
@@ -21,8 +23,13 @@ struct DischargeOptions {
   std::vector<std::string> files;
   bool dry_run = false;
   bool base_cost_item = false;
+  bool anyway = false;
+  std::string anyway_for;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
+  std::optional<std::string> paid;
+  std::optional<std::string> refund;
+  bool above_bill = false;
 };
 
 /// A text to report, and the file that it is from; no file for several ones together.
@@ -145,14 +152,53 @@ std::uint32_t time_for_size_ms(const std::vector<Source>& sources) {
   return static_cast<std::uint32_t>(std::min(bytes / kBytesPerMs, kMaxMs));
 }
 
+/// Adds the receipt and the refund to the query of a request.
+Result<void> add_payment_statement(const Context& context, const DischargeOptions& options,
+                                   std::size_t files, std::string& target) {
+  const auto add = [&](const std::string& name, std::uint64_t value) {
+    target +=
+        fmt::format("{}{}={}", target.find('?') == std::string::npos ? '?' : '&', name, value);
+  };
+  for (const auto& [name, text] :
+       {std::pair(std::string("paid"), options.paid), {"refund", options.refund}}) {
+    if (!text) continue;
+    if (files > 1) return fail(Errc::bad_argument, "--" + name + " is for one stay; send it alone");
+    TRY(const std::uint64_t amount, counter_amount(context, *text, ("--" + name).c_str()));
+    add(name, amount);
+  }
+  if (options.above_bill) add("above_bill", 1);
+  return ok();
+}
+
+void add_payment_options(CLI::App& command, DischargeOptions& options) {
+  command.add_option("--paid", options.paid,
+                     "for one stay: what the patient has paid in all, less refunds that were\n"
+                     "handed out. Without a receipt, a correction refunds nothing");
+  command.add_option("--refund", options.refund,
+                     "for one corrected stay: what the hospital pays back; 0.00 if only the\n"
+                     "report was wrong");
+  command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
+}
+
+/// Names only the options that are given, because a node refuses those that it does not know.
+std::string discharges_target(const DischargeOptions& options) {
+  std::string query;
+  if (options.base_cost_item) query += "&base_cost_item=1";
+  if (options.anyway) query += "&anyway=1";
+  if (!options.anyway_for.empty())
+    query += "&anyway_for=" + net::percent_encode(options.anyway_for);
+  if (!query.empty()) query.front() = '?';
+  return "/v1/discharges" + query;
+}
+
 Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(const std::vector<Source> sources, read_files(options));
   if (context.timeout_ms == ApiClient::kTimeoutMs) context.timeout_ms += time_for_size_ms(sources);
   TRY(ApiClient client, context.connect());
   const std::uint32_t wait_ms = context.timeout_ms - std::min(context.timeout_ms, kAnswerMs);
   const net::HttpHeaders prefer = {{"Prefer", fmt::format("wait={}", wait_ms / 1000)}};
-  const std::string target =
-      options.base_cost_item ? "/v1/discharges?base_cost_item=1" : "/v1/discharges";
+  std::string target = discharges_target(options);
+  TRY(add_payment_statement(context, options, sources.size(), target));
   json out;
   for (const Source& source : sources) {
     const auto answer =
@@ -205,6 +251,15 @@ void print_discharges(const json& answer) {
       if (!message.empty()) fmt::print("  {}\n", message);
     } else if (!discharge.value("message", "").empty()) {
       print_filled(discharge, "  note: {message}\n");
+    } else if (discharge.value("outcome", "") == "unfiled" &&
+               !discharge.value("corrected", false)) {
+      fmt::print(
+          "  note: this node knows no paid policy of the person that covers the days of the "
+          "stay\n");
+    }
+    if (discharge.value("outcome", "") == "rejected") continue;
+    for (const auto& fault : discharge.value("faults", json::array())) {
+      print_filled(fault, "  reported in spite of this fault: {text}\n");
     }
   }
   const auto& skipped = answer.value("skipped", json::array());
@@ -230,6 +285,8 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "is filed by itself.\n\n"
       "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
       "stay whose Claims are all cancelled is reversed.\n\n"
+      "A bill that may be outdated, or may repeat another stay, is rejected with its faults, and\n"
+      "the exit code is 3. If it is right all the same, send it again with --anyway-for.\n\n"
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; in UTF-8, UTF-16 or GB18030.\n\n"
@@ -242,6 +299,9 @@ void add_discharge_command(CLI::App& app, Context& context) {
   command->add_option("file", options->files, "files of FHIR resources; '-' reads standard input")
       ->required();
   command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
+  command->add_flag("--anyway", options->anyway, "report all bills, also those with faults");
+  command->add_option("--anyway-for", options->anyway_for,
+                      "the same for the stay with this number only");
   command->add_flag("--base-cost-item", options->base_cost_item,
                     "where the items of an invoice are less than its total, add one line of the\n"
                     "difference, named as added: Synthea puts an encounter's base cost into the\n"
@@ -250,6 +310,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
                       "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
   command->add_option("--utc-offset", options->utc_offset_minutes,
                       "with --dry-run: time zone in minutes east of UTC");
+  add_payment_options(*command, *options);
   command->add_flag("--json", context.json, "JSON for programs");
   command->callback([options, &context] {
     if (options->dry_run) return dry_run(context, *options);

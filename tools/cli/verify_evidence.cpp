@@ -338,10 +338,18 @@ void print_report(const ledger::EvidenceReport& report, const VerifyOptions& opt
   }
   if (is_resaved) {
     fmt::print("\n{}\n",
-               is_english ? "Another program has saved this file again. Its content is unchanged."
-                          : "该文件曾被其他程序另存，内容未变。");
+               is_english
+                   ? "Another program has saved this file again. What it shows matches its proofs."
+                   : "该文件曾被其他程序另存，所示内容与证明一致。");
   }
   fmt::print("\n{}\n", is_english ? "VERIFIED" : "验证通过");
+}
+
+/// The table has one row for a whole report, so only the facts show a reported access.
+bool has_reported_rows(const ledger::Evidence& evidence) {
+  return std::ranges::any_of(evidence.facts, [](const ledger::FactGroup& group) {
+    return std::ranges::count(group.facts, std::string("reported_person"), &ledger::Fact::name) > 0;
+  });
 }
 
 Result<void> write_page(const ledger::EvidenceReport& report, const VerifyOptions& options,
@@ -367,19 +375,17 @@ Result<ledger::Genesis> load_genesis(const std::string& path) {
   return genesis;
 }
 
-/// The page must not replace what it is about, and a page of an earlier file must not stay for one
-/// that fails.
+/// The page replaces only an earlier page. That one must not stay for a file that fails.
 Result<void> make_room_for_page(const VerifyOptions& options) {
   if (options.output.empty()) return ok();
   std::error_code error;
-  for (const std::string& input : {options.file, options.genesis}) {
-    if (std::filesystem::equivalent(options.output, input, error)) {
-      return fail(Errc::bad_argument, "--output would replace " + input + ": name another file");
-    }
+  if (!std::filesystem::is_regular_file(options.output, error)) return ok();
+  const auto text = read_text_file(options.output, kEvidenceFileMax);
+  if (!text || !(text->empty() || is_evidence_page(*text))) {
+    return fail(Errc::bad_argument, "--output would replace " + options.output +
+                                        ", which is no page of evidence: name another file");
   }
-  if (std::filesystem::is_regular_file(options.output, error)) {
-    std::filesystem::remove(options.output, error);
-  }
+  std::filesystem::remove(options.output, error);
   return ok();
 }
 
@@ -396,7 +402,9 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   if (!verification.ok) context.exit = Exit::invalid;
   if (verification.ok && !options.output.empty()) {
     const ledger::EvidenceReport report(verification.shown, genesis, language);
-    TRY(write_page(report, options, language, file, genesis.currency, opened));
+    VerifyOptions of_page = options;
+    of_page.facts = options.facts || has_reported_rows(verification.shown);
+    TRY(write_page(report, of_page, language, file, genesis.currency, opened));
   }
   if (context.json) {
     json out = to_json(checked, genesis, language);

@@ -13,6 +13,8 @@
 #include "node/api/consent_request.h"
 #include "node/base/version.h"
 #include "node/monitoring/monitor.h"
+#include "node/store/local_store.h"
+#include "node/submit/withdrawals.h"
 
 namespace baolian::node {
 namespace {
@@ -28,7 +30,6 @@ constexpr std::size_t kJobsMax = 10'000;
 /// Threads that may wait for a height; fewer than there are for questions.
 constexpr std::size_t kWaitingMax = 24;
 constexpr auto kHeightWait = std::chrono::seconds(5);
-constexpr auto kHeightPoll = std::chrono::milliseconds(5);
 
 std::vector<std::string> segments(const std::string& path) {
   std::vector<std::string> out;
@@ -89,11 +90,16 @@ std::optional<std::string_view> bearer_token(const net::HttpRequest& request) {
   return header.substr(kBearer.size());
 }
 
+/// RFC 6750, 3.1.
 net::HttpResponse refused_token_response(const Error& error) {
+  const bool lacks_route = error.code == Errc::rejected;
+  if (!lacks_route && error.code != Errc::not_authorized) return error_response(error);
   net::HttpResponse out =
-      error_response(error, {}, "ask the security administrator for a token that allows this");
-  out.status = 401;
-  out.headers.emplace_back("WWW-Authenticate", "Bearer");
+      error_response(fail(Errc::not_authorized, error.context), {},
+                     "ask the security administrator for a token that allows this");
+  out.status = lacks_route ? 403 : 401;
+  out.headers.emplace_back("WWW-Authenticate", lacks_route ? R"(Bearer error="insufficient_scope")"
+                                                           : R"(Bearer error="invalid_token")");
   return out;
 }
 
@@ -125,6 +131,18 @@ Result<void> follow_earlier_writes(Submitter& submitter, const Monitor& monitor)
   if (!submitter.has_unanswered()) return ok();
   TRY(monitor.expect_blocks());
   return submitter.wait_for_unanswered();
+}
+
+/// Routes for signed operations take several kinds, so the operation in the body decides.
+bool sends_withdrawal(const ApiRoute& route, const json& body) {
+  if (!route.path.ends_with("/operations")) return route.withdraws_right;
+  const auto kind = api::number_or(body, "kind", 0, 1, UINT16_MAX);
+  auto content = api::hex_member(body, "content");
+  if (!kind || !content) return false;
+  ledger::Operation operation;
+  operation.kind = static_cast<std::uint16_t>(*kind);
+  operation.content = *std::move(content);
+  return withdraws_right(operation);
 }
 
 Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
@@ -300,6 +318,8 @@ void Api::take_transactions(Job job) {
     return;
   }
   auto accepted = parts_.monitor.accept_work();
+  if (!accepted && std::ranges::all_of(message->transactions, only_withdraws_rights))
+    accepted = ok();
   if (accepted) accepted = parts_.monitor.expect_blocks();
   if (!accepted) {
     job.responder.respond(error_response(accepted.error()));
@@ -376,6 +396,8 @@ net::HttpHeaderCheck Api::header_check() {
 net::HttpResponse Api::answer_safely(Job& job) {
   try {
     return answer(job);
+  } catch (const UnreadableRow& row) {
+    return error_response(fail(row.code, row.what()));
   } catch (const std::exception& error) {
     spdlog::error("{} {}: {}", job.request.method, job.request.path, error.what());
     return error_response(fail(Errc::internal, "this node could not handle the request"));
@@ -393,10 +415,8 @@ Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patie
     --waiting_;
     return fail(Errc::busy, behind() + ", and others wait already");
   }
-  const auto deadline = std::chrono::steady_clock::now() + patience;
-  while (chain.certified_height() < height && std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(kHeightPoll);
-  }
+  services_.submitter.wait_until([&] { return chain.certified_height() >= height; },
+                                 std::chrono::steady_clock::now() + patience);
   --waiting_;
   if (chain.certified_height() < height) return fail(Errc::timed_out, behind());
   return ok();
@@ -500,10 +520,12 @@ net::HttpResponse Api::answer_signed(Job& job) {
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
-/// a read of a record goes on, because it may be urgent and writes little. A repeated request whose
-/// operation was sent before always goes on.
-Result<void> Api::accept_work(const ApiRoute& route, const RequestId& id) const {
+/// a read of a record goes on, because it may be urgent and writes little. So does whatever
+/// withdraws a right. A repeated request whose operation was sent before always goes on.
+Result<void> Api::accept_work(const ApiRoute& route, const ApiCall& call,
+                              const RequestId& id) const {
   auto accepted = route.records_access ? ok() : parts_.monitor.accept_work();
+  if (!accepted && sends_withdrawal(route, call.body)) accepted = ok();
   if (accepted) accepted = parts_.monitor.expect_blocks();
   if (accepted && !services_.submitter.has_unanswered()) return ok();
   const auto earlier = services_.submitter.outcome_of(id);
@@ -525,7 +547,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
   call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.begin_change = [](std::uint32_t) -> Result<void> { return ok(); };
   call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
-    TRY(accept_work(route, id));
+    TRY(accept_work(route, call, id));
     const Hash keyed =
         crypto::hmac_sha256(services_.keys.salt_of("request-content", id).view(), {asked.view()});
     const auto content = RequestContent::from(keyed.view().first(RequestContent::kSize));

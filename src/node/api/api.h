@@ -33,8 +33,9 @@ struct ApiDescription {
   std::function<void(const ApiRoute&, const std::string& answer)> check_answer;
 };
 
-/// Returns the present key of the member for which a token stands, or Errc::not_authorized. The
-/// route is null for an unknown path.
+/// Returns the present key of the member for which a token stands. Returns: Errc::not_authorized;
+/// Errc::rejected for a valid token that does not list the route. The route is null for an unknown
+/// path.
 using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
                                                    const ApiRoute*)>;
 
@@ -76,7 +77,7 @@ class Api {
   LaterAnswer answer_later(const ApiRoute& route, Job& job) const;
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
   net::HttpResponse answer_signed(Job& job);
-  Result<void> accept_work(const ApiRoute& route, const RequestId& id) const;
+  Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
                                    const std::optional<RequestId>& request_id) const;

@@ -100,8 +100,12 @@ struct Field {
   std::string_view name;
   Kind kind = text;
   std::vector<Field> members = {};
-  bool is_required = false;  ///< only for members of the body itself
+  bool is_required = false;   ///< only for members of the body itself
+  std::uint64_t maximum = 0;  ///< of a number, for the OpenAPI document; 0: none
 };
+inline Field number_up_to(std::string_view name, std::uint64_t maximum) {
+  return {.name = name, .kind = Field::number, .maximum = maximum};
+}
 inline Field required(Field field) {
   field.is_required = true;
   return field;
@@ -122,6 +126,8 @@ struct ApiRoute {
   bool takes_file = false;  ///< the body is JSON or XML with rules of its own
   /// A write that does not call `bind`, and is refused while the disk is almost full.
   bool is_known_by_content = false;
+  /// It prepares or sends an operation of submit/withdrawals.h, so it works on a full disk.
+  bool withdraws_right = false;
   /// The response may contain medical facts, so the access is recorded first (record_access.h).
   /// Then even a GET waits for a certificate.
   bool records_access = false;

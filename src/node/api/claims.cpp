@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <thread>
 
 #include "contracts/operations.h"
 #include "core/clock.h"
@@ -14,6 +13,7 @@
 #include "node/api/consent_request.h"
 #include "node/api/decision_json.h"
 #include "node/api/resources.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/base/audit_log_page.h"
 #include "node/base/decision_id.h"
 #include "node/base/refusal.h"
@@ -81,13 +81,12 @@ json facts_json(const DecisionFacts& facts) {
 /// The chain would refuse the paper but keep its record, which then belongs to no claim. The block
 /// with the insurer's question may still be on its way to this node.
 Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) {
-  constexpr int kLooks = 20;
-  constexpr auto kLookEvery = std::chrono::milliseconds(100);
-  for (int look = 0; look < kLooks; ++look) {
+  const auto waits = [&] {
     const auto claim = contracts::find_claim(services.state(), id);
-    if (claim && claim->phase == contracts::ClaimPhase::waiting_paper) return ok();
-    std::this_thread::sleep_for(kLookEvery);
-  }
+    return claim && claim->phase == contracts::ClaimPhase::waiting_paper;
+  };
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+  if (services.submitter.wait_until(waits, end)) return ok();
   return node::refuse(Errc::rejected, contracts::Code::claim_state,
                       "the claim does not wait for a paper; nothing was stored");
 }
@@ -283,7 +282,7 @@ Result<std::string> claim_timeline(const ApiCall& call) {
   TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
-      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, api::kPageMax);
+      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const auto views = views_of(call.services.chain, found);
   json entries = json::array();
   for (std::size_t i = 0; i < found.size(); ++i) {
@@ -361,7 +360,11 @@ Result<std::string> supplement_claim(const ApiCall& call) {
   const auto claim = contracts::find_claim(call.services.state(), id);
   const auto encounter =
       claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;
-  if (!encounter || !encounter->care_subject) return fail(Errc::not_found, "no such claim");
+  if (!encounter || !encounter->care_subject ||
+      !serves_claim(call.services.state(), call.services.self, *claim)) {
+    return fail(Errc::not_found,
+                "no such claim here; its insurer, its hospital and the bureau take papers");
+  }
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
   TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
   if (plain.empty()) return api::bad_body("the paper is empty; scan it again");
@@ -540,6 +543,7 @@ std::vector<ApiRoute> claim_routes() {
        .summary = "Withdraws a claim at the request of its person.",
        .roles = {Role::clinician, Role::data_officer},
        .members = api::evidence_fields() + Fields{{"claim"}},
+       .withdraws_right = true,
        .answer = "...WrittenOrToSign",
        .handler = withdraw_claim},
       {.method = "POST",

@@ -1,10 +1,16 @@
 
+#include <algorithm>
 #include <charconv>
 
+#include "contracts/adjudication/payout.h"
+#include "node/api/api_answer.h"
 #include "node/api/api_json.h"
+#include "node/api/consent_request.h"
 #include "node/api/resources.h"
 #include "node/discharges/discharge_reporter.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/monitoring/monitor.h"
+#include "node/store/rejected_stays.h"
 
 namespace baolian::node {
 
@@ -23,12 +29,39 @@ std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
   return seconds * std::uint64_t{1000};
 }
 
+Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
+  PaymentStatement out;
+  for (const auto& [name, amount] : {std::pair("paid", &out.paid), {"refund", &out.refund}}) {
+    if (!call.http.query.contains(name)) continue;
+    TRY(*amount, api::query_number(call.http, name, 0));
+    if (*amount > contracts::kExpenseMax) {
+      return api::bad_body(std::string("'") + name + "' is above the highest amount of a bill");
+    }
+  }
+  if (!out.is_empty() && !call.services.rules().has_settlement) {
+    return api::bad_body("a receipt or refund needs protocol version 3; send the file without it");
+  }
+  TRY(const std::uint64_t is_above_bill, api::query_number(call.http, "above_bill", 0));
+  out.is_above_bill = is_above_bill == 1;
+  out.at = call.services.clock();
+  if (!out.is_empty()) TRY(Roles{Role::data_officer}.require(call.member));
+  return out;
+}
+
 Result<std::string> report_discharges(const ApiCall& call) {
+  TRY(const PaymentStatement statement, read_payment_statement(call));
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  GateOptions gate;
+  TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
+  gate.anyway = anyway == 1;
+  if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
+    gate.anyway_for = one->second;
+  }
   TRY(const DischargeReport report,
       call.node.discharges.report(
           call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http)));
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement),
+          gate));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
@@ -42,6 +75,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
          {"outcome", outcome.outcome},
          {"code", outcome.code},
          {"message", outcome.message},
+         {"faults", api::answer_json(outcome.faults)},
          {"repeated", outcome.is_repeated},
          {"corrected", outcome.is_corrected},
          {"record", outcome.payload.hex()},
@@ -64,6 +98,28 @@ Result<std::string> report_discharges(const ApiCall& call) {
       .dump();
 }
 
+Result<std::string> list_rejected_stays(const ApiCall& call) {
+  TRY(auto rows, call.services.store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
+  std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.value.arrived; });
+  json stays = json::array();
+  for (const auto& [key, stay] : rows) {
+    stays.push_back({{"id", key.hex()},
+                     {"number", stay.number},
+                     {"code", stay.code},
+                     {"arrived_ms", stay.arrived.value}});
+  }
+  return json{{"stays", stays}}.dump();
+}
+
+Result<std::string> close_rejected_stay(const ApiCall& call) {
+  TRY(const Salt id, api::id_from<Salt>(call.path[2], "the rejected stay"));
+  TRY(const auto stay, call.services.store.get(kRejectedStays, id));
+  if (!stay) return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  TRY(api::log_action(call.services, call.member, "stay rejected --close", stay->number, ""));
+  call.services.store.erase(kRejectedStays, id);
+  return json{{"number", stay->number}}.dump();
+}
+
 }  // namespace
 
 std::vector<ApiRoute> discharge_routes() {
@@ -72,15 +128,35 @@ std::vector<ApiRoute> discharge_routes() {
        .path = "/v1/discharges",
        .summary = "Reports the stays of a FHIR file and files their claims.",
        .roles = {Role::clinician, Role::data_officer},
-       .parameters = {{"base_cost_item", Field::flag}},
+       .parameters = {{"base_cost_item", Field::flag},
+                      {"paid", Field::number},
+                      {"refund", Field::number},
+                      {"above_bill", Field::flag},
+                      {"anyway", Field::flag},
+                      {"anyway_for"}},
        .takes_file = true,
        .is_known_by_content = true,
        .allows_token = true,
-       .answer = "discharges:[Discharge={encounter outcome code message repeated:bool "
+       .answer = "discharges:[Discharge={encounter outcome code message faults:[" +
+                 api::shape_of<BillFault>() +
+                 "] repeated:bool "
                  "corrected:bool record claims:[{claim insurer insurer_name}] problems:[text] "
                  "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
        .handler = report_discharges},
+      {.method = "GET",
+       .path = "/v1/rejected-stays",
+       .summary = "Stays of kept files that were rejected after their sender had gone.",
+       .roles = {Role::clinician, Role::data_officer},
+       .allows_token = true,
+       .answer = "stays:[{id number code arrived_ms:int}]",
+       .handler = list_rejected_stays},
+      {.method = "POST",
+       .path = "/v1/rejected-stays/*/close",
+       .summary = "Takes a stay that needs no report off that list.",
+       .roles = {Role::data_officer},
+       .answer = "number",
+       .handler = close_rejected_stay},
   };
 }
 

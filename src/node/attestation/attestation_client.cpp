@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <thread>
 
 #include "contracts/consent/consent.h"
 #include "contracts/membership/network.h"
@@ -11,10 +10,12 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
+#include "node/attestation/allowed_writes.h"
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/founding/institution_card.h"
+#include "node/submit/submitter.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -87,6 +88,16 @@ std::string number_in_rows(const Services& services, const PersonRequest& act) {
   return patient ? *patient : "";
 }
 
+/// Who has registered the key for the person's care; zeros if it is not that person's key.
+Result<InstitutionId> registrar_of_care_key(const Services& services, const std::string& number,
+                                            const PublicKey& key) {
+  if (number.empty()) return InstitutionId{};
+  TRY(const Person person, services.pseudonyms.find_for(services.self, number, {}));
+  const auto subject = subject_of_key(services, person, kCare);
+  const auto registered = subject ? key_of_subject(services, *subject) : std::nullopt;
+  return registered && registered->key == key ? registered->attested_by : InstitutionId{};
+}
+
 }  // namespace
 
 Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& operation,
@@ -108,10 +119,37 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
   return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
 }
 
+/// Only the node that has registered a key knows whether it is stopped. A revocation withdraws a
+/// right, so it waits for nobody.
+Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar, const PublicKey& key,
+                                              const PersonRequest& act) {
+  const auto institution = services_.members().institution(registrar);
+  const bool is_revocation = act.act == AttestedAct::revoke;
+  if (registrar == services_.self || is_revocation || !institution ||
+      !attestor_at(services_, *institution)) {
+    return ok();
+  }
+  const AttestRequest request{
+      {}, crypto::random_id<RequestId>(), kAsksAboutKey, to_bytes(key.view()), {}};
+  asking_.expect(request.request, registrar);
+  services_.send(registrar, encode(request));
+  const auto reply = asking_.wait(request.request, kAskTimeoutMs);
+  if (!reply) {
+    return fail(Errc::timed_out, institution_name(services_.state(), registrar) +
+                                     " must confirm this key, and its node did not answer; try "
+                                     "again later, or use a signed form");
+  }
+  if (reply->reason == kKeyIsStopped) return fail(Errc::not_authorized, kKeyIsStopped);
+  return ok();
+}
+
 Result<void> AttestationClient::attest_signature(ledger::Operation& operation, std::string number) {
   const auto signature = std::ranges::find(operation.cosignatures, ledger::Capacity::person,
                                            &ledger::Cosignature::capacity);
-  if (!services_.rules().has_evaluators || signature == operation.cosignatures.end()) return ok();
+  if (signature == operation.cosignatures.end()) return ok();
+  TRY(attestor_.check_not_stopped(signature->key));
+  TRY(check_person_signature(services_.state(), operation));
+  if (!services_.rules().has_evaluators) return ok();
   // Blocks also have rejected operations. In one of these, a key of another pseudonym would link
   // the two.
   if (contracts::content_of<contracts::ConsentRegisterKey>(operation)) {
@@ -122,15 +160,24 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   TRY(const PersonRequest act, act_in(services_, operation));
   const bool is_to_hospital = act.act == AttestedAct::consent && act.subject.is_care();
   const auto registered = key_of_subject(services_, act.subject);
-  if (registered && registered->key == signature->key && !is_to_hospital) return ok();
+  const bool is_of_subject = registered && registered->key == signature->key;
+  if (is_of_subject) TRY(ask_registrar(registered->attested_by, signature->key, act));
+  if (is_of_subject && !is_to_hospital) return ok();
   if (number.empty())
     number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));
   const SignedByPerson shown{{}, number, *signature};
+  if (is_to_hospital && !is_of_subject && !attestor_.may_attest_for(act.affected)) {
+    TRY(const auto registrar, registrar_of_care_key(services_, number, signature->key));
+    TRY(ask_registrar(registrar, signature->key, act));
+  }
   if (!number.empty() && attestor_.may_attest_for(act.affected)) {
-    TRY(attestor_.check_signed(services_.self, operation, shown));
+    TRY(const InstitutionId registrar, attestor_.check_signed(services_.self, operation, shown));
+    if (!is_of_subject) TRY(ask_registrar(registrar, signature->key, act));
     *signature = own(services_, operation);
     return ok();
   }
+  // The bureau knows its own keys, and a hospital's key serves only the claims of that hospital.
+  if (!is_of_subject) TRY(ask_registrar(act.reporter, signature->key, act));
   auto attestor = find_bureau(services_);
   const auto consent =
       contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act.about));
@@ -245,11 +292,15 @@ void AttestationClient::confirm_by_code(const ShownForms& forms, const Instituti
 /// Waits until this node has the height, so that a client that is told of a consent's effect finds
 /// it here. After 5 s it returns anyway.
 void AttestationClient::reach(Height height) const {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-  while (services_.chain.certified_height() < height &&
-         std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(5));
-  }
+  services_.submitter.wait_until([&] { return services_.chain.certified_height() >= height; },
+                                 std::chrono::steady_clock::now() + std::chrono::seconds(5));
+}
+
+Result<AttestationClient::Enrolling> AttestationClient::lock_persons(
+    std::set<contracts::SubjectId> persons) {
+  return enrolling_.lock(
+      std::move(persons), {},
+      "another command enrols one of these persons at this moment: repeat yours when it has ended");
 }
 
 ledger::Cosignature AttestationClient::own(const Services& services,

@@ -9,10 +9,10 @@
 
 #include "contracts/operations.h"
 #include "node/attestation/attestor.h"
-#include "node/attestation/enrolment_turns.h"
 #include "node/base/services.h"
 #include "node/mesh/institution_messages.h"
 #include "node/mesh/pending_replies.h"
+#include "node/submit/key_locks.h"
 
 namespace baolian::node {
 
@@ -41,8 +41,9 @@ class AttestationClient {
   /// or if there is no code; otherwise like ask().
   Result<ledger::Cosignature> attest(const ledger::Operation& operation, const ShownForms& forms);
 
-  /// Replaces a person's signature by an attestor's if the chain cannot connect the key with the
-  /// operation's pseudonym. `number`: the person's; empty if the caller does not know it.
+  /// Checks that a person's key may sign this. Replaces its signature by an attestor's if the chain
+  /// cannot connect the key with the operation's pseudonym. `number`: the person's; empty if the
+  /// caller does not know it.
   Result<void> attest_signature(ledger::Operation& operation, std::string number);
   /// Asks for the confirmation of consents that are on the chain at `height`. The bureau's attestor
   /// gets all forms and also notifies the persons; other attestors get the forms with codes that
@@ -59,11 +60,16 @@ class AttestationClient {
   static ledger::Cosignature own(const Services& services, const ledger::Operation& operation);
 
   Attestor& attestor() { return attestor_; }
-  EnrolmentTurns& turns() { return turns_; }
+  /// Hold it until the policies are on the chain. Otherwise two commands would each find that a
+  /// person has no policy yet, and every stay would be paid twice. Returns: Errc::busy, at once.
+  using Enrolling = KeyLocks<contracts::SubjectId>::Locked;
+  Result<Enrolling> lock_persons(std::set<contracts::SubjectId> persons);
 
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
+  Result<void> ask_registrar(const InstitutionId& registrar, const PublicKey& key,
+                             const PersonRequest& act);
   Result<ledger::Cosignature> ask_at(const InstitutionId& attestor,
                                      const ledger::Operation& operation, Bytes sealed,
                                      std::uint64_t timeout_ms);
@@ -75,7 +81,7 @@ class AttestationClient {
 
   const Services& services_;
   Attestor& attestor_;
-  EnrolmentTurns turns_;
+  KeyLocks<contracts::SubjectId> enrolling_;
   PendingReplies<AttestReply> asking_;
   PendingReplies<ConfirmReply> confirming_;
 };

@@ -127,6 +127,12 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
         "kind_reserved: this chain has version 1 of the rules, which cannot record who asks "
         "about a person without showing about whom; the question was not answered");
   }
+  if (call.member.member.kind == ledger::MemberKind::system &&
+      !(services.rules().records_staff_questions && call.member.has(Role::gateway))) {
+    return fail(Errc::not_authorized,
+                "this question is recorded in the name of a person, so a program cannot ask it; "
+                "use the profile of a person");
+  }
   TRY(const RequestId id, api::request_id(call, body));
   question.reason = api::text_or(body, "reason", "");
   if (question.reason.size() > AuditQuestion::kReasonBytesMax || question.about.size() > 512) {
@@ -173,11 +179,10 @@ Result<RecordId> find_record_id(const ledger::StateReader& state, const std::str
 }
 
 std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
-  constexpr std::size_t kInstitutionsMax = 1000;  // same limit as for a genesis
   std::vector<InstitutionId> out;
-  for (const auto& row : state.scan(to_bytes("institution/"), {}, kInstitutionsMax)) {
+  ledger::for_each_row(state, contracts::keys::institutions(), [&](const ledger::KeyValue& row) {
     out.push_back(contracts::keys::last_id<InstitutionId>(row.key));
-  }
+  });
   return out;
 }
 

@@ -11,7 +11,6 @@
 #include "node/store/tables.h"
 
 namespace baolian::node {
-namespace {
 
 claims::BillVersion amounts_of(const contracts::ClaimPayload& bill) {
   claims::BillVersion out;
@@ -22,6 +21,8 @@ claims::BillVersion amounts_of(const contracts::ClaimPayload& bill) {
   }
   return out;
 }
+
+namespace {
 
 /// Sets the refund of the next version, which lowers the open amount by `fall`. The hospital cannot
 /// deny what insurers have credited to it, so that much is always available to them. Bank payments
@@ -57,10 +58,9 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
   // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
-  const auto receipt = find_receipt(services, stay);
-  const bool is_recorded = receipt && !receipt->is_assumed;
-  if (!counter.refund && (counter.is_present || is_recorded)) return ok();
-  const std::int64_t paid = paid_by_patient(services, stay, *money);
+  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
+  if (!counter.refund && (counter.is_present || !account.is_assumed)) return ok();
+  const std::int64_t paid = account.paid;
   const std::uint64_t denied = fall - refund - std::min(fall - refund, not_negative(due - paid));
   out.never_paid += static_cast<std::int64_t>(std::min(denied, not_negative(paid)));
   return ok();
@@ -92,8 +92,8 @@ Result<BillTotals> add_version(const Services& services,
   out.was_at_counter = counter.is_present;
   bool has_left = false;
   if (earlier) {
-    const auto before = services.store.find(kBillTotals, earlier->state.record_list);
-    const auto receipt = find_receipt(services, earlier->encounter);
+    TRY(const auto before, services.store.get(kBillTotals, earlier->state.record_list));
+    TRY(const auto receipt, find_receipt(services, earlier->encounter));
     out.versions = bill_versions(services, earlier->state);
     if (!before && earlier->bill == Hash{}) {
       TRY(fill_lost_version(services, *earlier, next, out.versions.back()));
@@ -206,12 +206,6 @@ std::string wrong_person_note(bool is_at_counter) {
 std::string taken_invoice_advice(const std::string& number) {
   return "an invoice of this bill was reported with stay " + number +
          ". To correct that stay, send the bill under its number, or reverse it first";
-}
-
-std::string second_stay_text(const SecondStay& other) {
-  return "stay " + other.number + " of this person " +
-         (other.has_time ? "overlaps this one in time"
-                         : "has the same invoice number, or one that this bill replaces");
 }
 
 std::vector<std::string> dropped_invoices(const BillTotals& reported, const fhir::Discharge& next) {

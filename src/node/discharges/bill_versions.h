@@ -13,11 +13,15 @@
 
 namespace baolian::node {
 
-/// What the clerk at a counter adds to a bill.
+/// What the clerk at a counter, or the hospital's system, adds to a bill.
 struct CounterOptions {
   bool is_present = false;  ///< the request comes from the counter
   std::optional<std::uint64_t> refund{};
   bool is_of_other_person = false;  ///< the version reverses a stay that named the wrong person
+  /// The receipt that came with the report: as in PaymentStatement.
+  std::optional<std::uint64_t> paid{};
+  bool is_above_bill = false;
+  TimeMs paid_at{};
 };
 
 /// Sets the bill's details that the counter states, and returns its amounts with those of the
@@ -27,6 +31,9 @@ Result<BillTotals> add_version(const Services& services,
                                const std::optional<EarlierReport>& earlier,
                                const CounterOptions& counter, contracts::ClaimPayload& bill);
 
+/// Only total and open amount.
+claims::BillVersion amounts_of(const contracts::ClaimPayload& bill);
+
 /// Whether the stay was reversed because it named the wrong person.
 bool is_of_wrong_person(const Services& services, const contracts::EncounterState& stay);
 
@@ -35,8 +42,6 @@ std::string wrong_person_advice(const EncounterId& other);
 std::string wrong_person_note(bool is_at_counter);
 /// For a bill that is refused because the stay with this number has one of its invoices.
 std::string taken_invoice_advice(const std::string& number);
-/// What the other stay has in common with a bill.
-std::string second_stay_text(const SecondStay& other);
 
 /// The invoices of the reported bill that the file has neither as valid nor as cancelled. They
 /// would count as reversed, although the file may only be meant to add to them.

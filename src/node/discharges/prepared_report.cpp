@@ -3,12 +3,15 @@
 
 #include <algorithm>
 
+#include "claims/self_pay.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/other_stays.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/store/commitment_openings.h"
 #include "node/store/tables.h"
@@ -42,7 +45,7 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
 
 void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
                            const fhir::Discharge& next, std::string& note) {
-  const auto reported = services.store.find(kBillTotals, amended.record_list);
+  const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
   if (!reported) return;
   std::string numbers;
   for (const std::string& number : dropped_invoices(*reported, next)) {
@@ -142,15 +145,19 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.hashes = hashes;
-  for (const auto& problem : payload.problems)
-    out.problems.push_back(contracts::problem_text(problem));
+  out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   const bool is_correction = earlier && takes_corrections(services_, *earlier);
   if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
   const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
+  std::optional<StatedReceipt> receipt;
   if (services_.rules().has_settlement) {
-    TRY(out.totals, add_version(services_, out.amends, source.counter, payload));
+    CounterOptions counter = source.counter;
+    // The refund of a kept file went with the reversal of a wrong person's stay.
+    if (source.was_kept && !out.amends) counter.refund.reset();
+    TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
+    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
   contracts::ClaimsReport& report = out.report;
   report.kind = payload.details.kind;
@@ -171,6 +178,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
   Changes changes;
+  if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {
@@ -179,7 +187,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   } else if (!earlier && out.totals) {
     changes.erase(kCounterReceipts, out.stay.encounter);  // of an attempt that never arrived
   }
-  if (out.amends || payload.details.is_at_counter)
+  if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
+  if (out.amends || payload.details.is_at_counter || receipt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
   if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
@@ -199,7 +208,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::
   const auto first = stores_.claimants.find(place.earlier->encounter);
   fhir::Discharge reversal = reversal_of(bill, first ? *first : bill.person.value);
   const BillHashes hashes = hashes_of(reversal.payload);
-  return prepare(std::move(reversal), place, hashes, {}, source);
+  Source without_receipt = source;  // that belongs to the stay which has the bill
+  without_receipt.counter.paid.reset();
+  return prepare(std::move(reversal), place, hashes, {}, without_receipt);
 }
 
 void DischargeReporter::close_counter(const Prepared& prepared) const {

@@ -4,11 +4,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
-#include "fhir/dates.h"
 #include "node/discharges/prepared_report.h"
+#include "node/discharges/rejected_files.h"
+#include "node/discharges/stated_receipts.h"
 #include "node/discharges/stay_persons.h"
+#include "node/discharges/tag_scope.h"
 
 namespace baolian::node {
 namespace {
@@ -18,30 +19,26 @@ constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// For the insurers of a reversed stay to decide again.
 constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
 
-/// Logs the results of a kept file, because its client has already disconnected. Encounter numbers
-/// do not belong in the log.
-void log_kept(const DischargeReport& report, TimeMs arrived) {
-  std::map<std::string, std::size_t> refused;
-  std::size_t reported = 0;
-  for (const DischargeOutcome& one : report.outcomes) {
-    ++(one.outcome == "rejected" ? refused[one.code] : reported);
+/// The stays of a kept file that are not reported. An error of the file concerns all that it has.
+std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
+                                          const Result<fhir::DischargeFile>& file) {
+  if (report) return rejected_stays_of(*report);
+  const std::string code(errc_name(report.error().code));
+  if (!file) return {{{}, "", code, {}, {}}};
+  std::vector<RejectedStay> out = rejected_stays_of({{}, file->skipped, {}});
+  for (const fhir::Discharge& one : file->discharges) {
+    out.push_back({{}, one.payload.encounter_number, code, {}, {}});
   }
-  if (reported > 0)
-    spdlog::info("{} discharges that waited for the network were reported", reported);
-  if (const auto count =
-          std::ranges::count(report.outcomes, true, &DischargeOutcome::has_second_stay)) {
-    spdlog::warn(
-        "{} discharges that waited for the network may double another stay of their person; send "
-        "the newest version of the stays in the file of {} again, and the answer names them",
-        count, fhir::format_time(arrived, 0));
-  }
-  if (!report.skipped.empty()) refused["a defect of the file"] = report.skipped.size();
-  for (const auto& [code, count] : refused) {
-    spdlog::warn(
-        "{} discharges that waited for the network were refused with {}; send the newest version "
-        "of the stays in the file of {} again",
-        count, code, fhir::format_time(arrived, 0));
-  }
+  return out;
+}
+
+/// Whether the stay lacks the receipt or the refund that came with a kept file.
+bool lacks_statement(const Services& services, const CounterOptions& stated,
+                     const DischargeOutcome& outcome) {
+  if (stated.refund.value_or(0) > 0 && !outcome.is_corrected && !outcome.is_repeated) return true;
+  if (!stated.paid) return false;
+  const Result<bool> is_recorded = has_receipt(services, outcome.encounter, stated);
+  return !is_recorded || !*is_recorded;
 }
 
 /// The invoices of those bills that the chain takes once insurers have decided again.
@@ -69,10 +66,8 @@ void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
   const auto end = std::chrono::steady_clock::now() + kInvoicesFreeAfter;
   for (const DischargeOutcome& one : report.outcomes) {
     for (const InvoiceTag& tag : one.reversed.value_or(std::vector<InvoiceTag>())) {
-      while (contracts::find_invoice(services_.state(), tag, services_.self) &&
-             std::chrono::steady_clock::now() < end) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-      }
+      services_.submitter.wait_until(
+          [&] { return !contracts::find_invoice(services_.state(), tag, services_.self); }, end);
     }
   }
 }
@@ -84,17 +79,25 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   const auto is_unfinished = [](const DischargeOutcome& one) {
     return one.was_overtaken || one.reversed;
   };
-  Turn turn(*this);
-  auto out = report_once(source);
+  TagScope tags(services_);
+  TRY(Reportable file, read_reportable(source, tags));
+  // For both attempts: between them, a stay can be half corrected.
+  TRY(const Locked locked, gate_.lock(file.discharges));
+  auto out = report_once(locked, std::move(file), source);
   if (!out || std::ranges::none_of(out->outcomes, is_unfinished)) return out;
   wait_for_invoices(*out);
   Source second = source;
   second.counter.refund.reset();
-  TRY(DischargeReport again, report_once(second));
+  TagScope second_tags(services_);
+  TRY(Reportable same_file, read_reportable(second, second_tags));
+  TRY(DischargeReport again, report_once(locked, std::move(same_file), second));
   if (again.outcomes.size() != out->outcomes.size()) return out;
   for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
     DischargeOutcome& outcome = out->outcomes[i];
-    if (!is_unfinished(outcome)) continue;
+    // The first attempt may have reversed the stay for which it rejected another bill.
+    const bool is_taken_now =
+        outcome.outcome == "rejected" && again.outcomes[i].outcome != "rejected";
+    if (!is_unfinished(outcome) && !is_taken_now) continue;
     const bool was_reversed = outcome.reversed.has_value();
     outcome = std::move(again.outcomes[i]);
     if (!was_reversed) continue;
@@ -109,10 +112,29 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   return out;
 }
 
-Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) {
+Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
+  const GateOptions& gate = source.gate;
+  if (services_.rules().has_settlement && !gate.anyway && gate.anyway_for.empty()) {
+    // A kept file that is only sent again must not overtake the corrections that came after it.
+    TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
+    source.arrived = first.value_or(source.arrived);
+  }
   auto out = report_file(source);
-  if (out || !is_unanswered(out.error()) || source.counter.refund) return out;
-  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived)) return out;
+  if (out || !is_unanswered(out.error())) {
+    const bool is_answered = out || out.error().code != Errc::busy;
+    // The report counts also if the list cannot be read; the node's warning stays then.
+    if (is_answered) (void)close_answered(services_, source.content, out);
+    return out;
+  }
+  if (source.counter.is_present && source.counter.refund) return out;
+  // Only the counter finds these faults, so they would not stop the kept file.
+  if (!gate.found.empty()) return out;
+  // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
+  if (!gate.anyway && !gate.anyway_for.empty()) return out;
+  keep_statement(services_, source.content, source.counter);
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
+    return out;
+  }
   send_unsent_later();
   return fail(Errc::not_certified,
               "the network has not answered in time. This node keeps the file and reports it as "
@@ -120,20 +142,21 @@ Result<DischargeReport> DischargeReporter::report_or_keep(const Source& source) 
                   cause_of(out.error()) + ")");
 }
 
-Result<DischargeReport> DischargeReporter::report(std::string_view file,
-                                                  fhir::BaseCostItem base_cost_item,
-                                                  const Result<void>& network,
-                                                  std::uint64_t wait_ms) {
-  return report_or_keep(
-      {file, base_cost_item, services_.clock(), false, network, std::max(wait_ms, kWaitMs)});
+Result<DischargeReport> DischargeReporter::report(
+    std::string_view file, fhir::BaseCostItem base_cost_item, const Result<void>& network,
+    std::uint64_t wait_ms, const CounterOptions& counter, const GateOptions& gate) {
+  return report_or_keep({file, base_cost_item, services_.clock(), false, network,
+                         std::max(wait_ms, kWaitMs), counter, nullptr, gate});
 }
 
 Result<DischargeReport> DischargeReporter::settle(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
                                                   const Result<void>& network,
-                                                  std::optional<std::uint64_t> refund) {
-  return report_or_keep(
-      {file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}});
+                                                  std::optional<std::uint64_t> refund,
+                                                  const GateOptions& gate) {
+  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}};
+  source.gate = gate;
+  return report_or_keep(std::move(source));
 }
 
 Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
@@ -180,13 +203,17 @@ void DischargeReporter::send_unsent() {
     }
     awaited_.erase(file.name);
     const auto content = stores_.unsent.content(file);
-    if (!content) {
+    const auto stated = content ? kept_statement(services_, as_text(content->view()))
+                                : Result<CounterOptions>(content.error());
+    if (!stated) {
       spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
-                    errc_name(content.error().code));
+                    errc_name(stated.error().code));
       continue;
     }
-    const auto report =
-        report_file({as_text(content->view()), file.base_cost_item, file.arrived, true});
+    Source source{as_text(content->view()), file.base_cost_item, file.arrived, /*was_kept=*/true};
+    source.counter = *stated;
+    source.gate.anyway = file.anyway;
+    const auto report = report_file(source);
     if (!report && report.error().code == Errc::busy) {
       send_unsent_later();  // only a stay of this file waits
       continue;
@@ -198,29 +225,49 @@ void DischargeReporter::send_unsent() {
     }
     if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
         !awaited.empty()) {
-      log_kept(*report, file.arrived);
       spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
       awaited_[file.name] = std::move(awaited);
       send_unsent_later();
       continue;
     }
-    // An older file may correct the stay that has an invoice of this one by mistake. So this file
-    // has a second turn after all older ones.
+    // An older file may correct the stay that has an invoice of this one by mistake, or remove
+    // the cause of a fault. So this file has a second turn after all older ones.
     const auto may_pass = [&](const DischargeOutcome& one) {
-      return is_duplicate(one.code) && (i + 1 < count || is_freed(services_, one));
+      return (is_duplicate(one.code) || one.code == kBillHasFaults) &&
+             (i + 1 < count || is_freed(services_, one));
     };
     if (report && i < count && std::ranges::any_of(report->outcomes, may_pass)) {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
       continue;
     }
-    if (report) {
-      log_kept(*report, file.arrived);
-    } else {
-      spdlog::warn("discharges that waited for the network were refused: {}",
-                   report.error().context);
-    }
+    end_kept(source, report);
     stores_.unsent.forget(file);
+    forget_statement(services_, source.content);
   }
+}
+
+/// The client of a kept file has gone. Numbers of stays do not belong in the log.
+void DischargeReporter::end_kept(const Source& source,
+                                 const Result<DischargeReport>& report) const {
+  std::vector<RejectedStay> rejected =
+      left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
+  if (report && rejected.empty() && report->outcomes.size() == 1 &&
+      lacks_statement(services_, source.counter, report->outcomes[0])) {
+    rejected.push_back({{}, report->outcomes[0].encounter_number, kReceiptNotRecorded, {}, {}});
+  }
+  if (report) {
+    const auto reported = std::ranges::count_if(
+        report->outcomes, [](const DischargeOutcome& one) { return one.outcome != "rejected"; });
+    if (reported > 0) {
+      spdlog::info("{} discharges that waited for the network were reported", reported);
+    }
+  }
+  std::map<std::string, std::size_t> counts;
+  for (const RejectedStay& one : rejected) ++counts[one.code];
+  for (const auto& [code, count] : counts) {
+    spdlog::warn("{} discharges that waited for the network were refused with {}", count, code);
+  }
+  list_rejected(services_, source.content, source.arrived, std::move(rejected));
 }
 
 }  // namespace baolian::node

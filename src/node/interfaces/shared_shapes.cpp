@@ -7,7 +7,8 @@ namespace {
 
 /// A comment names the function that writes the object.
 constexpr const char* kSharedObjects[] = {
-    "Error={code message what_to_do request_id}",
+    "Error={code message what_to_do request_id faults?:[{code text text_zh invoice:int|null "
+    "item:int|null}]}",
     "Readiness={ready:bool reason message what_to_do}",
     // write_fields()
     "Written={request_id tx_id height:int leaf:int block_time_ms:int certified_ms:int status code "
@@ -28,7 +29,9 @@ constexpr const char* kSharedObjects[] = {
     "ProposedDecision={claim outcome ...Amounts access_height:int content content_hash kind:int "
     "content_alone? due_ms:int persons_needed:int explanation_zh explanation_en policy_note? "
     "bill_base64? papers?:[text] payouts:[{amount_fen:int blinding}] kept_blinding "
-    "benefit_blinding}",
+    "benefit_blinding doubts:[Doubt]}",
+    // bill_doubts_json()
+    "Doubt={code text_zh text_en}",
     // payout_json()
     "Payout={outcome ruling:Ruling|null payable_fen:int ...PayoutChange paid_before_fen:int "
     "lines:[PayoutLine] "
@@ -40,12 +43,15 @@ constexpr const char* kSharedObjects[] = {
     "Check={what holds:bool}",
     // payment_json()
     "Payment={claim decision:int currency state attempts:int reason reference ordered_ms:int "
-    "next_attempt_ms:int amount_fen?:int}",
+    "next_attempt_ms:int amount_fen?:int may_be_paid?:bool "
+    "held?:'bill_corrected'|'money_kept'|'payee_dead'|'payee_changed'|'unreadable'|"
+    "'paused'|'overpayment'}",
     // access_json(); the height is null in an entry of the staff log
     "Access={time_ms:int height:int|null leaf:int outcome reader reader_name member:text|null "
     "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "
     "signed_by record version:int custodian? custodian_name? asked_by? asked_by_roles?:[Role] "
-    "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why?}",
+    "asked_by_not_in_evidence?:bool registration?:'none'|'not_checked' "
+    "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why? cause?}",
     // add_window()
     "Period={from_ms:int to_ms:int|null}",
     // recorded_json()
@@ -57,6 +63,9 @@ constexpr const char* kSharedObjects[] = {
     "member_name? "
     "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
     "height:int leaf:int}",
+    // key_rows(); the height is null if this node lacks the block
+    "KeyChange={time_ms:int height:int|null leaf:int change:'registered'|'removed' key:text|null "
+    "institution institution_name audience_name member? member_name?}",
     // left_out_row()
     "LeftOut={what institution:text|null institution_name:text|null standing? from_ms?:int "
     "to_ms?:int records?:[text]}",

@@ -71,7 +71,7 @@ Result<void> Tokens::check_limits(const KeptToken& token, const net::HttpRequest
   if (token.last_day < api::civil_today(services_)) return token_refusal("has expired");
   if (route == nullptr) return ok();
   if (route->allows_token && std::ranges::count(token.routes, route_name(*route)) > 0) return ok();
-  return token_refusal("does not allow " + route_name(*route));
+  return fail(Errc::rejected, "the token does not allow " + route_name(*route));
 }
 
 Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& request,
@@ -79,7 +79,7 @@ Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& r
   const auto id = TokenId::from_hex_text(
       text.substr(std::min(text.size(), kTokenPrefix.size()), 2 * TokenId::kSize));
   const std::lock_guard lock(mutex_);
-  auto token = id ? services_.store.find(kTokens, *id) : std::nullopt;
+  auto token = id ? or_throw(services_.store.get(kTokens, *id)) : std::nullopt;
   // The time of comparing hashes tells nothing about the secret.
   if (!token || token->hash != crypto::sha256(as_bytes(text))) {
     return token_refusal("is unknown to this node");

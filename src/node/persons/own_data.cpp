@@ -17,7 +17,7 @@ Whose whose_record(const Services& services, const PhoneOwner& owner, const Reco
   const auto later = ClaimantIndex(services.store).later_persons(record);
   if (!later || later->size() > 1) return Whose::in_doubt;
   if (!later->empty()) return later->contains(owner.number) ? Whose::own : Whose::other;
-  const auto stay = services.store.find(kStaysOfRecords, record);
+  const auto stay = or_throw(services.store.get(kStaysOfRecords, record));
   const auto reported = stay ? contracts::find_encounter(services.state(), *stay) : std::nullopt;
   if (reported && is_of_wrong_person(services, *reported)) return Whose::other;
   const auto is_in_doubt = [&](const contracts::SubjectId& visit) {
@@ -31,7 +31,8 @@ Whose whose_record(const Services& services, const PhoneOwner& owner, const Reco
 Result<OwnClaim> claim_of_owner(const Services& services, const PhoneOwner& owner,
                                 const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
-  const Whose whose = claim && owner.person.has(claim->subject)
+  const bool is_served = claim && (claim->reporter == services.self || serves_all_claims(services));
+  const Whose whose = is_served && owner.person.has(claim->subject)
                           ? whose_record(services, owner, claim->payload.record)
                           : Whose::other;
   if (whose == Whose::other || (whose == Whose::in_doubt && contracts::is_over(claim->phase))) {

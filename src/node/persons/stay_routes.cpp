@@ -2,10 +2,12 @@
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
+#include "node/api/api_answer.h"
 #include "node/api/api_fields.h"
 #include "node/api/api_json.h"
 #include "node/api/resources.h"
@@ -53,7 +55,8 @@ json stay_row(const StayParts& parts, const Services& services, const EarlierRep
   const auto waiting = parts.unfiled.waiting(report.state.record_list);
   const auto left = waiting ? parts.filer.find(*waiting) : ClaimFiler::Fileable{};
   const char* waits_for = "nothing";
-  if (waiting && claims.empty() && left.policies == 0) waits_for = "policy";
+  if (waiting && claims.empty() && left.policies == 0 && left.own_policies.empty())
+    waits_for = "policy";
   if (left.policies > 0 && left.filings.empty())
     waits_for = left.gone.empty() ? "consent" : "insurer";
   return {{"id", report.encounter.hex()},
@@ -227,8 +230,6 @@ json bill_summary(const contracts::ClaimPayload& bill) {
     unclassified.push_back(
         {{"item", i}, {"name", item.name}, {"amount_fen", item.amount.value_or(0)}});
   }
-  json problems = json::array();
-  for (const auto& one : bill.problems) problems.push_back(contracts::problem_text(one));
   return {{"number", bill.encounter_number},
           {"person", vault::normalize_person_id(bill.person.value)},
           {"admitted", contracts::civil_date_text(bill.admitted_day)},
@@ -243,7 +244,7 @@ json bill_summary(const contracts::ClaimPayload& bill) {
           {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
           {"items", bill.items.size()},
           {"items_without_class", unclassified},
-          {"problems", problems}};
+          {"problems", claims::problem_texts(bill)}};
 }
 
 Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
@@ -270,7 +271,7 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call) {
+Result<std::string> check_discharges(const ApiCall& call) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
@@ -279,9 +280,12 @@ Result<std::string> check_discharges(const StayParts& parts, const ApiCall& call
           tags));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
-  for (const fhir::Discharge& one : file.discharges) {
-    const auto earlier = parts.reported.place_of(one.payload, {}, call.services.clock()).earlier;
+  TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
+  for (std::size_t i = 0; i < examined.size(); ++i) {
+    const fhir::Discharge& one = file.discharges[i];
+    const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
     json bill = bill_summary(one.payload);
+    bill["faults"] = api::answer_json(examined[i].faults);
     bill["report"] = !earlier                               ? "new"
                      : is_repetition(*earlier, one.payload) ? "repeated"
                      : earlier->has_decision || !takes_corrections(call.services, *earlier)
@@ -310,9 +314,11 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .parameters = {{"base_cost_item", Field::flag}},
        .takes_file = true,
        .allows_token = true,
-       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late'}] "
+       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +
+                 api::shape_of<BillFault>() +
+                 "]}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
-       .handler = std::bind_front(check_discharges, parts)},
+       .handler = check_discharges},
       {.method = "GET",
        .path = "/v1/stays",
        .summary = "The stays that this hospital reported.",

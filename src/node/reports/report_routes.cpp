@@ -19,6 +19,12 @@ constexpr Roles kLogSenders = {Role::gateway, Role::agent, Role::data_officer};
 
 Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
   TRY(const access_log::Log log, log_of_request(call));
+  // A failed export leaves such a file too.
+  if (log.format == access_log::Format::empty) {
+    return api::bad_body(
+        "the file is empty, so nothing is known about the log. If the system was not used, send "
+        "the heading of its table alone, such as: time,reader,patient");
+  }
   TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
   json out = api::answer_json(taken.counts);
   out["missing"] = api::answer_json(taken.missing);
@@ -100,7 +106,7 @@ Result<json> stays_without_access(const KeptLogs& logs, const Services& services
   std::uint64_t without = 0;
   TRY(services.store.find_key(
       kFiledStays, std::pair{day_of_lapse(lapse), EncounterId{}}, [&](const auto& key) {
-        const auto stay = services.store.find(kFiledStays, key);
+        const auto stay = or_throw(services.store.get(kFiledStays, key));
         if (!stay || stay->admitted_day < first_day || stay->admitted_day >= end_day) return false;
         ++claimed;
         if (!logs.has_access(stay->person, api::day_start(services, stay->admitted_day))) ++without;

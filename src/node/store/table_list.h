@@ -3,12 +3,20 @@
 
 #include <array>
 
+#include "node/store/bill_checks.h"
+#include "node/store/compared_bills.h"
 #include "node/store/enrolled_policies.h"
 #include "node/store/history_answers.h"
+#include "node/store/key_officers.h"
+#include "node/store/log_losses.h"
 #include "node/store/paid_policies.h"
+#include "node/store/payout_cases.h"
 #include "node/store/policy_life.h"
+#include "node/store/receipts.h"
+#include "node/store/rejected_stays.h"
 #include "node/store/reported_deaths.h"
 #include "node/store/signed_settlements.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -47,6 +55,7 @@ inline constexpr std::array kTables = {
     info_of(kHeldStays, "staff-reviews", false),
     info_of(kClosedCases, "staff-reviews", false),
     info_of(kSamePersons, "staff-reviews", false),
+    info_of(kComparedBills, "", true),
     info_of(kAuditQuestions, "questions", false),
     info_of(kBillOrders, "questions", false),
     info_of(kDecisions, "openings", true),
@@ -81,13 +90,17 @@ inline constexpr std::array kTables = {
     info_of(kLogMarks, "", false),
     info_of(kLogParts, "", false),
     info_of(kLogOpenings, "", false),
+    info_of(kUnreadableLines, "", false),
+    info_of(kForgottenRows, "", false),
     info_of(kSecrets, "", false),
     info_of(kPersonsOfPseudonyms, "", true),
     info_of(kKeyParts, "", true),
     info_of(kQuestionCounts, "", true),
     info_of(kWrongAnswers, "", true),
+    info_of(kStoreGaps, "", true),
     info_of(kListsOfPseudonyms, "", true),
     info_of(kSubjectsOfKeys, "", true),
+    info_of(kKeySuccessors, "", false),
     info_of(kPersonSignatures, "", true),
     info_of(kStaysOfConsents, "", true),
     info_of(kMemberNames, "", false),
@@ -103,11 +116,20 @@ inline constexpr std::array kTables = {
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
     info_of(kBillNotes, "", true),
+    info_of(kStaysOfInvoices, "", true),
+    info_of(kSuperseded, "", true),
+    info_of(kRejectedStays, "", false),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),
+    info_of(kStatedReceipts, "", false),
+    info_of(kReceiptTimes, "", false),
+    info_of(kUnsentStatements, "", false),
     info_of(kUnplacedBills, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),
+    info_of(kClosedPayoutCases, "", true),
+    info_of(kOwnStays, "", true),
+    info_of(kNewPolicyYears, "", true),
     info_of(kPaidPolicies, "", false),
     info_of(kMoneyBack, "", true),
     info_of(kAccountReceipts, "", true),

@@ -12,6 +12,7 @@
 #include "core/thread_name.h"
 #include "ledger/members.h"
 #include "node/submit/outbox.h"
+#include "node/submit/used_nonces.h"
 
 namespace baolian::node {
 namespace {
@@ -99,11 +100,8 @@ std::vector<OperationOutcome> slice(const std::vector<OperationOutcome>& all,
 /// False if the nonce is used, or if the chain refuses the transaction as it is. Then no block may
 /// ever answer it: a snapshot has replaced its block, or no pool takes it.
 bool can_take_effect(const ledger::Chain& chain, const OutboxRecord& record, TimeMs now) {
-  using contracts::NonceWindow;
   using contracts::ParameterId;
-  const auto window =
-      ledger::read_as<NonceWindow>(chain.state(), contracts::keys::nonce(record.sender));
-  if (window && window->ask(record.nonce) != NonceWindow::Answer::fresh) return false;
+  if (!is_fresh_nonce(chain.state(), record.sender, record.nonce)) return false;
   const auto& epoch = chain.epoch_at(chain.height().next());
   const std::uint64_t life_ms = contracts::parameter(epoch, ParameterId::transaction_expiry_max_ms);
   if (record.expires_at > expiry_base(chain, now) + life_ms) return false;
@@ -434,6 +432,7 @@ void Submitter::run() {
     const TimeMs now = ports_.clock();
     send_due(now.value);
     for (auto& answer : take_late(now)) answer.done(std::move(answer.result));
+    forget_hidden();
     compact_outbox_if_due();
   }
 }
@@ -637,6 +636,10 @@ void Submitter::on_certified(Height height) {
   compare_clocks(*header);
   for (const auto& id : executed_up_to(height)) resolve(id);
   expire(header->timestamp);
+  {
+    const MutexLock lock(mutex_);
+    ++blocks_seen_;
+  }
   wake_.notify_one();
   resolved_.notify_all();
 }
@@ -740,11 +743,8 @@ Error Submitter::never_executed(const OutboxPlace& place) const {
   const bool began_before =
       base.value > 0 && header && place.expires_at.value <= header->timestamp.value + life_max_ms;
   if (!began_before) return expired_error();
-  const auto window =
-      ledger::read_as<contracts::NonceWindow>(chain_.state(), contracts::keys::nonce(place.sender));
-  const bool is_fresh =
-      !window || window->ask(place.nonce) == contracts::NonceWindow::Answer::fresh;
-  return is_fresh ? expired_error() : hidden_error();
+  return is_fresh_nonce(chain_.state(), place.sender, place.nonce) ? expired_error()
+                                                                   : hidden_error();
 }
 
 /// Uses certified block time, which does not depend on this machine's clock.

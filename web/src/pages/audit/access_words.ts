@@ -16,6 +16,7 @@ export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', 
   inScreenTerms(nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? '') || otherwise;
 
 export const accessWords = defineWords({
+  billWithoutClaim: ['该账单未报案，不能凭同意调阅', 'The bill has no claim, so no consent opens it'],
   time: (zone: string) => [`时间（${zone}）`, `Time (${zone})`],
   who: ['访问者', 'Who'],
   purpose: ['用途', 'Purpose'],
@@ -24,8 +25,9 @@ export const accessWords = defineWords({
   outcome: ['结果', 'Outcome'],
   program: ['程序', 'program'],
   forLetter: (place: string) => [`程序（经${place}出示信函）`, `program, for a letter at ${place}`],
-  forPerson: ['程序（代工作人员）', 'program, for a person'],
+  forPerson: ['程序（代未具名成员）', 'program, for an unnamed member'],
   unregistered: ['未注明就诊登记', 'no visit named'],
+  unchecked: ['就诊登记未经核验', 'registration not checked'],
   noneNamed: (kind: string) => [`未提供${kind}`, `no ${kind} named`],
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
   consentRevoked: (time: string) => [`同意已于 ${time} 撤回`, `consent revoked on ${time}`],
@@ -116,7 +118,8 @@ export const gapWords = defineWords({
 
 export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
 export const outcomeText = (access: Access) => wordFor(outcomeWords, access.outcome);
-export const refusalText = ({ code, why }: Access) => (code ? chainWord('reason', code, why || code) : '');
+export const refusalText = ({ code, why, cause }: Access) =>
+  cause ? accessWords.billWithoutClaim : code ? chainWord('reason', code, why || code) : '';
 
 /** A program that reads for an auditor or clerk is not the reader: that person is. */
 export function readerRole(access: Access): string {

@@ -96,7 +96,11 @@ export const words = defineWords({
   ],
   cardChecked: ['已核对身份证件，确为本人', 'I have checked the identity card'],
   phoneCode: ['扫描手机上的登记码', 'Scan the code on the phone'],
-  replacesPhone: ['登记后，以前登记的手机随即失效。', 'A phone that was registered before stops working.'],
+  replacesPhone: [
+    '登记后，以前登记的手机随即失效，本人会收到通知。在医院办理时，其他机构登记的手机须先注销。',
+    'An earlier phone stops working, and the person gets a notice. At a hospital, first remove a phone that another institution registered.',
+  ],
+  officerRegisters: ['手机须由数据专员登记。', 'Only a data officer registers a phone.'],
   wrongCode: [
     '这不是登记码。请清空后重新扫描，并关闭中文输入法。',
     'This is not the code of a phone. Empty the field and scan again.',
@@ -106,7 +110,17 @@ export const words = defineWords({
   hasPhone: (place: string, time: string) => [`已登记手机：${place}，${time}`, `A phone was registered at ${place}, ${time}`],
   noPhone: ['尚未登记手机。', 'No phone is registered.'],
   unprovenKeys: ['无凭据的密钥', 'Unproven keys'],
-  aboutUnproven: ['被保险人的这些密钥，本节点未留存登记凭据', 'This node has no evidence that persons asked for these keys'],
+  aboutUnproven: [
+    '被保险人的这些密钥，本节点未留存登记凭据，或因经办人已不是数据专员而停用',
+    'This node has no evidence for these keys, or they are stopped because no data officer answers for them',
+  ],
+  stoppedBy: (member: string) => [`已停用，经办人 ${member}`, `Stopped; registered by ${member}`],
+  takeOver: ['接管', 'Take over'],
+  confirmTakeOver: ['确认接管全部密钥', 'Take over all these keys'],
+  takeOverEffect: [
+    '此经办人登记的全部密钥将恢复使用，并由您负责。经办人可能私自留有密钥，请核实后再接管。',
+    'All keys that this member registered work again, and you answer for them. The member may hold one, so check first.',
+  ],
   keysOfAll: ['包括其他机构见证的密钥', 'Also those that others vouched for'],
   noUnproven: ['没有缺少凭据的密钥。', 'No key lacks evidence.'],
   key: ['密钥', 'Key'],
@@ -135,6 +149,14 @@ export const words = defineWords({
   searchStays: ['住院号、证件号码、保单、理赔号或赔付金额', 'Stay, person, policy, claim or payout'],
   openingIsRecorded: ['点开查看金额，会记一次访问。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
+  rejectedStays: ['未能上报的住院', 'Stays that were not reported'],
+  rejectedAdvice: [
+    '这些文件因网络中断暂存，补报时被退回。请重新上报同一文件以查看原因，或上报更正后的账单。代码为 receipt_not_recorded 的，仅收退款未能记录，请对照现金账补录。',
+    'These files waited for the network and were then rejected. Send the same file again to see why, or send a corrected bill. With the code receipt_not_recorded, only the receipt or refund is missing: record it from the cash book.',
+  ],
+  fileArrived: ['文件接收时间', 'File arrived'],
+  rejectionCode: ['原因代码', 'Code'],
+  needsNoReport: ['已处理', 'Done'],
   noStayFound: [
     '本院没有上报过相符的住院。请核对完整号码；不能按姓名查找。',
     'This hospital has reported no such stay. Check the whole number; names find nothing.',
@@ -158,6 +180,7 @@ export const words = defineWords({
     '不更正也可以上报，但保险公司可能要求补材料，赔付会推迟。',
     'You can report it as it is. Insurers may then ask for papers and pay later.',
   ],
+  checkedReportAnyway: ['已核实无误，仍然上报', 'I have checked it: report anyway'],
   notReported: (what: string) => [`${what} 未上报。`, `${what} is not reported.`],
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
@@ -334,6 +357,10 @@ export const problemWords = defineWords({
   payment_parts_mismatch: [
     '各方支付之和与总额不符，可能漏填了基金',
     'the payments do not add up to the total; a fund may be missing',
+  ],
+  self_pay_part: [
+    '甲、乙类项目注明了自费金额，请将该金额单列为丙类项目',
+    'an item of class A or B has a self-pay part; send that part as an item of class C',
   ],
   self_pay_exceeds_amount: ['自付金额大于项目金额', 'a self-paid part exceeds its item'],
   discharged_before_admitted: ['出院时间早于入院时间', 'the discharge is before the admission'],

@@ -96,6 +96,14 @@ export const listWords = defineWords({
   month: ['月份', 'Month'],
   ordered: ['指令时间', 'Ordered'],
   reference: ['凭证号', 'Reference'],
+  heldOrder: ['暂停付款', 'Held'],
+  mayBePaid: [
+    '这笔付款可能已经付出。请向银行核实（仍在处理中的请先撤销），再登记结果。',
+    'This order may have been paid. Ask the bank, have it stop an open order, and record the outcome.',
+  ],
+  recordPaid: ['登记：银行已付款', 'Record: the bank has paid'],
+  recordUnpaid: ['登记：银行未付款', 'Record: the bank has not paid'],
+  referenceMissing: ['请填写银行凭证号。', "Type the bank's reference."],
   lastReason: ['最近退回原因', 'Last reason'],
   amountIn: (unit: string) => [`金额（${unit}）`, `Amount (${unit})`],
   showAmounts: ['显示金额', 'Show amounts'],
@@ -135,6 +143,7 @@ export const listWords = defineWords({
   since: ['列入时间', 'Since'],
   reason: ['原因', 'Reason'],
   listPolicy: ['保单列入人工审核', 'List the policy for manual review'],
+  stillChecking: ['节点仍在核对以往的赔款，可能还有待办。', 'The node is still checking earlier payouts, so cases may follow.'],
   unlist: ['恢复自动理赔', 'Return to the program'],
 });
 
@@ -147,6 +156,26 @@ export const workWords = defineWords({
   paper_arrived: ['材料已补齐', 'The paper has arrived'],
   bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
   money_kept: ['多付的赔款未退回', 'Money was kept'],
+  year_differs: ['年度赔款与条款不符', 'The policy year differs from the terms'],
+  decided_late: ['顺序在后的公司已先赔付', 'A later payer decided first'],
+  earlier_payer_late: ['顺序在前的公司核定在后', 'An earlier payer decided after us'],
+  paid_without_cover: ['已赔付，但已不在保障期内', 'Paid for days without cover'],
+  cover_ends_in_stay: ['住院期间保障终止', 'Cover ended during the stay'],
+  gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],
+  second_policy: ['同一年度内再次投保', 'A second policy in one year'],
+  paid_duplicate: ['更正后疑似重复账单', 'A probable duplicate after a correction'],
+  duplicate_gone: ['因重复被拒，另一账单已撤销', 'Declined as a duplicate; the other bill is gone'],
+  own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
+});
+
+export const holdWords = defineWords({
+  bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
+  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
+  payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
+  payee_changed: ['收款人已变更', 'Another payee was named'],
+  paused: ['节点数据恢复后赔付已暂停', 'Payouts are paused after a loss of data'],
+  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
+  unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 
 export const paymentWords = defineWords({
