@@ -119,8 +119,8 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
   return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
 }
 
-/// Only the node that has registered a key knows whether it is stopped. A revocation withdraws a
-/// right, so it waits for nobody.
+/// Only the node that has registered a key knows whether it is stopped. The node skips this check
+/// for a revocation, which must work also while that institution is offline.
 Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar, const PublicKey& key,
                                               const PersonRequest& act) {
   const auto institution = services_.members().institution(registrar);

@@ -1,5 +1,5 @@
-/// A node that keeps a file has promised to report it. If a stay of the file is rejected later,
-/// nobody gets that answer, so the stay is listed until a person or a new bill has dealt with it.
+/// The sender of a kept file does not learn that the node has rejected one of its stays. So the
+/// node lists the stay until a clerk closes the entry, or the hospital sends the stay again.
 #pragma once
 
 #include <optional>
