@@ -6,6 +6,7 @@ import itertools
 import json
 import pathlib
 import shutil
+import shutil
 
 import evaluators as steps
 import insured_stays
@@ -87,11 +88,18 @@ def back_up_under_wrong_clock(net):
     check(not made["removed"] and len(made["kept"]) == 3 and all(one.exists() for one in first), f"no backup is removed: {made}")
     found = backup_finding(net, node)
     check(not found["ok"] and "future" in found["found"], f"its time is a problem: {found}")
-    for folder in first:
-        info = json.loads((folder / "backup.json").read_text())
-        then = info["finished_ms"] - 36_000 * DAY_S
-        (folder / "backup.json").write_text(json.dumps(info | {"finished_ms": then, "block_time_ms": then}))
-    made = backup(net, node, "--keep-days", 35)
+
+    def back_up_after(ages):
+        for folder, days in zip(first, ages, strict=True):
+            info = json.loads((folder / "backup.json").read_text())
+            then = net.status(node)["time_ms"] - days * 1000 * DAY_S
+            (folder / "backup.json").write_text(json.dumps(info | {"finished_ms": then, "block_time_ms": then}))
+        return backup(net, node, "--keep-days", 35)
+
+    made = back_up_after((42, 41, 40))
+    check(not made["removed"] and len(made["kept"]) == 3, f"nor if the time of the chain has jumped too: {made}")
+    shutil.rmtree(made["backup"])
+    made = back_up_after((160, 120, 80))
     check(made["removed"] == [first[0].name] and len(made["kept"]) == 2, f"of old backups the newest two stay: {made}")
     check(backup_finding(net, node)["ok"], "a further backup ends the problem")
     check(sample(net, node, "baolian_backup_timestamp_seconds") * 1000 <= net.status(node)["time_ms"], "and the metric has its time")

@@ -104,7 +104,7 @@ def remove_old_backups(net):
     backup(net, INSURER)  # these two stay at any age
     folders = sorted((net.root / "backups" / INSURER).glob(f"{INSURER}-*"))
     now = json.loads((folders[-1] / "backup.json").read_text())["block_time_ms"]
-    for folder, days, node in zip(folders, (36, 34, 36), (INSURER, INSURER, "another")):
+    for folder, days, node in zip(folders, (80, 44, 80), (INSURER, INSURER, "another")):
         info = json.loads((folder / "backup.json").read_text())
         then = now - days * 86_400_000
         (folder / "backup.json").write_text(json.dumps({**info, "node": node, "finished_ms": then, "block_time_ms": then}))

@@ -93,8 +93,8 @@ void run_backup(Context& context, const BackupArguments& arguments) {
   if (!done->kept.empty()) {
     fmt::print(
         "\n{} backups stay although this machine's clock calls them too old: the newest three "
-        "always stay,\nand so do those that are not too old by the node's newest block. Check the "
-        "clock.",
+        "always stay,\nand so do those that are not too old by the node's newest block, or only "
+        "with the longest\npause between two backups.",
         done->kept.size());
   }
   fmt::print("\nKeep a copy on another machine, as secret as the node's data.");

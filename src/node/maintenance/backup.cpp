@@ -257,7 +257,8 @@ class BackupRun {
   }
 
   /// Compares with the newest backups, the oldest and those that are to go; then removes these. A
-  /// backup goes only if it is too old by this machine's clock and by the chain.
+  /// backup goes only if it is too old by this machine's clock and by the chain. The longest pause
+  /// since then does not count: under Raft one clock can move the time of the chain as well.
   Result<void> replace_older() {
     std::multimap<std::uint64_t, std::pair<std::string, BackupInfo>> older;
     for (const std::string& name : entries_of(options_.directory)) {
@@ -271,6 +272,13 @@ class BackupRun {
     const std::uint64_t keep_ms = std::uint64_t{options_.keep_days} * 86'400'000;
     const auto past = older.upper_bound(info_.finished_ms);
     auto left = static_cast<std::size_t>(std::distance(older.begin(), past));
+    const auto longest_pause_since = [&](std::uint64_t at) {
+      std::uint64_t out = 0;
+      for (auto next = older.upper_bound(at); next != past; at = (next++)->first) {
+        out = std::max(out, next->first - at);
+      }
+      return std::max(out, info_.finished_ms - at);
+    };
     std::vector<std::string> expired;
     for (const auto& [finished_ms, one] : older) {
       const auto& [name, info] = one;
@@ -279,6 +287,7 @@ class BackupRun {
       const bool is_old = keep_ms > 0 && finished_ms + keep_ms < info_.started_ms;
       const bool is_expired =
           is_old && !is_newest &&
+          finished_ms + longest_pause_since(finished_ms) + keep_ms < info_.started_ms &&
           std::max(finished_ms, info.block_time_ms) + keep_ms < info_.block_time_ms;
       if (is_old) (is_expired ? expired : summary_.kept).push_back(name);
       if (is_expired || is_newest || finished_ms == older.begin()->first) {
