@@ -230,34 +230,6 @@ Result<contracts::Accumulators> open_policy(const Services& services, const Poli
 
 }  // namespace
 
-ClaimAdjudicator::PolicyTurn::PolicyTurn(ClaimAdjudicator& adjudicator, const PolicyId& policy)
-    : adjudicator_(adjudicator), policy_(policy) {
-  std::unique_lock lock(adjudicator_.mutex_);
-  adjudicator_.turn_.wait(lock, [&] { return !adjudicator_.busy_.contains(policy_); });
-  adjudicator_.busy_.insert(policy_);
-}
-
-std::shared_ptr<ClaimAdjudicator::PolicyTurn> ClaimAdjudicator::PolicyTurn::if_free(
-    ClaimAdjudicator& adjudicator, const PolicyId& policy, const ClaimId& claim) {
-  const std::lock_guard lock(adjudicator.mutex_);
-  if (!adjudicator.busy_.insert(policy).second) {
-    adjudicator.held_up_[policy].insert(claim);
-    return nullptr;
-  }
-  return std::shared_ptr<PolicyTurn>(new PolicyTurn(adjudicator, policy, Taken{}));
-}
-
-ClaimAdjudicator::PolicyTurn::~PolicyTurn() {
-  std::set<ClaimId> held_up;
-  {
-    const std::lock_guard lock(adjudicator_.mutex_);
-    adjudicator_.busy_.erase(policy_);
-    if (auto found = adjudicator_.held_up_.extract(policy_)) held_up = std::move(found.mapped());
-  }
-  adjudicator_.turn_.notify_all();
-  for (const ClaimId& claim : held_up) adjudicator_.consider(claim);
-}
-
 ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& stores,
                                    std::size_t threads)
     : services_(services),
@@ -275,7 +247,7 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
 ClaimAdjudicator::~ClaimAdjudicator() { stop(); }
 
 void ClaimAdjudicator::stop() {
-  std::map<RequestId, UnsignedPtr> dropped;  // others may wait for the turns of their policies
+  std::map<RequestId, UnsignedPtr> dropped;  // others may wait for the locks of their policies
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
@@ -355,8 +327,8 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
   const bool is_again = may_pay_otherwise(services_, *rows);
   if (rows->claim.phase != ClaimPhase::opened && !is_again) return Progress::done;
   if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
-  std::shared_ptr<PolicyTurn> turn = PolicyTurn::if_free(*this, rows->claim.policy, id);
-  if (!turn) return Progress::waits;
+  auto locked = policies_.try_lock(rows->claim.policy, [this, id] { consider(id); });
+  if (!locked) return Progress::waits;
   const Hash grounds = is_again ? grounds_of_payout(services_, *rows) : Hash{};
   if (is_again) {
     TRY(const bool is_needed, needs_replacement(*rows));
@@ -374,19 +346,20 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
     return Progress::done;
   }
   if (drafted.content.outcome == Outcome::payable) {
-    return request_signature(std::move(drafted), std::move(turn), attempt);
+    return request_signature(std::move(drafted), *std::move(locked), attempt);
   }
   TRY(post_applied(drafted.content, {}));
   return Progress::done;
 }
 
 /// Sends the decision to the hospital. on_answer() continues.
-Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(
-    Draft drafted, std::shared_ptr<PolicyTurn> turn, int attempt) {
+Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(Draft drafted,
+                                                                       LockedPolicy locked,
+                                                                       int attempt) {
   drafted.file.payload = {};  // a bill can have megabytes
   const InstitutionId reporter = drafted.file.claim.reporter;
   const auto decision = std::make_shared<Unsigned>(
-      Unsigned{std::move(drafted), std::move(turn), attempt, reporter, services_.clock()});
+      Unsigned{std::move(drafted), std::move(locked), attempt, reporter, services_.clock()});
   const auto request = crypto::random_id<RequestId>();
   {
     const std::lock_guard lock(mutex_);
@@ -454,7 +427,7 @@ void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
   if (wakes_worker) workers_.post([this] { work_on_next(); });
   const ClaimId id = decision->draft.file.id;
   const auto progress = post_answered(*decision, std::move(reply));
-  decision->turn.reset();
+  decision->locked.reset();
   conclude(id, decision->attempt, progress);
 }
 

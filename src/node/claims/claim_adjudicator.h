@@ -13,7 +13,6 @@
 /// Invariants: the openings of a decision are durable before the hospital or the chain gets it.
 #pragma once
 
-#include <condition_variable>
 #include <functional>
 #include <map>
 #include <memory>
@@ -30,6 +29,7 @@
 #include "node/claims/pending_decisions.h"
 #include "node/correspondence/claimant_index.h"
 #include "node/duplicates/bill_doubts.h"
+#include "node/submit/key_locks.h"
 #include "node/submit/submitter.h"
 #include "replica/work_queue.h"
 
@@ -202,29 +202,11 @@ class ClaimAdjudicator {
     bool is_hospital_silent = false;
     std::optional<HistoryRuling> against_bureau{};
   };
-  /// Serializes decisions of a policy. Parallel ones would change the same total and be refused.
-  class PolicyTurn {
-   public:
-    /// Waits until the policy is free.
-    PolicyTurn(ClaimAdjudicator& adjudicator, const PolicyId& policy);
-    /// Null if the policy is busy. The claim is then considered again when it is free.
-    static std::shared_ptr<PolicyTurn> if_free(ClaimAdjudicator& adjudicator,
-                                               const PolicyId& policy, const ClaimId& claim);
-    ~PolicyTurn();
-    PolicyTurn(const PolicyTurn&) = delete;
-    PolicyTurn& operator=(const PolicyTurn&) = delete;
-
-   private:
-    struct Taken {};
-    PolicyTurn(ClaimAdjudicator& adjudicator, const PolicyId& policy, Taken)
-        : adjudicator_(adjudicator), policy_(policy) {}
-    ClaimAdjudicator& adjudicator_;
-    PolicyId policy_;
-  };
+  using LockedPolicy = KeyLocks<PolicyId>::Locked;
   /// A decision of the program that the hospital is to sign.
   struct Unsigned {
     Draft draft;
-    std::shared_ptr<PolicyTurn> turn;
+    std::optional<LockedPolicy> locked;
     int attempt = 0;
     InstitutionId reporter;
     TimeMs asked_at;
@@ -236,7 +218,7 @@ class ClaimAdjudicator {
   void work_on_next();
   void conclude(const ClaimId& id, int attempt, const Result<Progress>& progress);
   Result<Progress> adjudicate(const ClaimId& id, int attempt);
-  Result<Progress> request_signature(Draft drafted, std::shared_ptr<PolicyTurn> turn, int attempt);
+  Result<Progress> request_signature(Draft drafted, LockedPolicy locked, int attempt);
   void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
@@ -297,10 +279,9 @@ class ClaimAdjudicator {
   const decltype(Stores::ask_history) ask_history_;
   Countersignatures signatures_;
   DuplicateCheck duplicates_{services_};
+  /// Parallel decisions of a policy would change the same total, and the chain would refuse them.
+  KeyLocks<PolicyId> policies_;
   mutable std::mutex mutex_;
-  std::condition_variable turn_;
-  std::set<PolicyId> busy_;
-  std::map<PolicyId, std::set<ClaimId>> held_up_;  ///< claims of busy policies
   ClaimQueue waiting_;
   std::size_t idle_workers_;
   const std::size_t share_;  ///< threads that may decide claims of one hospital at a time

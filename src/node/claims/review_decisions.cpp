@@ -281,7 +281,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     TRY(check_undecided(services_, id, *claim));
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
-  const PolicyTurn turn(*this, claim->policy);
+  const auto locked = policies_.lock({claim->policy});
   TRY(Draft drafted, draft(id, ruling, &adjuster, look));
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
     return fail(Errc::request_conflict, "the claim was decided meanwhile");
@@ -331,8 +331,8 @@ Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& conten
                                            const std::optional<ledger::Cosignature>& alone) {
   auto claim = contracts::find_claim(services_.state(), id);
   // A decision that is on its way to the chain cannot be taken back, so wait for its outcome.
-  std::optional<PolicyTurn> turn;
-  if (claim) turn.emplace(*this, claim->policy);
+  std::optional<LockedPolicy> locked;
+  if (claim) locked.emplace(policies_.lock({claim->policy}));
   const auto proposed = pending_.find(content_hash);
   const auto decided = proposed ? decode<ClaimsDecide>(proposed->content)
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
@@ -378,7 +378,7 @@ Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& conten
   for (const Hash& other : pending_.approved_for(id, decided->number)) {
     if (other != content_hash) pending_.forget(other);
   }
-  turn.reset();
+  locked.reset();
   auto outcome = finish(id, content_hash);
   if (outcome) return Approval{*std::move(outcome), /*needs_person=*/false, {}};
   const Error& error = outcome.error();
@@ -409,7 +409,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(proposal.content));
   auto claim = contracts::find_claim(services_.state(), content.claim);
   if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
-  const PolicyTurn turn(*this, claim->policy);
+  const auto locked = policies_.lock({claim->policy});
   // Another one may be decided now.
   claim = contracts::find_claim(services_.state(), content.claim);
   TRY(check_current(services_, *claim, content));

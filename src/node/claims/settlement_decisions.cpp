@@ -519,7 +519,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
                                                         const std::string& reference,
                                                         const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
-  const PolicyTurn turn(*this, policy);
+  const auto locked = policies_.lock({policy});
   const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
   for (const auto& [number, booking] : bookings_of(services_, *known)) {
     if (booking.reference != reference) continue;
@@ -547,7 +547,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
 Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, PaymentOutbox& payments,
                                                       const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
-  const PolicyTurn turn(*this, policy);
+  const auto locked = policies_.lock({policy});
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   std::uint64_t booked = 0;
   std::uint16_t last = 0;
@@ -561,9 +561,9 @@ Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, Payment
   if (taken_off > booked) return post_money_back(rows, taken_off - booked, "", adjuster);
   if (last > 0) return last;
   return fail(Errc::bad_argument,
-              "no order of this claim is held ('baolian payment list'). Only an order that is "
-              "known to be unpaid can be lowered, and only by the kept part. If it may have been "
-              "paid, first run 'baolian payment outcome'");
+              "no order of this claim is held after a correction; 'baolian payment list' says why "
+              "an order waits. Only an order that is known to be unpaid can be lowered, and only "
+              "by the kept part. If it may have been paid, first run 'baolian payment outcome'");
 }
 
 Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows& rows,

@@ -1,13 +1,14 @@
 #include "node/pseudonyms/pseudonyms.h"
 
 #include <algorithm>
-#include <thread>
+#include <chrono>
 
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "core/clock.h"
 #include "crypto/hash.h"
 #include "node/store/tables.h"
+#include "node/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
@@ -75,13 +76,14 @@ std::shared_ptr<const KeyCalendar> Pseudonyms::calendar() const {
 }
 
 Result<std::shared_ptr<const KeyCalendar>> Pseudonyms::ready_calendar() const {
-  constexpr std::uint64_t kFoundingMs = 10'000;
-  for (const Stopwatch watch; watch.ms() < kFoundingMs;) {
-    auto out = calendar();
+  std::shared_ptr<const KeyCalendar> out;
+  const auto is_ready = [&] {
+    out = calendar();
     const auto* tags = out->row(contracts::kTagKeys);
-    if (out->has_old_keys || (tags != nullptr && tags->is_complete() && out->of_day(0))) return out;
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  }
+    return out->has_old_keys || (tags != nullptr && tags->is_complete() && out->of_day(0));
+  };
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  if (is_ready() || services_.submitter.wait_until(is_ready, end)) return out;
   return fail(Errc::timed_out,
               "the evaluators have not made the first pseudonym keys yet. All three must run once "
               "at the same time; `baolian node status` names who is missing");

@@ -8,6 +8,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
+#include <list>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -59,6 +63,15 @@ class KeyLocks {
     return take(std::move(keys));
   }
 
+  /// For threads that must not wait. nullopt if the key is held; the thread that releases it then
+  /// calls `when_free`.
+  std::optional<Locked> try_lock(const Key& key, std::function<void()> when_free) {
+    const MutexLock hold(mutex_);
+    if (!held_.contains(key)) return take({key});
+    waiting_[key].push_back(std::move(when_free));
+    return std::nullopt;
+  }
+
  private:
   static bool intersect(const std::set<Key>& keys, const std::set<Key>& held) {
     return std::ranges::any_of(keys, [&held](const Key& key) { return held.contains(key); });
@@ -70,14 +83,22 @@ class KeyLocks {
   }
 
   void release(const std::set<Key>& keys) {
-    const MutexLock hold(mutex_);
-    for (const Key& key : keys) held_.erase(key);
-    released_.notify_all();
+    std::list<std::function<void()>> calls;
+    {
+      const MutexLock hold(mutex_);
+      for (const Key& key : keys) {
+        held_.erase(key);
+        if (auto found = waiting_.extract(key)) calls.splice(calls.end(), found.mapped());
+      }
+      released_.notify_all();
+    }
+    for (const auto& call : calls) call();
   }
 
   Mutex mutex_;
   ConditionVariable released_;
   std::set<Key> held_ GUARDED_BY(mutex_);
+  std::map<Key, std::list<std::function<void()>>> waiting_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::node
