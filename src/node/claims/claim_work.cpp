@@ -20,7 +20,7 @@ Backoff pauses_of(StepKind kind) {
     case StepKind::send_letter:
       return {.first_ms = 10'000};
     case StepKind::fetch_openings:
-      return {.first_ms = 30'000, .max_ms = 600'000};
+      return {.first_ms = 5'000, .max_ms = 600'000};
     case StepKind::send_openings:
       return {.first_ms = 60'000, .max_ms = 60'000};
     default:
