@@ -158,6 +158,29 @@ def keys_of_an_officer_who_left(net, claim):
     return key
 
 
+def codes_of_an_officer_who_left(net):
+    admin, insurer = "hospital-a-security", net.institution("insurer-a")
+    net.cli(admin, "member", "new", net.directory / "profiles" / "hospital-a-clerk", "--role", "data_officer")
+    net.cli(admin, "member", "enrol", net.directory / "profiles" / "hospital-a-clerk.request.json")
+
+    def registration(name):
+        key, public = key_file(net, name)
+        code = net.cli("hospital-a-clerk", "consent", "authorize", "--person", OTHER, "--grantee", insurer, "--to", "2099-12-31",
+                       "--register-key", "--key", public)["code"]
+        return key, public, ("insurer-a-registrar", "consent", "register-key", "--person", OTHER, "--audience", insurer,
+                             "--code-file", write(net, f"{name}.code", code), *key)
+
+    (key, public, used), (_, _, unused) = registration("c1"), registration("c2")
+    net.cli(*used)
+    clerk = member_of(net, "hospital-a-clerk")
+    net.cli(admin, "member", "suspend", clerk)
+    check("Ask for a new code" in net.cli(*unused, fine=(3,))["message"], "the code registers no key")
+    listed = [(one["key"], one["stopped"]["member"]) for one in net.cli(A, "consent", "keys")["keys"]]
+    check(listed == [(public, clerk)], f"the key of a used code is listed: {listed}")
+    refused = net.cli("insurer-a-registrar", "consent", "give", "--person", OTHER, "--grantee", insurer, *key, fine=(3,))
+    check("is stopped" in refused["message"], f"and does not sign: {refused}")
+
+
 def consent_for_one_stay(net):
     given = net.cli(A, "consent", "give", "--person", OTHER, "--grantee", net.institution("insurer-a"), "--form", "6", "--encounter", "ZY-9")
     listed = {one["consent"]: "encounter" in one for one in net.cli(A, "consent", "list", "--person", OTHER)["consents"]}
@@ -251,6 +274,7 @@ def test(make, _options):
     strangers_write_nothing(net, claim)
     key_of_another_hospital(net, claim)
     key = keys_of_an_officer_who_left(net, claim)
+    codes_of_an_officer_who_left(net)
     consent_for_one_stay(net)
     invoice_after_a_correction(net)
     unreadable_lines(net)

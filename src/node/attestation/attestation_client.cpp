@@ -11,6 +11,7 @@
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
 #include "node/attestation/allowed_writes.h"
+#include "node/attestation/key_history.h"
 #include "node/attestation/shown_persons.h"
 #include "node/base/refusal.h"
 #include "node/correspondence/claimant_index.h"
@@ -88,14 +89,10 @@ std::string number_in_rows(const Services& services, const PersonRequest& act) {
   return patient ? *patient : "";
 }
 
-/// Who has registered the key for the person's care; zeros if it is not that person's key.
-Result<InstitutionId> registrar_of_care_key(const Services& services, const std::string& number,
-                                            const PublicKey& key) {
-  if (number.empty()) return InstitutionId{};
-  TRY(const Person person, services.pseudonyms.find_for(services.self, number, {}));
-  const auto subject = subject_of_key(services, person, kCare);
-  const auto registered = subject ? key_of_subject(services, *subject) : std::nullopt;
-  return registered && registered->key == key ? registered->attested_by : InstitutionId{};
+/// Zeros if no person signs with this key.
+InstitutionId registrar_on_chain(const Services& services, const PublicKey& key) {
+  const auto found = find_key(services.state(), key);
+  return found ? found->state.attested_by : InstitutionId{};
 }
 
 }  // namespace
@@ -119,14 +116,11 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
   return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
 }
 
-/// Only the node that has registered a key knows whether it is stopped. The node skips this check
-/// for a revocation, which must work also while that institution is offline.
-Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar, const PublicKey& key,
-                                              const PersonRequest& act) {
+/// Only the node that has registered a key knows whether it is stopped.
+Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar,
+                                              const PublicKey& key) {
   const auto institution = services_.members().institution(registrar);
-  const bool is_revocation = act.act == AttestedAct::revoke;
-  if (registrar == services_.self || is_revocation || !institution ||
-      !attestor_at(services_, *institution)) {
+  if (registrar == services_.self || !institution || !attestor_at(services_, *institution)) {
     return ok();
   }
   const AttestRequest request{
@@ -161,23 +155,21 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   const bool is_to_hospital = act.act == AttestedAct::consent && act.subject.is_care();
   const auto registered = key_of_subject(services_, act.subject);
   const bool is_of_subject = registered && registered->key == signature->key;
-  if (is_of_subject) TRY(ask_registrar(registered->attested_by, signature->key, act));
+  // A revocation must work also while the registrar is offline.
+  if (act.act != AttestedAct::revoke) {
+    TRY(ask_registrar(
+        is_of_subject ? registered->attested_by : registrar_on_chain(services_, signature->key),
+        signature->key));
+  }
   if (is_of_subject && !is_to_hospital) return ok();
   if (number.empty())
     number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));
   const SignedByPerson shown{{}, number, *signature};
-  if (is_to_hospital && !is_of_subject && !attestor_.may_attest_for(act.affected)) {
-    TRY(const auto registrar, registrar_of_care_key(services_, number, signature->key));
-    TRY(ask_registrar(registrar, signature->key, act));
-  }
   if (!number.empty() && attestor_.may_attest_for(act.affected)) {
-    TRY(const InstitutionId registrar, attestor_.check_signed(services_.self, operation, shown));
-    if (!is_of_subject) TRY(ask_registrar(registrar, signature->key, act));
+    TRY(attestor_.check_signed(services_.self, operation, shown));
     *signature = own(services_, operation);
     return ok();
   }
-  // The bureau knows its own keys, and a hospital's key serves only the claims of that hospital.
-  if (!is_of_subject) TRY(ask_registrar(act.reporter, signature->key, act));
   auto attestor = find_bureau(services_);
   const auto consent =
       contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(act.about));

@@ -68,8 +68,7 @@ class AttestationClient {
   void on_reply(const InstitutionId& from, BytesView message);
 
  private:
-  Result<void> ask_registrar(const InstitutionId& registrar, const PublicKey& key,
-                             const PersonRequest& act);
+  Result<void> ask_registrar(const InstitutionId& registrar, const PublicKey& key);
   Result<ledger::Cosignature> ask_at(const InstitutionId& attestor,
                                      const ledger::Operation& operation, Bytes sealed,
                                      std::uint64_t timeout_ms);

@@ -22,6 +22,7 @@
 #include "node/base/refusal.h"
 #include "node/correspondence/service_counters.h"
 #include "node/pseudonyms/cover_keys.h"
+#include "node/store/key_officers.h"
 #include "node/store/tables.h"
 #include "node/submit/submitter.h"
 #include "replica/chain_clock.h"
@@ -57,6 +58,8 @@ constexpr auto kTellEvery = std::chrono::milliseconds(500);
 constexpr int kConfirmRounds = 3;
 /// A consent that has had effect for this long needs no notice: its person was informed then.
 constexpr std::uint64_t kConfirmedAgainMs = 3'600'000;
+constexpr const char* kCodeIsStopped =
+    "the employee who issued this code is no data officer any more. Ask for a new code";
 
 Error line_error(std::size_t line, AttestationState state) {
   return fail(Errc::not_authorized,
@@ -233,16 +236,23 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
     return fail(Errc::bad_argument, "there is another number of forms than of persons");
   }
   std::vector<std::pair<CodeText, Hash>> codes;
+  MemberId issuer;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     Judgement found = judge(from, lines[i], forms.forms[i]);
     if (found.state != AttestationState::confirmed) return line_error(i, found.state);
     if (found.code) codes.emplace_back(*std::move(found.code), lines[i].used_for);
+    issuer = found.issuer;
   }
   const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
   if (own && own->key) TRY(check_may_replace_key(services_, own->subject));
+  if (own && !codes.empty()) {
+    TRY(const bool has_officer, has_key_officer(services_, issuer));
+    if (!has_officer) return fail(Errc::not_authorized, kCodeIsStopped);
+  }
   for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   if (!own || !own->key) return ok();
   const bool is_new = !services_.state().read(contracts::keys::person_key_used(*own->key));
+  if (is_new && !codes.empty()) services_.store.put(kKeyCodeIssuers, *own->key, issuer);
   if (from == services_.self && is_new)
     services_.store.put(kSubjectsOfKeys, *own->key, own->subject);
   return key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_));
@@ -263,6 +273,8 @@ std::optional<std::string> Attestor::person_of(const PublicKey& key) const {
 Result<std::optional<MemberId>> Attestor::registrar_of(const PublicKey& key) const {
   const auto evidence = key_evidence_ ? key_evidence_->find(key) : std::nullopt;
   if (!evidence) return std::optional<MemberId>();
+  TRY(const auto issuer, services_.store.get(kKeyCodeIssuers, key));
+  if (issuer) return issuer;
   return taker_of_form(services_, *evidence);
 }
 
@@ -540,7 +552,7 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
       decide(question, {{EvidenceKind::code, given.act, line.subject, given.giver, services_.self,
                          given.scope, given.agreed_at}});
   if (decided.state != AttestationState::confirmed) return {decided.state};
-  return {decided.state, *std::move(code)};
+  return {decided.state, *std::move(code), given.officer};
 }
 
 Result<std::string> Attestor::give_code(Authorization authorization) {

@@ -59,9 +59,9 @@ class Attestor {
   Result<ledger::Cosignature> sign_own(const ledger::Operation& operation, const ShownForms& forms);
 
   /// Checks and keeps the person's signature on a consent or request which `from` will send.
-  /// Returns: who registered the key; Errc::not_authorized; the errors of Pseudonyms::find().
-  Result<InstitutionId> check_signed(const InstitutionId& from, const ledger::Operation& operation,
-                                     const SignedByPerson& shown);
+  /// Returns: Errc::not_authorized; the errors of Pseudonyms::find().
+  Result<void> check_signed(const InstitutionId& from, const ledger::Operation& operation,
+                            const SignedByPerson& shown);
   /// Issues a one-time code and sets the times of `authorization`. Requires: can_attest(). Returns:
   /// Errc::not_authorized if this institution itself would benefit; Errc::io_failed.
   Result<std::string> give_code(Authorization authorization);
@@ -70,7 +70,7 @@ class Attestor {
   bool has_evidence_of(const PublicKey& key) const;
   /// The number on the form of that evidence, if it was signed at this institution's counter.
   std::optional<std::string> person_of(const PublicKey& key) const;
-  /// The member of this institution who registered the key, if it is known here.
+  /// The member of this institution who took the form for the key, or issued the code for it.
   Result<std::optional<MemberId>> registrar_of(const PublicKey& key) const;
   /// Returns: Errc::not_authorized if no data officer answers for the key any more (key_history.h).
   Result<void> check_not_stopped(const PublicKey& key) const;
@@ -91,6 +91,7 @@ class Attestor {
   struct Judgement {
     AttestationState state{AttestationState::no_evidence};
     std::optional<CodeText> code{};  ///< mark as used before signing
+    MemberId issuer{};               ///< of that code
   };
   struct Confirmation;
 

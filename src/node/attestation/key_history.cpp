@@ -4,10 +4,39 @@
 
 #include "contracts/events.h"
 #include "contracts/operations.h"
+#include "contracts/state.h"
 #include "node/store/consent_forms.h"
 #include "node/store/key_officers.h"
 
 namespace baolian::node {
+
+Bytes person_keys_prefix() {
+  Bytes out = contracts::keys::person_key(contracts::SubjectId{});
+  out.resize(out.size() - InstitutionId::kSize - Pseudonym::kSize);
+  return out;
+}
+
+std::optional<RegisteredKey> registered_key(const ledger::KeyValue& row) {
+  const std::size_t prefix = person_keys_prefix().size();
+  if (row.key.size() != prefix + InstitutionId::kSize + Pseudonym::kSize) return std::nullopt;
+  const BytesView key(row.key);
+  auto state = decode<contracts::PersonKeyState>(row.value);
+  if (!state) return std::nullopt;
+  return RegisteredKey{{InstitutionId::from(key.subspan(prefix, InstitutionId::kSize)),
+                        Pseudonym::from(key.subspan(prefix + InstitutionId::kSize))},
+                       *std::move(state)};
+}
+
+Result<RegisteredKey> find_key(const ledger::StateReader& state, const PublicKey& key) {
+  std::optional<RegisteredKey> out;
+  ledger::find_row(state, person_keys_prefix(), [&](const ledger::KeyValue& row) {
+    const auto found = registered_key(row);
+    if (found && found->state.key == key) out = found;
+    return out.has_value();
+  });
+  if (!out) return fail(Errc::not_found, "no person signs with this key now");
+  return *std::move(out);
+}
 
 std::vector<KeyChange> key_changes(const ledger::Chain& chain,
                                    const contracts::SubjectId& subject) {

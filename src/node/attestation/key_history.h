@@ -2,9 +2,21 @@
 #pragma once
 
 #include "contracts/consent/operations.h"
+#include "contracts/state.h"
 #include "node/base/services.h"
 
 namespace baolian::node {
+
+/// A person's key in the state.
+struct RegisteredKey {
+  contracts::SubjectId subject;
+  contracts::PersonKeyState state;
+};
+/// The common prefix of all state keys for persons' keys, before audience and pseudonym.
+Bytes person_keys_prefix();
+std::optional<RegisteredKey> registered_key(const ledger::KeyValue& row);
+/// Reads the keys of all persons, because the state has no index by key. Returns: Errc::not_found.
+Result<RegisteredKey> find_key(const ledger::StateReader& state, const PublicKey& key);
 
 struct KeyChange {
   ledger::LogEntry entry;

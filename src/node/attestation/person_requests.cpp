@@ -44,9 +44,8 @@ Result<void> Attestor::count_signature(const InstitutionId& from) {
   return fail(Errc::busy, "this institution has brought too many signatures of persons today");
 }
 
-Result<InstitutionId> Attestor::check_signed(const InstitutionId& from,
-                                             const ledger::Operation& operation,
-                                             const SignedByPerson& shown) {
+Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Operation& operation,
+                                    const SignedByPerson& shown) {
   TRY(require_key());
   TRY(const PersonRequest act, act_in(services_, operation));
   // One text for all causes: the sender must not learn whose a pseudonym is.
@@ -85,7 +84,7 @@ Result<InstitutionId> Attestor::check_signed(const InstitutionId& from,
   if (is_consent) remember_consent(act.subject, *number);
   services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
                       {{}, *number, signature});
-  return key->attested_by;
+  return ok();
 }
 
 Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequest& request,

@@ -101,6 +101,7 @@ inline constexpr std::array kTables = {
     info_of(kListsOfPseudonyms, "", true),
     info_of(kSubjectsOfKeys, "", true),
     info_of(kKeySuccessors, "", false),
+    info_of(kKeyCodeIssuers, "", true),
     info_of(kPersonSignatures, "", true),
     info_of(kStaysOfConsents, "", true),
     info_of(kMemberNames, "", false),
