@@ -64,13 +64,18 @@ std::optional<Kind> kind_of_event(std::string_view event, std::string_view actio
   return action == "E" ? Kind::listed : Kind::opened;
 }
 
-Result<Log> read_log(std::string_view bytes, const ReadOptions& options) {
-  TRY(Log log, read_any_format(bytes, options));
+Result<void> check_readable(const Log& log) {
   const auto is_bad = [](const Line& line) { return !line.defect.empty(); };
   const auto is_access = [&](const Line& line) { return !is_bad(line) && !line.patients.empty(); };
   const auto bad = std::ranges::find_if(log.lines, is_bad);
-  if (bad == log.lines.end() || std::ranges::any_of(log.lines, is_access)) return log;
+  if (bad == log.lines.end() || std::ranges::any_of(log.lines, is_access)) return ok();
   return fail(Errc::bad_argument, "line " + std::to_string(bad->place) + ": " + bad->defect);
+}
+
+Result<Log> read_log(std::string_view bytes, const ReadOptions& options) {
+  TRY(Log log, read_any_format(bytes, options));
+  if (!options.keeps_unreadable_file) TRY(check_readable(log));
+  return log;
 }
 
 std::vector<std::string> split_log(const Log& log, std::size_t bytes) {
@@ -78,12 +83,14 @@ std::vector<std::string> split_log(const Log& log, std::size_t bytes) {
   std::vector<std::string> out = {head};
   const bool has_unreadable =
       std::ranges::any_of(log.lines, [](const Line& line) { return !line.defect.empty(); });
-  // read_log() refuses a part that has unreadable lines and no access.
+  // The node refuses a part that has unreadable lines and no access.
+  const bool is_refused = !check_readable(log);
   bool has_access = false;
   bool has_defect = false;
   for (const Line& line : log.lines) {
     const bool is_access = line.defect.empty() && !line.patients.empty();
-    const bool may_end = (has_access || !has_defect) && (is_access || !has_unreadable);
+    const bool may_end =
+        is_refused || ((has_access || !has_defect) && (is_access || !has_unreadable));
     if (may_end && out.back().size() >= bytes + head.size()) {
       out.push_back(head);
       has_access = has_defect = false;

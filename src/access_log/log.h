@@ -54,7 +54,11 @@ struct ReadOptions {
   std::int16_t utc_offset_minutes = 0;  ///< of times without a zone
   /// Further headings and words for actions: "账号=reader", "审核=changed".
   std::vector<std::string> columns{};
+  bool keeps_unreadable_file = false;  ///< the caller counts its lines, and calls check_readable()
 };
+
+/// Returns: Errc::bad_argument with the place, if the log has unreadable lines and no access.
+Result<void> check_readable(const Log& log);
 
 /// Returns: Errc::bad_argument with the place, if the file is no log or none of its accesses can
 /// be read.

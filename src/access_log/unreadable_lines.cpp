@@ -29,7 +29,7 @@ class FileLines {
     for (std::size_t i = 0; i < log.lines.size(); ++i) {
       const Line& line = log.lines[i];
       if (is_readable(line)) by_hash_[line_hash(line)] = i;
-      if (!line.defect.empty() && !line.text.empty()) by_hash_[short_hash(line.text)] = i;
+      if (!line.text.empty()) by_hash_[short_hash(line.text)] = i;
       if (const std::uint64_t number = number_hash(line); number != 0) by_number_[number] = i;
     }
   }

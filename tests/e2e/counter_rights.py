@@ -239,6 +239,16 @@ def unreadable_lines(net):
     check(files["reported"][0]["pseudonym"] in (net.root / "page.html").read_text(encoding="utf-8"), "the page has the row")
 
 
+def unreadable_file(net):
+    send(net, log((yesterday(8), "R")), system="ris")
+    for _ in range(2):
+        refused = send(net, log(("half past nine", "R"), ("a quarter to ten", "R")), system="ris", fine=(1, 2))
+        check("line 2" in refused["message"], f"a file without a readable access is refused: {refused}")
+    check(systems(net)["ris"]["at_node"]["missing"] == 2, "its lines count as missing, once")
+    send(net, log(("half past nine", "R")), system="new", fine=(1, 2))
+    check("new" not in systems(net), "it begins no system")
+
+
 def reports_of_others_on_a_phone(net, key):
     send(net, log((yesterday(9), "R"), who=PERSON), officer=B, system="pacs")
     report(net, "pacs", B)
@@ -279,6 +289,7 @@ def test(make, _options):
     invoice_after_a_correction(net)
     unreadable_lines(net)
     reports_of_others_on_a_phone(net, key)
+    unreadable_file(net)
     lines_after_a_restore(net)
 
 

@@ -73,7 +73,16 @@ Result<json> report_system(const Context& context, const LogOptions& options) {
 
 Result<json> send_log(Context& context, const LogOptions& options) {
   TRY(const std::string bytes, read_text_file(options.file, kLogFileBytesMax));
-  TRY(auto log, fhir::with_place(options.file, access_log::read_log(bytes, {0, options.columns})));
+  TRY(auto log,
+      fhir::with_place(options.file, access_log::read_log(bytes, {0, options.columns, true})));
+  const std::string target = options.target("") + options.query();
+  std::vector<std::string> parts =
+      bytes.size() <= kLogPartBytes ? std::vector{bytes} : split_log(log, kLogPartBytes);
+  // The node gets the unreadable lines too, and counts them as missing.
+  if (const auto is_readable = access_log::check_readable(log); !is_readable) {
+    for (std::string& part : parts) (void)post_parts(context, target, {std::move(part)});
+    return fhir::with_place(options.file, Result<json>(is_readable.error()));
+  }
   // Only here the lines have the numbers of the whole file.
   std::size_t unreadable = 0;
   for (const access_log::Line& line : log.lines) {
@@ -81,10 +90,7 @@ Result<json> send_log(Context& context, const LogOptions& options) {
     ++unreadable;
     access_log::add_note(log.notes, line.place, line.defect);
   }
-  // The node gets the unreadable lines too, and counts them as missing.
-  TRY(json out, post_parts(context, options.target("") + options.query(),
-                           bytes.size() <= kLogPartBytes ? std::vector{bytes}
-                                                         : split_log(log, kLogPartBytes)));
+  TRY(json out, post_parts(context, target, std::move(parts)));
   out["unreadable"] = unreadable;
   out["notes"] = log.notes;
   if (unreadable > 0) context.exit = Exit::failed;

@@ -17,15 +17,28 @@ using api::json;
 
 constexpr Roles kLogSenders = {Role::gateway, Role::agent, Role::data_officer};
 
+Result<access_log::Log> lines_of_request(const ApiCall& call) {
+  access_log::ReadOptions options{call.services.genesis.utc_offset_minutes};
+  options.keeps_unreadable_file = true;
+  std::istringstream columns(call.http.query.contains("columns") ? call.http.query.at("columns")
+                                                                 : "");
+  for (std::string one; std::getline(columns, one, ',');) options.columns.push_back(one);
+  return access_log::read_log(call.http.body, options);
+}
+
 Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
-  TRY(const access_log::Log log, log_of_request(call));
+  TRY(const access_log::Log log, lines_of_request(call));
   // A failed export leaves such a file too.
   if (log.format == access_log::Format::empty) {
     return api::bad_body(
         "the file is empty, so nothing is known about the log. If the system was not used, send "
         "the heading of its table alone, such as: time,reader,patient");
   }
+  const Result<void> is_readable = access_log::check_readable(log);
+  // The lines of a known system count as missing, although the file is refused.
+  if (!is_readable && !system_of_request(logs, call)) return is_readable.error();
   TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
+  TRY(is_readable);
   json out = api::answer_json(taken.counts);
   out["missing"] = api::answer_json(taken.missing);
   out["notes"] = taken.notes;
@@ -177,11 +190,9 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
 }  // namespace
 
 Result<access_log::Log> log_of_request(const ApiCall& call) {
-  access_log::ReadOptions options{call.services.genesis.utc_offset_minutes};
-  std::istringstream columns(call.http.query.contains("columns") ? call.http.query.at("columns")
-                                                                 : "");
-  for (std::string one; std::getline(columns, one, ',');) options.columns.push_back(one);
-  return access_log::read_log(call.http.body, options);
+  TRY(access_log::Log log, lines_of_request(call));
+  TRY(access_log::check_readable(log));
+  return log;
 }
 
 std::string sender_of_request(const ApiCall& call) {
