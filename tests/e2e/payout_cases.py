@@ -173,8 +173,12 @@ def changed_year(scene):
     check("year_differs" in scene.close(TOWN, second, "--case", "gap_closed", fine=(1, 2, 3))["message"], "another case is not closed")
     check(scene.close(TOWN, second)["closed"] == "year_differs" and not scene.cases(TOWN, "lowered"), "closed with a note")
     scene.settle("lowered", 1, 0)
-    scene.expect(TOWN, "lowered", ("year_differs", 16000, 2800))
+    scene.expect(TOWN, "lowered", ("year_differs", 5200, 2800))
     scene.close(TOWN, second, "--case", "year_differs")
+    scene.settle("lowered", 3, 20000)  # it sets off 13,200 that the person has repaid
+    scene.expect(TOWN, "lowered", ("year_differs", 5600, 18800))
+    listed = scene.city.ask(ADJUSTER, "/v1/cases")["cases"]
+    scene.close(TOWN, next(one["claim"] for one in listed if one.get("policy") == scene.policy[TOWN, "lowered"]), "--case", "year_differs")
 
 
 def kept_part(scene):

@@ -500,8 +500,9 @@ void add_close_case(CLI::App& group, Context& context) {
   auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
   close->footer(
       "A payout that differs from the terms: settle the difference outside the network, then\n"
-      "close the case. No money moves. Do not collect the excess of 'year_differs' before the\n"
-      "year's last bill: later bills set it off, and later payers have counted on it.\n"
+      "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
+      "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
+      "collect an excess: they have deducted it.\n"
       "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
       "bills\n"

@@ -277,11 +277,12 @@ Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
 
 /// `id`: of the claim, or of a stay that has none. The case comes back with another cause.
 Result<std::string> close_cause(const Staff& staff, const ApiCall& call, const Hash& id,
-                                PayoutCaseKind kind, const Hash& cause) {
+                                PayoutCaseKind kind, const Hash& cause, Changes changes = {}) {
   TRY(const StaffNote note, note_of(call));
   const std::string name(enum_name(kind));
   TRY(api::log_action(staff.services, call.member, "claim close-case", id, name));
-  staff.services.store.put(kClosedPayoutCases, cause, note);
+  changes.put(kClosedPayoutCases, cause, note);
+  staff.services.store.commit(std::move(changes));
   return json{{"claim", id.hex()}, {"case", "closed"}, {"closed", name}}.dump();
 }
 
@@ -294,6 +295,8 @@ Result<std::string> close_own_stay(const Staff& staff, const ApiCall& call, cons
 /// `named`: empty for the claim's only case.
 Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
                                       const claims::ClaimRows& rows, const std::string& named) {
+  // Read first, so that two adjusters who close one case at once write the same sum.
+  TRY(const auto outside, staff.services.store.get(kSettledOutside, rows.claim.policy));
   TRY(const std::vector<PayoutCase> open, open_payout_cases(staff.services, rows.id));
   std::string names;
   for (const PayoutCase& one : open) {
@@ -306,8 +309,15 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
                   "the money has not left yet: this case holds a bank order. Leave the case open "
                   "until the hospital corrects the bill, or close it with --pay-in-full");
     }
+    Changes changes;
+    if (one.kind == PayoutCaseKind::year_differs && one.due) {
+      changes.put(kSettledOutside, rows.claim.policy,
+                  outside.value_or(0) + static_cast<std::int64_t>(*one.due) -
+                      static_cast<std::int64_t>(one.paid));
+    }
     staff.payouts.look_at(rows.claim.policy);
-    return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause);
+    return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause,
+                       std::move(changes));
   }
   if (!open.empty()) {
     return api::bad_body("name one of the claim's cases with --case ('case' in a request): " +

@@ -69,6 +69,7 @@ struct PolicyYear {
   PolicyId id;
   contracts::PolicyState policy;
   std::uint32_t revision = 0;
+  std::int64_t settled_outside = 0;
   Policies of_product{};          ///< of the same person, with this one
   std::vector<PaidClaim> paid{};  ///< in the order of their first payouts
   contracts::Product product{};
@@ -285,6 +286,8 @@ Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
     paid += one.paid();
     kept += one.decision.kept();
   }
+  paid = static_cast<std::uint64_t>(
+      std::max<std::int64_t>(static_cast<std::int64_t>(paid) + year.settled_outside, 0));
   const std::uint16_t engine = year.paid.front().decision.engine;
   TRY(auto grants, claims::replay_year(year.product, engine, opening, whole));
   const bool is_overpaid = paid > sum_of(grants);
@@ -303,7 +306,7 @@ Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
   }
   const ClaimId claim = is_overpaid ? by_excess.rbegin()->second : by_excess.begin()->second;
   constexpr auto kKind = PayoutCaseKind::year_differs;
-  const Hash cause = cause_of(kKind, year.id, year.revision,
+  const Hash cause = cause_of(kKind, year.id, year.revision, year.settled_outside, paid,
                               static_cast<std::uint64_t>(year.paid.size() - covered.size()));
   out.of_claims[claim].push_back({kKind, cause, is_overpaid ? paid : paid + kept, sum_of(grants)});
   return ok();
@@ -448,7 +451,8 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   const auto policy = indexed.empty() ? std::nullopt : contracts::find_policy(state, id);
   if (!policy || policy->insurer() != services.self) return out;
   const contracts::PolicyTotal total = total_row(state, id);
-  PolicyYear year{services, contents, id, *policy, total.revision};
+  TRY(const auto outside, services.store.get(kSettledOutside, id));
+  PolicyYear year{services, contents, id, *policy, total.revision, outside.value_or(0)};
   for (const auto& row : indexed) {
     std::vector<PayoutCase>& cases = out.of_claims[row.second];
     const auto claim = contracts::find_claim(state, row.second);

@@ -76,6 +76,9 @@ struct OwnStay {
 inline constexpr Table<ClaimId, PayoutCases> kPayoutCases{202, "payout_cases"};
 /// By PayoutCase::cause.
 inline constexpr Table<Hash, StaffNote> kClosedPayoutCases{203, "closed_payout_cases"};
+/// What adjusters have paid (plus) or collected (minus) outside the network: the differences of a
+/// policy's closed cases year_differs. Later decisions do not know it, and move that money again.
+inline constexpr Table<PolicyId, std::int64_t> kSettledOutside{199, "settled_outside"};
 /// The reader checks a row against the chain's state.
 inline constexpr Table<EncounterId, OwnStay> kOwnStays{204, "own_stays"};
 /// Policies whose enrolment agreed to new deductibles and limits.

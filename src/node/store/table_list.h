@@ -129,6 +129,7 @@ inline constexpr std::array kTables = {
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),
     info_of(kClosedPayoutCases, "", true),
+    info_of(kSettledOutside, "", false),
     info_of(kOwnStays, "", true),
     info_of(kNewPolicyYears, "", true),
     info_of(kPaidPolicies, "", false),

@@ -22,8 +22,8 @@ type Case = GetAnswer<'/v1/cases'>['cases'][number];
 
 const adviceWords = defineWords({
   year_differs: [
-    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣，请待本年度最后一份账单核定后再线下结清，并告知顺序在后的保险公司。',
-    'The terms give another sum for the current bills of this policy year. Later bills set off an excess, so settle it outside the network only after the last bill of the year, and tell later payers.',
+    '按本保单年度现有的全部账单重新计算，应赔金额与已赔金额不符。多付的部分会由以后的账单抵扣。结案即视为差额已线下结清，并计入已赔金额。追回多付款之前，请告知顺序在后的保险公司。',
+    'The terms give another sum for the current bills of this policy year. Later bills set off an excess. The difference of a closed case counts as settled outside the network. Tell later payers before you collect an excess.',
   ],
   decided_late: [
     '赔付顺序在后的保险公司已先行核定，未扣除本公司应赔的部分。请与该公司线下结算。',
