@@ -48,6 +48,13 @@ def start_stopped(net):
         network.wait_for("all nodes are ready", 60, lambda: all(net.status(name)["ready"] for name in network.NODES))
 
 
+def mark_as_restored(net, node):
+    """Leaves the note that `baolian restore` leaves; backup.py tests the restore itself."""
+    net.kill(node)
+    (net.data(node) / "local.restored").write_text("1")
+    start_stopped(net)
+
+
 def give_clock(net):
     """Only its nodes get the clock: the other networks of this process keep their time."""
     net.clock = shifted_clock.install(net.programs, net.root)

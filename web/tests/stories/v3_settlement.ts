@@ -25,12 +25,16 @@ async function selectBill(page: Page, number: number, person: string, items: Jso
   await page.locator('input[type=file]').setInputFiles({ name: 'stay.json', mimeType: '', buffer });
 }
 
-async function takeMissingConsent(page: Page, person: string) {
+async function revokeAtSecondInsurer(person: string, clerk: string) {
   const { consents } = await net.cli('bureau-officer', 'consent', 'list', '--person', person);
   const insurer = await net.institution('insurer-b');
   const { consent } = consents.find(({ grantee }: Json) => grantee === insurer);
   const { height } = await net.cli('bureau-officer', 'consent', 'revoke', consent, '--form', '2026-0301');
-  await net.get(CLERK, `/v1/status?min_height=${height}`);
+  await net.get(clerk, `/v1/status?min_height=${height}`);
+}
+
+async function takeMissingConsent(page: Page, person: string) {
+  await revokeAtSecondInsurer(person, CLERK);
   await page.getByLabel("Person's number").fill(person);
   await page.keyboard.press('Enter');
   await row(page, /top-up.*Consent missing/).waitFor();
@@ -128,6 +132,30 @@ story('an adjuster sees what was corrected, signs a payout with a kept part, and
 });
 
 // It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
+story('a paid stay is not called settled while a policy lacks its consent', async () => {
+  const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
+  await net.enrol([person], 'insurer-a');
+  await net.enrol([person], 'insurer-b');
+  await revokeAtSecondInsurer(person, clerk);
+  const page = await signIn(clerk, '#/cover');
+  await page.getByLabel("Person's number").fill(person);
+  await page.keyboard.press('Enter');
+  await press(page, 'Go on to the bill');
+  await selectBill(page, 319, person, [['手术费', 900, 'A']], { 'basic-pool': 400 });
+  await page.getByRole('button', { name: /^Settle/ }).click();
+  await enterOn(page, /Let go: CNY 500.00 paid/);
+  await heading(page, /A further policy has no claim yet/);
+});
+
+story('an adjuster resumes the payouts after a restore', async () => {
+  await net.call('console_stories.mark_as_restored', 'insurer-b');
+  const page = await signIn('insurer-b-adjuster', '#/payments');
+  await heading(page, /Payouts are paused/);
+  await press(page, 'All is entered; resume payouts');
+  await see(page, 'Payouts go on.');
+  assert.doesNotMatch(String((await net.get('insurer-b-adjuster', '/v1/status')).warnings), /paused/);
+});
+
 story('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
   await net.call('console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');

@@ -74,6 +74,7 @@ export const settleWords = defineWords({
   patientPaysMore: (sum: string) => [`患者应补交 ${sum}`, `The patient pays ${sum} more`],
   patientGets: (sum: string) => [`应退患者 ${sum}`, `The patient gets ${sum} back`],
   done: ['已结清', 'Settled. Nothing is open'],
+  claimMissing: ['费用已收清，另有保单尚未理赔', 'Paid. A further policy has no claim yet'],
   reversed: ['账单已冲红：所有票据均已作废。', 'The bill is reversed: all its invoices are cancelled.'],
   interim: ['这是中途结算，住院尚未结束。', 'This is an interim bill. The stay goes on.'],
   consentMissing: [

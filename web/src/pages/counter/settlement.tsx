@@ -44,7 +44,7 @@ function headline(split: Split): string {
   if (!split.complete) return settleWords.missing(missingOf(split).length);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter) return settleWords.patientPays(unbroken(due));
-  if (due === 0) return settleWords.done;
+  if (due === 0) return split.consent_missing || split.premium_pending ? settleWords.claimMissing : settleWords.done;
   return due < 0 ? settleWords.patientGets(unbroken(-due)) : settleWords.patientPaysMore(unbroken(due));
 }
 
