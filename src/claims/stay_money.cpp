@@ -40,6 +40,7 @@ std::uint64_t not_negative(std::int64_t amount) {
 
 /// An assumed receipt counts once the hospital has stated the refund for each fall of the bill.
 bool is_unconfirmed(const PatientAccount& account) {
+  if (account.is_in_doubt) return true;
   if (!account.is_assumed || account.refunds_assumed) return false;
   const std::vector<BillVersion>& versions = account.money.versions;
   bool has_refund = false;
@@ -156,7 +157,7 @@ Result<void> StayMoney::check(const StayPayout& proposed) const {
 }
 
 bool PatientAccount::lacks_receipt() const {
-  return is_unconfirmed(*this) && paid > money.due_to_hospital();
+  return is_in_doubt || (is_unconfirmed(*this) && paid > money.due_to_hospital());
 }
 
 std::int64_t PatientAccount::counted() const {

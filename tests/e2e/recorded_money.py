@@ -238,8 +238,11 @@ def kept_files(net):
     corrected.expect(bill_version=2, to_hospital_fen=-500_000, receipt_missing=False)
     new.id = wait_for("the new stay", 60, lambda: net.cli(CLERK, "counter", "show", f"ZY-DEMO-{new.number:05}", fine=None).get("stay"), 0.5)
     new.expect(paid_fen=3_000_000, paid_is_assumed=False, due_now_fen=2_000_000)
-    lost = wait_for("the list of the clerk", 60, lambda: net.cli(CLERK, "stay", "rejected")["stays"], 0.5)
-    check([(one["number"], one["code"]) for one in lost] == [(f"ZY-DEMO-{overtaken.number:05}", "receipt_not_recorded")], lost)
+    overtaken.id = wait_for("the overtaken stay", 60, lambda: net.cli(CLERK, "counter", "show", f"ZY-DEMO-{overtaken.number:05}", fine=None).get("stay"), 0.5)
+    overtaken.expect(receipt_missing=True, due_now_fen=0)
+    check(overtaken.id in [one["stay"] for one in net.cli(CLERK, "counter", "show")["stays"]], "it is an open point of the counter")
+    net.cli(CLERK, "counter", "leave", overtaken.id, "--paid", "10000.00", "--above-bill")
+    overtaken.expect(receipt_missing=False, due_now_fen=-400_000)
 
 
 def test(make, _options):

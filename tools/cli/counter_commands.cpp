@@ -153,8 +153,7 @@ void add_rejected_command(CLI::App& group, Context& context) {
   rejected->footer(
       "The node keeps a file while the network does not answer. If it has to reject a stay later,\n"
       "it lists the stay here. Send the same file again to see why, or send a corrected bill;\n"
-      "either ends the entry. With the code receipt_not_recorded, only the receipt or refund was\n"
-      "left out: record it with 'counter leave --paid', then close the entry.\n\n"
+      "either ends the entry.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,

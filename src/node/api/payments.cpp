@@ -147,12 +147,12 @@ Result<std::string> send_payments(const ApiCall& call) {
 
 Result<std::string> resume_payouts(const ApiCall& call) {
   const LocalStore& store = call.services.store;
-  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
+  TRY(const auto pauses, open_pauses(store));
   if (!pauses.empty()) {
     const api::StaffAction action{call, "payment resume", ""};
     TRY(action.log());
     Changes changes;
-    for (const TimeMs at : pauses) changes.erase(kPayoutPauses, at);
+    for (const TimeMs at : pauses) changes.put(kEndedPauses, at, Mark());
     store.commit(std::move(changes));
     call.node.payments.send_now();
   }

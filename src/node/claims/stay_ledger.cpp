@@ -65,14 +65,14 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
   return out;
 }
 
-/// When this node last lost rows; zero if it never has.
-Result<TimeMs> last_loss(const LocalStore& store) {
-  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
-  TRY(const std::vector<StoreGap> gaps, store_gaps(store.rows()));
-  TimeMs out = pauses.empty() ? TimeMs{} : pauses.back();
-  // A gap from zero may only say that the node has become an evaluator.
-  for (const auto& [from, until] : gaps) out = std::max(out, from == TimeMs{} ? from : until);
-  return out;
+/// Whether the hospital's system has said something about the receipt that the node has left out.
+Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay) {
+  TRY(const auto at, services.store.get(kUnrecordedStatements, stay));
+  if (!at) return false;
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  return !stated || stated->at < *at;
 }
 
 Result<std::int64_t> never_paid(const Services& services, const EncounterId& stay) {
@@ -182,8 +182,10 @@ Result<claims::PatientAccount> patient_account(const Services& services, const E
   TRY(const std::int64_t denied, never_paid(services, stay));
   const std::int64_t paid =
       receipt ? receipt->paid : static_cast<std::int64_t>(money.versions.front().open);
-  return claims::PatientAccount{money, paid - denied, !receipt || receipt->is_assumed,
-                                services.config.refund_assumed_receipts != 0};
+  TRY(const bool is_in_doubt, has_unrecorded_statement(services, stay));
+  return claims::PatientAccount{
+      money, paid - denied, !receipt || receipt->is_assumed || is_in_doubt,
+      services.config.refund_assumed_receipts != 0 && !is_in_doubt, is_in_doubt};
 }
 
 Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,
@@ -299,6 +301,7 @@ Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
   Changes changes;
+  changes.erase(kUnrecordedStatements, stay);
   changes.put(kCounterReceipts, stay, receipt);
   changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});
   changes.put(kCounterStays, stay, Mark());

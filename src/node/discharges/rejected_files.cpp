@@ -59,7 +59,6 @@ Result<void> close_answered(const Services& services, std::string_view file,
   const Salt name = name_of_kept_file(services, file);
   Changes changes;
   for (const auto& [key, stay] : rows) {
-    if (stay.code == kReceiptNotRecorded) continue;
     if (stay.file == name || (answer && has_new_bill(*answer, stay.number))) {
       changes.erase(kRejectedStays, key);
     }
@@ -71,8 +70,8 @@ Result<void> close_answered(const Services& services, std::string_view file,
 std::optional<std::string> rejected_stays_warning(const LocalStore& store) {
   const auto keys = store.keys(kRejectedStays, std::nullopt, 1);
   if (keys && keys->empty()) return std::nullopt;
-  return "discharges that waited for the network were rejected, or lost their receipt. A "
-         "clerk finds them with `baolian stay rejected`";
+  return "discharges that waited for the network were rejected. A clerk finds them with `baolian "
+         "stay rejected`";
 }
 
 }  // namespace baolian::node

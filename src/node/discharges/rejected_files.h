@@ -12,9 +12,6 @@
 
 namespace baolian::node {
 
-/// The code of a stay whose receipt or refund was left out. Only a clerk ends such an entry.
-inline constexpr const char* kReceiptNotRecorded = "receipt_not_recorded";
-
 /// Each with its number and code; file and time are missing.
 std::vector<RejectedStay> rejected_stays_of(const DischargeReport& report);
 

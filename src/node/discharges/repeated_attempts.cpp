@@ -253,7 +253,11 @@ void DischargeReporter::end_kept(const Source& source,
       left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
   if (report && rejected.empty() && report->outcomes.size() == 1 &&
       lacks_statement(services_, source.counter, report->outcomes[0])) {
-    rejected.push_back({{}, report->outcomes[0].encounter_number, kReceiptNotRecorded, {}, {}});
+    spdlog::warn("the receipt or refund of a kept discharge was left out; see `counter show`");
+    Changes changes;
+    changes.put(kUnrecordedStatements, report->outcomes[0].encounter, source.counter.paid_at);
+    changes.put(kCounterStays, report->outcomes[0].encounter, Mark());
+    services_.store.commit(std::move(changes));
   }
   if (report) {
     const auto reported = std::ranges::count_if(

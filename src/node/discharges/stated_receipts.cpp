@@ -1,7 +1,5 @@
 #include "node/discharges/stated_receipts.h"
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 
 #include "node/claims/stay_ledger.h"
@@ -73,8 +71,6 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
   if (!counter.paid || (was_kept && counter.paid_at <= last)) return before;
   if (const auto checked = check_stated_receipt(services, earlier, totals, counter); !checked) {
     if (!was_kept) return checked.error();
-    spdlog::warn("the receipt of a discharge that waited for the network is not recorded: {}",
-                 errc_name(checked.error().code));
     return before;
   }
   return std::optional(StatedReceipt{{},

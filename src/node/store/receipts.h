@@ -48,5 +48,7 @@ inline constexpr Table<Commitment, StatedReceipt> kStatedReceipts{208, "stated_r
 inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_times"};
 /// Of files that wait for the network, by a hash of the file under a key of this node.
 inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements"};
+/// When such a file arrived, if its receipt or refund was left out. The receipt is then missing.
+inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements"};
 
 }  // namespace baolian::node

@@ -23,8 +23,19 @@ Result<std::vector<Key>> plain_keys(const ledger::RowStore& store, const Table<K
 
 }  // namespace
 
+Result<std::vector<TimeMs>> open_pauses(const LocalStore& store) {
+  TRY(std::vector<TimeMs> out, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
+  std::erase_if(out, [&](TimeMs at) { return store.has(kEndedPauses, at); });
+  return out;
+}
+
+Result<TimeMs> last_loss(const LocalStore& store) {
+  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
+  return pauses.empty() ? TimeMs{} : pauses.back();
+}
+
 bool are_payouts_paused(const LocalStore& store) {
-  const auto pauses = store.keys(kPayoutPauses, std::nullopt, 1);
+  const auto pauses = open_pauses(store);
   return !pauses || !pauses->empty();
 }
 

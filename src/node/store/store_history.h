@@ -17,10 +17,16 @@ inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps"};
 /// brings the rows of an earlier store back replaces it.
 inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
 /// When rows were lost that staff may have entered to steer money: payees, deaths, marks for manual
-/// review. An insurer pays nothing while there is a row. Not in kTables: only staff remove them.
+/// review, receipts. An insurer pays nothing until staff have resumed after each of these times.
+/// Neither table is in kTables, because a restore must not end a pause.
 inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses"};
+inline constexpr Table<TimeMs, Mark> kEndedPauses{194, "ended_pauses"};
 
-/// True also if the table cannot be read.
+/// Those of kPayoutPauses that have not ended. Returns: as LocalStore::keys().
+Result<std::vector<TimeMs>> open_pauses(const LocalStore& store);
+/// Zero if the node has never lost such rows. Returns: as LocalStore::keys().
+Result<TimeMs> last_loss(const LocalStore& store);
+/// True also if the tables cannot be read.
 bool are_payouts_paused(const LocalStore& store);
 inline constexpr const char* kPayoutsPaused =
     "payouts are paused, because this node has lost what staff entered since its backup. Enter "

@@ -125,6 +125,7 @@ inline constexpr std::array kTables = {
     info_of(kStatedReceipts, "", false),
     info_of(kReceiptTimes, "", false),
     info_of(kUnsentStatements, "", false),
+    info_of(kUnrecordedStatements, "", false),
     info_of(kUnplacedBills, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),

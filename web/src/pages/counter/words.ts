@@ -151,8 +151,8 @@ export const words = defineWords({
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
   rejectedStays: ['未能上报的住院', 'Stays that were not reported'],
   rejectedAdvice: [
-    '这些文件因网络中断暂存，补报时被退回。请重新上报同一文件以查看原因，或上报更正后的账单。代码为 receipt_not_recorded 的，仅收退款未能记录，请对照现金账补录。',
-    'These files waited for the network and were then rejected. Send the same file again to see why, or send a corrected bill. With the code receipt_not_recorded, only the receipt or refund is missing: record it from the cash book.',
+    '这些文件因网络中断暂存，补报时被退回。请重新上报同一文件以查看原因，或上报更正后的账单。',
+    'These files waited for the network and were then rejected. Send the same file again to see why, or send a corrected bill.',
   ],
   fileArrived: ['文件接收时间', 'File arrived'],
   rejectionCode: ['原因代码', 'Code'],
