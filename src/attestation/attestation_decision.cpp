@@ -104,7 +104,8 @@ std::string_view attestation_sentence(AttestationState state) {
     case AttestationState::code_used:
       return "this code was used before; the person can get a new one";
     case AttestationState::code_expired:
-      return "this code is past its last day; the person can get a new one";
+      return "this code is past its last day, or the employee who issued it has left; the person "
+             "can get a new one";
     case AttestationState::codes_blocked:
       return "too many wrong codes: codes are not looked at for now; try again in an hour";
     case AttestationState::not_answered:
@@ -159,7 +160,7 @@ bool is_served_at(const PersonRequest& request, const InstitutionId& counter,
   const auto found = contracts::find_institution(state, counter);
   if (!found || counter == request.affected) return false;
   if (found->is(ledger::InstitutionKind::medical_insurance)) return true;
-  return has_patients(state, counter) &&
+  return has_patients(state, counter) && request.act != AttestedAct::end &&
          (request.reporter.is_zero() || request.reporter == counter);
 }
 

@@ -16,6 +16,7 @@
 #include "node/administration/backup_list.h"
 #include "node/api/api.h"
 #include "node/attestation/allowed_writes.h"
+#include "node/attestation/attestation_client.h"
 #include "node/base/genesis_file.h"
 #include "node/base/logging.h"
 #include "node/base/services.h"
@@ -288,9 +289,10 @@ void Node::State::open_transactions() {
   ports.serves = [this](const ledger::TransactionBody& body) {
     const ledger::StateReader& now = replica->chain().state();
     const auto member = member_of_key(now, body.sender);
+    const Attestor& attestor = institution->api_parts().attestation.attestor();
     return member && (member->institution == config.institution || is_governance(body)) &&
            std::ranges::all_of(body.operations, [&](const ledger::Operation& operation) {
-             return may_send(now, *member, operation);
+             return may_send(now, attestor, *member, operation);
            });
   };
   ports.now_ms = steady_ms;

@@ -140,7 +140,12 @@ def keys_of_an_officer_who_left(net, claim):
     net.cli("hospital-a-desk", "consent", "register-key", "--person", PERSON, "--form", "5", *key)
     check(len(net.cli(A, "my", "claims", *key)["claims"]) == 1, "a program with the role registers keys")
     desk = member_of(net, "hospital-a-desk")
+    # The chain rejects this signature. The node passes it on only if it knows that the key works.
+    raw = (WITHDRAW, b"\1" + bytes.fromhex(claim) + bytes(32), ["04" + public + struct.pack("<QQ", 0, int(time.time() * 1000) + 300_000).hex() + "00" * 64])
+    check(is_passed_on(net, A, *raw) and not is_passed_on(net, BUREAU, *raw), "an own transaction, at the registrar and elsewhere")
     net.cli(admin, "member", "suspend", desk)
+    wait_for("the stop", 30, lambda: net.cli(A, "consent", "keys")["keys"])
+    check(not is_passed_on(net, A, *raw), "an own transaction with a stopped key")
     for command in (("my", "claims"), ("claim", "withdraw", claim)):
         check("is stopped" in net.cli(A, *command, *key, fine=(3,))["message"], command)
     elsewhere = (("bureau-officer", "claim", "withdraw", claim), ("insurer-a-registrar", "claim", "withdraw", claim),
@@ -172,13 +177,24 @@ def codes_of_an_officer_who_left(net):
 
     (key, public, used), (_, _, unused) = registration("c1"), registration("c2")
     net.cli(*used)
+    policy = net.cli("insurer-a-registrar", "policy", "list", "--person", OTHER)["policies"][0]["policy"]
+    ended = net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "request", "--last-day", bundles.today(), *key, fine=(3,))
+    check("ends no policy" in ended["message"], f"a hospital's key: {ended}")
+    net.cli(A, "consent", "authorize", "--person", OTHER, "--grantee", insurer, "--for", "end", fine=(3,))
+    consent = net.cli("insurer-a-registrar", "consent", "give", "--person", OTHER, "--grantee", insurer, *key)["consent"]
+    code = net.cli("hospital-a-clerk", "consent", "authorize", "--person", OTHER, "--grantee", insurer, "--for", "revoke")["code"]
+    revoke = ("insurer-a-registrar", "consent", "revoke", consent)
+    by_code = (*revoke, "--code-file", write(net, "revoke.code", code))
     clerk = member_of(net, "hospital-a-clerk")
     net.cli(admin, "member", "suspend", clerk)
-    check("Ask for a new code" in net.cli(*unused, fine=(3,))["message"], "the code registers no key")
+    for command in (unused, by_code):
+        check("has left" in net.cli(*command, fine=(3,))["message"], f"a code ends with its issuer: {command}")
     listed = [(one["key"], one["stopped"]["member"]) for one in net.cli(A, "consent", "keys")["keys"]]
     check(listed == [(public, clerk)], f"the key of a used code is listed: {listed}")
-    refused = net.cli("insurer-a-registrar", "consent", "give", "--person", OTHER, "--grantee", insurer, *key, fine=(3,))
-    check("is stopped" in refused["message"], f"and does not sign: {refused}")
+    for command in (revoke, ("insurer-a-registrar", "consent", "give", "--person", OTHER, "--grantee", insurer)):
+        check("is stopped" in net.cli(*command, *key, fine=(3,))["message"], f"and does not sign: {command}")
+    net.cli(A, "consent", "take-over-keys", clerk)
+    net.cli(*by_code)
 
 
 def consent_for_one_stay(net):

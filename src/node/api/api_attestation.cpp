@@ -133,6 +133,10 @@ Result<std::string> AttestationApi::authorize(const ApiCall& call) {
   TRY(authorization.act,
       api::one_of<AttestedAct>(api::text_or(call.body, "for", for_key ? "register_key" : "consent"),
                                "for"));
+  if (authorization.act == AttestedAct::end &&
+      !api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
+    return fail(Errc::not_authorized, "only the bureau's counter issues a code that ends a policy");
+  }
   TRY(authorization.scope, scope_of_code(services_, call.body, authorization.act));
   const InstitutionId audience = api::audience_of(services_.state(), authorization.scope.grantee);
   TRY(authorization.subject, services_.pseudonyms.local(audience, typed));

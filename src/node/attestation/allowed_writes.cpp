@@ -4,6 +4,7 @@
 
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
+#include "node/attestation/attestor.h"
 #include "node/attestation/shown_persons.h"
 
 namespace baolian::node {
@@ -20,9 +21,7 @@ bool is_vouched_for(const ledger::StateReader& state, const contracts::MemberSta
   const auto request = request_in(operation, state);
   if (!request) return false;
   for (const ledger::Cosignature& one : operation.cosignatures) {
-    if (one.capacity == ledger::Capacity::person) {
-      return check_person_signature(state, operation).has_value();
-    }
+    if (one.capacity == ledger::Capacity::person) return true;
   }
   return is_served_at(*request, sender.institution, state) ||
          std::ranges::any_of(operation.cosignatures, [&](const ledger::Cosignature& one) {
@@ -34,12 +33,17 @@ bool is_vouched_for(const ledger::StateReader& state, const contracts::MemberSta
 
 }  // namespace
 
-Result<void> check_key_serves(const ledger::StateReader& state, const PersonRequest& request,
-                              const InstitutionId& registered_by) {
-  if (request.reporter.is_zero() || is_served_at(request, registered_by, state)) return ok();
+Result<void> check_counter_serves(const ledger::StateReader& state, const PersonRequest& request,
+                                  const InstitutionId& counter) {
+  // Each counter takes what concerns consents.
+  const bool is_of_consent =
+      request.act == AttestedAct::consent || request.act == AttestedAct::revoke;
+  if (is_of_consent || is_served_at(request, counter, state)) return ok();
   return fail(Errc::not_authorized,
-              "a key that a hospital registered counts only for the claims of that hospital; ask "
-              "at the counter of the bureau or of the hospital that reported the claim");
+              request.act == AttestedAct::end
+                  ? "a key or code of a hospital ends no policy; ask at the counter of the bureau"
+                  : "a key or code of a hospital counts only for the claims of that hospital; ask "
+                    "at the counter of the bureau or of the hospital that reported the claim");
 }
 
 Result<void> check_person_signature(const ledger::StateReader& state,
@@ -50,7 +54,7 @@ Result<void> check_person_signature(const ledger::StateReader& state,
       state, contracts::keys::person_key(request->subject));
   const bool has_signed = registered && std::ranges::count(operation.cosignatures, registered->key,
                                                            &ledger::Cosignature::key) > 0;
-  return has_signed ? check_key_serves(state, *request, registered->attested_by) : ok();
+  return has_signed ? check_counter_serves(state, *request, registered->attested_by) : ok();
 }
 
 Result<void> check_may_replace_key(const Services& services, const contracts::SubjectId& subject) {
@@ -72,13 +76,18 @@ bool serves_claim(const ledger::StateReader& state, const InstitutionId& institu
          is_bureau_of_chain(state, institution);
 }
 
-bool may_send(const ledger::StateReader& state, const contracts::MemberState& sender,
-              const ledger::Operation& operation) {
+bool may_send(const ledger::StateReader& state, const Attestor& attestor,
+              const contracts::MemberState& sender, const ledger::Operation& operation) {
   using Kind = contracts::OperationKind;
   const auto kind = static_cast<Kind>(operation.kind);
   if (kind == Kind::consent_register_key) {
     const auto change = contracts::content_of<contracts::ConsentRegisterKey>(operation);
     return sender.has(ledger::Role::data_officer) || (change && !change->key);
+  }
+  for (const ledger::Cosignature& one : operation.cosignatures) {
+    if (one.capacity != ledger::Capacity::person) continue;
+    if (!attestor.has_evidence_of(one.key) || !attestor.check_not_stopped(one.key)) return false;
+    if (!check_person_signature(state, operation)) return false;
   }
   if (kind == Kind::claims_supplement) {
     const auto paper = contracts::content_of<contracts::ClaimsSupplement>(operation);

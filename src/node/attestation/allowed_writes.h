@@ -7,10 +7,11 @@
 
 namespace baolian::node {
 
-/// The institution that registered a key could have made it. So the key counts for a request only
-/// where a form at that institution's counter does. Returns: Errc::not_authorized.
-Result<void> check_key_serves(const ledger::StateReader& state, const PersonRequest& request,
-                              const InstitutionId& registered_by);
+/// Staff at a counter could have kept the key that they registered, or the code that they issued.
+/// So either counts for a request only where a form at that counter does. Returns:
+/// Errc::not_authorized.
+Result<void> check_counter_serves(const ledger::StateReader& state, const PersonRequest& request,
+                                  const InstitutionId& counter);
 /// The same for an operation with a key that the chain itself would accept as the person's.
 Result<void> check_person_signature(const ledger::StateReader& state,
                                     const ledger::Operation& operation);
@@ -23,8 +24,11 @@ Result<void> check_may_replace_key(const Services& services, const contracts::Su
 bool serves_claim(const ledger::StateReader& state, const InstitutionId& institution,
                   const contracts::ClaimState& claim);
 
-/// Whether the node passes on this operation of a transaction that the member has signed.
-bool may_send(const ledger::StateReader& state, const contracts::MemberState& sender,
-              const ledger::Operation& operation);
+class Attestor;
+
+/// Whether the node passes on this operation of a transaction that the member has signed. It cannot
+/// wait for another node here, so it takes only those keys of persons that `attestor` registered.
+bool may_send(const ledger::StateReader& state, const Attestor& attestor,
+              const contracts::MemberState& sender, const ledger::Operation& operation);
 
 }  // namespace baolian::node

@@ -155,12 +155,9 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   const bool is_to_hospital = act.act == AttestedAct::consent && act.subject.is_care();
   const auto registered = key_of_subject(services_, act.subject);
   const bool is_of_subject = registered && registered->key == signature->key;
-  // A revocation must work also while the registrar is offline.
-  if (act.act != AttestedAct::revoke) {
-    TRY(ask_registrar(
-        is_of_subject ? registered->attested_by : registrar_on_chain(services_, signature->key),
-        signature->key));
-  }
+  TRY(ask_registrar(
+      is_of_subject ? registered->attested_by : registrar_on_chain(services_, signature->key),
+      signature->key));
   if (is_of_subject && !is_to_hospital) return ok();
   if (number.empty())
     number = attestor_.person_of(signature->key).value_or(number_in_rows(services_, act));

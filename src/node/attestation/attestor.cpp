@@ -58,8 +58,6 @@ constexpr auto kTellEvery = std::chrono::milliseconds(500);
 constexpr int kConfirmRounds = 3;
 /// A consent that has had effect for this long needs no notice: its person was informed then.
 constexpr std::uint64_t kConfirmedAgainMs = 3'600'000;
-constexpr const char* kCodeIsStopped =
-    "the employee who issued this code is no data officer any more. Ask for a new code";
 
 Error line_error(std::size_t line, AttestationState state) {
   return fail(Errc::not_authorized,
@@ -245,10 +243,6 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
   }
   const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
   if (own && own->key) TRY(check_may_replace_key(services_, own->subject));
-  if (own && !codes.empty()) {
-    TRY(const bool has_officer, has_key_officer(services_, issuer));
-    if (!has_officer) return fail(Errc::not_authorized, kCodeIsStopped);
-  }
   for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
   if (!own || !own->key) return ok();
   const bool is_new = !services_.state().read(contracts::keys::person_key_used(*own->key));
@@ -536,7 +530,7 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
   };
   AuthorizationCodes::Shown asked{*code, line.subject, line.scope.grantee, from, line.used_for};
   if (services_.rules().has_evaluators) asked.is_person = is_person;
-  const auto found = codes_->find(asked, services_.clock());
+  const auto found = find_code(asked);
   if (found.state != AttestationState::confirmed) return {found.state};
   const Authorization& given = found.authorization;
   // Who got the code could otherwise register a key of its own.

@@ -108,6 +108,7 @@ class Attestor {
                                const ShownForms& forms) const;
   Result<void> check_request(const InstitutionId& from, const PersonRequest& request,
                              const ShownForms& forms) const;
+  AuthorizationCodes::Found find_code(const AuthorizationCodes::Shown& shown) const;
   Judgement judge(const InstitutionId& from, const Line& line, const ShownForm& shown) const;
   Judgement judge_person(const InstitutionId& from, const Line& line, const ShownForm& shown) const;
   std::vector<AgreedListHead> lists_of(const Line& line, const ShownForm& shown) const;

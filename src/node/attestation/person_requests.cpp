@@ -5,6 +5,7 @@
 #include "node/attestation/allowed_writes.h"
 #include "node/attestation/attestation_client.h"
 #include "node/attestation/attestor.h"
+#include "node/attestation/key_history.h"
 #include "node/attestation/shown_persons.h"
 #include "node/store/tables.h"
 
@@ -78,13 +79,28 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
                 "attestor_is_grantee: the institution that this concerns has registered this key; "
                 "sign at another counter");
   }
-  TRY(check_key_serves(services_.state(), act, key->attested_by));
+  TRY(check_counter_serves(services_.state(), act, key->attested_by));
   TRY(check_not_stopped(key->key));
   TRY(count_signature(from));
   if (is_consent) remember_consent(act.subject, *number);
   services_.store.put(kPersonSignatures, {act.evidence, crypto::sha256(encode(signature))},
                       {{}, *number, signature});
   return ok();
+}
+
+/// Who issued a code knows it. So it counts only while that member could take a form instead.
+AuthorizationCodes::Found Attestor::find_code(const AuthorizationCodes::Shown& shown) const {
+  AuthorizationCodes::Found out = codes_->find(shown, services_.clock());
+  if (out.state != AttestationState::confirmed) return out;
+  const Authorization& given = out.authorization;
+  const auto issuer = member_by_id(services_.state(), services_.self, given.officer);
+  const bool is_attestor = given.act != AttestedAct::register_key && issuer &&
+                           issuer->has(ledger::Role::attestor) &&
+                           issuer->is_valid_at(std::max(services_.clock(), newest_block()));
+  if (!is_attestor && !or_throw(has_key_officer(services_, given.officer))) {
+    out.state = AttestationState::code_expired;
+  }
+  return out;
 }
 
 Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequest& request,
@@ -106,15 +122,11 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
     };
     AuthorizationCodes::Shown asked{code, request.subject, request.affected, from, use};
     if (services_.rules().has_evaluators) asked.is_person = is_person;
-    const auto found = codes_->find(asked, services_.clock());
+    const auto found = find_code(asked);
     if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);
-    if (!request.reporter.is_zero() && !is_served_at(request, services_.self, services_.state())) {
-      return fail(Errc::not_authorized,
-                  "a code for a claim comes from the bureau or from the hospital that reported "
-                  "the claim");
-    }
+    TRY(check_counter_serves(services_.state(), request, services_.self));
     return codes_->use(code, use);
   }
   if (!has_paper_number(shown.kept.form)) return refused(AttestationState::no_evidence);

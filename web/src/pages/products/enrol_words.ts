@@ -139,7 +139,7 @@ export const consentWords = defineWords({
   consent_over: ['同意已到期', 'The consent has ended'],
   code_wrong: ['授权码不正确', 'The code is wrong'],
   code_used: ['授权码已使用', 'The code was used before'],
-  code_expired: ['授权码已过期', 'The code has expired'],
+  code_expired: ['授权码已过期，或发放人已离岗', 'The code has expired, or its issuer has left'],
   codes_blocked: ['输错次数过多，暂时锁定', 'Too many wrong codes'],
   not_answered: ['见证机构未答复', 'The attestor did not answer'],
   not_written: ['确认结果未能上链', 'The confirmation did not reach the chain'],
