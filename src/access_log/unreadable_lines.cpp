@@ -4,6 +4,7 @@
 #include <set>
 
 #include "access_log/formats.h"
+#include "access_log/log_time.h"
 #include "crypto/hash.h"
 
 namespace baolian::access_log {
@@ -13,8 +14,20 @@ std::uint64_t short_hash(std::string_view text) {
   return text.empty() ? 0 : read_big_endian(crypto::sha256(as_bytes(text)).view().first(8));
 }
 
+/// Logs may count from 1 again, so the number alone does not name a line.
 std::uint64_t number_hash(const Line& line) {
-  return short_hash(without_leading(line.number, "0"));
+  std::string text(without_leading(line.number, "0"));
+  if (text.empty()) return 0;
+  text += "\n" + line.login;
+  for (const Patient& one : line.patients) text += "\n" + one.id + "\n" + one.number;
+  return short_hash(text);
+}
+
+/// Whether a line of this time can be the one that was unreadable.
+bool fits_time(const UnreadableLine& line, TimeMs time) {
+  constexpr std::uint64_t kHalfDayMs = kDayMs / 2;
+  if (line.distance == 0) return time <= line.time;
+  return time < line.time + kHalfDayMs && line.time < time + kHalfDayMs;
 }
 
 bool is_readable(const Line& line) { return line.defect.empty() && line.time; }
@@ -25,18 +38,22 @@ std::uint64_t line_hash(const Line& line) { return short_hash(as_text(event_of(l
 /// The lines of a file by what unreadable lines know of them.
 class FileLines {
  public:
-  explicit FileLines(const Log& log) {
+  explicit FileLines(const Log& log) : log_(log) {
     for (std::size_t i = 0; i < log.lines.size(); ++i) {
       const Line& line = log.lines[i];
       if (is_readable(line)) by_hash_[line_hash(line)] = i;
       if (!line.text.empty()) by_hash_[short_hash(line.text)] = i;
-      if (const std::uint64_t number = number_hash(line); number != 0) by_number_[number] = i;
+      if (const std::uint64_t number = number_hash(line); number != 0)
+        by_number_.emplace(number, i);
     }
   }
 
   /// The line that stands where this one stood; may be beyond the file's end.
   std::optional<std::size_t> place_of(const UnreadableLine& line) const {
-    if (by_number_.contains(line.number)) return by_number_.at(line.number);
+    for (auto [at, end] = by_number_.equal_range(line.number); at != end; ++at) {
+      const std::optional<TimeMs>& time = log_.lines[at->second].time;
+      if (!time || fits_time(line, *time)) return at->second;
+    }
     if (!by_hash_.contains(line.neighbour)) return std::nullopt;
     const std::size_t neighbour = by_hash_.at(line.neighbour);
     if (line.is_before) {
@@ -50,8 +67,9 @@ class FileLines {
   }
 
  private:
+  const Log& log_;
   std::map<std::uint64_t, std::size_t> by_hash_;
-  std::map<std::uint64_t, std::size_t> by_number_;
+  std::multimap<std::uint64_t, std::size_t> by_number_;
 };
 
 /// `readable`: the indexes of the file's readable lines.

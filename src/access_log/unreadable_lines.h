@@ -1,7 +1,7 @@
 /// The lines of a system's log that could not be read. They count as missing until they come again.
 ///
-/// A correction changes the line, so it is known by its log number, or by its place beside a line
-/// that could be read.
+/// A correction changes the line, so it is known by its log number with reader and patient, or by
+/// its place beside a line that could be read.
 #pragma once
 
 #include "access_log/log.h"
@@ -20,7 +20,7 @@ struct UnreadableLine {
   auto operator<=>(const UnreadableLine&) const = default;
   FIELDS(UnreadableLine){
       FIELD(time, "of the neighbour, or of its arrival, ms"),
-      FIELD(number, "hash of its log number; 0: none"),
+      FIELD(number, "hash of its log number, reader and patients; 0: no number"),
       FIELD(neighbour, "hash of the nearest readable line; without one, of its own text"),
       FIELD(beyond, "hash of the nearest readable line on its other side; 0: none"),
       FIELD(distance, "lines from the neighbour"),

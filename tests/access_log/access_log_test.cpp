@@ -6,6 +6,7 @@
 #include "access_log/intake.h"
 #include "access_log/lists.h"
 #include "access_log/log_time.h"
+#include "access_log/unreadable_lines.h"
 #include "support/catch.h"
 
 namespace baolian::access_log {
@@ -238,6 +239,21 @@ TEST_CASE("a row has one hour of the chain's zone") {
       330);
   REQUIRE(rows.size() == 2);
   CHECK((rows[0].count == 2 && rows[0].first == at("2026-12-15 08:00+05:30")));
+}
+
+TEST_CASE("only the line itself ends the count of an unreadable line") {
+  const auto file = [](const std::string& first, const std::string& second) {
+    return log_of(kHeading + "1," + first + ",a,P1,R\n2," + second + ",R\n");
+  };
+  UnreadableLines unreadable;
+  const auto count_after = [&](const Log& log) {
+    unreadable.follow(log, at("2026-12-15 12:00"));
+    return unreadable.lines.size();
+  };
+  CHECK(count_after(file("2026-12-12 08:00", "garbage,b,P2")) == 1);
+  CHECK(count_after(file("2026-12-13 08:00", "2026-12-13 09:00,b,P2")) == 1);
+  CHECK(count_after(log_of(kHeading + "2,2026-12-12 09:00,c,P3,R")) == 1);
+  CHECK(count_after(log_of(kHeading + "2,2026-12-12 09:00,b,P2,R")) == 0);
 }
 
 TEST_CASE("lists of patients and staff name their wrong lines") {

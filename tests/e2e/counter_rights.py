@@ -261,6 +261,8 @@ def unreadable_file(net):
         refused = send(net, log(("half past nine", "R"), ("a quarter to ten", "R")), system="ris", fine=(1, 2))
         check("line 2" in refused["message"], f"a file without a readable access is refused: {refused}")
     check(systems(net)["ris"]["at_node"]["missing"] == 2, "its lines count as missing, once")
+    report(net, "ris")
+    check("at least 2 lines missing" in said(net, AUDITOR, "audit", "person", "--number", PERSON), "also a list without rows says so")
     send(net, log(("half past nine", "R")), system="new", fine=(1, 2))
     check("new" not in systems(net), "it begins no system")
 

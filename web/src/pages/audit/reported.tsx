@@ -23,17 +23,17 @@ export function useReported({ reported, systems = [] }: WithReported) {
   const all = reported ?? [];
   const rows = useMemo(() => all.filter((row) => withListed || !isListed(row)), [reported, withListed]);
   const listed = countOf(all.filter(isListed));
-  const note = all.length > 0 && (
+  // A missing line may be about this person.
+  const named = systems.filter((one) => one.missing > 0 || all.some((row) => row.reader === one.institution));
+  const note = (all.length > 0 || named.length > 0) && (
     <div class="soft small">
       {listed > 0 && <Checkbox label={reportWords.showListed(listed)} value={withListed} onChange={setWithListed} />}
       <p>{reportWords.stated}</p>
-      {systems
-        .filter((one) => all.some((row) => row.reader === one.institution))
-        .map((one) => (
-          <p key={one.institution + one.system}>
-            {reportWords.standing(`${one.institution_name} ${one.system}`, completeFrom(one), completeUntil(one), one.missing)}
-          </p>
-        ))}
+      {named.map((one) => (
+        <p key={one.institution + one.system}>
+          {reportWords.standing(`${one.institution_name} ${one.system}`, completeFrom(one), completeUntil(one), one.missing)}
+        </p>
+      ))}
     </div>
   );
   return { rows, note };
