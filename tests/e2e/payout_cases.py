@@ -18,7 +18,7 @@ TERMS = {"purposes": ["HPAYMT"], "classes": ["bill", "clinical_summary", "docume
 FIRST, LAST, TODAY = "2027-01-01", "2027-12-31", "2027-03-10"
 NUMBERS = itertools.count(1)
 PERSONS = ["honest", "late", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own",
-           "twice"]
+           "twice", "both"]
 
 
 def new_number():
@@ -59,7 +59,7 @@ class Scene:
         self.enrol(TOWN, self.waiting, ["gap", "lapsed"], last="2027-01-31")
         self.enrol(TOWN, self.waiting, ["gap"], first="2027-03-01")
         self.enrol(TOWN, self.waiting, ["lapsed"], first="2027-02-01")
-        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own"])
+        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own", "both"])
 
     def file(self, text):
         path = self.net.root / f"file-{next(NUMBERS)}.csv"
@@ -133,6 +133,24 @@ def released_limit(scene):
     scene.settle("limit", 2, 50000)
     scene.settle("limit", 1, 12665)
     scene.expect(TOWN, "limit", ("year_differs", 0, 36932))
+
+
+def kept_at_both(scene):
+    """The city sets its kept 8,000 off against the second bill, and the private insurer pays them."""
+    file = scene.file(json.dumps(scene.bill("both", 1, 40000, "2027-02-02")))
+    claims = scene.net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"]
+    first = {name: next(one["claim"] for one in claims if one["insurer"] == scene.net.institution(name)) for name in (TOWN, PRIVATE)}
+    scene.city.wait("both pay by bank", lambda: all(scene.city.claim(*one).get("state") in ("paid", "closed") for one in first.items()))
+    scene.settle("both", 1, 30000, refund=0)
+    _, second = scene.settle("both", 2, 10000)
+    scene.expect(PRIVATE, "both", ("earlier_payer_kept", 8000), ("money_kept", 2000))
+    scene.net.cli(ADJUSTER, "claim", "money-back", first[TOWN], "--amount", "8000.00", "--reference", "B-1")
+    scene.expect(TOWN, "both", ("decided_late", 2000, 8000))  # the second bill; the first one is right
+    late = [("earlier_payer_late", 8000), ("earlier_payer_late", 19200)]
+    scene.expect(PRIVATE, "both", ("earlier_payer_kept", 8000), *late, ("money_kept", 2000))
+    for claim, own in ((second, "earlier_payer_kept"), (first[PRIVATE], "money_kept")):
+        for case in (own, "earlier_payer_late"):
+            scene.close(PRIVATE, claim, "--case", case)
 
 
 def own_stay(scene):
@@ -289,7 +307,7 @@ def pages_and_own_stay(scene):
     check(not scene.cases(TOWN, "own"), "it is closed by its stay")
 
 
-STORIES = [honest_year, released_limit, own_stay, late_consent, changed_year, kept_part, ends_of_cover, unbroken_cover, second_policy,
+STORIES = [honest_year, released_limit, kept_at_both, own_stay, late_consent, changed_year, kept_part, ends_of_cover, unbroken_cover, second_policy,
            snapshot_and_reindex, pages_and_own_stay]
 
 

@@ -409,6 +409,8 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"year_differs", "the policy year differs from the terms"},
       {"decided_late", "a later payer decided first, without deducting our share"},
       {"earlier_payer_late", "an earlier payer decided after us; ask it for its share"},
+      {"earlier_payer_kept",
+       "an earlier payer may have set kept money off against this bill; ask it for its share"},
       {"paid_without_cover", "paid for days that are no longer covered"},
       {"cover_ends_in_stay", "the cover ended during the stay"},
       {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
@@ -439,7 +441,8 @@ std::string case_text(const json& one, const std::string& currency) {
     const std::uint64_t taken_over = one.value("taken_over_fen", std::uint64_t{0});
     if (taken_over == 0) return amount + " was kept: 'claim money-back' or 'claim close-case'";
     if (taken_over == number_at(one, "kept_fen")) {
-      return "nothing is owed: another bill takes over the kept " + amount + "; 'claim close-case'";
+      return "nothing is owed for this claim: another bill takes over the kept " + amount +
+             "; 'claim close-case'";
     }
     return money(number_at(one, "kept_fen") - taken_over, currency) +
            " is owed: another bill takes over the rest of the kept " + amount;

@@ -39,6 +39,7 @@ struct PaidClaim {
   ClaimOfStay own;
   contracts::PayoutState payout;
   TimeMs first_decided_at{};
+  TimeMs last_decided_at{};
   bool is_provisional = false;
   /// Places among the stay's decisions, with the claims: of earlier payers that came after this
   /// claim, and of later payers that came before it.
@@ -132,6 +133,12 @@ void drop_benefit_payers(const PolicyYear& year, std::map<std::uint32_t, ClaimId
   });
 }
 
+Result<contracts::Decision> posted_decision_of(const Services& services, const ClaimId& claim,
+                                               std::uint16_t number) {
+  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
+  return decode<contracts::Decision>(kept.file.decision);
+}
+
 /// What the claim paid of the invoices when the stay's decision of this place was made.
 Result<std::uint64_t> paid_before(const Services& services, const ClaimOfStay& claim,
                                   std::uint32_t place) {
@@ -140,8 +147,7 @@ Result<std::uint64_t> paid_before(const Services& services, const ClaimOfStay& c
     if (one.place < place) number = one.number;
   }
   if (number == 0) return std::uint64_t{0};
-  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim.id, number));
-  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  TRY(const auto decision, posted_decision_of(services, claim.id, number));
   return sum_of(decision.invoice_payouts);
 }
 
@@ -155,17 +161,71 @@ Result<void> check_order(const PolicyYear& year, PaidClaim& claim, std::vector<P
     out.push_back(
         {kKind, cause_of(kKind, claim.own.id, claim.late_earlier.rbegin()->first), claim.paid()});
   }
-  if (claim.early_later.empty()) return ok();
+  // Money that came back changes nothing in what the claim takes of the invoices.
+  std::vector<PlacedDecision> own = possible_rises(year.services.state(), claim.own);
+  contracts::Decision decided;
+  for (; !claim.early_later.empty() && !own.empty(); own.pop_back()) {
+    TRY(decided, posted_decision_of(year.services, claim.own.id, own.back().number));
+    if (!decided.replacement || decided.replacement->returned == 0) break;
+  }
+  if (claim.early_later.empty() || own.empty()) return ok();
+  const std::uint32_t first_later = claim.early_later.begin()->first;
+  if (own.back().place < first_later) return ok();
   TRY(const contracts::Decision due,
-      contracts::pay_expenses(year.product, decision.engine, decision.before,
-                              claim.uncut_invoices(), contracts::expense_lines(decision)));
-  TRY(const std::uint64_t deducted,
-      paid_before(year.services, claim.own, claim.early_later.begin()->first));
+      contracts::pay_expenses(year.product, decided.engine, decided.before, claim.uncut_invoices(),
+                              contracts::expense_lines(decided)));
+  TRY(const std::uint64_t deducted, paid_before(year.services, claim.own, first_later));
   if (sum_of(due.invoice_payouts) <= deducted) return ok();
   constexpr auto kKind = PayoutCaseKind::decided_late;
-  const std::uint32_t place = possible_rises(year.services.state(), claim.own).back().place;
-  out.push_back({kKind, cause_of(kKind, claim.own.id, place), claim.paid(),
+  out.push_back({kKind, cause_of(kKind, claim.own.id, own.back().place), claim.paid(),
                  std::max(due.payable, claim.paid())});
+  return ok();
+}
+
+/// The policies of the payers before this claim that pay for expenses.
+std::set<PolicyId> earlier_policies_of(const PolicyYear& year, const ClaimOfStay& claim) {
+  const ledger::StateReader& state = year.services.state();
+  std::map<std::uint32_t, ClaimId> earlier;
+  for (const ClaimOfStay& one : claims::payers_of(state, claim.claim.encounter)) {
+    if (one.id == claim.id) break;
+    earlier.emplace(static_cast<std::uint32_t>(earlier.size()), one.id);
+  }
+  drop_benefit_payers(year, earlier);
+  std::set<PolicyId> out;
+  for (const auto& one : earlier) out.insert(contracts::find_claim(state, one.second)->policy);
+  return out;
+}
+
+Result<bool> has_ever_kept(const Services& services, const PaidClaim& claim) {
+  if (claim.decision.kept() > 0) return true;
+  for (const PlacedDecision& one : possible_rises(services.state(), claim.own)) {
+    TRY(const auto decision, posted_decision_of(services, claim.own.id, one.number));
+    if (decision.kept() > 0) return true;
+  }
+  return false;
+}
+
+/// If our payout could not fall, that of an earlier payer may have been kept too. That payer then
+/// takes less of the person's next invoices, and we pay its share. Its amounts are its own secret.
+Result<void> check_kept_of_earlier_payers(const PolicyYear& year, PolicyCases& out) {
+  for (const PaidClaim& corrected : year.paid) {
+    const std::set<PolicyId> keeping = earlier_policies_of(year, corrected.own);
+    if (keeping.empty()) continue;
+    TRY(const bool has_kept, has_ever_kept(year.services, corrected));
+    if (!has_kept) continue;
+    const auto is_keeping = [&](const PolicyId& one) { return keeping.contains(one); };
+    for (const PaidClaim& one : year.paid) {
+      std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
+      constexpr auto kKind = PayoutCaseKind::earlier_payer_kept;
+      if (one.last_decided_at < corrected.first_decided_at || one.own.id == corrected.own.id ||
+          sum_of(one.decision.invoice_payouts) == 0 ||
+          std::ranges::count(cases, kKind, &PayoutCase::kind) > 0 ||
+          std::ranges::none_of(earlier_policies_of(year, one.own), is_keeping)) {
+        continue;
+      }
+      cases.push_back({kKind, cause_of(kKind, one.own.id, one.payout.number), one.paid()});
+    }
+  }
   return ok();
 }
 
@@ -349,6 +409,7 @@ std::optional<PaidClaim> read_paid_claim(const ledger::StateReader& state, Claim
     if (!decision) continue;
     out.first_decided_at = decision->decided_at;
     if (number == out.payout.number) {
+      out.last_decided_at = decision->decided_at;
       out.is_provisional = decision->withheld == contracts::Withheld::provisional;
     }
   }
@@ -425,6 +486,7 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
     check_cover(year, one, out.of_claims[one.own.id]);
     TRY(check_order(year, one, out.of_claims[one.own.id]));
   }
+  TRY(check_kept_of_earlier_payers(year, out));
   TRY(check_second_policy(year, out));
   const bool has_changed =
       year.revision > 0 || std::ranges::any_of(year.paid, &PaidClaim::has_no_cover);

@@ -24,12 +24,13 @@ enum class PayoutCaseKind : std::uint8_t {
   second_policy = 8,       ///< it began with new sums in the year of an ended one that has expenses
   paid_duplicate = 9,      ///< a correction that lowered the payout made the bill a probable copy
   duplicate_gone = 10,     ///< an adjuster paid nothing for a copy whose original is gone
+  earlier_payer_kept = 11,  ///< an earlier payer may have set kept money off against this bill
 };
 constexpr auto enum_names(PayoutCaseKind) {
   return std::to_array<std::string_view>({"", "year_differs", "decided_late", "earlier_payer_late",
                                           "paid_without_cover", "cover_ends_in_stay", "gap_closed",
                                           "own_stay", "second_policy", "paid_duplicate",
-                                          "duplicate_gone"});
+                                          "duplicate_gone", "earlier_payer_kept"});
 }
 
 /// Whether the claim's bank orders wait while the case is open.

@@ -159,6 +159,7 @@ export const workWords = defineWords({
   year_differs: ['年度赔款与条款不符', 'The policy year differs from the terms'],
   decided_late: ['顺序在后的公司已先赔付', 'A later payer decided first'],
   earlier_payer_late: ['顺序在前的公司核定在后', 'An earlier payer decided after us'],
+  earlier_payer_kept: ['顺序在前的公司可能已抵扣多付款', 'An earlier payer may have set off kept money'],
   paid_without_cover: ['已赔付，但已不在保障期内', 'Paid for days without cover'],
   cover_ends_in_stay: ['住院期间保障终止', 'Cover ended during the stay'],
   gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],

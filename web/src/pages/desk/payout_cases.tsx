@@ -33,6 +33,10 @@ const adviceWords = defineWords({
     '赔付顺序在前的保险公司晚于本公司核定，本公司可能已代其赔付。请向该公司核实其应赔金额。',
     'An earlier payer decided after us, so we may have paid its share. Ask that insurer for the amount.',
   ],
+  earlier_payer_kept: [
+    '此人的另一份账单更正后有多付款未退回。赔付顺序在前的保险公司可能已用多付款抵扣本账单，本公司因此可能重复赔付。请向该公司核实其应赔金额。',
+    'Money was kept after another bill of this person was corrected. An earlier payer may have set its part off against this bill, so we may have paid its share. Ask that insurer for the amount.',
+  ],
   paid_without_cover: [
     '核定之后保障期间被缩短，这笔赔款涉及已不在保障期内的日期。请核实是否追回。',
     'Cover was shortened after the decision, and this payout rests on days that are no longer covered. Decide whether to ask for it.',
