@@ -16,7 +16,7 @@ struct PatientAccount {
   std::int64_t paid = 0;         ///< by the patient in all; negative: the hospital paid out more
   bool is_assumed = false;       ///< no clerk has recorded it, so refunds may have been paid too
   bool refunds_assumed = false;  ///< the hospital has chosen to refund each fall of a bill
-  bool is_in_doubt = false;      ///< the hospital's system has stated another; implies is_assumed
+  bool is_in_doubt = false;      ///< another receipt was left out or lost; implies is_assumed
 
   /// Whether the receipt is in doubt, or money would go back if the assumed one were true.
   bool lacks_receipt() const;

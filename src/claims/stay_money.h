@@ -79,6 +79,7 @@ struct StayMoney {
   std::vector<StayPayout> payouts;    ///< in the order of the chain
   bool is_at_counter = false;
   std::optional<Departure> departure{};
+  bool is_departure_lost = false;  ///< the patient waited, and may have paid and left since
 
   /// The claim's last decision; null if it has none.
   const StayPayout* standing(const ClaimId& claim) const;

@@ -3,6 +3,7 @@
 import datetime
 import itertools
 import json
+import shutil
 import sys
 
 import evaluators
@@ -42,17 +43,19 @@ class Stay:
         self.person, self.policy = net.insured[insurer].pop()
         self.id = self.claim = ""
 
-    def file(self, yuan, funds=0):
+    def file(self, yuan, funds=0, interim=False):
         """`funds` None: the invoice does not say what they paid."""
         bundle = insured_stays.settled_bundle(self.net, self.number, self.person, [("implant", yuan, "C", "X1")], {"basic-pool": funds or 0})
         if funds is None:
             del bundles.resources(bundle, "Claim")[0]["extension"]
+        if interim:
+            bundle = bundles.with_details(bundle, interim=True)
         file = self.net.root / f"bill-{self.number}.json"
         file.write_text(json.dumps(bundle), encoding="utf-8")
         return file
 
-    def report(self, yuan, *options, funds=0):
-        report = self.net.cli(self.clerk, "discharge", self.file(yuan, funds), *options)["discharges"][0]
+    def report(self, yuan, *options, funds=0, interim=False):
+        report = self.net.cli(self.clerk, "discharge", self.file(yuan, funds, interim), *options)["discharges"][0]
         self.claim = report["claims"][0]["claim"]
         self.id = self.net.cli(self.clerk, "counter", "show", f"ZY-DEMO-{self.number:05}")["stay"]
 
@@ -220,6 +223,18 @@ def order_without_cover(net):
     check(by_bank(net, stay.person) == 0, "nothing has left")
 
 
+def interim_receipts(net):
+    """What was paid for an interim bill counts when the patient comes to the counter."""
+    for options in (("--paid", "20000.00"), ()):
+        stay = Stay(net)
+        stay.report(20000, *options, interim=True)
+        stay.expect(by_bank_fen=280_000)
+        net.cli(CLERK, "counter", "settle", stay.file(30000), "--anyway")
+        stay.expect(at_counter=True, paid_fen=2_000_000, paid_is_assumed=not options, due_now_fen=200_000)
+        stay.leave()
+        stay.expect(at_counter=False, paid_fen=2_200_000, due_now_fen=0)
+
+
 def kept_files(net):
     """The amounts wait with their files, also over a restart."""
     new, corrected, overtaken = Stay(net), Stay(net), Stay(net)
@@ -245,6 +260,60 @@ def kept_files(net):
     overtaken.expect(receipt_missing=False, due_now_fen=-400_000)
 
 
+def back_up(net, node):
+    """Returns a function that loses local/ and restores it from this backup. The vault is then newer than the store."""
+    config = ("--config", net.directory / "nodes" / node / "node.toml")
+    made = net.cli(f"{node}-system", "backup", *config, "--to", net.root / "backups" / node)
+
+    def restore():
+        evaluators.stop(net, node)
+        shutil.rmtree(net.data(node) / "local")
+        net.cli(f"{node}-system", "restore", made["backup"], "--missing", *config)
+        net.start(node)
+        wait_for(f"{node} is ready", 60, lambda: net.status(node)["ready"] and "local/ lacks" not in str(net.status(node)["warnings"]))
+
+    return restore
+
+
+def restored_hospital(net):
+    waiting, later = Stay(net), Stay(net)
+    waiting.id = net.cli(CLERK, "counter", "settle", waiting.file(30000), "--anyway")["stay"]
+    waiting.expect(at_counter=True, due_now_fen=1_920_000)
+    restore = back_up(net, "hospital-a")
+    waiting.leave()
+    later.report_and_pay(30000)
+    restore()
+    waiting.expect(at_counter=False, receipt_missing=True, due_now_fen=0)
+    waiting.report(10000, "--anyway")
+    waiting.expect(bill_version=2, receipt_missing=True)
+    waiting.leave("--paid", "19200.00", "--above-bill")
+    waiting.expect(receipt_missing=False, due_now_fen=-1_000_000)
+    later.report(30000, "--anyway")
+    later.expect(bill_version=2)
+    net.cli(CLERK, "counter", "reverse", later.id)
+    later.expect(bill_version=3, reversed=True)
+
+
+def restored_insurer(net):
+    stay = Stay(net)
+    restore = back_up(net, stay.insurer)
+    stay.report_without_answer("down")
+    stay.report(10000, "--refund", "0.00")
+
+    def lower():
+        stay.order(held="money_kept")
+        stay.adjuster("payment", "outcome", stay.claim, "--decision", 1, "--unpaid")
+        check(stay.adjuster("claim", "lower-payment", stay.claim)["payable_fen"] == 80_000, "the payout of the right bill")
+
+    lower()
+    restore()
+    (net.root / "modes" / stay.person).unlink()
+    stay.adjuster("payment", "resume")
+    lower()
+    stay.order(state="posted")
+    check(by_bank(net, stay.person) == 80_000, "the order that came back with its first amount was held")
+
+
 def test(make, _options):
     net = make(protocol_version=3)
     for folder in ("paid", "modes"):
@@ -257,10 +326,11 @@ def test(make, _options):
     net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
-    for insurer, serials in (("insurer-a", range(14)), ("insurer-b", range(20, 22))):
+    for insurer, serials in (("insurer-a", range(19)), ("insurer-b", range(20, 22))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
-    for story in (assumed_receipts, funds_stated_later, stated_receipts, wrong_person, inquiries, dead_payee, order_without_cover, kept_files):
+    for story in (assumed_receipts, funds_stated_later, stated_receipts, interim_receipts, wrong_person, inquiries, dead_payee, order_without_cover,
+                  kept_files, restored_hospital, restored_insurer):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -9,6 +9,7 @@
 #include "node/store/commitment_openings.h"
 #include "node/store/payout_cases.h"
 #include "node/store/store_history.h"
+#include "node/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -26,6 +27,39 @@ bool is_open_order(const PaymentOrder& order) {
   return order.state == PaymentState::ordered || order.state == PaymentState::refused;
 }
 
+/// What was taken off the claim's orders. It reads their rows, because the outbox may be locked.
+Result<std::uint64_t> taken_off_orders(const Services& services, const claims::ClaimRows& rows) {
+  std::uint64_t out = 0;
+  for (const claims::DecisionRow& one : rows.decisions) {
+    const auto decided = services.openings.amounts(services.state(), rows.id, one.number);
+    const Hash decision = decision_id(rows.id, one.number);
+    TRY(auto order, services.store.get(kOpenPayments, decision));
+    if (!order) {
+      TRY(order, services.store.get(kPostedPayments, decision));
+    }
+    if (decided && order) {
+      out += decided->by_bank() - std::min(decided->by_bank(), order->instruction.amount);
+    }
+  }
+  return out;
+}
+
+/// Whether later decisions say that more was taken off than the orders show. A restore brings an
+/// order back with its first amount.
+Result<bool> lacks_lowering(const Services& services, const claims::ClaimRows& rows,
+                            const PaymentOrder& order) {
+  std::uint64_t booked = 0;
+  for (const claims::DecisionRow& one : rows.decisions) {
+    if (!one.payable || one.number <= order.number) continue;
+    TRY(const KeptDecision kept, services.openings.find(one.payable->decision));
+    const auto& settlement = kept.file.settlement;
+    if (settlement && settlement->reference.empty()) booked += settlement->facts.returned;
+  }
+  if (booked == 0) return false;
+  TRY(const std::uint64_t taken_off, taken_off_orders(services, rows));
+  return taken_off < booked;
+}
+
 Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
                    const PaymentOrder& order) {
   if (!is_open_order(order) || !rows.payout) return Hold::none;
@@ -35,10 +69,9 @@ Hold hold_for_bill(const Services& services, const claims::ClaimRows& rows,
     return Hold::bill_corrected;
   }
   if (rows.payout->number == order.number) return Hold::none;
-  if (!services.openings.amounts(services.state(), rows.id, rows.payout->number)) {
-    return Hold::unreadable;
-  }
-  return open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
+  const Result<bool> is_too_high = lacks_lowering(services, rows, order);
+  if (!is_too_high) return Hold::unreadable;
+  return *is_too_high || open_kept_money(services, rows) > 0 ? Hold::money_kept : Hold::none;
 }
 
 Result<bool> has_overpayment_case(const Services& services, const ClaimId& claim) {
@@ -107,13 +140,8 @@ bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,
                                         const claims::ClaimRows& rows, std::uint64_t limit) {
-  const std::vector<PaymentOrder> orders = orders_of(payments, rows);
-  std::uint64_t out = 0;
-  for (const PaymentOrder& one : orders) {
-    const auto decided = services.openings.amounts(services.state(), rows.id, one.number);
-    if (decided) out += decided->by_bank() - std::min(decided->by_bank(), one.instruction.amount);
-  }
-  for (const PaymentOrder& one : orders) {
+  TRY(std::uint64_t out, taken_off_orders(services, rows));
+  for (const PaymentOrder& one : orders_of(payments, rows)) {
     if (out >= limit || !one.is_known_unpaid() ||
         hold_for_bill(services, rows, one) != Hold::money_kept) {
       continue;

@@ -90,6 +90,11 @@ std::mutex& receipts_mutex() {
 
 }  // namespace
 
+Result<bool> may_have_left(const Services& services, const contracts::EncounterState& stay) {
+  TRY(const TimeMs lost_at, last_loss(services.store));
+  return stay.reported_at < lost_at;
+}
+
 bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay) {
   const auto is_opened = [&](const InvoiceTag& tag) {
     const auto invoice = contracts::find_invoice(services.state(), tag, stay.reporter);
@@ -145,7 +150,10 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   out.versions = totals ? totals->versions : bill_versions(services, *reported);
   TRY(const auto receipt, find_receipt(services, stay));
   if (receipt) out.departure = receipt->departure;
-  out.is_at_counter = totals && totals->was_at_counter && !out.departure;
+  if (totals && totals->was_at_counter && !out.departure) {
+    TRY(out.is_departure_lost, may_have_left(services, *reported));
+    out.is_at_counter = !out.is_departure_lost;
+  }
   return out;
 }
 
@@ -177,15 +185,20 @@ Result<void> assume_lost_receipt(const Services& services, const EncounterId& st
 
 Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
                                                const claims::StayMoney& money) {
-  if (money.is_at_counter) return claims::PatientAccount{money};
   TRY(const auto receipt, find_receipt(services, stay));
+  // A patient at the counter has a receipt only after an interim bill.
+  if (money.is_at_counter && !receipt) return claims::PatientAccount{money};
   TRY(const std::int64_t denied, never_paid(services, stay));
-  const std::int64_t paid =
-      receipt ? receipt->paid : static_cast<std::int64_t>(money.versions.front().open);
-  TRY(const bool is_in_doubt, has_unrecorded_statement(services, stay));
-  return claims::PatientAccount{
-      money, paid - denied, !receipt || receipt->is_assumed || is_in_doubt,
-      services.config.refund_assumed_receipts != 0 && !is_in_doubt, is_in_doubt};
+  const bool is_assumed = !receipt || receipt->is_assumed;
+  const std::int64_t paid = receipt ? receipt->paid
+                            : money.is_departure_lost
+                                ? money.due_to_hospital()
+                                : static_cast<std::int64_t>(money.versions.front().open);
+  TRY(const bool has_statement, has_unrecorded_statement(services, stay));
+  const bool is_in_doubt = has_statement || (money.is_departure_lost && is_assumed);
+  return claims::PatientAccount{money, paid - denied, is_assumed || is_in_doubt,
+                                services.config.refund_assumed_receipts != 0 && !is_in_doubt,
+                                is_in_doubt};
 }
 
 Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,

@@ -25,6 +25,10 @@ std::vector<claims::BillVersion> bill_versions(const Services& services,
 /// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout.
 Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay);
 
+/// Whether the node has lost rows since the report, which may have said that the patient has paid
+/// and left. Such a patient does not count as waiting. Returns: as last_loss().
+Result<bool> may_have_left(const Services& services, const contracts::EncounterState& stay);
+
 /// False if the newest bill was lost with a disk, and no insurer has decided on it.
 bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay);
 

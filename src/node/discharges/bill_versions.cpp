@@ -104,7 +104,8 @@ Result<BillTotals> add_version(const Services& services,
       out.never_paid = before->never_paid;
       out.bills = before->bills;
     }
-    has_left = receipt && receipt->departure;
+    TRY(has_left, may_have_left(services, earlier->state));
+    has_left = has_left || (receipt && receipt->departure);
     next.number = earlier->state.payload.version + 1;
   }
   if (counter.refund && !earlier) {

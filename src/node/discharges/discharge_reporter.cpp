@@ -380,6 +380,11 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
   if (!has_passed) return out;
+  if (source.counter.refund && !earlier && !source.was_kept) {
+    return fail(
+        Errc::bad_argument,
+        "a refund goes with a corrected bill, and this stay is new or still waits for the network");
+  }
   if (!earlier) gate_.keep_cancelled(locked, discharge);
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
   // A decision may come before the correction. If the chain takes it, this row has no effect.

@@ -150,6 +150,11 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const bool is_correction = earlier && takes_corrections(services_, *earlier);
   if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
   const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
+  if (payload.invoices.empty() && amended == nullptr) {
+    return fail(Errc::rejected,
+                "encounter_already_reported: this node cannot reverse the stay, because it lacks "
+                "what it kept of the bill. Speak with the insurer");
+  }
   std::optional<StatedReceipt> receipt;
   if (services_.rules().has_settlement) {
     CounterOptions counter = source.counter;
@@ -186,6 +191,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
                 receipt_without_answer(out.totals->versions.back(), /*is_waiting=*/true));
   } else if (!earlier && out.totals) {
     changes.erase(kCounterReceipts, out.stay.encounter);  // of an attempt that never arrived
+  }
+  if (amended != nullptr && payload.details.is_at_counter) {
+    TRY(keep_assumed_receipt(services_, *out.amends, changes));
   }
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
   if (out.amends || payload.details.is_at_counter || receipt)

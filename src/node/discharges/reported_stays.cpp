@@ -14,6 +14,7 @@
 #include "node/discharges/reported_numbers.h"
 #include "node/pseudonyms/pseudonyms.h"
 #include "node/records/search_words.h"
+#include "node/store/store_history.h"
 #include "node/store/tables.h"
 
 namespace baolian::node {
@@ -468,13 +469,13 @@ std::optional<EarlierReport> ReportedStays::report_of(const EncounterId& encount
     out.bill = kept->bill;
   out.arrived = or_throw(services_.store.get(kArrivals, out.state.record_list))
                     .value_or(out.state.reported_at);
-  // Lost after the last backup. No insurer can get the bill, or no claim can be filed. So a new
-  // report replaces it, whatever it says.
+  // Lost after the last backup. No insurer can get the bill, no claim can be filed, or the node
+  // cannot compare it. So a new report replaces it, whatever it says.
   const bool has_bill =
       services_.records.contains({out.state.payload.record, out.state.payload.version});
   const bool is_gone =
       !out.bill &&
-      (!has_bill ||
+      (!has_bill || or_throw(last_loss(services_.store)) != TimeMs{} ||
        (out.claims.empty() && !stays_.find(out.state.record_list, encounter, out.state.lapses_at)));
   if (is_gone && !out.has_decision) out.bill = Hash{};
   return out;

@@ -98,6 +98,17 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
   return ok();
 }
 
+Result<void> keep_assumed_receipt(const Services& services, const EarlierReport& report,
+                                  Changes& changes) {
+  TRY(const auto totals, services.store.get(kBillTotals, report.state.record_list));
+  TRY(const auto receipt, find_receipt(services, report.encounter));
+  if (!totals || totals->was_at_counter || receipt) return ok();
+  CounterReceipt assumed = receipt_without_answer(totals->versions.front(), /*is_waiting=*/false);
+  assumed.departure.reset();
+  changes.put(kCounterReceipts, report.encounter, assumed);
+  return ok();
+}
+
 Result<bool> has_receipt(const Services& services, const EncounterId& stay,
                          const CounterOptions& counter) {
   const auto report = contracts::find_encounter(services.state(), stay);

@@ -27,6 +27,11 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,
                              const CounterOptions& counter, bool was_kept);
 
+/// For a patient who comes to the counter after this report. If nobody has recorded a receipt for a
+/// bill that came without the patient, it stays assumed as paid: insurers have paid it by bank.
+Result<void> keep_assumed_receipt(const Services& services, const EarlierReport& report,
+                                  Changes& changes);
+
 /// Whether the stay has this receipt, or a newer one. Requires: counter.paid.
 Result<bool> has_receipt(const Services& services, const EncounterId& stay,
                          const CounterOptions& counter);

@@ -43,7 +43,7 @@ function headline(split: Split): string {
   const due = split.due_now_fen;
   if (!split.complete) return settleWords.missing(missingOf(split).length);
   if (needsReceipt(split)) return settleWords.receiptMissing;
-  if (split.at_counter) return settleWords.patientPays(unbroken(due));
+  if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
   if (due === 0) return split.consent_missing || split.premium_pending ? settleWords.claimMissing : settleWords.done;
   return due < 0 ? settleWords.patientGets(unbroken(-due)) : settleWords.patientPaysMore(unbroken(due));
 }
@@ -82,7 +82,10 @@ function Sums({ split }: { split: Split }) {
       'open',
     ]),
     [settleWords.comesByBank, byBank || null],
-    [split.paid_is_assumed ? settleWords.paidAssumed : settleWords.paidBefore, split.at_counter ? null : split.paid_fen],
+    [
+      split.paid_is_assumed ? settleWords.paidAssumed : settleWords.paidBefore,
+      split.at_counter && !split.paid_fen ? null : split.paid_fen,
+    ],
     [settleWords.paysMore, split.patient_pays_more_fen],
     [settleWords.getsBack, split.patient_gets_back_fen],
     [settleWords.certain, split.patient_gets_back_fen ? split.certain_fen : null],
@@ -272,7 +275,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
             <Sums split={split} />
           </div>
           {isDue && <TakePayment key={`${split.at_counter}${split.paid_fen}`} split={split} onDone={reload} />}
-          {!split.at_counter && <Receipt key={`${needsReceipt(split)}`} split={split} onDone={reload} />}
+          {(!split.at_counter || needsReceipt(split)) && <Receipt key={`${needsReceipt(split)}`} split={split} onDone={reload} />}
           <Waiting split={split} />
           {!split.at_counter && (
             <Print split={split} bill={bill} isNext={!isDue && !isUnknown} onPrinted={() => setPrinted(true)} />
