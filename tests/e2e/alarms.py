@@ -6,7 +6,6 @@ import itertools
 import json
 import pathlib
 import shutil
-import shutil
 
 import evaluators as steps
 import insured_stays
